@@ -45,7 +45,7 @@ def refusal(enter: Callable[[], object]) -> int | None:
     try:
         enter()
     except tuple(REFUSALS) as refused:
-        return REFUSALS[type(refused)]
+        return next(status for kind, status in REFUSALS.items() if isinstance(refused, kind))
     return None
 
 

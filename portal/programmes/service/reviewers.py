@@ -39,6 +39,7 @@ from portal.programmes.workflow import REVIEWER
 
 ALREADY = Sentence(N_("This person was asked already."))
 COMPETES = Sentence(N_("Their own company applies to this call. Ask somebody else."))
+IN_A_ROW = "%(one)s %(other)s"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -100,9 +101,7 @@ def name_refused(refused: Mapping[str, Sequence[str]]) -> Sentence:
         Sentence(N_("%(names)s: %(reason)s"), {"names": list_names(who), "reason": Sentence(why)})
         for why, who in refused.items()
     ]
-    return reduce(
-        lambda one, other: Sentence("%(one)s %(other)s", {"one": one, "other": other}), told
-    )
+    return reduce(lambda one, other: Sentence(IN_A_ROW, {"one": one, "other": other}), told)
 
 
 def link_for(reviewer: Reviewer, *, now: datetime) -> str:

@@ -9,7 +9,7 @@ from uuid import UUID
 from sqlalchemy import update
 from uuid_utils.compat import uuid7
 
-from portal.core.errors import Mistake
+from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts.mails import accounts
@@ -49,7 +49,7 @@ class ConfirmedAlready(Exception):
     """The address that a letter is to prove is proven."""
 
 
-class ResetLinkEnded(Exception):
+class ResetLinkEnded(Refused):
     """The link to a new password was used, is too old, or never was one."""
 
 

@@ -84,7 +84,7 @@ def reset_link(token: str, *, actor: Actor | None) -> Person:
     """Find whose password a link replaces. Raises ResetLinkEnded for one that no longer works."""
     holder = accounts.find_holder(token, TokenPurpose.RESET, now=request_time())
     if holder is None:
-        raise accounts.ResetLinkEnded
+        raise accounts.ResetLinkEnded(accounts.USED)
     return holder
 
 
