@@ -27,7 +27,7 @@ from portal.extensions import db
 from portal.models import Actor, SearchDocument
 from portal.models.search import POSTGRESQL_TERMS
 from portal.search.highlight import excerpt
-from portal.search.sources import OF_STAFF, Source, in_order
+from portal.search.sources import OF_STAFF, SOURCES, Source, in_order
 from portal.search.stems import COMMON, stems, tidy, words
 
 #: More letters and words than these are not looked at.
@@ -205,8 +205,9 @@ class Syntax(NamedTuple):
 
         The terms are those of `portal.search.index`.
         """
+        named = SOURCES[kind].named
         all_words = (
-            f"({self.both.join(self.word(language, stem) for stem in of_language)})"
+            f"({self.both.join(self.word(language, stem, named=named) for stem in of_language)})"
             for language, of_language in stems.items()
         )
         parts = [self.term.format(f"kind:{kind}"), self.any_of(all_words)]
@@ -220,10 +221,10 @@ class Syntax(NamedTuple):
             )
         return self.both.join(parts)
 
-    def word(self, language: str, stem: str) -> str:
-        """Ask for a stem, or for a name that begins so."""
+    def word(self, language: str, stem: str, *, named: bool) -> str:
+        """Ask for a stem, or for a name that begins so where the documents have names."""
         whole = self.term.format(f"{language}:{stem}")
-        if len(stem) < SHORTEST:
+        if len(stem) < SHORTEST or not named:
             return whole
         return self.any_of((whole, self.beginning.format(f"name:{stem}")))
 
