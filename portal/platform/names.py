@@ -4,11 +4,12 @@ from collections.abc import Callable
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, and_, false, func, literal, select
+from sqlalchemy import ColumnElement, Select, and_, false, literal, select
 
 from portal.core.alphabet import LAST, search_words
 from portal.extensions import db
 from portal.models import NameWord
+from portal.platform.paging import select_count
 
 #: What more rows than these have is common.
 COMMON = 2_000
@@ -37,8 +38,8 @@ def are_called(
         and_(NameWord.found_in == found_in, NameWord.word >= word, NameWord.word < word + LAST)
         for word in words
     ]
-    some = (select(literal(1)).where(each).limit(COMMON + 1).subquery() for each in begins)
-    counts = [select(func.count()).select_from(each).scalar_subquery() for each in some]
+    found = (select(NameWord.word).where(each) for each in begins)
+    counts = [select_count(each, up_to=COMMON + 1).scalar_subquery() for each in found]
     return and_(
         *(
             (is_of or key.in_)(select(NameWord.subject_id).where(each))

@@ -9,7 +9,16 @@ from datetime import UTC, date, datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, TypeDecorator, literal, tuple_
+from sqlalchemy import (
+    ColumnElement,
+    Select,
+    TypeDecorator,
+    func,
+    literal,
+    literal_column,
+    select,
+    tuple_,
+)
 
 from portal.core.legible import without_controls
 from portal.extensions import db
@@ -94,6 +103,15 @@ def fetch(rows: Select[*tuple[Any, ...]]) -> list[Any]:
     if len(selected) == 1 and selected[0]["expr"] is selected[0]["entity"]:
         return list(db.session.scalars(rows).unique().all())
     return list(db.session.execute(rows).all())
+
+
+def select_count(rows: Select[*tuple[Any, ...]], *, up_to: int) -> Select[int]:
+    """Select how many rows there are, up to a number: a long list costs no more than a short one.
+
+    No column is read, so that an index answers without its table.
+    """
+    some = rows.with_only_columns(literal_column("1"), maintain_column_froms=True).limit(up_to)
+    return select(func.count()).select_from(some.subquery())
 
 
 def is_beyond(place: Place, order: Order, *, descending: bool) -> ColumnElement[bool]:

@@ -29,7 +29,7 @@ from portal.models import (
 from portal.models.base import is_one_of
 from portal.platform import tokens
 from portal.platform.names import are_called
-from portal.platform.paging import Order, PageOfRows, page
+from portal.platform.paging import Order, PageOfRows, page, select_count
 
 #: How many delegates fit in one file, are written to at once, and are counted.
 MOST_IN_FILE, MOST_CHOSEN, MOST_COUNTED = 5000, 200, 1000
@@ -202,9 +202,7 @@ def delegates_page(found: Select[Delegate], order: Order, mark: str | None) -> P
 
 def count_delegates(found: Select[Delegate]) -> int:
     """Return how many delegates a filter finds, up to one more than are counted."""
-    some = found.with_only_columns(Delegate.id).limit(MOST_COUNTED + 1)
-    counted = select(func.count()).select_from(some.subquery())
-    return db.session.scalar(counted) or 0
+    return db.session.scalar(select_count(found, up_to=MOST_COUNTED + 1)) or 0
 
 
 def delegates_for_file(event: Event, chosen: DelegateFilter, *, actor: Actor) -> Sequence[Any]:

@@ -21,6 +21,7 @@ from portal.models import (
 )
 from portal.models.members.membership import counts_now, is_latest
 from portal.platform import cluster
+from portal.platform.paging import select_count
 
 #: Beyond this many we only say that there are many.
 MANY = 99
@@ -111,5 +112,4 @@ def outsiders(*, now: datetime) -> ScalarSelect[str]:
 def number_in(state: DelegateState) -> ScalarSelect[int]:
     """Count the delegates of an event in a state, up to many."""
     found = select(Delegate.id).where(Delegate.event_id == Event.id, Delegate.state == state)
-    counted = found.correlate(Event).limit(MANY + 1).subquery()
-    return select(func.count()).select_from(counted).scalar_subquery()
+    return select_count(found.correlate(Event), up_to=MANY + 1).scalar_subquery()

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ScalarSelect, func, select
+from sqlalchemy import ScalarSelect, select
 from sqlalchemy.orm import joinedload, selectinload
 
 from portal.core.errors import present
@@ -21,6 +21,7 @@ from portal.models import (
     TicketType,
     ticket_quota,
 )
+from portal.platform.paging import select_count
 
 #: As many who wait for one ticket are counted.
 MOST_WAITING = 100
@@ -64,9 +65,9 @@ def tickets_of(event_id: UUID) -> dict[TicketType, Availability]:
     waits = select(Delegate.id).where(
         Delegate.ticket_id == TicketType.id, Delegate.state == DelegateState.WAITLISTED
     )
-    counted = waits.correlate(TicketType).limit(MOST_WAITING + 1).subquery()
+    counted = select_count(waits.correlate(TicketType), up_to=MOST_WAITING + 1)
     found = (
-        select(TicketType, select(func.count()).select_from(counted).scalar_subquery())
+        select(TicketType, counted.scalar_subquery())
         .where(TicketType.event_id == event_id)
         .options(selectinload(TicketType.quotas))
         .order_by(TicketType.position, TicketType.id)
@@ -121,5 +122,4 @@ def number_in(state: DelegateState) -> ScalarSelect[Any]:
         .join(ticket_quota, ticket_quota.c.ticket_id == Delegate.ticket_id)
         .where(ticket_quota.c.quota_id == Quota.id, Delegate.state == state)
     )
-    counted = found.correlate(Quota).limit(MOST_COUNTED + 1).subquery()
-    return select(func.count()).select_from(counted).scalar_subquery()
+    return select_count(found.correlate(Quota), up_to=MOST_COUNTED + 1).scalar_subquery()

@@ -2,11 +2,12 @@
 
 from typing import Any
 
-from sqlalchemy import ScalarSelect, func, select
+from sqlalchemy import ScalarSelect, select
 from sqlalchemy.orm import aliased
 
 from portal.extensions import db
 from portal.models import Delegate, DelegateState, ticket_quota
+from portal.platform.paging import select_count
 
 #: Nobody counts a waiting list further than this; beyond, many wait.
 MOST_COUNTED = 1000
@@ -31,10 +32,8 @@ def people_ahead() -> ScalarSelect[Any]:
             earlier.ticket_id.in_(sharing),
         )
         .correlate(Delegate)
-        .limit(MOST_COUNTED + 1)
-        .subquery()
     )
-    return select(func.count()).select_from(before).scalar_subquery()
+    return select_count(before, up_to=MOST_COUNTED + 1).scalar_subquery()
 
 
 def ahead_of(delegate: Delegate) -> int:

@@ -8,7 +8,7 @@ from sqlalchemy import ScalarSelect, Table, func, or_, select
 from portal.core.errors import present
 from portal.extensions import db
 from portal.models import Actor, FormerTag, Tag, article_tag, organisation_tag
-from portal.platform.paging import Order, PageOfRows, page
+from portal.platform.paging import Order, PageOfRows, page, select_count
 
 #: Beyond this many we only say that there are many.
 COUNTED = 1_000
@@ -29,7 +29,7 @@ def tags(mark: str | None) -> PageOfRows:
 def count_uses(link: Table) -> ScalarSelect[int]:
     """Count the rows that have a tag, up to many."""
     some = select(link.c.tag_id).where(link.c.tag_id == Tag.id).correlate(Tag)
-    return select(func.count()).select_from(some.limit(COUNTED + 1).subquery()).scalar_subquery()
+    return select_count(some, up_to=COUNTED + 1).scalar_subquery()
 
 
 def tag(id: UUID, *, actor: Actor) -> Tag:

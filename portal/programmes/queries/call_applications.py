@@ -29,7 +29,7 @@ from portal.models import (
     Section,
 )
 from portal.platform.names import are_called
-from portal.platform.paging import Order, PageOfRows, make_mark, page
+from portal.platform.paging import Order, PageOfRows, make_mark, page, select_count
 
 OfOrganisation = aliased(Application)
 #: Nothing was sent in these states.
@@ -157,8 +157,7 @@ def is_pending_decision(actor: Actor) -> ColumnElement[bool]:
 
 def count(found: Select[Application]) -> int:
     """Return how many there are, or one more than we count."""
-    some = found.with_only_columns(Application.id).limit(COUNTED + 1)
-    return db.session.scalar(select(func.count()).select_from(some.subquery())) or 0
+    return db.session.scalar(select_count(found, up_to=COUNTED + 1)) or 0
 
 
 def applications_for_file(

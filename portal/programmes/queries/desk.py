@@ -32,6 +32,7 @@ from portal.models import (
     StartRequirement,
 )
 from portal.platform import cluster
+from portal.platform.paging import select_count
 from portal.programmes.queries.offers import select_promised_places
 from portal.programmes.queries.programmes import select_programme_team
 
@@ -105,9 +106,8 @@ def pending_decisions(actor: Actor) -> Select[UUID]:
 
 
 def count(found: Select[UUID]) -> ScalarSelect[int]:
-    """Count what is found for a call, up to many: a long list costs no more than a short one."""
-    few = found.correlate(Call).limit(MANY + 1).subquery()
-    return select(func.count()).select_from(few).scalar_subquery()
+    """Count what is found for a call, up to many."""
+    return select_count(found.correlate(Call), up_to=MANY + 1).scalar_subquery()
 
 
 def select_ending_offers(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]] | None:

@@ -23,7 +23,7 @@ from portal.models import (
     ReviewState,
     StageResult,
 )
-from portal.platform.paging import Order, PageOfRows, page
+from portal.platform.paging import Order, PageOfRows, page, select_count
 from portal.programmes.queries.call_applications import COUNTED, is_pending_decision
 from portal.programmes.rules import scores
 
@@ -63,7 +63,7 @@ def counts(stage: CallStage, *, actor: Actor) -> StageCounts:
     open_reviews = select(Review.id).where(
         Review.stage_id == stage.id, Review.state == ReviewState.ASSIGNED
     )
-    owed = select(func.count()).select_from(open_reviews.limit(COUNTED + 1).subquery())
+    owed = select_count(open_reviews, up_to=COUNTED + 1)
     return StageCounts(applications=applications, scored=scored, owed=db.session.scalar(owed) or 0)
 
 

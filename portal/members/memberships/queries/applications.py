@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import and_, exists, func, or_, select, tuple_
+from sqlalchemy import and_, exists, or_, select, tuple_
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
@@ -30,6 +30,7 @@ from portal.models import (
 )
 from portal.models.base import is_one_of
 from portal.platform import auth
+from portal.platform.paging import select_count
 
 #: Nobody needs to know of a longer queue how long it is.
 LONGEST = 1000
@@ -108,10 +109,7 @@ def queue_position(row: MembershipApplication) -> tuple[int, int]:
     )
     promised = tuple_(MembershipApplication.promised_at, MembershipApplication.id)
     before = waiting.where(promised < tuple_(row.promised_at, row.id))
-    counts = (
-        select(func.count()).select_from(rows.limit(LONGEST).subquery()).scalar_subquery()
-        for rows in (before, waiting)
-    )
+    counts = (select_count(rows, up_to=LONGEST).scalar_subquery() for rows in (before, waiting))
     ahead, everybody = db.session.execute(select(*counts)).one()
     return ahead + 1, everybody
 

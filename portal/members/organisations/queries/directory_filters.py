@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, ScalarSelect, Select, and_, func, select, true
+from sqlalchemy import ColumnElement, ScalarSelect, Select, and_, select, true
 from sqlalchemy.orm import aliased
 
 from portal.core.alphabet import name_key, search_words
@@ -17,7 +17,7 @@ from portal.models import organisation_tag as tagged
 from portal.models.members.membership import shown_to_all
 from portal.platform import language
 from portal.platform.names import are_called
-from portal.platform.paging import Order, PageOfRows, page
+from portal.platform.paging import Order, PageOfRows, page, select_count
 
 OrganisationInTown = aliased(Organisation)
 BY_NAME = Order(Organisation.name_key, Organisation.id)
@@ -62,7 +62,7 @@ def matches_filter(name: str, value: str) -> ColumnElement[bool]:
 
     A size that an organisation does not show is not found either. What is common is asked of each
     organisation in the order of names; what few have is gathered first. Either way a page reads
-    some thousands of rows at most, however many members OrganisationInTown are.
+    some thousands of rows at most, however many members there are.
     """
     if name == "name":
         return is_named(value)
@@ -71,8 +71,7 @@ def matches_filter(name: str, value: str) -> ColumnElement[bool]:
     if name == "place":
         return Organisation.place_key == value
     those = select_with(name, value)
-    counted = select(func.count()).select_from(those.limit(COMMON + 1).subquery())
-    if (db.session.scalar(counted) or 0) <= COMMON:
+    if (db.session.scalar(select_count(those, up_to=COMMON + 1)) or 0) <= COMMON:
         return Organisation.id.in_(those)
     return those.where(those.selected_columns[0] == Organisation.id).exists()
 
@@ -109,7 +108,7 @@ def towns(*, now: datetime) -> Sequence[Town]:
     """Return the towns of all public members.
 
     Each is found from the one before it by a step through an index: reading the towns of all
-    organisations to find the few that differ would cost more the more OrganisationInTown are.
+    organisations to find the few that differ would cost more the more there are.
     """
     public = shown_to_all(*counting_days(now=now))
     first = select(next_town(*public, Organisation.place_key > "").label("key"))

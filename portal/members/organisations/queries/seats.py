@@ -4,12 +4,13 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import func, or_, select
+from sqlalchemy import or_, select
 
 from portal.extensions import db
 from portal.members.organisations.queries.organisations import counting_days
 from portal.models import Affiliation, Membership, MembershipPeriod, MembershipTier
 from portal.models.members.membership import is_latest
+from portal.platform.paging import select_count
 
 #: No kind of membership has room for more people than are counted.
 MOST = 10_000
@@ -55,4 +56,4 @@ def people(organisation_id: UUID) -> int:
     here = select(Affiliation.id).where(
         Affiliation.organisation_id == organisation_id, Affiliation.ends_at.is_(None)
     )
-    return db.session.scalar(select(func.count()).select_from(here.limit(MOST).subquery())) or 0
+    return db.session.scalar(select_count(here, up_to=MOST)) or 0
