@@ -163,14 +163,16 @@ def newest(
 
     PostgreSQL guesses how rare a word is. If it planned for the few that are shown, it would read
     all documents from the newest on in search of a rare one; so it plans for many, and stops early.
+    SQLite stops early if it is asked in the order of its index.
     """
     rank = literal_column(str(int(in_title)), Integer).label("in_title")
     found = select(SearchDocument.number, rank).where(condition)
-    found = found.order_by(SearchDocument.number.desc())
     if on_postgresql():
-        many = found.limit(literal_column("1000", Integer))
+        many = found.order_by(SearchDocument.number.desc()).limit(literal_column("1000", Integer))
         planned = many.cte(name).prefix_with("MATERIALIZED")
         found = select(planned).order_by(planned.c.number.desc())
+    else:
+        found = found.order_by(SQLITE_INDEX.c.rowid.desc())
     return select(found.limit(most).subquery())  # SQLite wants a limit inside a union wrapped
 
 
@@ -185,8 +187,7 @@ def matches(kind: str, stems: Stems, *, in_title: bool = False) -> ColumnElement
         query = Syntax("'{}'", "'{}':*", " & ", " | ").query(kind, stems, in_title=in_title)
         return POSTGRESQL_INDEX.bool_op("@@")(cast(query, TSQUERY))
     query = Syntax('"{}"', '"{}"*', " AND ", " OR ").query(kind, stems, in_title=in_title)
-    rows = select(SQLITE_INDEX.c.rowid).where(SQLITE_INDEX.c.stems.match(query))
-    return SearchDocument.number.in_(rows)
+    return SQLITE_INDEX.c.stems.match(query) & (SQLITE_INDEX.c.rowid == SearchDocument.number)
 
 
 class Syntax(NamedTuple):
