@@ -79,7 +79,7 @@ def read_person(text: str) -> tuple[str, str]:
     """
     if "<" not in text:
         name, _space, address = " ".join(text.split()).rpartition(" ")
-        text = f"{name}<{address}>"
+        text = f"{name}<{address.strip('()[]')}>"
     name, address = name_beside(text), email_address(text)
     return "" if name.lower() == address else name, address
 
