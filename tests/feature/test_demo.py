@@ -24,6 +24,7 @@ from portal.models import (
     CallState,
     Cluster,
     Cohort,
+    CohortSession,
     CohortState,
     CompanyAccounts,
     CompanyGroupLink,
@@ -42,6 +43,7 @@ from portal.models import (
     Membership,
     MembershipEnquiry,
     MembershipStatus,
+    MentorSession,
     Milestone,
     MilestoneState,
     Offer,
@@ -54,6 +56,7 @@ from portal.models import (
     Person,
     RequestState,
     Row,
+    SessionState,
     StaffGrant,
     StaffRole,
 )
@@ -61,7 +64,7 @@ from portal.platform import files, jobs, passwords
 from portal.platform.auth import actor_of
 from portal.platform.demo import may_sign_in
 from portal.platform.exchange_rates import rate_on
-from portal.programmes.queries.cohort_companies import causes_of_manager
+from portal.programmes.queries.cohort_companies import CompanyFilter, all_lines, causes_of_manager
 from portal.programmes.queries.figure_curves import own_figures
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.portfolio import portfolio
@@ -154,6 +157,23 @@ def test_a_cohort_has_a_year_behind_it_with_one_company_sold_and_one_silent(show
     )  # fmt: skip
     silent = [cause.company for cause in causes_of_manager([Need.SILENT], actor=staff, now=NOW)]
     assert silent == ["Lyngfiber"]
+
+
+def test_that_cohort_has_met_all_year_and_its_companies_have_met_their_mentors(
+    shown: Flask,
+) -> None:
+    cohort = running_cohort("Langfart, first crew")
+    sessions = select(CohortSession).filter_by(cohort_id=cohort.id).order_by("starts_at")
+    *held, coming = db.session.scalars(sessions)
+    # Counted by hand in following.toml and mentors.toml.
+    assert [(NOW.date() - each.starts_at.date()).days for each in held] == [380, 271, 158, 33]
+    assert [sum(not row.came for row in each.attendances) for each in held] == [0, 1, 0, 2]
+    assert all(each.attendances for each in held)
+    assert (coming.starts_at > NOW, coming.attendances) == (True, [])
+    staff = actor_of(db.session.get_one(Person, cohort.manager_id), now=NOW)
+    companies = [line.company for line in all_lines(cohort, CompanyFilter(), actor=staff, now=NOW)]
+    assert sorted(each.hours_used for each in companies if each.hours_agreed) == [2.5, 4.5]
+    assert states(MentorSession) == set(SessionState) - {SessionState.CANCELLED}
 
 
 def test_a_company_sees_its_year_beside_the_middle_half_of_the_others(shown: Flask) -> None:

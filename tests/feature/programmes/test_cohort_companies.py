@@ -117,9 +117,14 @@ def test_signing_in_and_being_absent_are_no_signs(browser, make, team, cohort, j
     held = make.CohortSession(cohort=cohort, starts_at=days(-2))
     make.Attendance(session_id=held.id, participation=company, came=False)
     make.MentorSession(participation=company, state=SessionState.MISSED, starts_at=days(-1))
+    company.responsible = make.colleague(company.organisation, "member")
+    browser.sign_in(company.responsible)
+    browser.get("programmes.participation", id=company.id)
+    assert company.responsible.last_signed_in_at is not None
     browser.sign_in(team)
     page = browser.get("programmes.cohort", id=cohort.id, need="silent")
     assert names(page) == ["Nordlys"]
+    assert "not yet" in row_of(page, "Nordlys")
 
 
 def test_what_staff_put_down_of_a_company_is_no_sign_of_it(browser, make, team, cohort, join):
@@ -191,10 +196,12 @@ def test_a_letter_reaches_everybody_once_in_their_language(
     )
 
 
-def test_ticked_companies_are_asked_about_and_not_written_to_yet(
-    browser, session, team, cohort, join
+def test_ticked_companies_are_asked_about_first_and_they_alone_are_written_to(
+    browser, session, make, team, cohort, join
 ):
-    one, _two = join("One"), join("Two")
+    one, two = join("One"), join("Two")
+    one.responsible = make.colleague(one.organisation, "member", email="liv@example.org")
+    two.responsible = make.colleague(two.organisation, "member", email="per@example.org")
     browser.sign_in(team)
     ticked = {"ticked": "1", "companies": str(one.id)}
     page = browser.send("programmes.write_to_companies", ticked, id=cohort.id, expect=200)
@@ -202,6 +209,13 @@ def test_ticked_companies_are_asked_about_and_not_written_to_yet(
     assert not page.select(".errors")
     browser.send("programmes.write_to_companies", {"subject": "x"}, id=cohort.id, expect=422)
     assert mails(session) == []
+    letter = {"companies": str(one.id), "subject": "Your pitch", "text": "Ten minutes."}
+    browser.send("programmes.write_to_companies", letter, id=cohort.id)
+    assert mails(session) == [("liv@example.org", "Your pitch")]
+    make.ContactNote(organisation=one.organisation)
+    letter = {"subject": "How are you?", "text": "Call us."}
+    browser.fill("programmes.write_to_companies", letter, id=cohort.id, need="silent")
+    assert mails(session)[1:] == [("per@example.org", "How are you?")]
 
 
 def test_all_get_a_milestone_of_the_programme_once(browser, session, make, team, cohort, join):

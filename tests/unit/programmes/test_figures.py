@@ -1,7 +1,7 @@
 """When companies are asked for figures, what they type, and what registers know already."""
 
 from dataclasses import dataclass, replace
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 from hypothesis import given, settings
@@ -61,6 +61,20 @@ def test_each_time_is_asked_once_and_only_what_the_programme_plans():
     start = Asked(M.START, 0, date(2026, 1, 31))
     assert due(date(2026, 2, 1), earlier=[start]) is None
     assert due(date(2027, 12, 1), earlier=[start]) == (M.AFTERWARDS, 12)
+
+
+def test_in_a_long_programme_a_company_is_asked_each_year_and_in_no_quarter_between():
+    long, asked = replace(STAY, ends_on=date(2028, 6, 30)), []
+    for passed in range(3 * 365):
+        today = date(2026, 1, 1) + timedelta(days=passed)
+        if found := find_due(times_of_stay(long), [YEARLY], asked, today=today):
+            asked.append(Asked(found.moment, found.months, today))
+    assert asked == [
+        Asked(M.START, 0, date(2026, 1, 31)),
+        Asked(M.DURING, 12, date(2027, 1, 31)),
+        Asked(M.DURING, 24, date(2028, 1, 31)),
+        Asked(M.END, 0, date(2028, 6, 30)),
+    ]
 
 
 def test_a_company_that_was_entered_late_is_asked_about_its_first_day():

@@ -9,6 +9,7 @@ from openpyxl import load_workbook
 from sqlalchemy import select
 
 from portal.models import (
+    ApplicationState,
     CompanyFate,
     FigureMoment,
     FigureRequestState,
@@ -60,6 +61,13 @@ def cells(page, heading):
     ]
 
 
+def who_answered(page):
+    """Return each company of the list with what it says of its answer."""
+    rows = page.find("h2", string="Who answered").find_next("ul").select("li")
+    return [row.get_text(" ", strip=True) for row in rows]
+
+
+@pytest.mark.both_databases
 def test_the_portfolio_counts_those_who_answered_both_times(browser, tell, later, team, cohort):
     tell("Aa", 2, 5)
     tell("Bb", 4, None)
@@ -71,10 +79,39 @@ def test_the_portfolio_counts_those_who_answered_both_times(browser, tell, later
     assert change[1] == "2 of 3 companies: 5 → 5 jobs closed: 1, no answer both times: 1"
     assert "9 → 5" not in page.text
     assert cells(page, "At the end") == ["Employees", "5", "2.5", "2 of 3"]
+    assert who_answered(page) == ["Bb Not answered", "Aa Accepted", "Cc Closed down Accepted"]
     page = browser.get("programmes.cohort_figures", id=cohort.id, at="start-0")
     assert cells(page, "At the start") == ["Employees", "9", "3", "3 of 3"]
+    assert who_answered(page) == ["Aa Accepted", "Bb Accepted", "Cc Accepted"]
     whole = browser.get("programmes.programme_figures", id=cohort.programme_id)
     assert cells(whole, "From the start to now") == change
+
+
+def test_applicants_who_were_turned_down_stand_beside_the_companies_and_in_no_sum_of_theirs(
+    browser, make, tell, later, team, cohort, employees
+):
+    tell("Aa", 2, 5)
+    call = make.Call(cohort=cohort, programme=cohort.programme)
+    for of, jobs in ((call, (3, 4)), (call, (10, 7)), (make.Call(), (100, 200))):
+        refused = make.Application(call=of, sent=True, state=ApplicationState.UNSUCCESSFUL)
+        for year, value in enumerate(jobs, start=1):
+            day = date(2026 + year, 2, 1)
+            request = make.FigureRequest(
+                participation=None, application=refused, organisation=refused.organisation,
+                moment=M.AFTERWARDS, months=12 * year, as_of=day, due_on=day, figures=[employees],
+                state=S.ACCEPTED, answered_at=datetime(2026 + year, 2, 1, tzinfo=UTC),
+            )  # fmt: skip
+            make.FigureValue(request=request, figure=employees, hundredths=value * 100)
+    later(2028, 3, 1)
+    browser.sign_in(team)
+    for endpoint, id in (("cohort_figures", cohort.id), ("programme_figures", cohort.programme_id)):
+        page = browser.get(f"programmes.{endpoint}", id=id)
+        assert page.select("thead th")[2].text == "Turned down, to compare"
+        assert cells(page, "From the start to now") == [
+            "Employees", "1 of 1 companies: 2 → 5 jobs", "2 of 2 companies: 13 → 11 jobs",
+        ]  # fmt: skip
+        assert cells(page, "At the end") == ["Employees", "5", "5", "1 of 1"]
+        assert who_answered(page) == ["Aa Accepted"]
 
 
 def test_what_a_register_says_of_a_company_that_was_sold_is_in_no_sum(

@@ -2,9 +2,10 @@
 
 from datetime import UTC, date, datetime
 
+import pytest
 from sqlalchemy import select
 
-from portal.models import CompanyFate, FigureRequest, FigureRequestState
+from portal.models import CompanyFate, FigureRequest, FigureRequestState, FigureValue
 from tests.feature.programmes.figures.asking import accounts, newest_link, record, told
 from tests.feature.programmes.records import mails
 
@@ -24,6 +25,18 @@ def test_what_registers_know_stands_there_and_is_only_confirmed(
     assert told(session) == [
         ("employees", 1, 1200, "register"), ("turnover", 1, 130_000_000, "company"),
     ]  # fmt: skip
+
+
+def test_the_accounts_of_the_year_stand_there_and_are_only_confirmed(
+    browser, session, company, link
+):
+    session.add(accounts(company, datetime(2026, 3, 1, tzinfo=UTC), turnover=1_200_000))
+    page = browser.get("figures.answer", token=link)
+    assert page.select_one("#figure_turnover")["value"] == "1,200,000"
+    assert "1,200,000 (Regnskapsregisteret 2025)" in page.text
+    browser.fill("figures.answer", {}, token=link)
+    assert told(session) == [("turnover", 1, 120_000_000, "register")]
+    assert session.scalar(select(FigureValue.source_note)) == "Regnskapsregisteret 2026-03-01: 2025"
 
 
 def test_what_registers_know_is_no_answer_of_a_company_that_was_sold(
@@ -49,6 +62,7 @@ def test_the_same_as_before_is_what_the_company_told_and_not_what_a_register_say
     assert "The register says 12" in page.text
 
 
+@pytest.mark.both_databases
 def test_a_silent_company_is_followed_in_registers_but_nobody_who_trades_alone(
     session, make, later, company, asked, come_round, cohort
 ):
@@ -73,6 +87,27 @@ def test_a_silent_company_is_followed_in_registers_but_nobody_who_trades_alone(
     ).all()
     assert [each.state for each in newer] == [STATES.ACCEPTED, STATES.WAIVED]
     assert [to for to, _subject in mails(session)[letters:] if "nordlys" in to] == []
+
+
+@pytest.mark.parametrize("given_up", [False, True])
+def test_who_answers_no_more_is_followed_in_registers_until_five_years_after_the_programme(
+    session, later, company, asked, come_round, given_up
+):
+    if given_up:
+        asked.fate, asked.state = CompanyFate.UNREACHABLE, STATES.ACCEPTED
+        asked.answered_at = datetime(2026, 3, 2, tzinfo=UTC)
+    known = record(company, None)
+    session.add(known)
+    for jobs, year in enumerate(range(2026, 2033), start=20):
+        known.employees, known.asked_at = jobs, datetime(year, 8, 20, tzinfo=UTC)
+        for day in ((8, 31), (9, 28)):  # three weeks to answer, and one more
+            later(year, *day)
+            come_round()
+    found = select(FigureRequest.as_of, FigureValue.hundredths).join(FigureRequest.values)
+    assert [(day.year, value) for day, value in session.execute(found.order_by("as_of"))] == [
+        (2026, 2000), (2027, 2100), (2028, 2200), (2029, 2300), (2030, 2400), (2031, 2500),
+    ]  # fmt: skip
+    assert {source for *_value, source in told(session)} == {"register"}
 
 
 def test_who_answers_late_reads_where_a_figure_comes_from_that_was_looked_up(
