@@ -7,7 +7,8 @@ from datetime import date, datetime, timedelta
 from typing import Any, Self
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, case, func, or_, select
+from sqlalchemy import ColumnElement, Select, case, exists, func, or_, select
+from sqlalchemy.orm import aliased
 
 from portal.core.wording import Bilingual
 from portal.extensions import db
@@ -50,6 +51,7 @@ SIZE = 20
 #: Milestones are shown so long before their day.
 AHEAD = timedelta(weeks=4)
 NEEDS = "any"
+Newcomer = aliased(Participation)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -193,6 +195,9 @@ def causes(row: Any, needs: Collection[Need]) -> Iterator[Cause]:
 
 def select_companies(*, actor: Actor) -> Select[*tuple[Any, ...]]:
     """Select companies with what their latest signs are, what they owe and their mentor hours."""
+    newcomers = exists().where(
+        Newcomer.cohort_id == Cohort.id, Newcomer.state == ParticipationState.ONBOARDING
+    )
     return (
         Participation.visible_to(actor)
         .join(Participation.organisation)
@@ -206,7 +211,7 @@ def select_companies(*, actor: Actor) -> Select[*tuple[Any, ...]]:
             Programme.name_en, Programme.name_nb, Cohort.id.label("cohort_id"),
             Cohort.name_en.label("cohort_en"),
             Cohort.name_nb.label("cohort_nb"),
-            Cohort.starts_on, Cohort.state.label("cohort_state"),
+            Cohort.starts_on, Cohort.state.label("cohort_state"), newcomers.label("newcomers"),
             *(latest(found).label(sign.name) for sign, found in signs(actor).items()),
             first_day_owed().label("figures_due_on"),
             closed_since().label("closed_on"),
@@ -256,6 +261,7 @@ def followed_company(row: Any, milestones: Sequence[OpenMilestone]) -> FollowedC
         cohort_name=Bilingual.of(row, "cohort"),
         cohort_state=row.cohort_state,
         cohort_starts_on=row.starts_on,
+        cohort_has_newcomers=row.newcomers,
         signs=days,
         figures_due_on=row.figures_due_on,
         closed_on=row.closed_on,

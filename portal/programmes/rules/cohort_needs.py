@@ -54,7 +54,8 @@ class FollowedCompany:
 
     `signs` are the latest day of each kind. `figures_due_on` is the first day by which figures are
     owed; `hours_used` and `hours_agreed` are those with its mentors. `closed_on` is since when its
-    figures or the register say that it is closed or bankrupt.
+    figures or the register say that it is closed or bankrupt. `cohort_has_newcomers` while any
+    company of its cohort has not begun, on whichever page of the list that one stands.
     """
 
     id: UUID
@@ -69,6 +70,7 @@ class FollowedCompany:
     cohort_name: Bilingual | None = None
     cohort_state: CohortState = CohortState.RUNNING
     cohort_starts_on: date
+    cohort_has_newcomers: bool = False
     signs: Sequence[tuple[Sign, date]] = ()
     figures_due_on: date | None = None
     closed_on: date | None = None

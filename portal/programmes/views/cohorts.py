@@ -75,6 +75,7 @@ def followed_companies(
         cohort=cohort,
         chosen=chosen,
         page=company_queries.lines(cohort, chosen, mark, actor=actor, now=now),
+        mark=mark,
         needs=Need,
         states=ParticipationState,
         coming=coming,

@@ -2,6 +2,7 @@
 
 from datetime import date
 from random import Random
+from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
@@ -100,6 +101,9 @@ def test_the_list_is_paged_in_the_order_of_need_and_files_have_all(
         link = page.select_one("a[rel=next]")
         page = browser.open("GET", link["href"]) if link else page
     assert shown == whole
+    [onward] = parse_qs(urlsplit(page.select_one("a[href*='/talks/new']")["href"]).query)["next"]
+    after_a_talk = browser.open("GET", onward)
+    assert [each.select_one("a").text for each in after_a_talk.select("tbody th")] == whole[40:]
     back = browser.open("GET", page.select_one("a[rel=prev]")["href"])
     assert [each.select_one("a").text for each in back.select("tbody th")] == whole[20:40]
     form = browser.get("programmes.write_to_companies", id=cohort.id, need="any")

@@ -20,6 +20,7 @@ def lines(page):
     return {row.select_one("a, strong").text: row.select_one(".when").text for row in rows}
 
 
+@pytest.mark.both_databases
 def test_a_company_begins_when_nothing_is_missing(browser, make, team, cohort, place, founder):
     browser.sign_in(team)
     programme = {"id": cohort.programme_id}
@@ -121,6 +122,20 @@ def test_all_who_are_ready_begin_at_once(browser, make, team, cohort, place, fou
     assert place.state is ParticipationState.ACTIVE
     assert owing.state is ParticipationState.ONBOARDING
     assert "missing at 1 more" in browser.get("programmes.cohort", id=cohort.id).text
+
+
+def test_who_is_ready_begins_from_the_first_page_also_when_it_stands_on_a_later_one(
+    browser, make, team, cohort, place
+):
+    place.organisation.display_name = "Øya"
+    for _company in range(20):
+        busy = make.Participation(cohort=cohort, state=ParticipationState.ACTIVE)
+        make.Milestone(participation=busy, state="missed")
+    browser.sign_in(team)
+    assert "Øya" not in browser.get("programmes.cohort", id=cohort.id).text
+    browser.press("programmes.cohort", "Let those begin who are ready", id=cohort.id)
+    assert place.state is ParticipationState.ACTIVE
+    assert "Let those begin" not in browser.get("programmes.cohort", id=cohort.id).text
 
 
 def test_nobody_owes_figures_that_the_programme_does_not_ask_for(
