@@ -30,6 +30,7 @@ from portal.models import (
     Organisation,
     Participation,
     ParticipationState,
+    requested_figure,
 )
 from tests import factories
 from tests.bench.browsers import sign_in
@@ -44,13 +45,15 @@ COMPANIES, QUARTER = 200, timedelta(days=91)
 
 
 def pages(known: Mapping[str, str]) -> list[Page]:
-    """Return the page of the cohort, whole and narrowed, and its manager's desk."""
+    """Return the page of the cohort, whole and narrowed, its figures, and its manager's desk."""
     path, cookie = f"/programmes/cohorts/{known['cohort']}", known["cookie"]
     return [
         Page(name="cohort", endpoint="programmes.cohort", path=path, cookie=cookie,
              times=SIGNED_IN),
         Page(name="cohort, the silent", endpoint="programmes.cohort", path=f"{path}?need=silent",
              cookie=cookie, times=SIGNED_IN),
+        Page(name="portfolio", endpoint="programmes.cohort_figures", cookie=cookie,
+             path=f"/programmes/manage/cohorts/{known['cohort']}/figures", times=SIGNED_IN),
         Page(name="manager's desk", endpoint="site.desk", path="/desk", cookie=cookie,
              statements=ON_A_DESK, times=SIGNED_IN),
     ]  # fmt: skip
@@ -120,10 +123,14 @@ def poured(known: Mapping[str, UUID], size: int) -> dict[Any, list[dict[str, Any
         FigureRequest.__table__: [
             base | {"id": id, "organisation_id": firm, "participation_id": place,
                     "moment": FigureMoment.DURING, "as_of": day - ago, "due_on": day - ago,
+                    "months": 3 * (size // COMPANIES - ago // QUARTER),
                     "answered_at": base["created_at"] - ago,
                     "state": FigureRequestState.ACCEPTED if ago else FigureRequestState.ANSWERED,
                     "accepted_at": now - ago if ago else None}
             for id, (_n, firm, place), ago in asked
+        ],
+        requested_figure: [
+            {"request_id": id, "figure_id": known["figure"]} for id, _firm, _ago in asked
         ],
         FigureValue.__table__: [
             base | {"id": uuid7(), "request_id": id, "figure_id": known["figure"],

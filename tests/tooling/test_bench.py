@@ -7,8 +7,10 @@ from sqlalchemy.orm import Session
 from portal.extensions import db
 from portal.models import SearchDocument
 from portal.search.index import rebuild
+from tests.bench import cohort
 from tests.bench.pages import pages
 from tests.bench.seeding import seed
+from tests.support.statements import recorded_statements
 
 
 @pytest.fixture
@@ -27,6 +29,19 @@ def test_every_page_opens_and_is_full(app, known):
                   "news article": "Aa mine", "event": "The great fair",
                   "delegates, a filter": "Delegate 000036"}  # fmt: skip
         assert wanted.get(page.name, "") in answer.text, page.name
+
+
+def test_a_cohort_of_200_with_five_years_of_figures_opens_within_the_statements_allowed(app):
+    client, shown = app.test_client(use_cookies=False), {}
+    for page in cohort.pages(cohort.seed(app, 4000)):
+        with recorded_statements() as statements:
+            answer = client.get(page.path, headers={"Cookie": f"portal={page.cookie}"})
+        assert answer.status_code == 200, page.name
+        assert len(statements) <= page.statements, page.name
+        shown[page.name] = answer.text
+    assert "200 of 200 companies: 600 → 600 jobs" in shown["portfolio"]
+    assert "<h2>60 months after the start</h2>" in shown["portfolio"]
+    assert "150 more stand in the file." in shown["portfolio"]
 
 
 def index(app):
