@@ -4,7 +4,7 @@ from datetime import UTC, date, datetime, timedelta, timezone
 from uuid import UUID
 
 import pytest
-from sqlalchemy import delete, select, update
+from sqlalchemy import delete, insert, select, update
 from sqlalchemy.exc import DatabaseError, IntegrityError, StatementError
 
 from portal import models
@@ -28,6 +28,19 @@ def one_of_everything(make):
     make.Affiliation()
     make.StaffGrant()
     make.questions(application.call)
+
+
+@pytest.fixture
+def followed(make):
+    """One row in each table of a company that is followed in its cohort."""
+    place = make.Participation()
+    programme = place.cohort.programme
+    figure = make.PlannedFigure(programme=programme).figure
+    make.FigureValue(request=make.FigureRequest(participation=place), figure=figure)
+    make.MentorSession(mentor=make.Mentoring(participation=place).mentor)
+    make.Attendance(session_id=make.CohortSession(cohort=place.cohort).id, participation=place)
+    make.MilestoneTemplate(programme_id=programme.id)
+    return place
 
 
 #: Which values of which table are refused, and the name of the promise that they break.
@@ -69,12 +82,23 @@ BROKEN_PROMISES = [
     (models.Offer, {"state": "declined"}, "answered_iff_over"),
     (models.Offer, {"accepted_name": "Kari"}, "name_iff_accepted"),
     (models.Participation, {"left_on": date(2030, 1, 1)}, "left_iff_over"),
+    (models.Participation, {"state": "finished"}, "left_iff_over"),
+    (models.MilestoneTemplate, {"days_after": -1}, "days_sensible"),
+    (models.CohortSession, {"minutes": 0}, "minutes_sensible"),
+    (models.FigureRequest, {"participation_id": None}, "of_one_company"),
+    (models.FigureRequest, {"state": "accepted"}, "answered_when"),
+    (models.Mentor, {"hours_a_month": -1}, "hours_sensible"),
+    (models.Mentor, {"away_from": date(2021, 1, 1), "away_until": DAY}, "back_after_leaving"),
+    (models.Mentoring, {"hours": 0}, "hours_sensible"),
+    (models.Mentoring, {"ended_on": DAY}, "ends_after_start"),
+    (models.MentorSession, {"minutes": 0}, "minutes_sensible"),
+    (models.MentorSession, {"state": "booked"}, "free_iff_nobodys"),
     (models.Milestone, {"assessed_at": NOON}, "assessed_iff_achieved"),
     (models.Affiliation, {"person_id": UUID(int=0)}, "(?i)foreign key"),
 ]
 
 
-def test_the_tables_refuse_what_breaks_a_promise(one_of_everything, session, subtests):
+def test_the_tables_refuse_what_breaks_a_promise(one_of_everything, followed, session, subtests):
     session.commit()
     for table, values, name in BROKEN_PROMISES:
         with subtests.test(table=table.__name__, values=values):
@@ -135,6 +159,35 @@ def test_nobody_approves_what_they_prepared(one_of_everything, session):
 def test_there_is_only(make, again):
     with pytest.raises(IntegrityError, match="(?i)unique"):
         again(make)
+
+
+#: Of which tables a second row that says the same is refused.
+SAID_ONCE = [
+    models.PlannedFigure,
+    models.FigureRequest,
+    models.FigureValue,
+    models.Mentor,
+    models.Mentoring,
+    models.Attendance,
+    models.StartCheck,
+]
+
+
+def test_nothing_is_put_down_twice_of_a_company_that_is_followed(make, followed, session, subtests):
+    owed = make.StartRequirement(programme_id=followed.cohort.programme_id)
+    ticked = {"checked_at": NOON, "checked_by_id": make.Person().id}
+    session.add(models.StartCheck(participation_id=followed.id, requirement=owed, **ticked))
+    refused = make.Application()
+    make.FigureRequest(participation=None, application=refused, organisation=refused.organisation)
+    session.commit()
+    for table in (model.__table__ for model in SAID_ONCE):
+        rows = session.execute(select(table)).mappings().all()
+        assert rows, table.name
+        for row in rows:
+            with subtests.test(table.name):
+                with pytest.raises(IntegrityError, match="(?i)unique"):
+                    session.connection().execute(insert(table).values({**row, "id": UUID(int=1)}))
+                session.rollback()
 
 
 def pair(make):

@@ -65,6 +65,7 @@ def applicant(make, call, state, **more):
     return make.Application(call=call, organisation=make.Organisation(), state=state, **more)
 
 
+@pytest.mark.both_databases
 def test_what_is_open_is_named_and_settled_on_one_page(
     browser, session, make, team, cohort, call, active, starting, offer
 ):
@@ -106,6 +107,7 @@ def test_who_is_in_a_cohort_that_is_completed_late_was_there_to_its_last_day(
     assert {active.left_on, starting.left_on} == {cohort.ends_on}
 
 
+@pytest.mark.both_databases
 def test_a_cohort_does_not_end_past_its_page_while_something_is_open(browser, team, cohort, active):
     browser.sign_in(team)
     page = browser.send("programmes.move_cohort", id=cohort.id, move="complete", expect=409)

@@ -3,6 +3,7 @@
 import re
 from datetime import UTC, date, datetime
 
+import pytest
 from sqlalchemy import select
 
 from portal.members.privacy.retention import rule
@@ -25,6 +26,7 @@ from tests.feature.programmes.records import actions, mails
 STATES = FigureRequestState
 
 
+@pytest.mark.both_databases
 def test_the_worker_asks_once_when_the_day_comes(session, asked, come_round, founder):
     come_round()
     [found] = session.scalars(select(FigureRequest)).all()
@@ -36,6 +38,7 @@ def test_the_worker_asks_once_when_the_day_comes(session, asked, come_round, fou
     assert "If nothing has changed" not in told_nothing_yet
 
 
+@pytest.mark.both_databases
 def test_opening_the_link_changes_nothing_and_blank_is_not_zero(browser, session, asked, link):
     version = asked.version
     page = browser.get("figures.answer", token=link)
@@ -142,6 +145,7 @@ def test_the_same_as_before_leaves_empty_what_nobody_answered(
     assert "that is 0" not in page.text
 
 
+@pytest.mark.both_databases
 def test_sent_twice_it_is_told_once_and_a_colleague_does_not_overwrite_it(
     browser, session, asked, link
 ):
@@ -199,6 +203,7 @@ def test_an_old_link_says_who_is_asked_now_and_opens_for_colleagues_who_sign_in(
     assert asked.state is STATES.ANSWERED
 
 
+@pytest.mark.both_databases
 def test_reminders_end_with_the_answer(browser, session, later, come_round, link, founder):
     later(2026, 3, 16)
     come_round()

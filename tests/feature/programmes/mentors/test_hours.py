@@ -153,6 +153,7 @@ def test_who_comes_second_keeps_the_topic_and_books_another_hour(
     assert (other.participation_id, other.topic) == (rival.id, "Prices abroad")
 
 
+@pytest.mark.both_databases
 def test_a_company_has_one_time_at_once_whoever_the_mentor_is(
     browser, make, session, booked, founder
 ):
@@ -171,6 +172,7 @@ def test_who_has_left_books_nothing(browser, free, place, founder):
     browser.get("mentors.book", id=free.id, expect=404)
 
 
+@pytest.mark.both_databases
 def test_who_cancels_leaves_the_old_row_and_a_free_one(
     browser, session, booked, founder, ola, make
 ):

@@ -82,6 +82,7 @@ def test_nobody_is_chosen_by_nothing(browser, mentor, place, team):
     assert "Choose a mentor." in page.text
 
 
+@pytest.mark.both_databases
 def test_a_mentor_sees_their_company_and_nothing_else(
     browser, make, mentoring, place, cohort, ola, founder
 ):

@@ -22,6 +22,7 @@ def used(browser, mentoring):
     return browser.get("mentors.mentoring", id=mentoring.id).select_one(".stat strong").text
 
 
+@pytest.mark.both_databases
 def test_hours_count_as_used_when_both_sides_say_that_they_met(
     browser, session, met, mentoring, ola, founder
 ):
@@ -125,6 +126,7 @@ def test_nothing_is_said_of_a_time_that_has_not_begun(browser, met, ola, founder
     assert met.state is SessionState.BOOKED
 
 
+@pytest.mark.both_databases
 def test_what_was_agreed_becomes_milestones_once(browser, session, met, place, ola, founder):
     browser.sign_in(ola)
     agreed = {"outcome": "held", "agreed": "- Call ten shops\n\n* Write a price list"}
