@@ -6,7 +6,6 @@ Asked each quarter, 800 are one year and 4,000 are five. Staff have read all but
 from collections.abc import Mapping
 from datetime import timedelta
 from typing import Any
-from uuid import UUID
 
 from flask import Flask
 from sqlalchemy.orm import Session
@@ -41,7 +40,7 @@ from tests.bench.seeding.members import organisation
 from tests.bench.seeding.pouring import pour
 from tests.support.databases import refresh_statistics
 
-COMPANIES, QUARTER = 200, timedelta(days=91)
+COMPANIES, FIGURES, QUARTER = 200, 5, timedelta(days=91)
 
 
 def pages(known: Mapping[str, str]) -> list[Page]:
@@ -69,8 +68,8 @@ def seed(app: Flask, size: int) -> dict[str, str]:
         cohort = factories.Cohort(
             manager=staff, state=CohortState.RUNNING, capacity=COMPANIES, starts_on=starts
         )
-        figure = factories.Figure()
-        known = {"cohort": cohort.id, "staff": staff.id, "figure": figure.id}
+        figures = [figure.id for figure in factories.Figure.create_batch(FIGURES)]
+        known = {"cohort": cohort.id, "staff": staff.id, "figures": figures}
         session.commit()
     with app.app_context(), db.engine.connect() as connection:
         hurry(connection)
@@ -82,7 +81,7 @@ def seed(app: Flask, size: int) -> dict[str, str]:
     return {"cohort": str(known["cohort"]), "cookie": browser.cookie}
 
 
-def poured(known: Mapping[str, UUID], size: int) -> dict[Any, list[dict[str, Any]]]:
+def poured(known: Mapping[str, Any], size: int) -> dict[Any, list[dict[str, Any]]]:
     """Return the rows of each table, in the order in which they are put in."""
     now = clock.now()
     base: dict[str, Any] = {"created_at": now - timedelta(days=200), "version": 1}
@@ -130,11 +129,12 @@ def poured(known: Mapping[str, UUID], size: int) -> dict[Any, list[dict[str, Any
             for id, (_n, firm, place), ago in asked
         ],
         requested_figure: [
-            {"request_id": id, "figure_id": known["figure"]} for id, _firm, _ago in asked
+            {"request_id": id, "figure_id": figure}
+            for id, _firm, _ago in asked for figure in known["figures"]
         ],
         FigureValue.__table__: [
-            base | {"id": uuid7(), "request_id": id, "figure_id": known["figure"],
+            base | {"id": uuid7(), "request_id": id, "figure_id": figure,
                     "hundredths": 300, "source": FigureSource.COMPANY}
-            for id, _firm, _ago in asked
+            for id, _firm, _ago in asked for figure in known["figures"]
         ],
     }  # fmt: skip

@@ -77,7 +77,7 @@ class FigureRow:
 
 @dataclass(frozen=True)
 class Portfolio:
-    """Every request of a cohort or a programme, with what was told, by figure."""
+    """Every request of a cohort or a programme, with what was told, by figure and request."""
 
     figures: Sequence[Figure]
     requests: Sequence[Any]
@@ -113,33 +113,28 @@ class Portfolio:
 
     def rows(self, time: Time | None) -> Sequence[FigureRow]:
         """Return every figure with what the companies add up to."""
-        compared = [row for row in self.requests if row.application_id]
+        companies = by_company(self.taking_part)
+        compared = by_company(row for row in self.requests if row.application_id)
         asked = self.at(time)
         return [
             FigureRow(
                 figure=figure,
-                change=self.compare(self.taking_part, figure),
+                change=self.compare(companies, figure),
                 turned_down=self.compare(compared, figure),
                 totals=add_up(self.answers(asked, figure), figure.total),
             )
             for figure in self.figures
         ]
 
-    def compare(self, requests: Iterable[Any], figure: Figure) -> Change:
+    def compare(self, companies: Iterable[Sequence[Any]], figure: Figure) -> Change:
         """Compare the start with now, each company by itself, in however many cohorts it was."""
-        companies = defaultdict(list)
-        for row in that_count(requests, figure):
-            companies[row.organisation_id].append(row)
-        answers = [self.answers(rows, figure) for rows in companies.values()]
+        answers = [self.answers(that_count(rows, figure), figure) for rows in companies]
         return compare_start_and_now([each for each in answers if each], figure.total)
 
     def answers(self, requests: Iterable[Any], figure: Figure) -> Sequence[FigureAnswer]:
         """Return what became of a figure in some requests that asked for it."""
-        return [
-            self.answer(row, self.values[row.id][figure.id])
-            for row in requests
-            if figure.id in self.values.get(row.id, ())
-        ]
+        told = self.values[figure.id]
+        return [self.answer(row, value) for row in requests if (value := told.get(row.id))]
 
     def answer(self, row: Any, value: Value) -> FigureAnswer:
         """Return what counts of an answer: nothing while the company is asked about it.
@@ -156,18 +151,29 @@ class Portfolio:
         )
 
 
+def by_company(requests: Iterable[Any]) -> Sequence[Sequence[Any]]:
+    """Return the requests of each company."""
+    companies = defaultdict(list)
+    for row in requests:
+        companies[row.organisation_id].append(row)
+    return list(companies.values())
+
+
 def that_count(requests: Iterable[Any], figure: Figure) -> Iterator[Any]:
     """Yield which of some requests, in order of time, tell something new of a figure.
 
     What adds up would count twice where two cohorts ask a company about the same months, as the
     first request of a later cohort does: those of the cohort that it came to last count.
     """
+    if figure.total is FigureTotal.LATEST:
+        yield from requests
+        return
     newest: dict[UUID, UUID | None] = {}
     for row in requests:
         place = newest.get(row.organisation_id, row.participation_id)
         if row.moment is FigureMoment.START:
             newest[row.organisation_id] = row.participation_id
-        if row.participation_id == place or figure.total is FigureTotal.LATEST:
+        if row.participation_id == place:
             yield row
 
 
@@ -193,12 +199,13 @@ def portfolio(scope: Scope, *, today: date, actor: Actor) -> Portfolio:
     found = db.session.execute(requests).all()
     if len(found) > MOST:
         raise Refused(TOO_MANY)
-    told = values_by_request(asked)
-    return Portfolio(figures_in(told), found, told, today)
+    told = values_by_figure(asked)
+    figures = db.session.scalars(select(Figure).where(Figure.id.in_(told)).order_by(Figure.id))
+    return Portfolio(figures.all(), found, told, today)
 
 
-def values_by_request(asked: ColumnElement[bool]) -> Mapping[UUID, Mapping[UUID, Value]]:
-    """Return what counts of each figure that was asked for, by request and figure."""
+def values_by_figure(asked: ColumnElement[bool]) -> Mapping[UUID, Mapping[UUID, Value]]:
+    """Return what counts of each figure that was asked for, by figure and request."""
     values = (
         select(
             requested_figure.c.request_id, requested_figure.c.figure_id, FigureValue.hundredths,
@@ -216,10 +223,9 @@ def values_by_request(asked: ColumnElement[bool]) -> Mapping[UUID, Mapping[UUID,
         .order_by(FigureValue.number)
     )  # fmt: skip
     told: dict[UUID, dict[UUID, Value]] = defaultdict(dict)
-    for row in db.session.execute(values):
-        of_register = row.source is FigureSource.REGISTER
-        accounts = accounts_year(row.source_note) if of_register else ""
-        told[row.request_id][row.figure_id] = Value(row.hundredths, row.source, accounts)
+    for request_id, figure_id, hundredths, source, note in db.session.execute(values):
+        accounts = accounts_year(note) if source is FigureSource.REGISTER else ""
+        told[figure_id][request_id] = Value(hundredths, source, accounts)
     return told
 
 
@@ -238,10 +244,3 @@ def select_applications(scope: Scope) -> ScalarSelect[UUID]:
         Call.cohort_id == scope.id if isinstance(scope, Cohort) else Call.programme_id == scope.id
     )
     return select(Application.id).where(Application.call_id.in_(calls)).scalar_subquery()
-
-
-def figures_in(told: Mapping[UUID, Mapping[UUID, Value]]) -> Sequence[Figure]:
-    """Return the figures that were asked for."""
-    asked = {figure_id for values in told.values() for figure_id in values}
-    found = select(Figure).order_by(Figure.id)
-    return [each for each in db.session.scalars(found) if each.id in asked]

@@ -102,8 +102,7 @@ def rows_of(found: Portfolio) -> Iterator[Sequence[Any]]:
         _("How the company is"), *names, _("From public registers"),
     ]  # fmt: skip
     for row in found.requests:
-        values = found.values.get(row.id, {})
-        known = [values.get(figure.id) for figure in found.figures]
+        known = [found.values[figure.id].get(row.id) for figure in found.figures]
         registers = [
             name
             for name, value in zip(names, known, strict=True)
