@@ -11,6 +11,7 @@ from portal.members.privacy import retention_runs
 from portal.members.privacy.retention import rule as rule_retention
 from portal.members.privacy.retention import rules as rules_retention
 from portal.models import (
+    ContactNote,
     EnquiryState,
     FigureRequest,
     FigureValue,
@@ -24,6 +25,7 @@ from portal.models import (
     Person,
     RetentionRun,
     RunState,
+    SessionState,
     Throttle,
     UnconfirmedRegistration,
 )
@@ -37,7 +39,7 @@ RULES = {
     "sign_in_links": True, "address_claims": True, "used_answers": True, "throttles": True,
     "letters": True, "work": True, "imports": True, "copies": True, "dormant": False,
     "dormant_unanswered": False, "guests": True, "event_links": True,
-    "unsent_forms": True, "programme_applications": True,
+    "unsent_forms": True, "programme_applications": True, "mentor_notes": False,
 }  # fmt: skip
 
 
@@ -237,6 +239,30 @@ def test_the_command_counts_and_clears_only_when_told_to(app, session, make):
     args = ["members", "retention", "--clear", "--rule", "sessions"]
     assert "       1  sessions" in app.test_cli_runner().invoke(args=args).output
     assert how_many(session, LoginSession) == 0
+
+
+def test_notes_of_talks_and_of_mentors_go_after_five_years_and_the_hours_stay(
+    app, admin, session, make
+):
+    for days in (1830, 1820):  # five years are 1,826 or 1,827 days; both were noted today
+        make.ContactNote(held_on=ago(days).date(), text=f"{days} days ago")
+    words = {"notes": "Prices.", "agreed": "Call ten shops", "staff_notes": "Short of money."}
+    held = {"mentor": make.Mentor(), "participation": make.Participation(), "minutes": 90}
+    *old, young = (
+        make.MentorSession(starts_at=ago(days), state=SessionState.HELD, **held, **written)
+        for days, written in (
+            *((1830 + n, {key: words[key]}) for n, key in enumerate(words)), (1840, {}),
+            (1820, words),
+        )
+    )  # fmt: skip
+    rules = ("contact_notes", "mentor_notes")
+    assert clear(app, admin, session, *rules) == {"contact_notes": (1, 1), "mentor_notes": (3, 3)}
+    assert only(session, ContactNote).text == "1820 days ago"
+    assert {(row.notes, row.agreed, row.staff_notes, row.minutes) for row in old} == {
+        ("", "", "", 90)
+    }
+    assert {key: getattr(young, key) for key in words} == words
+    assert clear(app, admin, session, *rules) == {"contact_notes": (0, 0), "mentor_notes": (0, 0)}
 
 
 def test_figures_and_lists_of_companies_go_after_ten_years_and_totals_stay(

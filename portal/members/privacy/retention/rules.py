@@ -52,6 +52,7 @@ from portal.models import (
     MemberImport,
     MembershipApplication,
     MembershipEnquiry,
+    MentorSession,
     OneTimeToken,
     OutgoingMail,
     PersonalExport,
@@ -92,7 +93,8 @@ FOLLOWED = N_(
     "So long it is followed how companies grow, and whoever paid for it may check (GDPR, article 5"
     " no. 1 e)."
 )
-TEN_YEARS = 10 * YEAR + 3 * DAY
+FOLLOWED_AFTER = N_("So long companies are followed after a programme (GDPR, article 5 no. 1 e).")
+FIVE_YEARS, TEN_YEARS = 5 * YEAR + 2 * DAY, 10 * YEAR + 3 * DAY
 
 
 def remove_aid(keys: Sequence[UUID], *, now: datetime) -> None:
@@ -130,9 +132,25 @@ RULES = (
         key="contact_notes",
         label=N_("Notes of talks with organisations"),
         after=N_("5 years after the talk"),
-        because=N_("So long companies are followed after a programme (GDPR, article 5 no. 1 e)."),
-        due=due(ContactNote.id, when=older(ContactNote.created_at, than=5 * YEAR)),
+        because=FOLLOWED_AFTER,
+        due=due(ContactNote.id, when=lambda now: ContactNote.held_on < (now - FIVE_YEARS).date()),
         clear=remove(ContactNote.id),
+    ),
+    Rule(
+        key="mentor_notes",
+        label=N_("Notes of times with mentors, and what was agreed there"),
+        after=N_("5 years after they met. The hours stay"),
+        because=FOLLOWED_AFTER,
+        due=due(
+            MentorSession.id,
+            or_(
+                MentorSession.notes != "",
+                MentorSession.agreed != "",
+                MentorSession.staff_notes != "",
+            ),
+            when=older(MentorSession.starts_at, than=FIVE_YEARS),
+        ),
+        clear=empty(MentorSession.id, notes="", agreed="", staff_notes=""),
     ),
     Rule(
         key="aid",
