@@ -11,6 +11,7 @@ from portal.core.wording import N_
 from portal.models import (
     AidKind,
     ApplicationState,
+    CompanyFate,
     FigureRequestState,
     FunderReport,
     MilestoneState,
@@ -131,7 +132,6 @@ STATES: Mapping[str, type[Word]] = {
     "application_state": ApplicationState,
     "participation_state": ParticipationState,
     "milestone_state": MilestoneState,
-    "figure_state": FigureRequestState,
 }
 #: The page of the record behind a line of each list.
 PAGES: Mapping[str, str] = {
@@ -147,6 +147,7 @@ PAGES: Mapping[str, str] = {
 MONEY = frozenset({"euro", "kroner", "budget", "spent"})
 WORDS: Mapping[str, Mapping[str, str]] = {
     "confirmed_by": {"both": N_("Both sides"), "one": N_("One side or none")},
+    "figure_state": {word.value: word.label for word in (*FigureRequestState, *CompanyFate)},
     "which_report": {"last": N_("Last report"), "now": N_("Now")},
 }
 NO_COMPANIES = N_("No companies yet.")

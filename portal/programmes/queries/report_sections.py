@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
+from operator import attrgetter
 from typing import Any
 from uuid import UUID
 from zoneinfo import ZoneInfo
@@ -23,6 +24,7 @@ from portal.models import (
     BudgetLine,
     Call,
     Cohort,
+    CompanyFate,
     Expense,
     FigureRequest,
     FigureRequestState,
@@ -39,11 +41,12 @@ from portal.models import (
 )
 from portal.platform import language
 from portal.platform.exchange_rates import KRONER
-from portal.programmes.queries.figure_requests import UNANSWERED
 from portal.programmes.rules.cohorts import UNSETTLED
 from portal.programmes.rules.funder_reports import ReportNumber, ReportSection
 
 Rows = Sequence[Row[*tuple[Any, ...]]]
+#: That a company is no more is an answer, wherever we learned it.
+GONE = (CompanyFate.SOLD, CompanyFate.CLOSED)
 #: Numbers that are counted by state: which states belong to each part of a total.
 PARTS: Mapping[str, Mapping[str, Collection[Word]]] = {
     "selection.sent": {
@@ -55,7 +58,9 @@ PARTS: Mapping[str, Mapping[str, Collection[Word]]] = {
         },
     },
     "milestones.due": {"milestones.achieved": {MilestoneState.ACHIEVED}},
-    "answers.asked": {"answers.answered": set(FigureRequestState).difference(UNANSWERED)},
+    "answers.asked": {
+        "answers.answered": {FigureRequestState.ANSWERED, FigureRequestState.ACCEPTED, *GONE},
+    },
 }  # fmt: skip
 
 #: How a place can end.
@@ -364,7 +369,7 @@ def answers(programme: Programme, period: Period) -> ReportSection:
     found = db.session.execute(
         select(
             FigureRequest.id, FigureRequest.organisation_id, Organisation.display_name,
-            FigureRequest.as_of, FigureRequest.state,
+            FigureRequest.as_of, FigureRequest.state, FigureRequest.fate,
         )
         .join(FigureRequest.organisation)
         .join(FigureRequest.participation)
@@ -373,20 +378,31 @@ def answers(programme: Programme, period: Period) -> ReportSection:
         .where(FigureRequest.due_on.between(period.from_on, period.to_on))
         .order_by(FigureRequest.as_of, Organisation.name_key)
     ).all()  # fmt: skip
-    numbers = count_by_state("answers.asked", found)
-    rows = [(row.display_name, row.as_of.isoformat(), row.state.value) for row in found]
+    numbers = count_by_state("answers.asked", found, state_of=outcome_of)
+    rows = [(row.display_name, row.as_of.isoformat(), outcome_of(row).value) for row in found]
     columns = ("company", "as_of", "figure_state")
     return ReportSection(
         key="answers", numbers=numbers, columns=columns, rows=rows, records=ids_of(found)
     )
 
 
-def count_by_state(total: str, rows: Rows) -> Sequence[ReportNumber]:
+def outcome_of(request: Any) -> Word:
+    """Return what came of a request for figures: its state, unless the company's fate says more."""
+    is_gone = request.state is FigureRequestState.WAIVED and request.fate in GONE
+    is_lost = request.fate is CompanyFate.UNREACHABLE
+    outcome: Word = request.fate if is_gone or is_lost else request.state
+    return outcome
+
+
+def count_by_state(
+    total: str, rows: Rows, *, state_of: Callable[[Any], Word] = attrgetter("state")
+) -> Sequence[ReportNumber]:
     """Count rows: all of them, those in the states of each part, and the rest."""
     rest = total.partition(".")[0] + ".open"
     counted: dict[str, Counter[str]] = {key: Counter() for key in (*PARTS[total], rest)}
     for row in rows:
-        key = next((key for key, states in PARTS[total].items() if row.state in states), rest)
+        state = state_of(row)
+        key = next((key for key, states in PARTS[total].items() if state in states), rest)
         counted[key][str(row.organisation_id)] += 1
     everybody = sum(counted.values(), Counter[str]())
     return [
