@@ -68,7 +68,8 @@ class AidEntry(Row):
 
     It counts from `granted_on`, also where it was entered later; a line that takes back counts from
     the day of the one that it `reverses`. `cents` are of a euro, at the rate of `rate_on`: what one
-    euro cost in `currency`, in millionths. `about_type` and `about_id` name the row that it is for.
+    euro cost in `currency`, in millionths. `about_type` and `about_id` name the row that it is for,
+    and `about_part` a part of that, such as the desk of a place in a cohort.
     What the portal wrote itself is kept in Norwegian, too; of what people wrote, that is empty.
     """
 
@@ -98,6 +99,7 @@ class AidEntry(Row):
     reason_nb: Mapped[str | None]
     about_type: Mapped[str] = mapped_column(default="")
     about_id: Mapped[UUID | None]
+    about_part: Mapped[str | None]
     reverses_id: Mapped[UUID | None] = mapped_column(ForeignKey("aid_entry.id"))
     entered_by_id: Mapped[UUID | None] = mapped_column(ForeignKey("person.id"))
 

@@ -133,6 +133,7 @@ class CohortAction(AuditAction):
         N_("Could not sign yet: the aid could not be given"),
     )
     AID_SETTLED = "participation.aid_settled", N_("Unused aid looked at")
+    DESK_NOTED = "participation.desk_noted", N_("Use of the desk noted")
     BEGAN = "participation.began", N_("Began in the cohort")
     NOT_BEGUN = "participation.not_begun", N_("Has not begun after all")
     PAUSED = "participation.paused", N_("Participation paused")

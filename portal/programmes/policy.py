@@ -54,8 +54,8 @@ class PartOfApplication(Protocol):
         """The application that it belongs to."""
 
 
-class UnusedAid(Protocol):
-    """What a company that left its cohort did not use of its aid."""
+class AidOfPlace(Protocol):
+    """What a company used of the aid that its place brings, or did not."""
 
     @property
     def participation(self) -> Participation:
@@ -237,9 +237,9 @@ def signs(actor: Actor, participation: Participation) -> bool:
     return actor.represents(participation.organisation_id)
 
 
-def settles(actor: Actor, unused: UnusedAid) -> bool:
+def settles(actor: Actor, aid: AidOfPlace) -> bool:
     """The programme team, except for an organisation of their own."""
-    return guides(actor, unused.participation)
+    return guides(actor, aid.participation)
 
 
 def reports(actor: Actor, _report: FunderReport) -> bool:

@@ -133,6 +133,7 @@ class AidWords:
     """What a line of the ledger says beside its value: on which basis, what for, who gave it.
 
     `key` is that of the form that asks for the line: what is sent twice is written once.
+    `part` names a part of the row that it is for.
     """
 
     scheme: AidScheme
@@ -140,6 +141,7 @@ class AidWords:
     grantor: str = ""
     reason: Words = ""
     key: UUID | None = None
+    part: str | None = None
 
 
 def lock_scheme(scheme: AidScheme) -> None:
@@ -330,8 +332,8 @@ def take_back(
         currency=entry.currency, rate_millionths=entry.rate_millionths, rate_on=entry.rate_on,
         rate_source=entry.rate_source, grantor=entry.grantor,
         **to_keep("purpose", kept(entry, "purpose")), **to_keep("reason", reason),
-        about_type=entry.about_type, about_id=entry.about_id, reverses_id=entry.id,
-        entered_by_id=None if actor is PORTAL else actor.id, created_at=now,
+        about_type=entry.about_type, about_id=entry.about_id, about_part=entry.about_part,
+        reverses_id=entry.id, entered_by_id=None if actor is PORTAL else actor.id, created_at=now,
     )  # fmt: skip
     db.session.add(back)
     record(AidAction.TAKEN_BACK, back, actor=actor, now=now)
@@ -388,7 +390,7 @@ def write(
         rate_source=value.rate.source, grantor=words.grantor,
         **to_keep("purpose", words.purpose), **to_keep("reason", words.reason),
         about_type=about.__tablename__ if about is not None else "",
-        about_id=about.id if about is not None else None, created_at=now,
+        about_id=about.id if about is not None else None, about_part=words.part, created_at=now,
         entered_by_id=None if actor is PORTAL else actor.id,
     )  # fmt: skip
     db.session.add(entry)

@@ -25,7 +25,8 @@ class Participation(WithReason, Row):
     """One company in one cohort. One that staff took in has a `reason` that says how it came.
 
     Who accepted an offer signed it there; whom staff took in signs `agreement` here. What a company
-    that left early did not use of its aid is looked at until `aid_settled_at`.
+    that left early did not use of its aid is looked at until `aid_settled_at`. `desk_months` is how
+    long it has had a desk, where staff noted that.
     `next_programme` is where it goes on afterwards, which is a next step and no result.
     """
 
@@ -59,6 +60,7 @@ class Participation(WithReason, Row):
     signed_name: Mapped[str] = mapped_column(default="")
     signed_by_id: Mapped[UUID | None] = mapped_column(ForeignKey("person.id"))
     aid_settled_at: Mapped[datetime | None]
+    desk_months: Mapped[int | None]
     next_programme_id: Mapped[UUID | None] = mapped_column(ForeignKey("programme.id"))
 
     cohort: Mapped[Cohort] = relationship()

@@ -20,7 +20,7 @@ from portal.models import Cohort
 from portal.platform.language import says
 from portal.programmes.forms.offers import AcceptForm
 from portal.programmes.queries.offers import latest_agreement
-from portal.programmes.queries.support import PlaceHours, UnusedAid
+from portal.programmes.queries.support import PlaceUse, UnusedAid
 from portal.programmes.rules.support import SupportKind, SupportLine, support_lines
 from portal.web.forms import EditedVersion, Form, NewKey, Trimmed, WholeField, choices
 from portal.web.money import Kroner
@@ -130,7 +130,7 @@ class SettleForm(Form):
 
     @classmethod
     def about(cls, unused: UnusedAid) -> Self:
-        """Propose the share of the time that was left."""
+        """Propose what was not used."""
         return cls(data={"amount": unused.proposed})
 
     def cents(self) -> int:
@@ -149,6 +149,30 @@ class MoreHoursForm(Form):
     key = NewKey()
 
     @classmethod
-    def about(cls, hours: PlaceHours) -> Self:
-        """Propose those that were held already."""
-        return cls(data={"number": hours.beyond or None})
+    def about(cls, use: PlaceUse) -> Self:
+        """Propose those that were used already."""
+        return cls(data={"number": use.beyond or None})
+
+
+class MoreMonthsForm(MoreHoursForm):
+    """How many months at a desk are granted beyond those of a place."""
+
+    number = WholeField(
+        _("How many more months?"),
+        [InputRequired(_("Write a number.")), NumberRange(min=1, max=1_000)],
+    )
+
+
+class DeskForm(Form):
+    """For how many months a company has had a desk."""
+
+    months = WholeField(
+        _("For how many months has it had a desk?"),
+        [InputRequired(_("Write a number.")), NumberRange(min=0, max=1_000)],
+        description=_("All months so far. Two desks for a month are two months."),
+    )
+
+    @classmethod
+    def about(cls, desk: PlaceUse) -> Self:
+        """Fill in what was noted."""
+        return cls(data={"months": desk.used})

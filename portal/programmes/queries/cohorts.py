@@ -237,7 +237,7 @@ def earlier_place(application: Application) -> Participation | None:
 def is_untouched(participation: Participation) -> bool:
     """Tell whether a company came without an application, and nothing happened since."""
     new = participation.state is ParticipationState.ONBOARDING and not participation.signed_at
-    if not new or participation.application_id:
+    if not new or participation.application_id or participation.desk_months:
         return False
     milestones = exists().where(
         Milestone.participation_id == participation.id, Milestone.state != MilestoneState.PLANNED

@@ -1,4 +1,4 @@
-"""What a company that left early was given, and how much of it is left."""
+"""What came with a place in a cohort, how much of it was used, and what is left."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -12,7 +12,7 @@ from sqlalchemy import Select, String, cast, exists, func, select
 from portal.aid.queries.ledger import (
     counted_with,
     entries_about,
-    taken_back,
+    left_over,
     without_history,
 )
 from portal.core import clock
@@ -38,32 +38,67 @@ from portal.platform.cluster import today
 from portal.programmes.queries.cohorts import participation
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.rules.cohorts import PRESENT
-from portal.programmes.rules.support import SupportKind, SupportLine, support_lines
+from portal.programmes.rules.support import SupportKind, SupportLine, draw, support_lines
 
 #: How a company stands that left before its cohort was over.
 LEFT = (ParticipationState.LEFT_EARLY, ParticipationState.TERMINATED)
+#: What a place brings whose use is counted.
+COUNTED = (SupportKind.HOURS, SupportKind.DESK)
+#: How lines for more hours begin that were written before lines named their part.
+MORE_HOURS = ("Hours with a mentor: ", "Timer med mentor: ")
 
 
-@dataclass(frozen=True)
-class UnusedAid:
-    """The grants of a company that left its cohort, each with what was not taken back."""
+@dataclass(frozen=True, kw_only=True)
+class PlaceUse:
+    """The hours with mentors, or the months at a desk, that came with a place, and their use.
+
+    `lines` are those of the agreement that are aid, and `more` were granted later, each worth as
+    much as one of the first line. `used` is None where nobody has noted it.
+    """
 
     participation: Participation
-    grants: Sequence[tuple[AidEntry, int]]
+    kind: SupportKind
+    lines: Sequence[SupportLine]
+    more: int
+    used: int | None
+
+    @property
+    def granted(self) -> int:
+        """How many came with the place, with those granted later and not taken back."""
+        return sum(line.quantity for line in self.lines) + self.more
+
+    @property
+    def beyond(self) -> int:
+        """How many were used beyond those that were granted."""
+        return max((self.used or 0) - self.granted, 0)
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnusedGrant:
+    """A grant, what was not taken back of it, and how much of that was not used, in cents."""
+
+    entry: AidEntry
+    left: int
+    unused: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnusedAid:
+    """The grants of a company that left its cohort, and what it used of hours and desk."""
+
+    participation: Participation
+    grants: Sequence[UnusedGrant]
+    uses: Sequence[PlaceUse]
 
     @property
     def left(self) -> int:
         """What was granted and not taken back, in cents."""
-        return sum(left for _entry, left in self.grants)
+        return sum(grant.left for grant in self.grants)
 
     @property
     def proposed(self) -> int:
-        """The share of it for the days that the company was not there, in cents."""
-        cohort, left_on = self.participation.cohort, self.participation.left_on
-        begun = max(cohort.starts_on, self.participation.joined_on)
-        days = (cohort.ends_on - begun).days
-        gone = (cohort.ends_on - max(left_on or cohort.ends_on, begun)).days
-        return round(self.left * min(max(gone / days, 0), 1)) if days > 0 else 0
+        """What was not used of it, in cents: by its use where that is known, else by the days."""
+        return sum(grant.unused for grant in self.grants)
 
 
 def select_agreements_to_sign(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]] | None:
@@ -147,66 +182,105 @@ def unused_aid(participation_id: UUID, *, actor: Actor) -> UnusedAid:
     """Return what a company was given that is not in its cohort any more. Raises Missing."""
     place = participation(participation_id, actor=actor)
     present(place.left_on)
-    given = [entry for entry in entries_about(place) if entry.kind is AidKind.GRANTED]
-    return UnusedAid(place, [(entry, entry.cents - taken_back(entry)) for entry in given])
+    lines, entries = place_lines(place), entries_about(place)
+    uses = [use for kind in COUNTED if (use := use_of(place, kind, lines, entries)).lines]
+    used, grants = worth_of_use(place, lines, uses), []
+    for entry in (each for each in entries if each.kind is AidKind.GRANTED):
+        cents, amount = left_over(entry)
+        share = share_of_days(place)
+        if amount > 0 and (key := (entry.scheme.key, part_of(entry))) in used:
+            drawn = min(used[key], amount)
+            used[key], share = used[key] - drawn, drawn / amount
+        grants.append(UnusedGrant(entry=entry, left=cents, unused=round(cents * (1 - share))))
+    return UnusedAid(participation=place, grants=grants, uses=uses)
 
 
-@dataclass(frozen=True, kw_only=True)
-class PlaceHours:
-    """The hours with mentors that came with a place, and what was held.
+def share_of_days(place: Participation) -> float:
+    """Return for how much of its time in the cohort a company was there, from 0 to 1."""
+    begun = max(place.cohort.starts_on, place.joined_on)
+    days = (place.cohort.ends_on - begun).days
+    there = ((place.left_on or place.cohort.ends_on) - begun).days
+    return min(max(there / days, 0), 1) if days > 0 else 1
 
-    `line` is what one is worth; `granted` are those that were granted later.
+
+def worth_of_use(
+    place: Participation, lines: Sequence[SupportLine], uses: Sequence[PlaceUse]
+) -> dict[tuple[str, str | None], float]:
+    """Return in øre what a company used, by legal basis and by the part that grants are for.
+
+    What nobody counted is taken as used for the days that the company was there.
     """
+    worth: dict[tuple[str, str | None], float] = {(line.scheme, None): 0 for line in lines}
+    counted = {use.kind: use for use in uses if use.used is not None}
+    for line in lines:
+        if line.what not in counted:
+            worth[line.scheme, None] += line.value * share_of_days(place)
+    for use in counted.values():
+        *numbers, more = draw(use.used or 0, [*(line.quantity for line in use.lines), use.more])
+        for line, number in zip(use.lines, numbers, strict=True):
+            worth[line.scheme, None] += number * line.each
+        worth[use.lines[0].scheme, use.kind.value] = more * use.lines[0].each
+    return worth
 
-    participation: Participation
-    line: SupportLine | None
-    granted: int
-    held: int
 
-    @property
-    def beyond(self) -> int:
-        """How many hours were held beyond those that were granted, begun hours counted whole."""
-        return max(self.held - self.granted, 0)
-
-
-def place_hours(participation_id: UUID, *, actor: Actor) -> PlaceHours:
+def place_hours(participation_id: UUID, *, actor: Actor) -> PlaceUse:
     """Return how many of the hours that a place brings were held. Raises Missing."""
     place = participation(participation_id, actor=actor)
-    agreement = place.agreement or accepted_agreement(place)
-    lines = support_lines(agreement.support) if agreement else ()
-    line = next((each for each in lines if each.what is SupportKind.HOURS and each.value), None)
+    return use_of(place, SupportKind.HOURS, place_lines(place), entries_about(place))
+
+
+def place_desk(participation_id: UUID, *, actor: Actor) -> PlaceUse:
+    """Return how many of the months at a desk that a place brings were used. Raises Missing."""
+    place = participation(participation_id, actor=actor)
+    return use_of(place, SupportKind.DESK, place_lines(place), entries_about(place))
+
+
+def use_of(
+    place: Participation,
+    kind: SupportKind,
+    lines: Sequence[SupportLine],
+    entries: Sequence[AidEntry],
+) -> PlaceUse:
+    """Put together what a place brings of a kind, what was granted beyond, and what was used."""
+    own = [line for line in lines if line.what is kind]
+    later = sum(entry.amount for entry in entries if part_of(entry) == kind.value)
+    more = round(later / own[0].each) if own else 0
+    used = held_hours(place) if kind is SupportKind.HOURS else place.desk_months
+    return PlaceUse(participation=place, kind=kind, lines=own, more=more, used=used)
+
+
+def part_of(entry: AidEntry) -> str | None:
+    """Return the kind of which a line of the ledger is more; None for the package itself."""
+    unmarked_hours = entry.purpose.startswith(MORE_HOURS)
+    return entry.about_part or (SupportKind.HOURS.value if unmarked_hours else None)
+
+
+def held_hours(place: Participation) -> int:
+    """Return how many hours a company has had with mentors, a begun one counted whole."""
     minutes = select(func.coalesce(func.sum(MentorSession.minutes), 0)).where(
         MentorSession.participation_id == place.id, MentorSession.state == SessionState.HELD
     )
-    held = ceil(int(db.session.scalar(minutes) or 0) / 60)
-    return PlaceHours(participation=place, line=line, granted=granted_hours(place, line), held=held)
+    return ceil(int(db.session.scalar(minutes) or 0) / 60)
+
+
+def brings_desk(place: Participation) -> bool:
+    """Tell whether a place brings a desk that is aid."""
+    return any(line.what is SupportKind.DESK for line in place_lines(place))
+
+
+def place_lines(place: Participation) -> Sequence[SupportLine]:
+    """Return what a place brings that is aid."""
+    agreement = place.agreement or accepted_agreement(place)
+    return [line for line in support_lines(agreement.support) if line.value] if agreement else []
 
 
 def accepted_agreement(place: Participation) -> Agreement | None:
     """Return what a company signed that came by an application."""
+    if place.application_id is None:
+        return None
     found = select(Agreement).join(Offer, Offer.agreement_id == Agreement.id)
     return db.session.scalar(
         found.where(
             Offer.application_id == place.application_id, Offer.state == OfferState.ACCEPTED
         )
     )
-
-
-def granted_hours(place: Participation, line: SupportLine | None) -> int:
-    """Return the hours that came with a place, with those granted beyond and not taken back.
-
-    What a company that left did not use, and got again, is not beyond.
-    """
-    if line is None:
-        return 0
-    each = line.worth - line.price
-    entries = [
-        entry for entry in entries_about(place)
-        if entry.kind in {AidKind.GRANTED, AidKind.REVERSED}
-    ]  # fmt: skip
-    given = [entry for entry in entries if entry.kind is AidKind.GRANTED]
-    signed = place.signed_at
-    if place.application_id:  # nothing is granted before the offer is signed
-        signed = min((entry.created_at for entry in given), default=None)
-    beyond = sum(entry.amount for entry in entries if entry.created_at != signed)
-    return line.quantity + max(round(beyond / each), 0)

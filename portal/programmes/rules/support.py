@@ -38,9 +38,14 @@ class SupportLine:
     basis_nb: str = ""
 
     @property
+    def each(self) -> int:
+        """How much of one is aid: what it is worth beyond its price, never below nothing."""
+        return max(self.worth - self.price, 0)
+
+    @property
     def value(self) -> int:
-        """How much of it is aid: what it is worth beyond its price, never below nothing."""
-        return max(self.quantity * (self.worth - self.price), 0)
+        """How much of all of them is aid."""
+        return self.quantity * self.each
 
     @property
     def what(self) -> SupportKind:
@@ -60,3 +65,21 @@ def value_by_scheme(lines: Iterable[SupportLine]) -> Mapping[str, int]:
         if line.value:
             sums[line.scheme] = sums.get(line.scheme, 0) + line.value
     return sums
+
+
+def draw(wanted: int, among: Iterable[int]) -> Sequence[int]:
+    """Return how much is taken of each, where the first is used up before the next is begun."""
+    parts = []
+    for there in among:
+        parts.append(min(wanted, there))
+        wanted -= parts[-1]
+    return parts
+
+
+def share_out(wanted: int, among: Sequence[int]) -> Sequence[int]:
+    """Return how much is taken of each by its size; the last takes what is left of the cents."""
+    parts, rest = [], sum(among)
+    for there in among:
+        parts.append(wanted * there // max(rest, 1))
+        wanted, rest = wanted - parts[-1], rest - there
+    return parts

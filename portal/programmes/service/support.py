@@ -34,11 +34,18 @@ from portal.programmes.mails import support as letters
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.programmes import who_runs
 from portal.programmes.queries.reminders import was_reminded
-from portal.programmes.queries.support import PlaceHours, UnusedAid
-from portal.programmes.rules.support import support_lines, value_by_scheme
+from portal.programmes.queries.support import PlaceUse, UnusedAid
+from portal.programmes.rules.support import SupportKind, share_out, support_lines, value_by_scheme
 from portal.programmes.service.locks import lock
 
-NO_HOURS = Sentence(N_("This place brings no hours that count as aid."))
+NONE_OF = {
+    SupportKind.HOURS: Sentence(N_("This place brings no hours that count as aid.")),
+    SupportKind.DESK: Sentence(N_("This place brings no desk that counts as aid.")),
+}
+SO_MANY = {
+    SupportKind.HOURS: N_("Hours with a mentor: %(number)s"),
+    SupportKind.DESK: N_("Months at a desk: %(number)s"),
+}
 SETTLED = Sentence(N_("Somebody has looked at this already."))
 TOO_MUCH = Sentence(N_("That is more than the company was given."))
 NOTHING_TO_SIGN = Sentence(N_("There is nothing to sign, or it is signed already."))
@@ -209,17 +216,21 @@ def sign(participation: Participation, *, name: str, actor: Actor, now: datetime
 
 
 def settle(unused: UnusedAid, cents: int, *, reason: str, actor: Actor, now: datetime) -> None:
-    """Take back what a company did not use, a share of each grant. Nothing at all is an answer."""
-    participation, wanted, among = unused.participation, cents, unused.left
+    """Take back what a company did not use. Nothing at all is an answer.
+
+    Each grant gives its share of what is proposed, and of the rest where more is taken.
+    """
+    participation, grants = unused.participation, unused.grants
     lock(participation)
     if participation.aid_settled_at:
         raise Refused(SETTLED)
     if cents > unused.left:
         raise Mistake("amount", TOO_MUCH)
-    for entry, left in unused.grants:
-        if part := wanted * left // max(among, 1):  # the last one takes what is left of the cents
-            ledger.take_back(entry, part, reason=reason, actor=actor, now=now)
-        wanted, among = wanted - part, among - left
+    first = share_out(min(cents, unused.proposed), [each.unused for each in grants])
+    rest = share_out(cents - sum(first), [each.left - each.unused for each in grants])
+    for each, part, more in zip(grants, first, rest, strict=True):
+        if part + more:
+            ledger.take_back(each.entry, part + more, reason=reason, actor=actor, now=now)
     participation.aid_settled_at = now
     about = audit.About(organisation_id=participation.organisation_id, note=reason)
     audit.record(CohortAction.AID_SETTLED, participation, actor=actor, now=now, about=about)
@@ -235,18 +246,35 @@ def bring_back(participation: Participation, *, actor: Actor, now: datetime) -> 
     for back in aid_queries.entries_about(participation):
         if back.kind is AidKind.REVERSED and back.created_at == participation.aid_settled_at:
             value = AidValue.of(-back.amount, back.currency, on=today(now=now))
-            words = AidWords(scheme=back.scheme, purpose=kept(back, "purpose"))
+            words = AidWords(
+                scheme=back.scheme, purpose=kept(back, "purpose"), part=back.about_part
+            )
             company = participation.organisation
             ledger.grant(company, value, words, about=participation, actor=actor, now=now)
     participation.aid_settled_at = None
 
 
-def grant_hours(hours: PlaceHours, number: int, *, key: UUID, actor: Actor, now: datetime) -> None:
-    """Grant hours with mentors beyond those that came with a place: aid of its own."""
-    if hours.line is None:
-        raise Refused(NO_HOURS)
-    place, line = hours.participation, hours.line
-    value = AidValue.of(number * (line.worth - line.price), KRONER, on=today(now=now))
-    purpose = in_both(Sentence(N_("Hours with a mentor: %(number)s"), {"number": number}))
-    words = AidWords(scheme=aid_queries.scheme(line.scheme), purpose=purpose, key=key)
+def note_desk(desk: PlaceUse, months: int, *, actor: Actor, now: datetime) -> None:
+    """Note for how many months a company has had a desk: they draw on those of its place."""
+    if not desk.lines:
+        raise Refused(NONE_OF[desk.kind])
+    place = desk.participation
+    lock(place)
+    if place.desk_months == months:
+        return
+    place.desk_months = months
+    told = in_both(Sentence(SO_MANY[desk.kind], {"number": months}))
+    about = audit.About(organisation_id=place.organisation_id, details=audit.in_both("part", told))
+    audit.record(CohortAction.DESK_NOTED, place, actor=actor, now=now, about=about)
+
+
+def grant_more(use: PlaceUse, number: int, *, key: UUID, actor: Actor, now: datetime) -> None:
+    """Grant hours, or months at a desk, beyond those that came with a place: aid of its own."""
+    if not use.lines:
+        raise Refused(NONE_OF[use.kind])
+    place, line = use.participation, use.lines[0]
+    value = AidValue.of(number * line.each, KRONER, on=today(now=now))
+    purpose = in_both(Sentence(SO_MANY[use.kind], {"number": number}))
+    scheme = aid_queries.scheme(line.scheme)
+    words = AidWords(scheme=scheme, purpose=purpose, key=key, part=use.kind.value)
     ledger.grant(place.organisation, value, words, about=place, actor=actor, now=now)

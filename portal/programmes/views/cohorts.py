@@ -130,6 +130,7 @@ def participation(participation: Participation) -> ResponseReturnValue:
         takes_part=policy.takes_part(actor, participation),
         guides=guides,
         closed=closing(record_to_use(participation.organisation)) if guides else None,
+        has_desk=guides and support_queries.brings_desk(participation),
         signs=policy.signs(actor, participation),
         signers=() if guides else queries.people_to_sign(participation, now=now),
         joined_because=queries.why_it_joined(participation) if participation.left_on else "",

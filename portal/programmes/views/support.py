@@ -6,11 +6,18 @@ from flask_babel import gettext as _
 
 from portal.models import Cohort, Participation
 from portal.programmes import policy
-from portal.programmes.forms.support import MoreHoursForm, PackageForm, SettleForm, SignForm
+from portal.programmes.forms.support import (
+    DeskForm,
+    MoreHoursForm,
+    MoreMonthsForm,
+    PackageForm,
+    SettleForm,
+    SignForm,
+)
 from portal.programmes.queries import cohorts as queries
 from portal.programmes.queries import programmes as programme_queries
 from portal.programmes.queries import support as support_queries
-from portal.programmes.queries.support import PlaceHours, UnusedAid
+from portal.programmes.queries.support import PlaceUse, UnusedAid
 from portal.programmes.rules.support import support_lines
 from portal.programmes.service import programmes as programme_service
 from portal.programmes.service import support as service
@@ -65,11 +72,35 @@ def settle_aid(unused: UnusedAid, form: SettleForm) -> ResponseReturnValue:
 
 @bp.route("/manage/participations/<uuid:id>/hours", methods=["GET", "POST"])
 @allows(policy.settles, on=support_queries.place_hours, form=MoreHoursForm)
-def grant_hours(hours: PlaceHours, form: MoreHoursForm) -> ResponseReturnValue:
+def grant_hours(hours: PlaceUse, form: MoreHoursForm) -> ResponseReturnValue:
     """Show how many of the hours that a place brings were held, and grant more."""
     if form.accepted:
         actor, now = current_actor(), request_time()
-        service.grant_hours(hours, form.number.data, key=form.key.data, actor=actor, now=now)
+        service.grant_more(hours, form.number.data, key=form.key.data, actor=actor, now=now)
         flash(_("Granted, and the company is told."))
         return redirect(url_for(".participation", id=hours.participation.id))
     return form.page("programmes/support/hours.html", hours=hours)
+
+
+@bp.route("/manage/participations/<uuid:id>/desk", methods=["GET", "POST"])
+@allows(policy.settles, on=support_queries.place_desk, form=DeskForm)
+def note_desk(desk: PlaceUse, form: DeskForm) -> ResponseReturnValue:
+    """Note how long a company has had its desk; what goes beyond its place is offered to grant."""
+    if not form.accepted:
+        return form.page("programmes/support/desk.html", desk=desk)
+    service.note_desk(desk, form.months.data, actor=current_actor(), now=request_time())
+    flash(_("Saved."))
+    then = ".grant_months" if form.months.data > desk.granted else ".participation"
+    return redirect(url_for(then, id=desk.participation.id))
+
+
+@bp.route("/manage/participations/<uuid:id>/desk/more", methods=["GET", "POST"])
+@allows(policy.settles, on=support_queries.place_desk, form=MoreMonthsForm)
+def grant_months(desk: PlaceUse, form: MoreMonthsForm) -> ResponseReturnValue:
+    """Grant months at a desk beyond those that a place brings."""
+    if not form.accepted:
+        return form.page("programmes/support/months.html", desk=desk)
+    actor, now = current_actor(), request_time()
+    service.grant_more(desk, form.number.data, key=form.key.data, actor=actor, now=now)
+    flash(_("Granted, and the company is told."))
+    return redirect(url_for(".participation", id=desk.participation.id))

@@ -71,6 +71,10 @@ GET  programmes.sign_agreement        - oo ... o .ooo. .
 POST programmes.sign_agreement        - oo x>> o xooox >
 GET  programmes.grant_hours           - oo xxx o .ooo. x
 POST programmes.grant_hours           - oo xxx o !ooo! x
+GET  programmes.note_desk             - oo xxx o .ooo. x
+POST programmes.note_desk             - oo xxx o !ooo! x
+GET  programmes.grant_months          - oo xxx o .ooo. x
+POST programmes.grant_months          - oo xxx o !ooo! x
 GET  programmes.settle_aid            - oo xxx o .ooo. x
 POST programmes.settle_aid            - oo xxx o >ooo> x
 GET  programmes.finish_participation  - oo xxx o .ooo. x
@@ -161,6 +165,8 @@ WAYS = {
         values={"id": "{unsigned}"}, body={"name": "Kari", "agrees": "y"}
     ),
     "programmes.grant_hours": To(values=PLACE, body={"number": "2", "declared": "y"}),
+    "programmes.note_desk": To(values=PLACE, body={"months": "2"}),
+    "programmes.grant_months": To(values=PLACE, body={"number": "2", "declared": "y"}),
     "programmes.settle_aid": To(
         values={"id": "{left_place}"}, body={"amount": "0", "reason": "Nothing was left."}
     ),
