@@ -17,7 +17,7 @@ PACKAGE = [
 
 
 def test_a_manager_reads_why_a_place_cannot_be_offered_and_from_when(
-    settled, make, known, visitors
+    settled, make, known, visitors, walk
 ):
     manager = make.staff("programmes", email=MANAGER, **known)
     now = clock.now()
@@ -27,7 +27,8 @@ def test_a_manager_reads_why_a_place_cannot_be_offered_and_from_when(
     company = make.Organisation(display_name="Fjordlyd")
     make.AidHistory(organisation_id=company.id)
     scheme = make.AidScheme(key="small", name_en="Small aid", name_nb="Liten støtte")
-    make.AidEntry(organisation=company, scheme=scheme, cents=299_000_00)
+    given_on = date(now.year - 1, 6, 1)
+    make.AidEntry(organisation=company, scheme=scheme, cents=299_000_00, granted_on=given_on)
     cohort = make.Cohort(manager=manager)
     make.Agreement(cohort_id=cohort.id, support=PACKAGE)
     application = make.Application(
@@ -43,7 +44,8 @@ def test_a_manager_reads_why_a_place_cannot_be_offered_and_from_when(
     petra.page.get_by_text("Fjordlyd", exact=False).first.wait_for()
     said = petra.page.locator("main").inner_text()
     assert re.search(r"\b1[,\s]000\b", said)  # what is left, in euro
-    assert str(now.year + 2) in said or str(now.year + 3) in said  # from when it fits
+    fits = {"en": "It fits from 2 June", "nb": "fra 2. juni"}[walk.language]
+    assert f"{fits} {now.year + 2}." in " ".join(said.split())
     petra.go(f"/aid/organisations/{company.slug}")
     petra.sees("What it was given")
 

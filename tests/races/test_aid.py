@@ -1,4 +1,4 @@
-"""Several offers for the last room under a ceiling: many processes, through the ledger."""
+"""Several offers, or signatures, for the last room under a ceiling: many processes at once."""
 
 from multiprocessing.synchronize import Barrier
 from time import sleep
@@ -12,9 +12,20 @@ from portal.aid.service import ledger
 from portal.aid.service.ledger import AidValue
 from portal.core import clock
 from portal.extensions import db
-from portal.models import AidHold, AidScheme, ExchangeRate, Organisation, Participation
+from portal.models import (
+    AidEntry,
+    AidHold,
+    AidKind,
+    AidScheme,
+    ExchangeRate,
+    Offer,
+    Organisation,
+    Participation,
+)
 from portal.platform.database import begin, transaction
-from tests.races.rushing import Rush
+from portal.programmes.service import offers as offer_service
+from portal.programmes.service import support
+from tests.races.rushing import Rush, acting
 
 pytestmark = pytest.mark.both_databases
 
@@ -34,6 +45,15 @@ def offer(organisation_id: UUID, scheme_id: UUID, about_id: UUID) -> None:
             about=db.session.get_one(Participation, about_id),
             now=now,
         )
+
+
+def sign(model: type[Offer | Participation], id: UUID, person_id: UUID) -> str:
+    """Sign for a place that was offered, or that a company came to without an application."""
+    signs = offer_service.sign if model is Offer else support.sign
+    with transaction():
+        place = db.session.get_one(model, id)
+        signed = signs(place, name="Kari Nes", actor=acting(person_id), now=clock.now())
+    return "signed" if signed else "waits"
 
 
 def with_care(_everybody: Barrier) -> None:
@@ -57,6 +77,19 @@ def look_then_leap(everybody: Barrier) -> None:
         db.session.rollback()
         everybody.wait(60)
         begin(writing=True)
+        return found
+
+    queries.room = look
+
+
+def count_together(everybody: Barrier) -> None:
+    """Take the lock away, and let all count before anybody grants."""
+    ledger.lock_scheme = lambda _scheme: None
+
+    def look(*given, **more):
+        found = room(*given, **more)
+        everybody.wait(60)
+        queries.room = lambda *_given, **_more: found
         return found
 
     queries.room = look
@@ -93,3 +126,54 @@ def test_the_last_room_is_offered_once(app, session, tmp_path, offers):
 def test_without_the_lock_more_would_be_offered_than_there_is(app, session, tmp_path, offers):
     Rush(app, session, tmp_path)(offers, look_then_leap)
     assert session.scalar(select(func.sum(AidHold.cents))) > EACH
+
+
+@pytest.fixture
+def signatures(make, session):
+    """Make four places of companies under one control, of which the rate leaves room for one.
+
+    Each holds EUR 60,000 and is worth 100,000 today: one needs 280,000 with the others' holds, and
+    a second 320,000.
+    """
+    now, scheme, mother = clock.now(), make.AidScheme(), make.AidHistory().organisation_id
+    session.add(
+        ExchangeRate(currency="EUR", quoted_on=now.date(), millionths=10_000_000, asked_at=now)
+    )
+    brings = [{"kind": "desk", "quantity": 10, "worth": EACH, "price": 0, "scheme": scheme.key}]
+    deeds = []
+    for model in (Offer, Participation) * 2:
+        company, cohort = make.Organisation(), make.Cohort(held=1)
+        make.AidHistory(organisation_id=company.id)
+        parent = session.get_one(Organisation, mother)
+        make.ControlLink(parent=parent, child=company, state="confirmed", judged_at=now)
+        agreement = make.Agreement(cohort_id=cohort.id, support=brings)
+        if model is Offer:
+            of = {"organisation": company, "call": make.Call(closed=True, cohort=cohort)}
+            application = make.Application(sent=True, state="offered", **of)
+            place = make.Offer(application=application, agreement=agreement)
+        else:
+            place = make.Participation(organisation=company, cohort=cohort, agreement=agreement)
+        about = {"about_type": model.__tablename__, "about_id": place.id}
+        session.add(
+            AidHold(organisation_id=company.id, scheme_id=scheme.id, cents=60_000_00, **about)
+        )
+        deeds.append((sign, model, place.id, make.colleague(company, "administrator").id))
+    return deeds
+
+
+GRANTED = select(func.sum(AidEntry.cents)).where(AidEntry.kind == AidKind.GRANTED)
+
+
+def test_the_last_room_is_signed_for_once_and_the_others_wait(app, session, tmp_path, signatures):
+    fared = Rush(app, session, tmp_path)(signatures, with_care)
+    assert fared == ["signed", "waits", "waits", "waits"]
+    assert session.scalar(GRANTED) == EACH
+    assert session.scalar(select(func.count(AidHold.id))) == 3
+
+
+@pytest.mark.on_postgresql
+def test_without_the_lock_more_would_be_signed_for_than_there_is(
+    app, session, tmp_path, signatures
+):
+    fared = Rush(app, session, tmp_path)(signatures, count_together)
+    assert session.scalar(GRANTED) > 300_000_00, fared

@@ -1,6 +1,7 @@
 """Aid is granted within its ceiling, and the ledger is only added to."""
 
 from datetime import UTC, date, datetime
+from decimal import Decimal
 
 import pytest
 from sqlalchemy import select
@@ -9,6 +10,7 @@ from portal.aid.queries import ledger as queries
 from portal.aid.service import ledger, undertakings
 from portal.aid.service.ledger import AidValue, AidWords
 from portal.core.errors import Refused
+from portal.core.wording import Money
 from portal.extensions import db
 from portal.members.privacy.retention.rules import RULES
 from portal.models import (
@@ -47,7 +49,7 @@ def company(make, session):
 
 
 def euros(number):
-    return AidValue.of(number * 100, "EUR", on=NOW.date())
+    return AidValue.of(int(number * 100), "EUR", on=NOW.date())
 
 
 def granted(company, scheme, number, *, about, staff, now=NOW):
@@ -78,18 +80,48 @@ def test_what_does_not_fit_is_refused_with_the_day_from_which_it_does(
 ):
     about = make.Participation(organisation=company)
     make.AidEntry(
-        organisation=company, scheme=scheme, cents=285_000_00, granted_on=date(2025, 6, 1)
-    )
+        organisation=company, scheme=scheme, kind=AidKind.DECLARED, cents=285_000_00,
+        granted_on=date(2025, 6, 1),
+    )  # fmt: skip
     session.commit()
     with app.app_context():
         with pytest.raises(Refused) as refusal:
-            granted(company, scheme, 20_000, about=about, staff=staff)
+            granted(company, scheme, 20_000, about=about, staff=staff, now=NOW.replace(day=10))
+        assert refusal.value.reason.values["left"] == Money(15_000_00, "EUR")
         assert refusal.value.reason.values["day"] == date(2028, 6, 2)
         granted(company, scheme, 15_000, about=about, staff=staff)
     session.rollback()
     kept = session.scalars(select(AidEntry).where(AidEntry.kind == AidKind.GRANTED)).one()
     assert (kept.cents, kept.rate_on, kept.about_id) == (15_000_00, NOW.date(), about.id)
     assert session.scalars(select(AidNotice.register_due_on)).one() == date(2026, 6, 10)
+
+
+def test_the_ceiling_itself_is_granted_and_a_cent_more_is_not(app, session, company, scheme, staff):
+    session.commit()
+    with app.app_context():
+        with pytest.raises(Refused, match="more than it can ever get"):
+            granted(company, scheme, Decimal("300000.01"), about=company, staff=staff)
+        granted(company, scheme, 300_000, about=company, staff=staff)
+    session.rollback()
+    assert session.scalars(select(AidEntry.cents)).all() == [300_000_00]
+
+
+@pytest.mark.parametrize(
+    ("existing", "euro", "dated", "left"),
+    [
+        (date(2026, 6, 1), 200_000, date(2026, 1, 15), 100_000),
+        (date(2028, 2, 29), 300_000, date(2025, 2, 28), 0),
+        (date(2028, 2, 29), 300_000, date(2025, 2, 27), 300_000),
+    ],
+)
+def test_the_room_of_a_day_that_is_past_minds_later_grants(
+    app, session, make, company, scheme, existing, euro, dated, left
+):
+    make.AidEntry(organisation=company, scheme=scheme, cents=euro * 100, granted_on=existing)
+    session.commit()
+    with app.app_context(), transaction(writing=False):
+        room = queries.room(company.id, scheme, on=dated)
+        assert (room.used_on(dated), room.left_on(dated)) == (0, left * 100)
 
 
 def test_a_grant_has_the_day_that_it_is_where_the_cluster_is(
@@ -172,19 +204,21 @@ def test_companies_under_one_control_share_the_room(app, session, make, company,
     merged = make.Organisation(merged_into_id=parent.id)
     make.AidEntry(organisation=parent, scheme=scheme, cents=150_000_00, granted_on=date(2025, 3, 1))
     make.AidEntry(organisation=merged, scheme=scheme, cents=50_000_00, granted_on=date(2025, 3, 1))
+    make.AidEntry(organisation=company, scheme=scheme, cents=80_000_00, granted_on=date(2025, 4, 1))
     link = make.ControlLink(parent=parent, child=company, valid_from=date(2026, 5, 1))
     session.commit()
     with app.app_context():
         with transaction(writing=False):
             before = queries.room(company.id, scheme, on=NOW.date())
-            assert before.left_on(NOW.date()) == 300_000_00
+            assert before.left_on(NOW.date()) == 220_000_00
         with transaction():
             found = db.session.get_one(type(link), link.id)
             undertakings.judge_link(found, controls=True, actor=actor(staff), now=NOW)
         with transaction(writing=False):
-            room = queries.room(company.id, scheme, on=NOW.date())
-            assert room.left_on(date(2026, 4, 30)) == 300_000_00
-            assert room.left_on(date(2026, 5, 1)) == 100_000_00
+            for each, alone in ((parent, 100_000_00), (company, 220_000_00)):
+                room = queries.room(each.id, scheme, on=NOW.date())
+                assert room.left_on(date(2026, 4, 30)) == alone
+                assert room.left_on(date(2026, 5, 1)) == 20_000_00
     session.rollback()
     assert link.state is LinkState.CONFIRMED
 
@@ -196,14 +230,15 @@ def test_what_is_taken_back_frees_the_room_of_its_own_day(
     entry = make.AidEntry(
         organisation=company, scheme=scheme, cents=200_000_00, granted_on=date(2025, 1, 10)
     )
+    later = datetime(2026, 6, 1, 10, tzinfo=UTC)
     session.commit()
     with app.app_context():
         with transaction():
             found = db.session.get_one(AidEntry, entry.id)
             back = ledger.take_back(
-                found, 200_000_00, reason="Left early", actor=actor(staff), now=NOW
+                found, 200_000_00, reason="Left early", actor=actor(staff), now=later
             )
-            assert back.granted_on == date(2025, 1, 10)
+            assert (back.granted_on, back.created_at) == (date(2025, 1, 10), later)
         with transaction(), pytest.raises(Refused, match="more than was given"):
             found = db.session.get_one(AidEntry, entry.id)
             ledger.take_back(found, 1, reason="Again", actor=actor(staff), now=NOW)

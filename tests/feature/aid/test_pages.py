@@ -1,6 +1,6 @@
 """Staff keep the ledger, and a company reads what it was given."""
 
-from datetime import date
+from datetime import UTC, date, datetime
 from uuid import uuid4
 
 import pytest
@@ -55,7 +55,7 @@ EARLIER = {
 
 
 def test_earlier_aid_comes_first_then_a_grant_with_its_notice(
-    browser, session, company, founder, staff
+    app, browser, session, company, founder, staff
 ):
     browser.sign_in(staff)
     page = browser.get("aid.account", slug="fjordlyd")
@@ -78,6 +78,20 @@ def test_earlier_aid_comes_first_then_a_grant_with_its_notice(
     assert "EUR 0" in browser.get("aid.account", slug="fjordlyd").text
     notice = browser.client.get(f"/aid/entries/{given.id}/notice.pdf")
     assert notice.data.startswith(b"%PDF")
+
+    letter = session.scalars(select(OutgoingMail)).one()
+    assert (letter.recipient, letter.subject) == (founder.email, "Aid to Fjordlyd")
+    text = " ".join(letter.text.split())
+    assert "Fjordlyd was given aid worth EUR 15,000. It is for: Advice" in text
+    assert "The legal basis is Regulation (EU) 2023/2831." in text
+    assert "/aid/organisations/fjordlyd" in text
+    with app.test_request_context(), in_language("en"):
+        said = contents(given)
+    day = f"{days(0).day} {days(0):%B %Y}"
+    assert "under Regulation (EU) 2023/2831" in said["paragraphs"][0]
+    *facts, rate = (" ".join(fact.split()) for _label, fact in said["facts"])
+    assert facts == ["Advice", "Small aid", day, "EUR 15,000", "NOK 172,500"]
+    assert rate.startswith("NOK 11.5000")
 
 
 def test_known_earlier_aid_is_taken_back_until_something_is_granted_on_it(
@@ -128,7 +142,8 @@ def test_a_button_pressed_twice_writes_one_line(browser, session, make, company,
         assert found == lines[:number]
 
 
-def test_a_company_declares_what_others_gave_it(browser, session, company, founder):
+def test_a_company_declares_what_others_gave_it(browser, session, make, company, founder):
+    make.AidHistory(organisation_id=company.id)
     browser.sign_in(founder)
     answers = EARLIER | {"grantor": "Innovation Norway", "amount": "100000", "currency": "NOK"}
     browser.send("aid.declare", answers | {"grantor": ""}, slug="fjordlyd", expect=422)
@@ -137,6 +152,8 @@ def test_a_company_declares_what_others_gave_it(browser, session, company, found
     declared = session.scalars(select(AidEntry)).one()
     assert (declared.kind, declared.grantor) == (AidKind.DECLARED, "Innovation Norway")
     assert declared.cents == 8_695_66
+    room = browser.get("aid.account", slug="fjordlyd").select_one("aside").text
+    assert "EUR 291,304.34 can be given today" in room.replace("\u00a0", " ")
     assert "Write to us" in browser.get("aid.account", slug="fjordlyd").select_one("main").text
     browser.language = "nb"
     assert "11,5000 kr, som oppgitt" in browser.get("aid.account", slug="fjordlyd").text
@@ -467,6 +484,32 @@ def test_staff_add_a_legal_basis_with_a_ceiling_of_its_own(browser, session, mak
     grant = {"scheme": added.key, "purpose": "A boat", "amount": "360 000", "declared": True}
     page = browser.fill("aid.grant", grant, slug="fjordlyd", expect=422)
     assert "has room for EUR 30,000" in page.text.replace("\u00a0", " ")
+
+
+def test_ceiling_years_and_days_hold_as_staff_change_them(
+    browser, session, make, company, staff, at
+):
+    at(datetime(2026, 5, 11, 10, tzinfo=UTC))
+    make.AidHistory(organisation_id=company.id)
+    session.add(
+        ExchangeRate(
+            currency="EUR", quoted_on=date(2026, 5, 8), millionths=10_000_000, asked_at=clock.now()
+        )
+    )
+    scheme = session.scalars(select(AidScheme)).one()
+    make.AidEntry(organisation=company, scheme=scheme, cents=90_000_00, granted_on=date(2022, 3, 1))
+    browser.sign_in(staff)
+    grant = {"scheme": "small", "purpose": "Advice", "amount": "200 000", "declared": "y"}
+    law = {"ceiling": "100 000", "years": "5", "register_days": "5"}
+    browser.fill("aid.edit_scheme", law, id=scheme.id)
+    refused = browser.fill("aid.grant", grant, slug="fjordlyd", expect=422)
+    said = " ".join(refused.select_one("#amount-error").text.split())
+    assert "has room for EUR 10,000 " in said
+    assert "It fits from 2 March 2027." in said
+    browser.fill("aid.edit_scheme", {"years": "4"}, id=scheme.id)
+    browser.fill("aid.grant", grant, slug="fjordlyd")
+    due = session.scalars(select(AidNotice.register_due_on)).one()
+    assert due == date(2026, 5, 19)  # the 14th is Ascension Day
 
 
 def test_long_accounts_are_paged(browser, make, company, staff):

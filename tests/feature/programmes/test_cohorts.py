@@ -389,10 +389,13 @@ def test_who_came_before_there_was_an_agreement_signs_the_first(
     browser.fill("programmes.write_agreement", {"text_en": "We help."}, id=cohort.id)
     browser.fill("programmes.write_agreement", {"text_en": "We help you."}, id=cohort.id)
     assert (place.agreement.text_en, paid.agreement) == ("We help.", None)
+    assert (place.signed_at, place.state, paid.state) == (None, came["state"], came["state"])
     browser.sign_in(founder)
+    browser.get("programmes.plan_milestone", id=place.id)
     signs = {"name": "Kari Nes", "agrees": "y"}
     browser.fill("programmes.sign_agreement", signs, id=place.id)
     assert place.signed_at is not None
+    assert place.state is ParticipationState.ACTIVE
 
 
 def test_who_came_before_it_was_written_what_a_place_brings_signs_for_that_too(

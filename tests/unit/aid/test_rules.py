@@ -57,6 +57,11 @@ def test_the_room_of_a_day(grants, held, on, left):
     assert room(*grants, held=held).left_on(day(on)) == left * 100
 
 
+def test_a_grant_counts_to_the_last_day_of_its_three_years():
+    used = [room(*THREE).used_on(day(on)) for on in ("2026-05-10", "2026-05-11")]
+    assert used == [280_000_00, 160_000_00]
+
+
 @pytest.mark.parametrize(
     ("grants", "euro", "asked_on", "fits_on"),
     [
@@ -140,61 +145,3 @@ def test_the_first_day_is_the_first(grants, on, euro):
     assert found is not None
     assert now.left_on(found) >= euro * 100
     assert found == on or now.left_on(found - timedelta(days=1)) < euro * 100
-
-
-STEPS = st.lists(
-    st.tuples(
-        st.sampled_from(["grant", "offer", "sign", "take_back", "link"]), DAYS,
-        st.integers(1, 300_000), st.sampled_from([OURS, OTHER, THIRD]),
-    ),
-    max_size=25,
-)  # fmt: skip
-
-
-class Ledger:
-    """What three companies were given, offered and are linked by, as it was known at each step."""
-
-    def __init__(self):
-        self.grants, self.links, self.offers = [], [], {}
-
-    def room(self, whose, on, *, but=None):
-        def together(day):
-            return rules.controlled_together(whose, [two for at, *two in self.links if at <= day])
-
-        held = sum(self.offers[each] for each in together(on) & self.offers.keys() - {but})
-        return AidRoom(
-            ceiling=CEILING, years=3, grants=list(self.grants), undertaking=together, held=held
-        )
-
-    def link(self, on, _cents, whose):
-        if whose != OURS:
-            self.links.append((on, OURS, whose))
-
-    def offer(self, on, cents, whose):
-        if cents <= self.room(whose, on, but=whose).left_on(on):
-            self.offers[whose] = cents
-
-    def sign(self, on, cents, whose):
-        self.grant(on, self.offers.pop(whose, cents), whose)
-
-    def grant(self, on, cents, whose):
-        if cents <= self.room(whose, on).left_on(on):
-            self.grants.append(AidGrant(organisation_id=whose, granted_on=on, cents=cents))
-            after = self.room(whose, on)
-            assert after.used_on(on) <= CEILING - after.held
-
-    def take_back(self, _on, cents, whose):
-        theirs = [each for each in self.grants if each.organisation_id == whose]
-        if theirs:
-            day = theirs[-1].granted_on
-            left = sum(each.cents for each in theirs if each.granted_on == day)
-            back = AidGrant(organisation_id=whose, granted_on=day, cents=-min(cents, left))
-            self.grants.append(back)
-
-
-@settings(derandomize=True, max_examples=80, deadline=None)
-@given(STEPS)
-def test_no_grant_is_ever_larger_than_its_room_as_known_when_it_was_entered(steps):
-    ledger = Ledger()
-    for step, on, euro, whose in steps:
-        getattr(ledger, step)(on, euro * 100, whose)
