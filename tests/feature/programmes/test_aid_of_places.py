@@ -506,7 +506,7 @@ def test_months_at_a_desk_draw_on_the_place_and_only_those_beyond_are_granted(
 
     spend(session, make, company, 296_601_00)
     one_more = {"number": "1", "declared": "y"}
-    refused = browser.fill("programmes.grant_months", one_more, id=place.id, expect={409, 422})
+    refused = browser.fill("programmes.grant_months", one_more, id=place.id, expect=409)
     assert "has room for EUR 99 " in refused.text.replace("\u00a0", " ")
 
 
