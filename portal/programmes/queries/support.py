@@ -183,7 +183,7 @@ def unused_aid(participation_id: UUID, *, actor: Actor) -> UnusedAid:
     place = participation(participation_id, actor=actor)
     present(place.left_on)
     lines, entries = place_lines(place), entries_about(place)
-    uses = [use for kind in COUNTED if (use := use_of(place, kind, lines, entries)).lines]
+    uses = [use for kind in COUNTED if (use := use_of(place, kind, lines, entries=entries)).lines]
     used, grants = worth_of_use(place, lines, uses), []
     for entry in (each for each in entries if each.kind is AidKind.GRANTED):
         cents, amount = left_over(entry)
@@ -226,19 +226,20 @@ def worth_of_use(
 def place_hours(participation_id: UUID, *, actor: Actor) -> PlaceUse:
     """Return how many of the hours that a place brings were held. Raises Missing."""
     place = participation(participation_id, actor=actor)
-    return use_of(place, SupportKind.HOURS, place_lines(place), entries_about(place))
+    return use_of(place, SupportKind.HOURS, place_lines(place), entries=entries_about(place))
 
 
 def place_desk(participation_id: UUID, *, actor: Actor) -> PlaceUse:
     """Return how many of the months at a desk that a place brings were used. Raises Missing."""
     place = participation(participation_id, actor=actor)
-    return use_of(place, SupportKind.DESK, place_lines(place), entries_about(place))
+    return use_of(place, SupportKind.DESK, place_lines(place), entries=entries_about(place))
 
 
 def use_of(
     place: Participation,
     kind: SupportKind,
     lines: Sequence[SupportLine],
+    *,
     entries: Sequence[AidEntry],
 ) -> PlaceUse:
     """Put together what a place brings of a kind, what was granted beyond, and what was used."""

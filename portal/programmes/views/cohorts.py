@@ -127,8 +127,7 @@ def participation(participation: Participation) -> ResponseReturnValue:
         milestones=queries.milestones(participation, actor=actor),
         moves=PARTICIPATION.open_to(participation, actor=actor),
         returns=participation.left_on and participation.cohort.state not in OVER,
-        takes_part=policy.takes_part(actor, participation),
-        guides=guides,
+        takes_part=policy.takes_part(actor, participation), guides=guides,
         closed=closing(record_to_use(participation.organisation)) if guides else None,
         has_desk=guides and support_queries.brings_desk(participation),
         signs=policy.signs(actor, participation),
@@ -139,7 +138,7 @@ def participation(participation: Participation) -> ResponseReturnValue:
         mentorings=mentorings_of_company(participation, actor=actor),
         figures=own_figures(participation, actor=actor),
         timeline=audit.timeline(participation, request.args.get("mark"), internal=guides),
-    )
+    )  # fmt: skip
 
 
 @bp.route("/participations/<uuid:id>/responsible", methods=["GET", "POST"])

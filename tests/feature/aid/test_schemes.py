@@ -1,0 +1,94 @@
+"""What the law says of aid is data that staff keep."""
+
+from datetime import UTC, date, datetime
+
+import pytest
+from sqlalchemy import select
+
+from portal.core import clock
+from portal.models import AidNotice, AidScheme, ExchangeRate, TicketType
+
+
+@pytest.fixture
+def company(make, session):
+    now = clock.now()
+    make.AidScheme(key="small", name_en="Small aid")
+    rate = {"currency": "EUR", "millionths": 11_500_000, "asked_at": now}
+    session.add(ExchangeRate(quoted_on=now.date(), **rate))
+    return make.Organisation(
+        display_name="Fjordlyd", slug="fjordlyd", number_kind="norwegian", number="310000014"
+    )
+
+
+@pytest.fixture
+def staff(make):
+    return make.staff("programmes")
+
+
+def test_staff_add_a_legal_basis_with_a_ceiling_of_its_own(browser, session, make, company, staff):
+    make.AidHistory(organisation_id=company.id)
+    browser.sign_in(staff)
+    fairs = {
+        "name_en": "Small aid", "name_nb": "Fiskeri", "basis_en": "A law", "basis_nb": "En lov",
+        "ceiling": "30 000",
+    }  # fmt: skip
+    browser.fill("aid.add_scheme", fairs)
+    added = session.scalars(select(AidScheme).where(AidScheme.name_nb == "Fiskeri")).one()
+    assert (added.key, added.years, added.register_days) == ("small_aid", 3, 20)
+    grant = {"scheme": added.key, "purpose": "A boat", "amount": "360 000", "declared": True}
+    page = browser.fill("aid.grant", grant, slug="fjordlyd", expect=422)
+    assert "has room for EUR 30,000" in page.text.replace("\u00a0", " ")
+
+
+def test_ceiling_years_and_days_hold_as_staff_change_them(
+    browser, session, make, company, staff, at
+):
+    at(datetime(2026, 5, 11, 10, tzinfo=UTC))
+    make.AidHistory(organisation_id=company.id)
+    session.add(
+        ExchangeRate(
+            currency="EUR", quoted_on=date(2026, 5, 8), millionths=10_000_000, asked_at=clock.now()
+        )
+    )
+    scheme = session.scalars(select(AidScheme)).one()
+    make.AidEntry(organisation=company, scheme=scheme, cents=90_000_00, granted_on=date(2022, 3, 1))
+    browser.sign_in(staff)
+    grant = {"scheme": "small", "purpose": "Advice", "amount": "200 000", "declared": "y"}
+    law = {"ceiling": "100 000", "years": "5", "register_days": "5"}
+    browser.fill("aid.edit_scheme", law, id=scheme.id)
+    refused = browser.fill("aid.grant", grant, slug="fjordlyd", expect=422)
+    said = " ".join(refused.select_one("#amount-error").text.split())
+    assert "has room for EUR 10,000 " in said
+    assert "It fits from 2 March 2027." in said
+    browser.fill("aid.edit_scheme", {"years": "4"}, id=scheme.id)
+    browser.fill("aid.grant", grant, slug="fjordlyd")
+    due = session.scalars(select(AidNotice.register_due_on)).one()
+    assert due == date(2026, 5, 19)  # the 14th is Ascension Day
+
+
+def test_a_legal_basis_that_is_not_offered_any_more_stays_where_it_is_used(
+    browser, session, make, company
+):
+    def bases(page, name, **about):
+        return [
+            each["value"] for each in browser.get(page, **about).select(f"[name={name}] option")
+        ]
+
+    old = session.scalars(select(AidScheme)).one()
+    make.AidScheme(key="new", name_en="New aid")
+    make.AidEntry(organisation=company, scheme=old)
+    event = make.Event()
+    stand = make.ticket(event, 9, aid_ore=20_000_00, aid_scheme=old)
+    item = make.CatalogueItem(scheme=old, worth_ore=100_00)
+    browser.sign_in(make.staff("programmes", "events"))
+    browser.press("aid.edit_scheme", "Stop offering it", id=old.id)
+    assert "Not offered any more" in browser.get("aid.index").text
+    assert bases("aid.grant", "scheme", slug="fjordlyd") == ["new"]
+    assert "Small aid" in browser.get("aid.account", slug="fjordlyd").select_one("aside").text
+    assert bases("events.add_ticket", "aid_basis", slug=event.slug) == ["", "new"]
+    assert "small" in bases("events.edit_ticket", "aid_basis", id=stand.id)
+    browser.fill("events.edit_ticket", {"name_en": "Stand"}, id=stand.id)
+    assert session.scalars(select(TicketType.aid_scheme_id)).all() == [old.id]
+    assert str(old.id) in bases("initiatives.edit_item", "scheme", id=item.id)
+    browser.press("aid.edit_scheme", "Offer it again", id=old.id)
+    assert set(bases("aid.grant", "scheme", slug="fjordlyd")) == {"new", "small"}

@@ -1,0 +1,168 @@
+"""Hours and desks draw on what a place brings, and what was not used is taken back."""
+
+import pytest
+from sqlalchemy import select
+
+from portal.core import clock
+from portal.models import AidEntry, AidKind, ExchangeRate, ParticipationState, SessionState
+from tests.factories import days
+
+
+@pytest.fixture
+def company(make, session):
+    now = clock.now()
+    session.add(
+        ExchangeRate(currency="EUR", quoted_on=now.date(), millionths=11_500_000, asked_at=now)
+    )
+    company = make.Organisation(display_name="Fjordlyd", slug="fjordlyd")
+    make.AidHistory(organisation_id=company.id)
+    return company
+
+
+@pytest.fixture
+def signed(browser, make, company):
+    """Sign for a place with some parts, each EUR 100 of aid apiece; then staff are signed in."""
+
+    def sign(*parts):
+        for key in {scheme for _kind, _number, scheme in parts}:
+            make.AidScheme(key=key)
+        lines = [
+            {"kind": kind, "quantity": number, "worth": 2_300_00, "price": 1_150_00, "scheme": key}
+            for kind, number, key in parts
+        ]
+        cohort = make.Cohort(held=1)
+        agreement = make.Agreement(cohort_id=cohort.id, support=lines)
+        place = make.Participation(cohort=cohort, organisation=company, agreement=agreement)
+        browser.sign_in(make.colleague(company, "administrator"))
+        browser.fill("programmes.sign_agreement", {"agrees": "y", "declares": "y"}, id=place.id)
+        browser.sign_in(make.staff("programmes"))
+        return place
+
+    return sign
+
+
+@pytest.fixture
+def place(signed):
+    return signed(("hours", 20, "small"), ("desk", 10, "small"))
+
+
+def ledger_lines(session):
+    return session.scalars(select(AidEntry.cents).order_by(AidEntry.id)).all()
+
+
+def leave_after_a_quarter(session, place):
+    place.cohort.starts_on, place.cohort.ends_on = days(-25).date(), days(75).date()
+    place.joined_on, place.left_on = days(-25).date(), days(0).date()
+    place.state = ParticipationState.LEFT_EARLY
+    session.commit()
+
+
+def proposed(browser, place):
+    return browser.get("programmes.settle_aid", id=place.id).select_one("#amount")["value"]
+
+
+def test_months_at_a_desk_draw_on_the_place_and_only_those_beyond_are_granted(
+    browser, session, make, company, place
+):
+    assert browser.get("programmes.participation", id=place.id).select("main a[href$='/desk']")
+    assert "no use is noted" in browser.get("programmes.note_desk", id=place.id).text
+    for wrong in ("", "-1", "1.5"):
+        browser.fill("programmes.note_desk", {"months": wrong}, id=place.id, expect=422)
+    for _time in range(2):
+        browser.fill("programmes.note_desk", {"months": "10"}, id=place.id)
+    page = browser.open("GET", browser.response.location)
+    assert page.select_one("#timeline").text.count("Months at a desk: 10") == 1
+
+    browser.fill("programmes.note_desk", {"months": "13"}, id=place.id)
+    page = browser.open("GET", browser.response.location)
+    assert "13 of 10" in page.text
+    assert page.select_one("#number")["value"] == "3"
+    assert ledger_lines(session) == [3_000_00]
+    browser.fill("programmes.grant_months", id=place.id, expect=422)  # the company was not asked
+    browser.fill("programmes.grant_months", {"declared": "y"}, id=place.id)
+    assert ledger_lines(session) == [3_000_00, 300_00]
+    assert "Months at a desk: 3" in browser.get("aid.account", slug="fjordlyd").text
+    assert "13 of 13" in browser.get("programmes.note_desk", id=place.id).text
+    assert "0 of 20" in browser.get("programmes.grant_hours", id=place.id).text
+
+    scheme = session.scalars(select(AidEntry)).first().scheme
+    make.AidEntry(organisation=company, scheme=scheme, cents=296_601_00)
+    one_more = {"number": "1", "declared": "y"}
+    refused = browser.fill("programmes.grant_months", one_more, id=place.id, expect=409)
+    assert "has room for EUR 99 " in refused.text.replace("\u00a0", " ")
+
+
+def test_a_place_without_a_desk_has_none_to_note_or_grant(browser, make, company):
+    place = make.Participation(organisation=company)
+    browser.sign_in(make.staff("programmes"))
+    assert not browser.get("programmes.participation", id=place.id).select("main a[href$='/desk']")
+    assert "brings no desk" in browser.get("programmes.note_desk", id=place.id).text
+    browser.send("programmes.note_desk", {"months": "1"}, id=place.id, expect=409)
+
+
+def test_what_is_proposed_to_take_back_follows_use_where_it_is_known_and_else_the_days(
+    browser, session, make, place
+):
+    make.MentorSession(participation=place, state=SessionState.HELD, minutes=12 * 60)
+    make.MentorSession(participation=place, state=SessionState.MISSED)
+    leave_after_a_quarter(session, place)
+    assert proposed(browser, place) == "1550"  # 8 hours, and three quarters of the desk
+    for months, euro in (("0", "1800"), ("12", "800"), ("4", "1400")):
+        browser.fill("programmes.note_desk", {"months": months}, id=place.id)
+        assert proposed(browser, place) == euro
+    shown = browser.get("programmes.settle_aid", id=place.id).select(".stat strong")
+    assert [each.text for each in shown] == ["12 of 20", "4 of 10"]
+    package = session.scalars(select(AidEntry.id)).one()
+    browser.fill("aid.take_back", {"amount": "5 750", "reason": "Half the desk"}, id=package)
+    assert proposed(browser, place) == "900"
+
+
+def test_more_months_that_were_not_used_are_taken_back_and_return_with_the_company(
+    browser, session, make, place
+):
+    make.MentorSession(participation=place, state=SessionState.HELD, minutes=20 * 60)
+    browser.fill("programmes.grant_months", {"number": "4", "declared": "y"}, id=place.id)
+    browser.fill("programmes.note_desk", {"months": "11"}, id=place.id)
+    browser.fill("programmes.leave_cohort", {"reason": "Moved."}, id=place.id)
+    browser.fill("programmes.settle_aid", {"reason": "Left"}, id=place.id)
+    assert ledger_lines(session) == [3_000_00, 400_00, -300_00]
+    assert "11 of 11" in browser.get("programmes.note_desk", id=place.id).text
+    browser.fill("programmes.readmit", {"reason": "They stay."}, id=place.id)
+    assert "11 of 14" in browser.get("programmes.note_desk", id=place.id).text
+
+
+def test_more_hours_count_as_such_whatever_became_of_the_package(
+    browser, session, make, company, place
+):
+    package = session.scalars(select(AidEntry)).one()
+    make.AidEntry(
+        organisation=company, scheme=package.scheme, kind=AidKind.GRANTED, cents=200_00,
+        amount=2_300_00, currency="NOK", purpose="Timer med mentor: 2",
+        about_type="participation", about_id=place.id,
+    )  # fmt: skip
+    browser.fill("aid.take_back", {"amount": "11 500", "reason": "No desk"}, id=package.id)
+    assert "0 of 22" in browser.get("programmes.grant_hours", id=place.id).text
+
+
+@pytest.mark.parametrize(
+    ("typed", "back"),
+    [
+        ({}, {"advice": -1_100_00, "small": -200_00}),
+        ({"amount": "650"}, {"advice": -550_00, "small": -100_00}),
+        ({"amount": "2550"}, {"advice": -1_250_00, "small": -1_300_00}),
+    ],
+)
+def test_each_legal_basis_gets_back_what_was_not_used_of_its_own(
+    browser, session, make, signed, typed, back
+):
+    """Of small aid, 22 of 24 hours were used; of advice, 2 of 10 months and 1 of 4 days."""
+    place = signed(
+        ("hours", 20, "small"), ("desk", 10, "advice"), ("hours", 4, "small"),
+        ("training", 4, "advice"),
+    )  # fmt: skip
+    make.MentorSession(participation=place, state=SessionState.HELD, minutes=22 * 60)
+    browser.fill("programmes.note_desk", {"months": "2"}, id=place.id)
+    leave_after_a_quarter(session, place)
+    browser.fill("programmes.settle_aid", {"reason": "Left"} | typed, id=place.id)
+    lines = session.scalars(select(AidEntry).where(AidEntry.kind == AidKind.REVERSED))
+    assert {line.scheme.key: line.cents for line in lines} == back
