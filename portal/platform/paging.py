@@ -11,6 +11,7 @@ from uuid import UUID
 
 from sqlalchemy import (
     ColumnElement,
+    Integer,
     Select,
     TypeDecorator,
     func,
@@ -110,7 +111,8 @@ def select_count(rows: Select[*tuple[Any, ...]], *, up_to: int) -> Select[int]:
 
     No column is read, so that an index answers without its table.
     """
-    some = rows.with_only_columns(literal_column("1"), maintain_column_froms=True).limit(up_to)
+    one = literal_column("1", Integer)
+    some = rows.with_only_columns(one, maintain_column_froms=True).limit(up_to)
     return select(func.count()).select_from(some.subquery())
 
 
