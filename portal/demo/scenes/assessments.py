@@ -15,7 +15,14 @@ from portal.excellence.assessments.service import assessments, experts, packs, p
 from portal.excellence.assessments.service.preparation import TaskWords
 from portal.excellence.assessments.service.results import CertificateWords
 from portal.extensions import db
-from portal.models import Assessment, AssessmentScore, AssessmentTask, IndicatorReading
+from portal.members.accounts.service import accounts
+from portal.models import (
+    Assessment,
+    AssessmentScore,
+    AssessmentTask,
+    ExpertQuestion,
+    IndicatorReading,
+)
 from portal.platform.files import Upload
 from portal.platform.newcomers import Invited
 
@@ -29,6 +36,12 @@ def schedule(demo: Demo, *, locked: str) -> None:
     won = script["won"]
     demo.add(at(won["begun"]), begin, won)
     demo.add(at(won["frozen"]), freeze, won, locked)
+    for entry in won["expert"]:
+        demo.add(at(entry["came_in"]), come_in, entry)
+        demo.add(at(entry["scored"]), judge, entry)
+    for entry in won["asked"]:
+        demo.add(at(entry["at"]), ask, entry)
+        demo.add(at(entry["answered"]), answer, entry)
     demo.add(at(won["reported"]), report, won)
     for entry in won["recommended"]:
         demo.add(at(won["reported"]), give_task, entry)
@@ -57,19 +70,25 @@ def begin(demo: Demo, script: Entry, *, now: datetime) -> None:
     assessment = assessments.begin(actor=actor, now=now)
     first, last = map(day, script["visit"])
     assessments.plan_visit(assessment, first, last, actor=actor, now=now)
-    notes = {entry["question"]: entry["text"] for entry in script.get("said", ())}
+    notes = said_in(script)
     for score, points in zip(queries.scores(assessment), script["points"], strict=False):
         note = notes.get(score.indicator.position, "")
         preparation.give_score(score, points, note, version=score.version, actor=actor, now=now)
 
 
+def said_in(script: Entry) -> dict[int, str]:
+    """Return what somebody writes beside their points, by the place of the question."""
+    return {entry["question"]: entry["text"] for entry in script["said"]}
+
+
 def freeze(demo: Demo, script: Entry, locked: str, *, now: datetime) -> None:
     """Hand the evidence to two experts."""
     assessment, actor = under_way(), demo.actor(OFFICE, now=now)
-    for email, name in script["experts"]:
-        invited = Invited(email=email, name=name)
+    for entry in script["expert"]:
+        invited = Invited(email=entry["email"], name=entry["name"], language="nb")
         expert = experts.invite(assessment, invited, actor=actor, now=now)
         expert.person.password_hash = locked
+        demo.people[entry["name"]] = expert.person.id
     write_values(script["values"], now=now)
     packs.freeze(assessment, actor=actor, now=now)
 
@@ -85,6 +104,34 @@ def write_values(values: Entry, *, now: datetime) -> None:
         )  # fmt: skip
         db.session.add(reading)
     db.session.flush()
+
+
+def come_in(demo: Demo, entry: Entry, *, now: datetime) -> None:
+    """Follow the letter, which proves the address of an expert."""
+    accounts.verify(demo.person(entry["name"]), now=now)
+
+
+def judge(demo: Demo, entry: Entry, *, now: datetime) -> None:
+    """Give an expert's points for every question, with a comment on some."""
+    assessment, actor = under_way(), demo.actor(entry["name"], now=now)
+    comments = said_in(entry)
+    for score, points in zip(queries.scores(assessment), entry["points"], strict=True):
+        comment = comments.get(score.indicator.position, "")
+        experts.give_score(
+            assessment, score.indicator_id, points, comment=comment, actor=actor, now=now
+        )
+
+
+def ask(demo: Demo, entry: Entry, *, now: datetime) -> None:
+    """Ask the office what an expert wants to know."""
+    about, actor = score_of(entry["question"]).indicator_id, demo.actor(entry["expert"], now=now)
+    experts.ask(under_way(), about, entry["text"], key=fresh_key(), actor=actor, now=now)
+
+
+def answer(demo: Demo, entry: Entry, *, now: datetime) -> None:
+    """Answer an expert."""
+    asked, actor = one(ExpertQuestion, question=entry["text"]), demo.actor(OFFICE, now=now)
+    experts.answer(asked, entry["answer"], version=asked.version, actor=actor, now=now)
 
 
 def report(demo: Demo, script: Entry, *, now: datetime) -> None:

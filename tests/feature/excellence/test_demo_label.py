@@ -1,0 +1,73 @@
+"""The demo won the label before two experts, shows its certificate, and gets ready to renew it."""
+
+from collections import Counter
+from datetime import date
+
+from sqlalchemy import select
+
+from portal.core import clock
+from portal.excellence.assessments.queries import assessments as queries
+from portal.excellence.assessments.queries import certificates, packs
+from portal.extensions import db
+from portal.models import Assessment, AssessmentState, StoredFile
+from portal.platform.auth import actor_of
+from portal.web.files import OWNERS
+from tests.support.demo_portal import NOW
+
+ANA, VIDAR = "Ana Sousa Ribeiro", "Vidar Lunde Aase"
+
+
+def assessment(state):
+    return db.session.scalars(select(Assessment).filter_by(state=state)).one()
+
+
+def test_two_experts_scored_commented_and_got_answers(shown):
+    won = assessment(AssessmentState.PASSED)
+    scores, points = packs.scores_of_experts(won, now=NOW), Counter()
+    for score in scores:
+        points[score.expert.person.name] += score.points
+        assert won.visit_starts_at < score.created_at < won.visit_ends_at
+    assert (len(scores), points) == (62, {ANA: 113, VIDAR: 116})
+    assert Counter(each.expert.person.name for each in scores if each.comment) == {ANA: 3, VIDAR: 2}
+    asked = packs.asked(won)
+    assert {each.expert.person.name: each.indicator.code for each in asked} == {
+        ANA: "1.1", VIDAR: "3.2",
+    }  # fmt: skip
+    for each in asked:
+        assert won.frozen_at < each.created_at < each.answered_at < won.visit_ends_at
+
+
+def test_the_label_was_won_and_its_certificate_holds(shown):
+    won = assessment(AssessmentState.PASSED)
+    assert (won.points, len(packs.frozen_values(won))) == (114, 31)
+    assert 14 <= (won.visit_starts_at - won.frozen_at).days <= 21
+    assert [(task.recommended, bool(task.done_at)) for task in queries.tasks(won)] == [
+        (True, True)
+    ] * 3
+    assert (won.certificate_name, won.certificate_to) == (
+        "Cluster Excellence Gold", date(2027, 4, 5),
+    )  # fmt: skip
+    assert certificates.shown(NOW.date(), on_home=False) is won
+
+
+def test_its_renewal_is_under_way_and_the_experts_come_before_it_ends(shown):
+    renewal = assessment(AssessmentState.PREPARING)
+    answered = [score.own_points is not None for score in queries.scores(renewal)]
+    assert answered == [True] * 12 + [False] * 19
+    assert len(queries.documents(renewal)) == 2
+    assert [task.done_at for task in queries.tasks(renewal)] == [None, None]
+    ends_on = assessment(AssessmentState.PASSED).certificate_to
+    assert NOW.date() < renewal.visit_starts_at.date() < renewal.visit_ends_at.date() < ends_on
+
+
+def test_of_all_its_files_an_expert_opens_no_more_than_a_stranger(shown):
+    first, _second = queries.experts(assessment(AssessmentState.PASSED))
+    expert = actor_of(first.person, now=NOW)
+    assert expert.expert
+    closed = set()
+    with clock.at(NOW):
+        for kind, id in db.session.execute(select(StoredFile.owner_type, StoredFile.owner_id)):
+            if not OWNERS[kind](id, actor=None):
+                assert not OWNERS[kind](id, actor=expert), kind
+                closed.add(kind)
+    assert closed >= {"agenda_item", "application", "assessment_document"}
