@@ -9,6 +9,7 @@ from sqlalchemy.orm import contains_eager, defer, joinedload
 
 from portal.core.errors import present
 from portal.excellence.assessments.rules import own_day
+from portal.excellence.indicators.queries.indicators import is_newest
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -129,17 +130,7 @@ def newest_readings(
 ) -> Mapping[str, IndicatorReading]:
     """Return the newest value of each calculation that these indicators name."""
     names = {indicator.calculation for indicator in indicators if indicator.calculation}
-    last = (
-        select(IndicatorReading.calculation, func.max(IndicatorReading.as_of).label("as_of"))
-        .where(IndicatorReading.calculation.in_(names))
-        .group_by(IndicatorReading.calculation)
-        .subquery()
-    )
-    found = select(IndicatorReading).join(
-        last,
-        (last.c.calculation == IndicatorReading.calculation)
-        & (last.c.as_of == IndicatorReading.as_of),
-    )
+    found = select(IndicatorReading).where(is_newest(names, date.max))
     if not with_lists:
         found = found.options(defer(IndicatorReading.listed))
     return {reading.calculation: reading for reading in db.session.scalars(found)}

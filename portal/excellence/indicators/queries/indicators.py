@@ -4,8 +4,8 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import Row, Subquery, extract, func, select
-from sqlalchemy.orm import joinedload, selectinload
+from sqlalchemy import ColumnElement, Row, false, literal, select, true, union_all
+from sqlalchemy.orm import aliased, joinedload, selectinload
 
 from portal.core.errors import present
 from portal.extensions import db
@@ -15,6 +15,9 @@ from portal.platform.auth import request_time
 
 #: More sets than any cluster sees.
 MOST_SETS = 100
+#: For so many years an indicator shows how it was.
+YEARS = 30
+Kept = aliased(IndicatorReading)
 
 
 def every_indicator() -> Sequence[Indicator]:
@@ -56,17 +59,12 @@ def indicator(id: UUID, *, actor: Actor) -> Indicator:
 
 def values(today: date) -> Mapping[str, Row[str, int | None, datetime, str | None]]:
     """Return the value of each calculation on a day, when it was worked out, and what lacks."""
-    last = newest(indicators.CALCULATIONS, today)
     found = select(
         IndicatorReading.calculation,
         IndicatorReading.value,
         IndicatorReading.calculated_at,
         IndicatorReading.listed["lacks"].as_string().label("lacks"),
-    ).join(
-        last,
-        (last.c.calculation == IndicatorReading.calculation)
-        & (last.c.as_of == IndicatorReading.as_of),
-    )
+    ).where(is_newest(indicators.CALCULATIONS, today))
     return {row.calculation: row for row in db.session.execute(found)}
 
 
@@ -80,37 +78,30 @@ def reading(calculation: str, today: date) -> IndicatorReading | None:
 
 def readings(keys: Collection[str], today: date) -> Mapping[str, IndicatorReading]:
     """Return the values of several calculations on a day, with the lists behind them."""
-    last = newest(keys, today)
-    found = select(IndicatorReading).join(
-        last,
-        (last.c.calculation == IndicatorReading.calculation)
-        & (last.c.as_of == IndicatorReading.as_of),
-    )
+    found = select(IndicatorReading).where(is_newest(keys, today))
     return {row.calculation: row for row in db.session.scalars(found)}
 
 
-def newest(keys: Collection[str], today: date) -> Subquery:
-    """Select from which day on each calculation has had its value."""
-    return (
-        select(IndicatorReading.calculation, func.max(IndicatorReading.as_of).label("as_of"))
-        .where(IndicatorReading.as_of <= today, IndicatorReading.calculation.in_(list(keys)))
-        .group_by(IndicatorReading.calculation)
-        .subquery()
-    )
+def is_newest(keys: Collection[str], *days: date) -> ColumnElement[bool]:
+    """Return what is true of the reading that one of these calculations had on one of these days.
+
+    Each is looked up by itself: to group readings would go through those of all years.
+    """
+    if not keys:
+        return false()
+    asked = union_all(*(select(literal(key).label("key")) for key in keys)).subquery()
+    until = union_all(*(select(literal(day).label("day")) for day in days)).subquery()
+    before = select(Kept.id).where(Kept.calculation == asked.c.key, Kept.as_of <= until.c.day)
+    last = before.order_by(Kept.as_of.desc()).limit(1).scalar_subquery()
+    return IndicatorReading.id.in_(select(last).select_from(asked.join(until, true())))
 
 
 def history(calculation: str, today: date) -> Mapping[int, int | None]:
     """Return the last value of each year in which there was another than before."""
-    year = extract("year", IndicatorReading.as_of)
-    last = (
-        select(func.max(IndicatorReading.as_of))
-        .where(IndicatorReading.calculation == calculation, IndicatorReading.as_of <= today)
-        .group_by(year)
-    )
-    found = select(year.label("year"), IndicatorReading.value).where(
-        IndicatorReading.calculation == calculation, IndicatorReading.as_of.in_(last)
-    )
-    return {int(row.year): row.value for row in db.session.execute(found)}
+    ends = (date(year, 12, 31) for year in range(today.year - YEARS + 1, today.year))
+    found = select(IndicatorReading.as_of, IndicatorReading.value)
+    last = found.where(is_newest([calculation], *ends, today))
+    return {row.as_of.year: row.value for row in db.session.execute(last)}
 
 
 def today() -> date:
