@@ -278,3 +278,38 @@ def test_news_and_events_stand_on_its_page_for_those_who_may_read_them(browser, 
     page = browser.get("initiatives.initiative", slug=slug)
     assert page.select(f'a[href="/news/{story.slug}"]')
     assert "Open day" in page.text
+
+
+def test_its_page_names_the_people_who_agreed_to_that_while_they_are_in_it(browser, make, lead):
+    centre = lead.initiative
+    make.InitiativePerson(
+        initiative=centre, person__name="Gone Gran", listed=True, ended_at=days(0)
+    )
+    make.InitiativePerson(person__name="Else Where", listed=True)
+    browser.sign_in(lead.person)
+    nordlys = make.Organisation(display_name="Nordlys")
+    for name, agreed in (("Yuki", {"listed": "y"}), ("Shy", {})):
+        person = make.colleague(nordlys, "member", name=name)
+        words = {"email": person.email, "role": "expert", "title": "Engineer"}
+        browser.fill("initiatives.add_person", words | agreed, slug=centre.slug)
+    browser.sign_out()
+    page = browser.get("initiatives.initiative", slug=centre.slug)
+    people = page.select("aside section:has(h2:-soup-contains('People')) .item > div")
+    assert [each.get_text(" ", strip=True) for each in people] == ["Yuki Engineer, Nordlys"]
+
+
+def test_one_catalogue_has_what_initiatives_and_the_office_offer_and_when_they_answer(
+    browser, make
+):
+    make.CatalogueItem(initiative=None, name_en="Advice", answer_days=1)
+    make.CatalogueItem(answer_days=7)
+    make.CatalogueItem(initiative=None, name_en="Closed", is_open=False)
+    offers = [
+        (part.h2.text, row.a.text, row.p.text.rpartition(" · ")[2])
+        for part in browser.get("initiatives.index").select("main section")[:-1]
+        for row in part.select("li")
+    ]
+    assert offers == [
+        ("The AI centre", "Hours with an expert", "an answer within 7 working days"),
+        ("The office", "Advice", "an answer within 1 working day"),
+    ]

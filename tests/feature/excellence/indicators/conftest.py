@@ -18,13 +18,13 @@ def that_day(at):
 
 @pytest.fixture
 def read(app, session):
-    """Work out a value as it is now: in whole units, and the names of what it counted."""
+    """Work out a value as it is now: in whole units, and the names in one of its lists."""
 
-    def work_out(key):
+    def work_out(key, which="counted"):
         session.commit()
         with app.app_context(), transaction(writing=False):
             reading = indicators.CALCULATIONS[key].work_out(indicators.as_of(now=clock.now()))
-        names = [getattr(row.name, "en", row.name) or row.about for row in reading.counted]
+        names = [getattr(row.name, "en", row.name) or row.about for row in getattr(reading, which)]
         return reading.value if reading.value is None else reading.value / 100, names
 
     return work_out

@@ -1,10 +1,10 @@
 """What the label asks about events, services and news, worked out by hand from a few rows."""
 
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from portal.models import SessionState
+from portal.models import HelpState, SessionState
 from tests.feature.excellence.indicators.conftest import NOW
 
 pytestmark = pytest.mark.both_databases
@@ -26,6 +26,11 @@ def test_activities_are_all_that_was_offered_in_a_year(read, make):
         participation=make.Participation(), mentor_confirmed_at=NOW,
     )  # fmt: skip
     assert read("activities")[0] == 3
+    promised = make.HelpRequest(state=HelpState.AGREED)
+    make.HelpRequest(state=HelpState.DELIVERED, delivered_on=date(2025, 5, 11))  # a year ago
+    assert read("activities")[0] == 3
+    promised.state, promised.delivered, promised.delivered_on = HelpState.DELIVERED, 3, NOW.date()
+    assert read("activities")[0] == 4
 
 
 def test_news_is_counted_by_month(read, make):

@@ -25,6 +25,19 @@ def test_only_a_proof_makes_a_member_a_committed_one(read, make, member, session
     make.InitiativePartner(created_at=NOW, organisation=fjord)
     assert read("committed_share") == (66.67, ["Fjord", "Nordlys"])
     assert read("committed_members") == (2, ["Fjord", "Nordlys"])
+    assert read("committed_share", "missing")[1] == ["Bare navnet"]
+    assert read("committed_members", "missing")[1] == ["Bare navnet"]
+
+
+def test_an_agreement_of_membership_on_paper_is_a_proof_once_staff_note_it(
+    read, make, member, browser
+):
+    nordlys = member("Nordlys")
+    member("Fjord")
+    assert read("committed_share") == (0, [])
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.note_agreement", {"agreement_on": "2026-05-11"}, slug=nordlys.slug)
+    assert read("committed_share") == (50, ["Nordlys"])
 
 
 def test_who_left_and_came_back_needs_a_new_proof(read, make, member):
@@ -67,14 +80,20 @@ def test_businesses_are_companies_and_start_ups(read, member):
     assert read("business_share")[0] == 50
 
 
-def test_who_did_not_renew_has_left_when_the_days_of_grace_are_over(read, member, session):
+def test_who_did_not_renew_has_left_when_the_days_of_grace_are_over(read, make, member, session):
     last_year = {"from_on": date(2025, 1, 1)}
     member("Stays", **last_year)
     member("In grace", to_on=TODAY - timedelta(days=59), **last_year)
-    member("Forgotten", to_on=TODAY - timedelta(days=60), **last_year)
+    forgotten = member("Forgotten", to_on=TODAY - timedelta(days=60), **last_year)
     member("New")
     assert session.query(Membership).filter(Membership.ends_on.isnot(None)).count() == 0
     assert read("members_stayed") == (66.67, ["In grace", "Stays"])
+    assert read("members_stayed", "missing")[1] == ["Forgotten"]
+    late = session.scalars(select(Membership).filter_by(organisation_id=forgotten.id)).one()
+    make.MembershipPeriod(
+        membership=late, from_on=TODAY - timedelta(days=60), to_on=date(2027, 3, 12)
+    )
+    assert read("members_stayed") == (100, ["Forgotten", "In grace", "Stays"])
 
 
 def test_who_is_suspended_or_merged_did_not_leave(read, member, session):
@@ -88,11 +107,15 @@ def test_who_is_suspended_or_merged_did_not_leave(read, member, session):
 
 
 def test_a_talk_counts_for_a_year(read, make, member):
-    member("Silent")
+    silent = member("Silent")
     for name, days in (("Called", 30), ("Long ago", 366), ("Tomorrow", -1)):
         make.ContactNote(organisation=member(name), held_on=TODAY - timedelta(days=days))
     make.ContactNote(held_on=TODAY)  # with somebody who is no member
     assert read("members_contacted") == (25, ["Called"])
+    assert read("members_contacted", "missing")[1] == ["Long ago", "Silent", "Tomorrow"]
+    for days in (0, 9):
+        make.ContactNote(organisation=silent, held_on=TODAY - timedelta(days=days))
+    assert read("members_contacted") == (50, ["Called", "Silent"])
 
 
 def test_of_no_members_there_is_no_share(read):

@@ -46,17 +46,25 @@ def test_posts_count_by_their_share_and_days(read, desk, make, member, session, 
     more = {"person_id": office.id, "percent": "30", "from_on": "2026-01-01", "last_on": ""}
     page = desk.fill("label.add_post", post | more, expect=422)
     assert "more than a full post" in page.text
+    desk.fill("label.add_post", post | more | {"percent": "20"})
+    assert read("posts_per_50_members")[0] == 5  # a full post for ten members
+    for number in range(10, 20):
+        member(f"Member {number}")
+    assert read("posts_per_50_members")[0] == 2.5
 
 
 def test_a_team_is_its_people_however_many_posts_they_share(read, make, session):
     leader, former = make.Person(), make.Person()
     last_year = {"from_on": date(2025, 1, 1)}
+    ended = OfficePost(person_id=former.id, title="Editor", percent=100, to_on=TODAY, **last_year)
     session.add_all((
         OfficePost(person_id=leader.id, title="Leader", percent=50, **last_year),
         OfficePost(person_id=leader.id, title="Adviser", percent=50, **last_year),
-        OfficePost(person_id=former.id, title="Editor", percent=100, to_on=TODAY, **last_year),
+        ended,
     ))  # fmt: skip
-    assert read("team_stayed")[0] == 50
+    assert read("team_stayed", "missing") == (50, ["Editor"])
+    ended.to_on = TODAY + timedelta(days=1)
+    assert read("team_stayed", "missing") == (100, [])
 
 
 def test_training_of_who_left_teaches_the_team_nothing(read, make, session):
@@ -139,6 +147,11 @@ def test_training_is_counted_for_each_full_post(read, desk, session, office, mak
     desk.fill("label.add_training", course | {"days": "1,5"}, id=post.id)
     assert read("training_days") == (3, ["Course"])
     desk.fill("label.add_training", course | {"days": "0.3"}, id=post.id, expect=422)
+    for title, day in (("A year ago", "2025-05-11"), ("Conference", "2025-05-12")):
+        desk.fill("label.add_training", {"title": title, "held_on": day, "days": "2"}, id=post.id)
+    assert read("training_days") == (7, ["Course", "Conference"])  # 3.5 days on half a post
+    post.percent = 100
+    assert read("training_days")[0] == 3.5
 
 
 def test_what_was_entered_by_mistake_is_taken_out(read, desk, session, office):

@@ -1,6 +1,6 @@
 """Staff see how the cluster stands, and the worker keeps each value with its day."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 from sqlalchemy import select
@@ -14,6 +14,7 @@ from portal.models import (
     OfficePost,
     Organisation,
     OrganisationKind,
+    SizeClass,
 )
 from portal.platform import signals
 from portal.platform.database import transaction
@@ -75,12 +76,17 @@ def test_an_aim_of_our_own_may_ask_for_more_than_a_number(app, session, office, 
     assert standings() == ["Reached", "Reached"]
 
 
+@pytest.mark.both_databases
 def test_a_year_in_which_nothing_changed_has_the_value_of_the_year_before(session, office, make):
     indicator = make.Indicator(calculation="business_share", unit="percent")
     listed = {"numbers": {}, "counted": [], "missing": [], "totals": [0, 0]}
-    for year, value in ((2022, 80_00), (2024, 60_00)):
-        day = NOW.replace(year=year)
-        known = {"as_of": day.date(), "calculated_at": day, "value": value, "listed": listed}
+    for day, value in (
+        (date(2022, 5, 11), 70_00),
+        (date(2022, 12, 31), 80_00),
+        (date(2024, 1, 1), 60_00),
+        (date(2026, 5, 12), 50_00),  # tomorrow
+    ):
+        known = {"as_of": day, "calculated_at": NOW, "value": value, "listed": listed}
         session.add(IndicatorReading(calculation="business_share", **known))
     session.commit()
     shown = office.get("label.indicator", id=indicator.id).select("figure.chart tr")
@@ -88,8 +94,8 @@ def test_a_year_in_which_nothing_changed_has_the_value_of_the_year_before(sessio
     assert found == ["2022 80", "2023 80", "2024 60", "2025 60", "2026 60"]
 
 
-def test_staff_see_how_each_indicator_stands_and_why(app, session, office, member):
-    member("Nordlys")
+def test_staff_see_how_each_indicator_stands_and_why(app, session, office, member, make, at):
+    make.InitiativePartner(organisation=member("Nordlys"), created_at=NOW)
     member("Kommunen", kind="public")
     work_out(app, session)
     page = office.get("label.index")
@@ -99,11 +105,28 @@ def test_staff_see_how_each_indicator_stands_and_why(app, session, office, membe
     page = office.get("label.indicator", id=composition.id)
     assert "1 of 2 members are companies or start-ups" in page.text
     assert "Our own aim: 50 %" in page.text
+    at(NOW + timedelta(days=2))
+    work_out(app, session)
+    office.sign_in(make.staff("membership"))
+    committed = session.scalar(select(Indicator.id).where(Indicator.code == "1.1"))
+    page = office.get("label.indicator", id=committed)
+    assert "So since 11 May 2026, last worked out on Wednesday 13 May 2026 at 12:00." in page.text
+    lists = {
+        each.h2.text: [name.text for name in each.select("tbody th")]
+        for each in page.select("main details")
+    }
+    assert lists == {"What counts": ["Nordlys"], "What is missing": ["Kommunen"]}
 
 
 def test_a_profile_for_platforms_says_what_is_missing(app, session, office, make, member):
-    for number in range(15):
-        make.InitiativePartner(organisation=member(f"Member {number}"), created_at=NOW)
+    sizes = [SizeClass.MICRO] * 9 + [SizeClass.SMALL] * 4 + [SizeClass.LARGE, None]
+    *others, last = [member(f"Member {number}", size=size) for number, size in enumerate(sizes)]
+    for company in others:
+        make.InitiativePartner(organisation=company, created_at=NOW)
+    work_out(app, session)
+    too_few = "14 members have a proof of commitment. Platforms ask for at least 15."
+    assert too_few in office.get("label.platforms").text
+    make.InitiativePartner(organisation=last, created_at=NOW)
     work_out(app, session)
     page = office.get("label.platforms").text
     assert "proof of commitment" not in page
@@ -113,10 +136,24 @@ def test_a_profile_for_platforms_says_what_is_missing(app, session, office, make
     person = make.Person()
     make_post = OfficePost(person_id=person.id, title="Manager", percent=50, from_on=NOW.date())
     session.add(make_post)
+    make.CatalogueItem(created_at=NOW)
+    make.CatalogueItem(created_at=NOW, initiative=None, name_en="Advice", kind="other")
+    make.CatalogueItem(created_at=NOW, name_en="Closed", is_open=False)
+    make.CatalogueItem(created_at=NOW, name_en="Of a draft", initiative__state="draft")
     work_out(app, session)
     assert "Platforms ask for" not in office.get("label.platforms").text
     office.get("label.export_profile", kind="csv")
-    assert "Members by kind;Start-up;14" in office.response.text
+    assert office.response.text.splitlines()[1:] == [
+        "Members by kind;Start-up;14",
+        "Members by kind;Research or education;1",
+        "Members by size;Fewer than 10 people;9",
+        "Members by size;10 to 49 people;4",
+        "Members by size;250 people or more;1",
+        "Members by size;Size not known;1",
+        "Team, in percent of a full post;Manager;50",
+        "Services;Advice, Other help;",
+        "Services;Hours with an expert, Time with an expert;",
+    ]
     office.get("label.export_profile", kind="csv", language="nb")
     assert "Medlemmer etter kategori;Oppstartsbedrift;14" in office.response.text
     assert "Oppstartsbedrift" in office.get("label.platforms", language="nb").text
