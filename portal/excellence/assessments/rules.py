@@ -63,6 +63,11 @@ def not_freezable(assessment: Assessment, *, now: datetime) -> Sentence | None:
     return Sentence(TOO_EARLY, {"day": first}) if own_day(now) < first else None
 
 
+def last_day_to_freeze(visit_starts_at: datetime) -> date:
+    """Return the day by which evidence should be frozen. Later it still can be."""
+    return own_day(visit_starts_at) - FREEZE_BY
+
+
 def is_old(assessment: Assessment, *, now: datetime) -> bool:
     """Tell whether a visit was postponed, so that frozen evidence is older then than it may be."""
     frozen, starts = assessment.frozen_at, assessment.visit_starts_at

@@ -49,7 +49,7 @@ def index(form: BeginForm) -> ResponseReturnValue:
 def assessment(assessment: Assessment) -> ResponseReturnValue:
     """Show how far an assessment is, and what comes next."""
     now, experts = request_time(), queries.experts(assessment)
-    tasks = queries.tasks_with_advice(assessment)
+    tasks, starts_at = queries.tasks_with_advice(assessment), assessment.visit_starts_at
     return render_template(
         "excellence/assessments/assessment.html",
         assessment=assessment,
@@ -62,7 +62,7 @@ def assessment(assessment: Assessment) -> ResponseReturnValue:
         newer=queries.newer_official_set(assessment, rules.own_day(now)),
         unready=rules.not_freezable(assessment, now=now),
         is_old=rules.is_old(assessment, now=now),
-        freeze_by=assessment.visit_starts_at and assessment.visit_starts_at - rules.FREEZE_BY,
+        freeze_by=starts_at and rules.last_day_to_freeze(starts_at),
     )
 
 

@@ -1,7 +1,7 @@
 """Evidence is frozen in time, never changes, and opens from a folder without a portal."""
 
 import json
-from datetime import UTC, date, datetime, timedelta
+from datetime import UTC, date, datetime, time, timedelta
 from io import BytesIO
 from zipfile import ZipFile
 
@@ -17,6 +17,7 @@ from portal.excellence.assessments.service import packs, reminders
 from portal.extensions import db
 from portal.models import (
     Assessment,
+    AssessmentDocument,
     AssessmentPack,
     AssessmentScore,
     AssessmentState,
@@ -84,6 +85,22 @@ def test_results_by_year_count_what_has_happened(make, session, app):
     assert numbers == {"fairs": 1, "members": 1}
 
 
+def test_a_company_counts_once_in_each_year_in_which_it_began_in_a_programme(make, session, app):
+    nordlys, fjord = make.Organisation(), make.Organisation()
+    for company, day in (
+        (fjord, date(2021, 12, 31)),  # before the five years
+        (nordlys, date(2024, 1, 1)),
+        (nordlys, date(2024, 9, 1)),
+        (fjord, date(2024, 12, 31)),
+        (nordlys, date(2026, 1, 1)),
+    ):
+        make.Participation(organisation=company, joined_on=day)
+    session.commit()
+    with app.test_request_context():
+        found = results_by_year(date(2026, 6, 1))
+    assert found == {"years": [2024, 2025, 2026], "rows": [["programmes", [2, 0, 1]]]}
+
+
 def test_an_initiative_without_a_contract_counts_in_the_years_in_which_it_ran(make, session, app):
     centre = make.Initiative()
     moves = ((2023, "draft", "running"), (2024, "running", "ended"), (2026, "ended", "running"))
@@ -122,6 +139,29 @@ def test_minimums_that_nobody_entered_are_named_before_and_forbid_nothing(
     assert "Official minimum" in browser.open("GET", link["href"]).text
     browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
     assert ready.frozen_at
+
+
+def test_desk_and_page_say_from_three_weeks_before_to_freeze_until_two_weeks_before(
+    browser, ready, office, at
+):
+    visit = {"first": "2036-05-22", "last": "2036-05-23"}
+    browser.fill("assessments.visit", visit, id=ready.id)
+
+    def told_on(day):
+        at(datetime.combine(day, time(10), UTC))
+        browser.sign_in(office)
+        line = browser.get("site.desk").select_one("li:has(a[href$='/freeze'])")
+        return line and line.text, browser.get("assessments.assessment", id=ready.id).text
+
+    assert told_on(date(2036, 4, 30))[0] is None
+    for day in (1, 8):
+        line, page = told_on(date(2036, 5, day))
+        assert "They come on 22 May 2036" in line
+        assert "Overdue" not in line
+        assert "Freeze the evidence by 8 May 2036." in page
+    line, page = told_on(date(2036, 5, 9))
+    assert "Overdue" in line
+    assert "Freeze the evidence as soon as you can." in page
 
 
 def test_who_freezes_evidence_late_and_for_nobody_reads_what_is_left_to_do(browser, ready):
@@ -309,6 +349,48 @@ def test_files_that_are_frozen_are_not_for_others(app, browser, session, make, r
             browser.get("files.show", expect=404, id=id)
 
 
+def test_experts_open_the_files_of_their_evidence_until_the_visit_ends_and_no_others(
+    app, browser, session, make, ready, office, indicators, at
+):
+    original = filed(app, office, indicators[2].code)
+    session.commit()
+    expert = make.AssessmentExpert(assessment=ready).person
+    earlier = make.FrozenAssessment(indicator_set=ready.indicator_set)  # for other experts
+    document = make.AssessmentDocument(assessment=earlier, indicator=indicators[0])
+    others = {
+        "assessment_document": document.id,
+        "assessment_pack": make.AssessmentPack(assessment=earlier).id,
+        "assessment": earlier.id,
+    }
+    [enclosed] = session.scalars(select(StoredFile.id).filter_by(name="vedtekter.pdf"))
+    session.commit()
+    closed = [original, *(stored_for(app, *owner) for owner in others.items())]
+
+    def opened(ids):
+        browser.sign_in(expert)
+        statuses = []
+        for id in ids:
+            browser.get("files.show", expect={200, 404}, id=id)
+            statuses.append(browser.response.status_code)
+        return statuses
+
+    assert opened([enclosed]) == [404], "it is not frozen yet"
+    browser.sign_in(office)
+    browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
+    work_off(app)
+    session.expire_all()
+    [copy] = session.scalars(select(AssessmentDocument.file_id).filter_by(title="Action plan"))
+    own, ends_at = [enclosed, copy, ready.pack_id], ready.visit_ends_at
+    assert opened(own + closed) == [200] * 3 + [404] * 4
+    at(ends_at - timedelta(seconds=1))
+    assert opened(own) == [200] * 3
+    at(ends_at)
+    assert opened(own) == [404] * 3
+    browser.sign_in(office)
+    for id in own + closed:
+        browser.get("files.show", id=id)
+
+
 def test_what_is_filed_for_an_indicator_is_copied_and_may_be_replaced_later(
     app, browser, session, ready, office, indicators
 ):
@@ -355,3 +437,10 @@ def filed(app, owner, code, until=99):
         db.session.add(document)
         db.session.flush()
         return document.file_id
+
+
+def stored_for(app, owner_type, owner_id):
+    """Store a file that belongs to something; return which it is."""
+    with app.app_context(), transaction():
+        upload = files.checked(PDF, "other.pdf")
+        return files.keep(upload, owner_type=owner_type, owner_id=owner_id, actor=None).id
