@@ -55,6 +55,10 @@ def test_the_office_gets_ready_and_experts_read(
     first, second = visitors(), visitors()
     for expert, address in zip((first, second), EXPERTS, strict=True):
         come_in(expert, ways_in[address])
+
+    pass_time(timedelta(days=15))  # the first day of the visit
+    for expert, address in zip((first, second), EXPERTS, strict=True):
+        come_back(expert, address)
         try_everything_else(expert)
     first.go("/label/assessments/evidence")
     first.follow("Begin to read")
@@ -66,15 +70,20 @@ def test_the_office_gets_ready_and_experts_read(
     first.press("Send the question")
 
     office.go(office.letter(leader.email))
+    office.sign_in(leader.email)
     office.fill("Your answer", "Since 2022.")
     office.press("Send the answer")
-    second.go("/label/assessments/evidence")
+
+    pass_time(timedelta(days=1))  # the last one
+    come_back(second, "ole@assessors.example")
     second.sees("Since 2022.")
     second.does_not_see("Convincing")
+    second.follow("Begin to read")
+    second.fill("Points", "4")
+    second.press("Save and go on")
 
-    pass_time(timedelta(days=18))
-    second.go("/label/assessments/evidence")
-    second.sign_in("ole@assessors.example")
+    pass_time(timedelta(days=1))
+    come_back(second, "ole@assessors.example")
     second.sees("There is nothing to read now")
 
 
@@ -135,6 +144,12 @@ def come_in(expert, way_in):
     expert.fill("Your new password", PASSWORD)
     expert.press("Set the password")
     expert.sees("How the cluster is run")
+
+
+def come_back(expert, address):
+    """Ask for the evidence on another day, and sign in for it."""
+    expert.go("/label/assessments/evidence")
+    expert.sign_in(address)
 
 
 def try_everything_else(expert):
