@@ -6,8 +6,8 @@
 The scene `people` is a cluster of many years, with ten people for each organisation. The scene
 `assessment` is one call with as many applications in three stages, and 60 reviewers. The scene
 `cohort` is 200 companies that answered as many requests for figures, `aid` 200 with as many lines
-in the ledger, `governance` 20 years of boards with as many members, and `initiatives` as many
-requests for help.
+in the ledger, `governance` 20 years of boards with as many members, `initiatives` as many members
+with up to 20 years of requests for help, and `label` as many members with 20 years of indicators.
 It ends with 1 when a page is over its bar. `make bench ARGS=burst` lets many register at once
 instead, `make bench ARGS=renewals` renews many members, `make bench ARGS=refresh` asks the open
 registers about them: see tests/bench/burst.py, renewals.py and refresh.py.
@@ -28,6 +28,7 @@ from tests.bench import (
     cohort,
     governance,
     initiatives,
+    label,
     people,
     refresh,
     renewals,
@@ -53,6 +54,7 @@ SCENES = {
     "aid": (aid.seed, aid.pages),
     "governance": (governance.seed, governance.pages),
     "initiatives": (initiatives.seed, initiatives.pages),
+    "label": (label.seed, label.pages),
 }
 
 

@@ -1,4 +1,4 @@
-"""What members ask an initiative for: as many requests as the size, 500 of them in a year."""
+"""As many members as the size, which ask an initiative once each: 500 a year, for 20 at most."""
 
 from collections.abc import Mapping
 from datetime import timedelta
@@ -16,12 +16,12 @@ from tests.bench.browsers import sign_in
 from tests.bench.measuring import Page
 from tests.bench.pages import SIGNED_IN
 from tests.bench.seeding import hurry
-from tests.bench.seeding.members import organisation
+from tests.bench.seeding.members import organisation, pour_memberships
 from tests.bench.seeding.pouring import pour
 from tests.factories.initiatives import CatalogueItem
 from tests.support.databases import refresh_statistics
 
-COMPANIES, A_YEAR = 100, 500
+A_YEAR, YEARS = 500, 20
 
 
 def pages(known: Mapping[str, str]) -> list[Page]:
@@ -42,25 +42,29 @@ def seed(app: Flask, size: int) -> dict[str, str]:
         factories.set_up()
         factories.Organisation(display_name="Aa mine", slug="mine")  # which the floor shows
         staff = factories.staff("programmes", email="staff@example.org").id
-        item = CatalogueItem()
+        tier, item = factories.MembershipTier().id, CatalogueItem()
         item_id, centre = item.id, item.initiative.slug
         session.commit()
     now = clock.now()
     base: dict[str, Any] = {"created_at": now, "version": 1}
-    firms = [uuid7() for _number in range(COMPANIES)]
-    days = [(now - timedelta(days=365 * number // A_YEAR)).date() for number in range(size)]
+    firms = [(number, uuid7()) for number in range(size)]
+    days = {
+        firm: (now - timedelta(days=365 * number // A_YEAR)).date()
+        for number, firm in firms[: A_YEAR * YEARS]
+    }
     asked = [
-        base | {"id": uuid7(), "item_id": item_id, "organisation_id": firms[number % COMPANIES],
+        base | {"id": uuid7(), "item_id": item_id, "organisation_id": firm,
                 "asked_by_id": staff, "asked_on": day, "due_on": day, "quantity": 3,
                 "wish": "Sort our pictures.", "state": HelpState.DELIVERED, "agreed": 3,
                 "agreed_on": day, "delivered": 3, "delivered_on": day, "rating": 4}
-        for number, day in enumerate(days)
+        for firm, day in days.items()
     ]  # fmt: skip
     with app.app_context(), db.engine.connect() as connection:
         hurry(connection)
         with connection.begin():
-            companies = (organisation(number, firm, base) for number, firm in enumerate(firms))
+            companies = (organisation(number, firm, base) for number, firm in firms)
             pour(connection, Organisation.__table__, companies)
+            pour_memberships(connection, firms, base, tier)
             pour(connection, HelpRequest.__table__, asked)
     refresh_statistics(app)
     [browser] = sign_in(app, [staff])
