@@ -24,6 +24,7 @@ def sees(person, body, *, now):
     return db.session.scalar(found) is not None
 
 
+@pytest.mark.both_databases
 def test_a_seat_for_an_organisation_ends_with_the_affiliation(session, make, app):
     closed = make.Body(audience=GovernanceAudience.BODY)
     belongs = make.Affiliation(role=AffiliationRole.MEMBER, ends_at=days(3))
@@ -33,6 +34,7 @@ def test_a_seat_for_an_organisation_ends_with_the_affiliation(session, make, app
     assert not sees(belongs.person, closed, now=days(4))
 
 
+@pytest.mark.both_databases
 def test_a_seat_in_person_ends_with_its_term(session, make, app):
     closed = make.Body(audience=GovernanceAudience.BODY)
     seat = make.BodySeat(body=closed, ends_at=days(1))

@@ -3,7 +3,7 @@
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from hypothesis import HealthCheck, given, settings
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 from sqlalchemy import select
 
@@ -32,6 +32,13 @@ steps = st.lists(
     min_size=5,
     max_size=14,
 )
+EXAMPLES = {"sqlite": 20, "postgresql": 4}
+#: Every way in which a seat gains and loses its source, which a few random stories would miss.
+EVERY_WAY = [
+    ("appoint", 0, 0, 0, False), ("belong", 0, 0), ("leave", 0, 0), ("belong", 0, 0),
+    ("appoint", 1, 1, None, True), ("wait", 12),
+    ("appoint", 2, 1, None, False), ("hand_on", 2, 1, 1), ("end", 1, 1),
+]  # fmt: skip
 
 
 class Story:
@@ -123,14 +130,16 @@ def worlds(session, make):
     return made
 
 
-@settings(
-    max_examples=20, deadline=None, derandomize=True,
-    suppress_health_check=[HealthCheck.function_scoped_fixture],
-)  # fmt: skip
-@given(told=steps)
-def test_a_seat_without_a_live_source_gives_no_right(app, worlds, told):
-    story = Story(worlds())
-    with app.app_context():
-        for step in told:
-            story.tell(step)
-            story.check()
+@pytest.mark.both_databases
+def test_a_seat_without_a_live_source_gives_no_right(app, worlds, dialect):
+    @settings(max_examples=EXAMPLES[dialect], deadline=None, derandomize=True)
+    @given(told=steps)
+    @example(told=EVERY_WAY)
+    def holds(told):
+        story = Story(worlds())
+        with app.app_context():
+            for step in told:
+                story.tell(step)
+                story.check()
+
+    holds()
