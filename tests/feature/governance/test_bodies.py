@@ -69,6 +69,38 @@ def test_the_office_makes_a_board_and_gives_a_newcomer_a_seat(office, session):
     assert subjects(session) == {"Your seat in “The board”"}
 
 
+def test_an_advisory_board_says_what_it_is_for_in_both_languages(office):
+    terms = {
+        "kind": "advisory_board", "name_en": "Advisers", "name_nb": "Rådet",
+        "mandate_en": "They see us from **outside**.", "mandate_nb": "De ser oss **utenfra**.",
+        "audience": "everybody",
+    }  # fmt: skip
+    office.fill("governance.make_body", terms)
+    office.sign_out()
+    for language, kind, mandate in (
+        ("en", "Advisory board", "They see us from outside."),
+        ("nb", "Rådgivende utvalg", "De ser oss utenfra."),
+    ):
+        office.language = language
+        page = office.get("governance.body", slug="advisers")
+        assert page.select_one(".lead").text == kind
+        assert page.select_one("main .prose").text.strip() == mandate
+        assert mandate in office.get("governance.bodies").main.text
+
+
+def test_a_deputy_is_given_to_a_seat_of_this_board_and_takes_no_place(office, session, make):
+    seat = make.BodySeat(body=make.Body(slug="board", size=1), person__name="Liv Moe")
+    wish = {"email": make.Person(name="Ola Vik").email, "deputy_of_id": str(make.BodySeat().id)}
+    office.fill("governance.appoint", wish, slug="board", expect=422)
+    offered = office.get("governance.appoint", slug="board").find("option", string="Liv Moe")
+    office.fill("governance.appoint", wish | {"deputy_of_id": offered["value"]}, slug="board")
+    assert [each.person.name for each in seats(session, deputy_of_id=seat.id)] == ["Ola Vik"]
+    row = office.get("governance.body", slug="board").find("strong", string="Ola Vik").parent
+    assert "deputy of Liv Moe" in row.text
+    offered = office.get("governance.appoint", slug="board").select("#deputy_of_id option")
+    assert [each.text for each in offered] == ["Nobody", "Liv Moe"]
+
+
 def test_there_is_one_chair_and_no_more_seats_than_there_are(office, session, make):
     board = make.Body(slug="board", size=1)
     make.BodySeat(body=board, role=SeatRole.CHAIR, person=make.Person(name="Liv Moe"))

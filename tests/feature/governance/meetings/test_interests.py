@@ -5,8 +5,19 @@ from io import BytesIO
 import pytest
 from sqlalchemy import select
 
-from portal.models import AgendaItem, GovernanceAudience, Resolution, StoredFile
-from portal.platform import jobs
+from portal.extensions import db
+from portal.governance.meetings import documents
+from portal.governance.meetings.queries.minutes import readable_minutes
+from portal.models import (
+    AgendaItem,
+    BodyMeeting,
+    GovernanceAudience,
+    Person,
+    Resolution,
+    StoredFile,
+)
+from portal.platform import auth, jobs
+from tests.factories.base import days
 
 PDF = b"%PDF-1.7 terms of the loan"
 SECRETS = ("Secret terms.", "borrows a million", "Per objected.", "terms.pdf")
@@ -48,6 +59,7 @@ def test_nothing_of_it_reaches_who_stepped_out(browser, session, held, loan, per
     ):
         browser.get(**address)
         assert not any(secret in browser.response.text for secret in SECRETS), address
+    assert "Stepped out: Per Dahl" in browser.get("governance.minutes", id=held.id).text
     browser.get("files.show", id=paper_id, expect=404)
     browser.get("governance.resolution", id=resolution.id, expect=404)
     for endpoint in ("edit_item", "write_minutes", "resolve", "step_out"):
@@ -67,6 +79,25 @@ def test_why_an_item_is_dropped_is_not_for_who_stepped_out(
     assert "“A loan” is dropped." in told[per.email]
     reads_why = {to for to, text in told.items() if "The bank asks for more." in text}
     assert reads_why == told.keys() - {per.email}
+
+
+def test_the_minutes_name_who_stepped_out_under_that_item_alone(
+    app, browser, make, held, loan, per, eva, kari
+):
+    make.AgendaItem(meeting=held, position=2, title="Dinner", minutes_text="Fish.")
+    for person in (per, eva):
+        said = {"person_id": str(person.id), "reason": "A brother’s bank."}
+        browser.fill("governance.step_out", said, id=loan.id)
+    browser.press("governance.meeting", "Send the minutes", id=held.id)
+    page = browser.get("governance.minutes", id=held.id)
+    first, second = (item.text for item in page.select("main section.panel"))
+    assert "Stepped out: Per Dahl, Eva Moe" in first
+    assert "Stepped out" not in second
+    with app.test_request_context():
+        meeting = db.session.get_one(BodyMeeting, held.id)
+        actor = auth.actor_of(db.session.get_one(Person, kari.id), now=days(0))
+        printed = documents.contents(meeting, readable_minutes(meeting, actor=actor))["items"]
+    assert [item["stepped_out"] for item in printed] == ["Stepped out: Per Dahl, Eva Moe", ""]
 
 
 def test_the_document_has_a_version_for_each_reader(browser, held, loan, per, kari):
