@@ -207,10 +207,8 @@ class ConsultationAnswer(WithReason, Row):
             readable.with_only_columns(Consultation.id)
         )
         mine = or_(of_read, is_own(actor)) if actor else of_read
-        sent = select(ConsultationResponse.id).where(
-            ConsultationResponse.sent_at.is_not(None), mine
-        )
-        return select(cls).where(cls.text != "", cls.response_id.in_(sent))
+        sent = cls.response.has(and_(ConsultationResponse.sent_at.is_not(None), mine))
+        return select(cls).where(cls.text != "", sent)
 
 
 def satisfaction_of_members(today: date) -> Select[int, int, int, float | None, date]:

@@ -265,6 +265,8 @@ def test_a_thought_is_followed_to_its_result_and_its_giver_is_told_once(
     chosen = {"resolution_id": str(make.Resolution(number="2026-8", decided_on=today()).id)}
     office.fill("governance.adopt_strategy", chosen, id=strategy.id)
     make.StrategyReview(strategy=strategy, year=2026, text_en="Both rooms are open.")
+    led_to = theirs.get("governance.consultation", id=consultation.id).select("main .rows li")
+    assert ["Further" in row.text and "resolution 2026-8" in row.text for row in led_to] == [True]
     page = theirs.get("governance.consultation_thought", id=thought.id)
     steps = [step.text for step in page.select(".timeline strong")]
     assert steps == [
@@ -328,6 +330,35 @@ def test_of_two_in_the_office_the_second_reads_that_a_thought_has_its_answer(off
     office.fill("governance.answer_thoughts", verdict, id=over.id)
     page = office.send("governance.answer_thoughts", verdict, id=over.id, expect=422)
     assert "Somebody has answered one of these meanwhile." in page.text
+
+
+@pytest.mark.both_databases
+def test_what_came_in_is_shown_once_it_is_closed_and_counts_no_draft(
+    theirs, make, session, consultation, voice
+):
+    _text, choice, rating = consultation.questions
+    now = clock.now()
+    for sent, numbers in ((now, (2, 4)), (now, (2, 4)), (now, (2,)), (None, (1, 1))):
+        other = make.ConsultationResponse(consultation=consultation, sent_at=sent)
+        for question, number in zip((choice, rating), numbers, strict=False):
+            make.ConsultationAnswer(response=other, question=question, number=number, text="")
+    given = answers(session, consultation, Where="1", How="5")
+    theirs.fill("governance.consultation_response", given, id=voice.id)
+    page = theirs.get("governance.consultation", id=consultation.id)
+    assert not page.select(".shares")
+    assert "have answered" not in page.text
+    close(session, consultation)
+    page = theirs.get("governance.consultation", id=consultation.id)
+    assert "4 of 5 have answered." in page.text
+    shown = [
+        [" ".join(line.stripped_strings) for line in chart.parent.select("h3, p, th, td.num")]
+        for chart in page.select(".shares")
+    ]
+    assert shown == [
+        ["Where?", "4 answers", "Here", "1 (25 %)", "There", "3 (75 %)"],
+        ["How satisfied are you?", "3 answers · 4.3 of 5 on average",
+         "5", "1 (33 %)", "4", "2 (67 %)", "3", "0 (0 %)", "2", "0 (0 %)", "1", "0 (0 %)"],
+    ]  # fmt: skip
 
 
 def test_names_stand_only_where_their_givers_agreed(office, make, session):

@@ -7,7 +7,7 @@ from datetime import date, datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Select, and_, func, or_, select
+from sqlalchemy import ColumnElement, Select, and_, func, or_, select
 from sqlalchemy.orm import joinedload, selectinload
 
 from portal.core.errors import present
@@ -92,7 +92,9 @@ def own_responses(
     if actor is None:
         return found
     of_these = ConsultationResponse.consultation_id.in_([each.id for each in consultations])
-    own = with_names(ConsultationResponse.visible_to(actor)).where(of_these)
+    # Asked by itself, so that SQLite begins with these few and not with all who were asked.
+    ids = ConsultationResponse.visible_to(actor).with_only_columns(ConsultationResponse.id)
+    own = with_names(select(ConsultationResponse)).where(ConsultationResponse.id.in_(ids), of_these)
     for each in db.session.scalars(own.order_by(ConsultationResponse.id).limit(MOST_PARTS)):
         found[each.consultation_id].append(each)
     return found
@@ -233,15 +235,20 @@ def tallies(consultation: Consultation) -> Mapping[UUID, Mapping[int, int]]:
     return found
 
 
-def select_thoughts(consultation: Consultation, *, actor: Actor | None) -> Select[Any]:
-    """Select the thoughts of a consultation that this visitor may read, with whose they are."""
+def is_thought_of(consultation: Consultation) -> ColumnElement[bool]:
+    """Return what is true of an answer in words to a question of a consultation."""
     asked = [
         each.id for each in consultation.questions if each.kind is ConsultationQuestionKind.TEXT
     ]
+    return ConsultationAnswer.question_id.in_(asked)
+
+
+def select_thoughts(consultation: Consultation, *, actor: Actor | None) -> Select[Any]:
+    """Select the thoughts of a consultation that this visitor may read, with whose they are."""
     response = joinedload(ConsultationAnswer.response)
     return (
         ConsultationAnswer.visible_to(actor)
-        .where(ConsultationAnswer.question_id.in_(asked))
+        .where(is_thought_of(consultation))
         .options(
             response.joinedload(ConsultationResponse.organisation),
             response.joinedload(ConsultationResponse.person),
@@ -313,22 +320,13 @@ def reviews_since(thought: ConsultationAnswer, strategy: Strategy) -> Sequence[S
 
 def strategies_from(consultation: Consultation, *, actor: Actor | None) -> Sequence[Strategy]:
     """Return the versions of the strategy that thoughts of a consultation went into."""
-    went = (
-        select(StrategyAim.strategy_id)
-        .join(
-            ConsultationAnswer,
-            or_(
-                ConsultationAnswer.aim_id == StrategyAim.id,
-                ConsultationAnswer.action_id.in_(
-                    select(StrategyAction.id)
-                    .where(StrategyAction.aim_id == StrategyAim.id)
-                    .correlate(StrategyAim)
-                ),
-            ),
-        )
-        .join(ConsultationAnswer.response)
-        .where(ConsultationResponse.consultation_id == consultation.id)
+    aims = (
+        select(func.coalesce(ConsultationAnswer.aim_id, StrategyAction.aim_id))
+        .select_from(ConsultationAnswer)
+        .outerjoin(ConsultationAnswer.action)
+        .where(is_thought_of(consultation))
     )
+    went = select(StrategyAim.strategy_id).where(StrategyAim.id.in_(aims))
     found = Strategy.visible_to(actor).where(Strategy.id.in_(went))
     loaded = found.options(joinedload(Strategy.resolution).joinedload(Resolution.body))
     return db.session.scalars(loaded.order_by(Strategy.number).limit(MOST_PARTS)).all()

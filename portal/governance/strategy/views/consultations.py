@@ -65,7 +65,7 @@ def consultation(found: Consultation) -> ResponseReturnValue:
         charts=charts(found, queries.tallies(found)) if over else (),
         strategies=queries.strategies_from(found, actor=actor) if over else (),
         writes=writes,
-        waits=writes and over and queries.unanswered_thought(found),
+        waits=writes and phase is ConsultationPhase.CLOSED and queries.unanswered_thought(found),
         moves={move.name for move in CONSULTATION.open_to(found, actor=actor)} if actor else set(),
     )
 
