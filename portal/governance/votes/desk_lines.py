@@ -36,6 +36,9 @@ def votes_to_cast(*, actor: Actor, now: datetime) -> Select[Any] | None:
         BallotEntitlement.organisation_id.in_(actor.represented_ids),
         BallotEntitlement.organisation_id.in_(named),
     )
+    # Of no vote in particular, so that the database begins with these few, not with all members.
+    ever = select(BallotDeputy.organisation_id).where(BallotDeputy.person_id == actor.id)
+    few = ever.union(select(Organisation.id).where(Organisation.id.in_(actor.represented_ids)))
     found = select(*columns(text=Organisation.display_name, at=Ballot.closes_at, **OF_BALLOT))
     return (
         found.select_from(Ballot)
@@ -43,6 +46,7 @@ def votes_to_cast(*, actor: Actor, now: datetime) -> Select[Any] | None:
         .join(Organisation, Organisation.id == BallotEntitlement.organisation_id)
         .where(Ballot.state == BallotState.OPEN, Ballot.closes_at > now, Ballot.secret.is_(False))
         .where(BallotEntitlement.voted_at.is_(None), mine)
+        .where(BallotEntitlement.organisation_id.in_(few))
     )
 
 

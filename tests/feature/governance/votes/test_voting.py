@@ -163,6 +163,12 @@ def test_a_deputy_votes(browser, session, make, strime, ballot):
     browser.fill("governance.name_deputy", {"colleague": str(colleague.id)}, **where)
     assert "Deputy: Cai" in browser.get("governance.ballot", id=ballot.id).text
     browser.sign_in(colleague)
+    make.ballot(title_en="Fees")
+    session.commit()
+    with browser.app.app_context():
+        jobs.open_and_close()
+    desk = browser.get("site.desk").text
+    assert ("Vote on “New statutes”" in desk, "Vote on “Fees”" in desk) == (True, False)
     browser.fill("governance.cast_vote", {"chosen": option(ballot, "against")}, **where)
     browser.sign_in(host)
     browser.fill("governance.name_deputy", {"colleague": str(colleague.id)}, expect=409, **where)
@@ -178,6 +184,60 @@ def test_an_organisation_hears_that_its_deputy_has_left(browser, session, make, 
     letters = session.scalars(select(OutgoingMail).filter_by(person_id=head.id)).all()
     assert "Cai was to vote for Strime, and has left." in letters[-1].text
     assert "Deputy: Cai" not in browser.get("governance.ballot", id=ballot.id).text
+
+
+@pytest.mark.both_databases
+def test_the_vote_of_who_leaves_waits_for_a_successor_and_then_stays(
+    browser, another_browser, session, make, strime
+):
+    ada = make.colleague(strime, "representative", name="Ada")
+    cai = make.colleague(strime, "member", name="Cai")
+    ballot = make.ballot("open", total_votes=1)
+    session.add(BallotEntitlement(ballot_id=ballot.id, organisation_id=strime.id, weight=1))
+    where, line = {"id": ballot.id, "slug": "strime"}, "Vote on “New statutes”"
+    head, answer = another_browser, {"chosen": option(ballot, "for")}
+
+    def place_of(person):
+        lasts = select(Affiliation.id).filter_by(person_id=person.id, ends_at=None)
+        return {"slug": "strime", "id": session.scalars(lasts).one()}
+
+    head.sign_in(make.colleague(strime))
+    browser.sign_in(ada)
+    assert line in browser.get("site.desk").text
+    head.send("members.end_affiliation", **place_of(ada))
+    assert line not in browser.get("site.desk").text
+    browser.send("governance.cast_vote", answer, expect=404, **where)
+    assert line in head.get("site.desk").text
+    browser.sign_in(cai)
+    assert line not in browser.get("site.desk").text
+    head.send("members.change_role", {"role": "representative"}, **place_of(cai))
+    assert line in browser.get("site.desk").text
+    browser.fill("governance.cast_vote", answer, **where)
+    head.send("members.end_affiliation", **place_of(cai))
+    said = head.get("governance.ballot", id=ballot.id).main.text
+    assert "1 of 1 vote cast" in said
+    assert "Cai," in said
+
+
+def test_the_office_sets_how_votes_are_counted_for_those_that_open_later(
+    app, browser, session, make, strime
+):
+    make.voting_member(votes=3)
+    browser.sign_in(make.staff("membership"))
+    opened = []
+    for counted in ("by_tier", "one_each"):
+        browser.fill("members.membership_terms", {"votes_counted": counted})
+        shown = browser.get("members.membership_terms").select_one("#votes_counted [selected]")
+        assert shown["value"] == counted
+        opened.append(make.ballot())
+        session.commit()
+        with app.app_context():
+            jobs.open_and_close()
+    browser.sign_in(make.colleague(strime))
+    for ballot, own, in_all in zip(opened, ("2 votes", "1 vote"), (5, 2), strict=True):
+        page = browser.get("governance.ballot", id=ballot.id)
+        assert page.find("h3", string="Strime").find_next("p").text == own
+        assert f"0 of {in_all} votes cast" in page.main.text
 
 
 def test_a_deputy_who_is_not_needed_any_more_is_told(browser, session, make, strime, ballot):
