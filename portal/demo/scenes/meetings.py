@@ -10,6 +10,7 @@ from portal.demo.steps import Demo, one
 from portal.extensions import db
 from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries import resolutions as resolution_queries
+from portal.governance.meetings.queries.minutes import attendances
 from portal.governance.meetings.service import (
     attendance,
     items,
@@ -141,7 +142,7 @@ def send(demo: Demo, entry: Entry, *, now: datetime) -> None:
 def approve(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let those who were there approve the minutes: all of them, or those who are named."""
     meeting, names = meeting_of(entry), {id: name for name, id in demo.people.items()}
-    waiting = minutes.waiting(meeting, minutes.attendances(meeting), now=now)
+    waiting = minutes.waiting(meeting, attendances(meeting), now=now)
     there = [row.seat.person_id for row in waiting]
     for id in there:
         if names[id] in entry.get("approved_by", names.values()):

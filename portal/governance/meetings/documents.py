@@ -58,9 +58,10 @@ def members_there(read: ReadableMinutes) -> list[Mapping[str, str]]:
     if read.members is None:
         return []
     text = N_("%(there)s of %(of)s present; it takes %(needed)s to decide.")
-    names = ", ".join(f"{row.name} ({row.votes})" for row in read.members_there)
+    names = ", ".join(f"{row.name} ({row.votes})" for row in read.members.rows)
+    counted = translate(text, **asdict(read.members.quorum))
     return [
-        {"heading": translate(N_("Members")), "names": translate(text, **asdict(read.members))},
+        {"heading": translate(N_("Members")), "names": counted},
         {"heading": translate(N_("Members that were there, with their votes")), "names": names},
     ]
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Row, Select, exists, func, or_, select
+from sqlalchemy import ColumnElement, Row, Select, and_, exists, func, literal, or_, select
 from sqlalchemy.orm import joinedload
 
 from portal.extensions import db
@@ -46,7 +46,7 @@ IS_DISPUTED = or_(
 class MembersOnMinutes:
     """What the reader's own members said of minutes, who asks for a correction, and who is silent.
 
-    `waiting` is how many members have not approved them.
+    `waiting` is how many members have not approved minutes that wait for it.
     """
 
     own: Sequence[MemberAttendance] = ()
@@ -68,28 +68,26 @@ class Approval:
     silent: Sequence[str]
 
 
-def read_approval(meeting: BodyMeeting, members: Iterable[Row[Any]]) -> Approval | None:
+def read_approval(
+    meeting: BodyMeeting, people: Iterable[MeetingAttendance], members: Iterable[Row[Any]]
+) -> Approval | None:
     """Read by whom minutes were approved, if they are, given the `members` that were there."""
     if meeting.state is not BodyMeetingState.APPROVED:
         return None
-    people = (
-        select(Person.name, BodySeat.votes, MeetingAttendance.approved_number)
-        .join(BodySeat, BodySeat.person_id == Person.id)
-        .join(MeetingAttendance, MeetingAttendance.seat_id == BodySeat.id)
-        .where(MeetingAttendance.meeting_id == meeting.id)
-        .where(MeetingAttendance.presence == Presence.PRESENT)
-        .order_by(Person.name, Person.id)
-    )
     last = select(func.max(AuditEvent.at)).where(
         AuditEvent.subject_type == BodyMeeting.__tablename__,
         AuditEvent.subject_id == meeting.id,
         AuditEvent.action.in_(APPROVALS),
     )
-    there = [*db.session.execute(people).all(), *members]
+    came = sorted(
+        (row for row in people if row.was_there), key=lambda row: row.seat.person.name_key
+    )
+    there = [(row.seat.person.name, row.seat.votes, row.approved_number) for row in came]
+    there += [(row.name, row.votes, row.approved_number) for row in members]
     return Approval(
         day=db.session.scalar(last),
-        by=[row.name for row in there if row.approved_number is not None],
-        silent=[row.name for row in there if row.approved_number is None and row.votes],
+        by=[name for name, _votes, approved in there if approved is not None],
+        silent=[name for name, votes, approved in there if approved is None and votes],
     )
 
 
@@ -98,12 +96,22 @@ def members_on_minutes(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> 
     if not of_members(meeting):
         return MembersOnMinutes()
     own = MemberAttendance.organisation_id.in_(actor.represented_ids)
-    rows = select_there(meeting).where(or_(own, MemberAttendance.correction != ""))
-    found = db.session.scalars(rows.options(joinedload(MemberAttendance.organisation))).all()
+    shown = and_(*were_there(meeting), or_(own, MemberAttendance.correction != ""))
+    is_asked = meeting.state is BodyMeetingState.MINUTED
+    waiting = select_waiting(meeting, now=now).scalar_subquery() if is_asked else literal(0)
+    rows = db.session.execute(
+        select(waiting, MemberAttendance)
+        .select_from(BodyMeeting)
+        .outerjoin(MemberAttendance, shown)
+        .where(BodyMeeting.id == meeting.id)
+        .options(joinedload(MemberAttendance.organisation))
+        .order_by(MemberAttendance.id)
+    ).all()
+    found = [row for _waiting, row in rows if row]
     return MembersOnMinutes(
         own=[row for row in found if actor.represents(row.organisation_id)],
         disputing=[row for row in found if row.correction],
-        waiting=count_waiting(meeting, now=now),
+        waiting=rows[0][0],
     )
 
 
@@ -139,20 +147,16 @@ def by_text(
     return asked
 
 
-def select_there(meeting: BodyMeeting) -> Select[MemberAttendance]:
-    """Select the members that were at a meeting."""
-    return (
-        select(MemberAttendance)
-        .where(MemberAttendance.meeting_id == meeting.id)
-        .where(MemberAttendance.presence == Presence.PRESENT)
-        .order_by(MemberAttendance.id)
-    )
+def were_there(meeting: BodyMeeting) -> Sequence[ColumnElement[bool]]:
+    """Return what is true of the members that were at a meeting."""
+    return MemberAttendance.meeting_id == meeting.id, MemberAttendance.presence == Presence.PRESENT
 
 
 def own_members_there(meeting: BodyMeeting, *, actor: Actor) -> Sequence[MemberAttendance]:
     """Return the members that were at a meeting and for which somebody answers."""
     own = MemberAttendance.organisation_id.in_(actor.represented_ids)
-    return db.session.scalars(select_there(meeting).where(own)).all()
+    rows = select(MemberAttendance).where(*were_there(meeting), own)
+    return db.session.scalars(rows.order_by(MemberAttendance.id)).all()
 
 
 def is_disputed(meeting: BodyMeeting) -> bool:
@@ -162,16 +166,22 @@ def is_disputed(meeting: BodyMeeting) -> bool:
 
 
 def count_waiting(meeting: BodyMeeting, *, now: datetime) -> int:
-    """Count the members that were there and have not approved the minutes.
+    """Count the members for which minutes wait."""
+    return db.session.scalar(select_waiting(meeting, now=now)) or 0
+
+
+def select_waiting(meeting: BodyMeeting, *, now: datetime) -> Select[int]:
+    """Select how many members were there and have not approved the minutes.
 
     Nobody waits for those that are not members any more.
     """
     silent = (
-        select_there(meeting)
+        select(MemberAttendance.id)
         .join(MemberAttendance.organisation)
-        .where(MemberAttendance.approved_number.is_(None), is_member(now=now))
+        .where(*were_there(meeting), MemberAttendance.approved_number.is_(None))
+        .where(is_member(now=now))
     )
-    return db.session.scalar(select(func.count()).select_from(silent.subquery())) or 0
+    return select(func.count()).select_from(silent.subquery())
 
 
 def select_people_to_approve(meeting: BodyMeeting, *, now: datetime) -> Select[Person]:

@@ -8,7 +8,7 @@ from uuid import UUID
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import ColumnElement, ScalarSelect, and_, func, or_, select, true
-from sqlalchemy.orm import joinedload, selectinload
+from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
 from portal.extensions import db
@@ -45,7 +45,7 @@ RANK = {role: place for place, role in enumerate(SeatRole)}
 WITH_OWNER = joinedload(Resolution.follow_up).joinedload(FollowUp.owner)
 #: Resolutions with how those voted who want the minutes to say so.
 WITH_VOTES = (
-    selectinload(Resolution.named_votes).joinedload(WrittenAnswer.seat).joinedload(BodySeat.person)
+    joinedload(Resolution.named_votes).joinedload(WrittenAnswer.seat).joinedload(BodySeat.person)
 )
 #: By which deeds an item changes that people have read.
 CHANGES = (MeetingAction.ITEM_EDITED.value, MeetingAction.PAPER_REMOVED.value)
@@ -214,7 +214,7 @@ def resolutions_of(item_ids: Collection[UUID]) -> Mapping[UUID, Sequence[Resolut
     rows = select(Resolution).where(Resolution.item_id.in_(item_ids))
     found: defaultdict[UUID, list[Resolution]] = defaultdict(list)
     rows = rows.options(WITH_OWNER, WITH_VOTES).order_by(Resolution.id)
-    every = db.session.scalars(rows).all()
+    every = db.session.scalars(rows).unique().all()
     replaced = {each.supersedes_id for each in every}
     for resolution in every:
         if resolution.item_id and resolution.id not in replaced:

@@ -180,21 +180,36 @@ def select_votes_there(meeting: BodyMeeting) -> Select[int]:
     return select(func.count()).select_from(voting.subquery())
 
 
-def members_there(meeting: BodyMeeting) -> Sequence[Row[Any]]:
-    """Return the members that were at a meeting by name, each with the votes that it had there."""
-    voting = select_voting_members(day_of(meeting)).subquery()
-    rows = (
+@dataclass(frozen=True, kw_only=True)
+class MembersThere:
+    """The members that were at a meeting by name, or the first of them where there are `more`."""
+
+    rows: Sequence[Row[Any]]
+    more: bool
+    quorum: Quorum
+
+
+def members_there(meeting: BodyMeeting, *, most: int | None) -> MembersThere:
+    """Return who was there, each with the votes that it had, and the quorum that all made."""
+    voting = select_voting_members(day_of(meeting))
+    own = voting.with_only_columns(voting.selected_columns.weight).where(
+        Membership.organisation_id == Organisation.id
+    )
+    found = (
         select(
             Organisation.display_name.label("name"),
-            func.coalesce(voting.c.weight, 0).label("votes"),
+            func.coalesce(own.scalar_subquery(), 0).label("votes"),
             MemberAttendance.approved_number,
+            select_votes_there(meeting).scalar_subquery().label("counted"),
         )
         .join(MemberAttendance, MemberAttendance.organisation_id == Organisation.id)
-        .outerjoin(voting, voting.c.organisation_id == Organisation.id)
         .where(MemberAttendance.meeting_id == meeting.id)
         .where(MemberAttendance.presence == Presence.PRESENT)
+        .order_by(Organisation.name_key, Organisation.id)
     )
-    return db.session.execute(rows.order_by(Organisation.name_key, Organisation.id)).all()
+    rows = db.session.execute(found.limit(most + 1 if most else None)).all()
+    quorum = quorum_of(meeting, rows[0].counted if rows else 0)
+    return MembersThere(rows=rows[:most], more=len(rows) > (most or len(rows)), quorum=quorum)
 
 
 def quorum_of(meeting: BodyMeeting, there: int) -> Quorum:

@@ -2,10 +2,9 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Row, select
+from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
@@ -16,18 +15,21 @@ from portal.governance.meetings.queries.meetings import (
     WITH_VOTES,
     people_who_stepped_out,
 )
-from portal.governance.meetings.queries.members import count_quorum, members_there, of_members
-from portal.governance.meetings.rules import Quorum
+from portal.governance.meetings.queries.members import MembersThere, members_there, of_members
 from portal.models import (
     Actor,
     BodyMeeting,
     BodySeat,
+    MeetingAttendance,
     MeetingMinutes,
     Person,
     Presence,
     Recusal,
     Resolution,
 )
+
+#: So many members are named on the page of the assembly's minutes. Their document names all.
+MOST_NAMED = 200
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -51,8 +53,8 @@ class ReadableMinutes:
     minutes: MeetingMinutes
     items: Sequence[MinutedItem]
     seats: Sequence[tuple[BodySeat, Presence]]
-    members: Quorum | None = None
-    members_there: Sequence[Row[Any]] = ()
+    attendances: Sequence[MeetingAttendance]
+    members: MembersThere | None = None
     approval: Approval | None = None
 
 
@@ -62,13 +64,40 @@ def latest_minutes(meeting: BodyMeeting) -> MeetingMinutes | None:
     return db.session.scalar(rows.order_by(MeetingMinutes.number.desc()).limit(1))
 
 
-def readable_minutes(meeting: BodyMeeting, *, actor: Actor) -> ReadableMinutes:
-    """Return the latest minutes as somebody may read them. Raises Missing before they are sent."""
-    minutes = present(latest_minutes(meeting))
+def attendances(meeting: BodyMeeting) -> Sequence[MeetingAttendance]:
+    """Return who was at a meeting, and who was not."""
+    rows = select(MeetingAttendance).where(MeetingAttendance.meeting_id == meeting.id)
+    seat = joinedload(MeetingAttendance.seat).joinedload(BodySeat.person)
+    return db.session.scalars(rows.options(seat).order_by(MeetingAttendance.id)).all()
+
+
+def readable_minutes(
+    meeting: BodyMeeting, *, most: int | None = None, actor: Actor
+) -> ReadableMinutes:
+    """Return the latest minutes as somebody may read them, naming so many members at `most`.
+
+    Raises Missing before they are sent.
+    """
+    minutes, there = present(latest_minutes(meeting)), attendances(meeting)
+    members = members_there(meeting, most=most) if of_members(meeting) else None
+    return ReadableMinutes(
+        minutes=minutes,
+        items=readable_items(meeting, minutes, actor=actor),
+        seats=seats_of(minutes),
+        attendances=there,
+        members=members,
+        approval=read_approval(meeting, there, members.rows if members else ()),
+    )
+
+
+def readable_items(
+    meeting: BodyMeeting, minutes: MeetingMinutes, *, actor: Actor
+) -> Sequence[MinutedItem]:
+    """Return the items of minutes; of those that somebody stepped out of, the title alone."""
     out = people_who_stepped_out(meeting)
     ids = [UUID(id) for each in minutes.items for id in each["resolutions"]]
     rows = select(Resolution).where(Resolution.id.in_(ids)).options(WITH_OWNER, WITH_VOTES)
-    resolutions = {str(row.id): row for row in db.session.scalars(rows)}
+    resolutions = {str(row.id): row for row in db.session.scalars(rows).unique()}
     items = []
     for each in minutes.items:
         people = out.get(UUID(each["id"]), ())
@@ -80,25 +109,20 @@ def readable_minutes(meeting: BodyMeeting, *, actor: Actor) -> ReadableMinutes:
         items.append(
             MinutedItem(title=each["title"], text=text, resolutions=resolved, stepped_out=people)
         )
-    there = members_there(meeting) if of_members(meeting) else ()
-    return ReadableMinutes(
-        minutes=minutes,
-        items=items,
-        seats=seats_of(minutes),
-        members=count_quorum(meeting, ()) if of_members(meeting) else None,
-        members_there=there,
-        approval=read_approval(meeting, there),
-    )
+    return items
 
 
 def seats_of(minutes: MeetingMinutes) -> Sequence[tuple[BodySeat, Presence]]:
-    """Return who was there and who was not, whether or not they had said so before."""
-    ids = [UUID(id) for id in minutes.presence]
-    rows = select(BodySeat).where(BodySeat.id.in_(ids)).options(joinedload(BodySeat.person))
-    seats = {str(seat.id): seat for seat in db.session.scalars(rows)}
+    """Return who was there and who was not, whether or not they had said so before.
+
+    The session has their seats from `attendances`, but for one that was struck out since.
+    """
     there = Presence.PRESENT
     return [
-        (seats[id], there if Presence.of(said) is there else Presence.ABSENT)
+        (
+            db.session.get_one(BodySeat, UUID(id), options=[joinedload(BodySeat.person)]),
+            there if Presence.of(said) is there else Presence.ABSENT,
+        )
         for id, said in minutes.presence.items()
     ]
 

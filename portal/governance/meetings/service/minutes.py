@@ -5,7 +5,6 @@ from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import select, update
-from sqlalchemy.orm import joinedload
 
 from portal.core.errors import Refused, present
 from portal.core.wording import N_, Sentence
@@ -17,7 +16,7 @@ from portal.governance.meetings.mails import minutes as letters
 from portal.governance.meetings.queries import approval
 from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries.members import of_members, votes_on
-from portal.governance.meetings.queries.minutes import latest_minutes
+from portal.governance.meetings.queries.minutes import attendances, latest_minutes
 from portal.governance.meetings.service.letters import MINUTES, write_later
 from portal.governance.meetings.workflow import MEETING
 from portal.models import (
@@ -137,13 +136,6 @@ def require_voters(
             if vote.seat_id not in voters:
                 values = {"title": item.title, "name": vote.seat.person.name}
                 raise Refused(Sentence(NO_VOTE, values))
-
-
-def attendances(meeting: BodyMeeting) -> Sequence[MeetingAttendance]:
-    """Return who was at a meeting, and who was not."""
-    rows = select(MeetingAttendance).where(MeetingAttendance.meeting_id == meeting.id)
-    seat = joinedload(MeetingAttendance.seat).joinedload(BodySeat.person)
-    return db.session.scalars(rows.options(seat).order_by(MeetingAttendance.id)).all()
 
 
 def was_expected(row: MeetingAttendance) -> bool:

@@ -77,21 +77,21 @@ def send_minutes(meeting: BodyMeeting) -> ResponseReturnValue:
 def minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     """Show the minutes of a meeting as they were sent last."""
     actor, now = current_actor(), request_time()
-    read = queries.readable_minutes(meeting, actor=actor)
-    there = service.attendances(meeting)
+    read = queries.readable_minutes(meeting, most=queries.MOST_NAMED, actor=actor)
+    there, minuted = read.attendances, meeting.state is BodyMeetingState.MINUTED
     members = approval.members_on_minutes(meeting, actor=actor, now=now)
-    waiting = [row.seat.person for row in service.waiting(meeting, there, now=now)]
+    waiting = service.waiting(meeting, there, now=now) if minuted else ()
     came = [row for row in there if row.seat.person_id == actor.id and row.was_there]
     asked = any(row.seat.votes and row.approved_number is None for row in came) or members.approves
     return render_template(
         "governance/meetings/minutes.html",
         meeting=meeting,
         read=read,
-        waiting=waiting,
+        waiting=[row.seat.person for row in waiting],
         members=members,
         corrections=corrections(there, members.disputing, read, actor=actor),
-        approves=asked and meeting.state is BodyMeetingState.MINUTED,
-        corrects=(asked or bool(came)) and meeting.state is BodyMeetingState.MINUTED,
+        approves=asked and minuted,
+        corrects=(asked or bool(came)) and minuted,
         moves={move.name for move in MEETING.open_to(meeting, actor=actor)},
         settled=read.minutes.created_at + rules.SILENCE <= now,
     )

@@ -4,7 +4,9 @@ import pytest
 from sqlalchemy import select
 
 from portal.governance import letters
+from portal.governance.meetings import documents
 from portal.governance.meetings import jobs as meeting_jobs
+from portal.governance.meetings.queries import minutes as minutes_queries
 from portal.governance.meetings.queries.calendars import meetings_in_calendar
 from portal.models import BodyKind, BodyMeetingState, Job, MemberAttendance, Presence, SeatRole
 from tests.factories.base import days
@@ -283,6 +285,37 @@ def test_members_that_were_there_approve_the_minutes_once_each(
     browser.sign_in(other)
     browser.press("governance.minutes", "Approve the minutes", id=meeting.id)
     assert meeting.state is BodyMeetingState.APPROVED
+
+
+@pytest.mark.both_databases
+def test_the_page_of_minutes_names_the_first_members_and_their_document_all(
+    browser, make, monkeypatch, meeting, chair, there
+):
+    monkeypatch.setattr(minutes_queries, "MOST_NAMED", 2)
+    meeting.electorate, note = 4, "The first 2 members are named here."
+    make.MembershipTerms(votes_counted="by_tier")
+    resolution = make.Resolution(body=meeting.body, item=meeting.items[0], outcome="deferred")
+    send_minutes(browser, meeting, chair)
+    assert note not in browser.get("governance.minutes", id=meeting.id).text
+    early = make.voting_member(votes=3, display_name="Alta")
+    make.MemberAttendance(meeting=meeting, organisation=early, presence=Presence.PRESENT)
+    for state in (BodyMeetingState.MINUTED, BodyMeetingState.APPROVED):
+        meeting.state, id = state, meeting.id
+        browser.session.commit()
+        with recorded_statements() as statements:
+            page = browser.get("governance.minutes", id=id)
+        assert len(statements) <= 12
+        assert resolution.number in page.text
+        assert note in page.text
+        assert "3 of 4 present" in page.aside.text
+        assert "Alta (3), Nordlys (1)" in page.aside.text
+        assert "Sørvind" not in page.text
+        assert ("3 members" in page.aside.text) is (state is BodyMeetingState.MINUTED)
+    printed = []
+    monkeypatch.setattr(documents, "write_pdf", lambda *given, at: printed.append(given[2]) or b"")
+    browser.get("governance.minutes_document", id=meeting.id)
+    names = [each["names"] for each in printed[0]["people"]]
+    assert "Alta (3), Nordlys (1), Sørvind (1)" in names
 
 
 def test_a_member_asks_for_a_correction_and_answers_anew(
