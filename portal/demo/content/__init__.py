@@ -37,3 +37,15 @@ def applications() -> Sequence[tuple[Entry, Entry]]:
     """Return every application beside the round that it belongs to."""
     rounds = folder("applications")
     return [(round, entry) for round in rounds for entry in round["application"]]
+
+
+def title_in_both(entry: Entry) -> str:
+    """Return a title for readers of either language, where the portal keeps a single one."""
+    return f"{entry['title_nb']} / {entry['title_en']}"
+
+
+def text_in_both(entry: Entry, name: str) -> str:
+    """Return a text for readers of either language, or nothing where an entry has none."""
+    if f"{name}_nb" not in entry:
+        return ""
+    return f"{entry[f'{name}_nb']}\n\nIn English: {entry[f'{name}_en']}"

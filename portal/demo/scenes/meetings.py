@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from uuid_utils.compat import uuid7
 
 from portal.demo import pictures
-from portal.demo.content import Entry, read
+from portal.demo.content import Entry, read, text_in_both, title_in_both
 from portal.demo.steps import Demo, one
 from portal.extensions import db
 from portal.governance.meetings.queries import meetings as queries
@@ -41,10 +41,13 @@ def enclosures() -> dict[str, Upload]:
     """Draw the papers of the meetings: heavy work, done before anything is written."""
     titles = [each["paper"] for entry in read("meetings")["meeting"] for each in entry["item"]
               if "paper" in each]  # fmt: skip
+    lines = [
+        "Som i dag / As today",
+        "En mentor til / Another mentor",
+        "En tidel mindre / A tenth less",
+    ]
     return {
-        f"paper:{title}": pictures.presentation(
-            title, ["Som i dag", "En mentor til", "En tidel mindre"], mark="waves", palette="fjord"
-        )
+        f"paper:{title}": pictures.presentation(title, lines, mark="waves", palette="fjord")
         for title in titles
     }
 
@@ -73,15 +76,15 @@ def plan(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Plan a meeting and its agenda."""
     actor = demo.actor(SECRETARY, now=now)
     facts = meetings.MeetingFacts(
-        title=entry["title"], starts_at=demo.calendar.at(entry["begins"]), minutes=150,
+        title=title_in_both(entry), starts_at=demo.calendar.at(entry["begins"]), minutes=150,
         place=entry["place"],
     )  # fmt: skip
     body = demo.bodies[entry.get("body", "board")]
     meeting = meetings.plan(body, facts, key=uuid7(), actor=actor, now=now)
     for item in entry["item"]:
         words = items.ItemWords(
-            title=item["title"], purpose=AgendaPurpose.of(item["purpose"]),
-            text=item.get("text", ""), proposal=item.get("proposal", ""),
+            title=title_in_both(item), purpose=AgendaPurpose.of(item["purpose"]),
+            text=text_in_both(item, "text"), proposal=text_in_both(item, "proposal"),
         )  # fmt: skip
         paper = demo.uploads.get(f"paper:{item.get('paper')}")
         items.add(meeting, words, key=uuid7(), paper=paper, actor=actor, now=now)
@@ -89,7 +92,7 @@ def plan(demo: Demo, entry: Entry, *, now: datetime) -> None:
 
 def meeting_of(entry: Entry) -> BodyMeeting:
     """Return the meeting of an entry."""
-    found: BodyMeeting = one(BodyMeeting, title=entry["title"])
+    found: BodyMeeting = one(BodyMeeting, title=title_in_both(entry))
     return found
 
 
@@ -112,10 +115,10 @@ def hold(demo: Demo, entry: Entry, *, now: datetime) -> None:
     said = {place.seat.id: Presence.PRESENT for place in queries.places(meeting, now=now)}
     attendance.save_attendance(meeting, said, actor=actor, now=now)
     for told in entry["item"]:
-        item: AgendaItem = one(AgendaItem, meeting_id=meeting.id, title=told["title"])
+        item: AgendaItem = one(AgendaItem, meeting_id=meeting.id, title=title_in_both(told))
         for name in told.get("out", ()):
             attendance.step_out(item, demo.people[name], reason="", actor=actor, now=now)
-        text = f"{told['minutes']}\n\nIn English: {told['english']}"
+        text = text_in_both(told, "minutes")
         minutes.write(item, text, version=item.version, actor=actor, now=now)
         if "outcome" in told:
             words = words_of(demo, told)
@@ -125,8 +128,8 @@ def hold(demo: Demo, entry: Entry, *, now: datetime) -> None:
 def words_of(demo: Demo, told: Entry) -> resolutions.ResolutionWords:
     """Return what was resolved about an item."""
     return resolutions.ResolutionWords(
-        title=told["title"],
-        text=told["proposal"],
+        title=title_in_both(told),
+        text=text_in_both(told, "proposal"),
         outcome=ResolutionOutcome.of(told["outcome"]),
         audience=GovernanceAudience.MEMBERS,
         owner_id=demo.people[told["owner"]] if "owner" in told else None,
@@ -151,7 +154,7 @@ def approve(demo: Demo, entry: Entry, *, now: datetime) -> None:
 
 def finish(demo: Demo, item: Entry, *, now: datetime) -> None:
     """Let somebody say that what was resolved is done."""
-    made: Resolution = one(Resolution, title=item["title"])
+    made: Resolution = one(Resolution, title=title_in_both(item))
     follow_up = resolution_queries.follow_up_of(made)
     if follow_up:
         actor = demo.actor(item["owner"], now=now)
@@ -161,11 +164,13 @@ def finish(demo: Demo, item: Entry, *, now: datetime) -> None:
 def propose(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Send a proposal to be answered in writing, and let everybody answer."""
     words = resolutions.ResolutionWords(
-        title=entry["title"], text=entry["proposal"], outcome=ResolutionOutcome.ADOPTED,
-        audience=GovernanceAudience.MEMBERS,
+        title=title_in_both(entry), text=text_in_both(entry, "proposal"),
+        outcome=ResolutionOutcome.ADOPTED, audience=GovernanceAudience.MEMBERS,
     )  # fmt: skip
     proposal = written.Proposal(
-        words=words, reasons=entry["text"], closes_at=demo.calendar.at(entry["closes"])
+        words=words,
+        reasons=text_in_both(entry, "text"),
+        closes_at=demo.calendar.at(entry["closes"]),
     )
     actor = demo.actor(SECRETARY, now=now)
     made = written.propose(
@@ -178,5 +183,5 @@ def propose(demo: Demo, entry: Entry, *, now: datetime) -> None:
 
 def close(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Count the answers."""
-    made: WrittenProcedure = one(WrittenProcedure, title=entry["title"])
+    made: WrittenProcedure = one(WrittenProcedure, title=title_in_both(entry))
     written.close(made, replaces_id=None, actor=demo.actor(SECRETARY, now=now), now=now)

@@ -6,7 +6,7 @@ from typing import Any
 from sqlalchemy import select
 
 from portal.core.wording import Bilingual
-from portal.demo.content import Entry, organisations, read
+from portal.demo.content import Entry, organisations, read, text_in_both, title_in_both
 from portal.demo.steps import Demo, one
 from portal.extensions import db
 from portal.governance.meetings.service import resolutions
@@ -196,8 +196,8 @@ def adopt(demo: Demo, plan: Entry, *, now: datetime) -> None:
     """Let the board adopt it."""
     day = demo.calendar.day(int(plan["adopted"].split()[0]))
     words = resolutions.ResolutionWords(
-        title=plan["resolution"],
-        text=plan["resolution_text"],
+        title=title_in_both(plan["resolution"]),
+        text=text_in_both(plan["resolution"], "text"),
         outcome=ResolutionOutcome.ADOPTED,
         audience=GovernanceAudience.EVERYBODY,
     )
