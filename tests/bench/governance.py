@@ -1,4 +1,4 @@
-"""Twenty years of a cluster's bodies: their meetings and resolutions, and a vote of all members."""
+"""Twenty years of a cluster's bodies, strategy and consultations, and votes of all members."""
 
 from collections.abc import Mapping
 from datetime import datetime, timedelta
@@ -24,13 +24,15 @@ from portal.models import (
     Organisation,
     Resolution,
     ResolutionOutcome,
+    SeatRole,
 )
 from tests import factories
 from tests.bench.browsers import sign_in
 from tests.bench.measuring import Page
 from tests.bench.pages import ON_A_DESK, SIGNED_IN
-from tests.bench.seeding import hurry
-from tests.bench.seeding.members import organisation, pour_memberships
+from tests.bench.seeding import assembly, hurry, strategy
+from tests.bench.seeding.known import Known
+from tests.bench.seeding.members import Firms, organisation, pour_memberships
 from tests.bench.seeding.pouring import pour
 from tests.support.databases import refresh_statistics
 
@@ -48,9 +50,11 @@ def pages(known: Mapping[str, str]) -> list[Page]:
         Page(name="board", endpoint="governance.body", path=board, **of),
         Page(name="its meetings", endpoint="governance.meetings", path=f"{board}/meetings", **of),
         Page(name="meeting", endpoint="governance.meeting", path=meeting, **of),
+        *of_assembly(known),
         Page(name="resolutions", endpoint="governance.resolutions", path="/resolutions", **of),
         Page(name="votes", endpoint="governance.ballots", path="/votes", **of),
         Page(name="open vote", endpoint="governance.ballot", path=vote, **of),
+        *of_strategy(known),
         Page(name="strategy", endpoint="governance.strategy", path="/strategy", **of),
         Page(name="get help", endpoint="initiatives.index", path="/initiatives", **of),
         Page(name="label", endpoint="label.index", path="/label/", **of),
@@ -58,34 +62,101 @@ def pages(known: Mapping[str, str]) -> list[Page]:
     ]  # fmt: skip
 
 
+def of_assembly(known: Mapping[str, str]) -> list[Page]:
+    """Return minutes, and the pages that name members: who sits, who came, who voted how."""
+    annual, vote = f"/boards/meetings/{known['annual']}", f"/votes/{known['certified']}"
+    return signed_in(known, [
+        ("minutes", "minutes", f"/boards/meetings/{known['minuted']}/minutes"),
+        ("assembly, people", "people_of_body", f"/boards/{known['assembly']}/people"),
+        ("assembly, meeting", "meeting", annual),
+        ("assembly, attendance", "meeting_attendance", f"{annual}/attendance"),
+        ("assembly, minutes", "minutes", f"{annual}/minutes"),
+        ("certified vote", "ballot", vote),
+        ("protocol", "protocol", f"{vote}/protocol"),
+    ])  # fmt: skip
+
+
+def of_strategy(known: Mapping[str, str]) -> list[Page]:
+    """Return how the strategy came about, from the consultation that asked all members."""
+    asked = f"/consultations/{known['consultation']}"
+    return signed_in(known, [
+        ("consultations", "consultations", "/consultations"),
+        ("what came in", "consultation", asked),
+        ("thoughts", "consultation_thoughts", f"{asked}/thoughts"),
+        ("a thought", "consultation_thought", f"/consultations/thoughts/{known['thought']}"),
+        ("an action", "strategy_action", f"/strategy/actions/{known['action']}"),
+        ("versions", "strategy_versions", "/strategy/versions"),
+    ])  # fmt: skip
+
+
+def signed_in(known: Mapping[str, str], named: list[tuple[str, str, str]]) -> list[Page]:
+    """Return pages of this room, each by its name, view and address, as the office opens them."""
+    of = {"cookie": known["cookie"], "times": SIGNED_IN}
+    return [
+        Page(name=name, endpoint=f"governance.{view}", path=path, **of)
+        for name, view, path in named
+    ]
+
+
 def seed(app: Flask, size: int) -> dict[str, str]:
     """Fill an empty database; return the addresses and the sign-in token that the pages need."""
     with app.app_context(), Session(db.engine) as session, factories.filling(session):
-        factories.set_up()
-        factories.Organisation(display_name="Aa mine", slug="mine")  # which the floor shows
-        staff = factories.staff("membership", email="staff@example.org").id
-        tier = factories.MembershipTier().id
-        bodies = [factories.Body() for _number in range(BODIES)]
-        board, ids = bodies[0].slug, [body.id for body in bodies]
-        for body in bodies:
-            for _number in range(9):
-                factories.BodySeat(body=body)
-        assembly = factories.Body(kind=BodyKind.ASSEMBLY)
-        vote = factories.Ballot(body=assembly, state=BallotState.OPEN, total_votes=size).id
+        made = few(size)
         session.commit()
     with app.app_context(), db.engine.connect() as connection:
+        connection.execution_options(patient=True)
         hurry(connection)
         with connection.begin():
-            pour_members(connection, size, tier_id=tier, vote_id=vote)
-            meeting = pour_meetings(connection, ids, now=clock.now())
+            made |= many(connection, size, made)
     refresh_statistics(app)
-    [browser] = sign_in(app, [staff])
-    return {
-        "board": board, "meeting": str(meeting), "vote": str(vote), "cookie": browser.cookie
+    [browser] = sign_in(app, [made["staff"]])
+    named = ("board", "meeting", "minuted", "assembly", "annual", "vote", "thought")
+    consultation, _questions, actions = made["years"][-1]
+    return {name: str(made[name]) for name in named} | {
+        "consultation": str(consultation), "action": str(actions[0]),
+        "certified": str(made["certified"][0]), "cookie": browser.cookie,
     }  # fmt: skip
 
 
-def pour_members(connection: Connection, size: int, *, tier_id: UUID, vote_id: UUID) -> None:
+def few(size: int) -> dict[str, Any]:
+    """Make what there is as much of in a small cluster as in a large one."""
+    factories.set_up()
+    factories.Organisation(display_name="Aa mine", slug="mine")  # which the floor shows
+    staff = factories.staff("membership", email="staff@example.org")
+    bodies = [factories.Body() for _number in range(BODIES)]
+    seats = [[factories.BodySeat(body=body) for _number in range(9)] for body in bodies]
+    members = factories.Body(kind=BodyKind.ASSEMBLY)
+    chair = factories.BodySeat(body=members, role=SeatRole.CHAIR)
+    return {
+        "staff": staff.id,
+        "tier": factories.MembershipTier().id,
+        "bodies": [body.id for body in bodies],
+        "board": bodies[0].slug,
+        "minuted": assembly.make_minuted(bodies[0], seats[0]),
+        "assembly": members.slug,
+        "annual": assembly.make_minuted(members, [chair], electorate=size),
+        "vote": factories.Ballot(body=members, state=BallotState.OPEN, total_votes=size).id,
+        "certified": assembly.make_certified(members, [staff, chair.person], size=size),
+        "years": strategy.make_years(bodies[0], staff),
+    }
+
+
+def many(connection: Connection, size: int, made: Mapping[str, Any]) -> dict[str, UUID]:
+    """Pour in members with all that they did, and meetings; return a thought and a meeting."""
+    known = Known(
+        now=clock.now(), staff_id=made["staff"], tiers=[made["tier"]], tags=(), terms_id=uuid7()
+    )
+    firms = pour_members(connection, size, tier_id=made["tier"], vote_id=made["vote"])
+    people = assembly.pour_representatives(connection, firms, known)
+    assembly.pour_attendance(connection, made["annual"], firms, known)
+    assembly.pour_votes(connection, made["certified"], firms, people, known)
+    return {
+        "thought": strategy.pour_answers(connection, made["years"], firms, known.base),
+        "meeting": pour_meetings(connection, made["bodies"], now=known.now),
+    }
+
+
+def pour_members(connection: Connection, size: int, *, tier_id: UUID, vote_id: UUID) -> Firms:
     """Make as many members, all of which may vote."""
     base: dict[str, Any] = {"created_at": clock.now(), "version": 1}
     firms = [(number, uuid7()) for number in range(size)]
@@ -94,6 +165,7 @@ def pour_members(connection: Connection, size: int, *, tier_id: UUID, vote_id: U
     pour_memberships(connection, firms, base, tier_id)
     may_vote = ({"ballot_id": vote_id, "organisation_id": id, "weight": 1} for _number, id in firms)
     pour(connection, BallotEntitlement.__table__, may_vote)
+    return firms
 
 
 def pour_meetings(connection: Connection, bodies: list[UUID], *, now: datetime) -> UUID:
