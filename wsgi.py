@@ -1,4 +1,4 @@
-"""The door for servers: `gunicorn wsgi:app`."""
+"""The entry point for servers: `gunicorn wsgi:app`."""
 
 import gc
 

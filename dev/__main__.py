@@ -1,4 +1,4 @@
-"""The door: `python3 dev run`, `python3 dev test`. Says so when this Python is too old.
+"""Entry point: `python3 dev run`, `python3 dev test`. Says so when this Python is too old.
 
 This one file must parse on any Python 3, or an old one could not even read the sentence.
 """

@@ -28,9 +28,9 @@ OTHERWISE = {"DATABASE_URL", "DEMO", "FILES_URL", "LISTEN_ON", "MAIL_URL", "PUBL
 @contextmanager
 def demo() -> Iterator[str]:
     """Run the portal on a free port, in a folder that is new, until the pictures are taken."""
-    with socket.socket() as door:
-        door.bind(("127.0.0.1", 0))
-        port = door.getsockname()[1]
+    with socket.socket() as listener:
+        listener.bind(("127.0.0.1", 0))
+        port = listener.getsockname()[1]
     kept = {name: value for name, value in os.environ.items() if name not in OTHERWISE}
     with tempfile.TemporaryDirectory(prefix="portal-pictures-") as folder:
         given = {"PORT": str(port), "INSTANCE_DIR": folder, "DEMO_PASSWORD": PASSWORD}

@@ -51,7 +51,7 @@ def create_app(settings: Settings | None = None) -> Flask:
         room.init_app(app)
     signals.init_app()
     cli.init_app(app)
-    web.check_every_door_is_guarded(app)
+    web.require_guards(app)
     statics.init_app(app)
     proxies.init_app(app, settings.trusted_proxies)
     return app

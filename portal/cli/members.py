@@ -35,7 +35,7 @@ from portal.models import (
 )
 from portal.platform import auth
 from portal.platform.database import transaction
-from portal.platform.language import say, tell
+from portal.platform.language import say, translate
 from portal.platform.spreadsheets import Rows, Table
 
 DAY = click.DateTime(["%Y-%m-%d"])
@@ -115,7 +115,7 @@ def check_headings(table: Table) -> None:
     click.echo(f"The headings are in row {header}:")
     means = {column: key for key, column in columns.items()}
     for column, heading in enumerate(service.read_headings(table.rows, header)):
-        meaning = tell(LABELS[means[column]]) if column in means else "left out"
+        meaning = translate(LABELS[means[column]]) if column in means else "left out"
         click.echo(f"  {heading or '(no heading)'}: {meaning}")
 
 
@@ -155,7 +155,7 @@ def preview(table: Table, people_below: str | None) -> None:
             say_plan(plan)
     for verdict in ImportVerdict:
         count = sum(1 for plan in plans if plan.verdict is verdict)
-        click.echo(f"{tell(verdict.label)}: {count}")
+        click.echo(f"{translate(verdict.label)}: {count}")
     click.echo("Nothing was written.")
 
 
@@ -163,11 +163,11 @@ def say_plan(plan: Plan) -> None:
     """Say what one row would do, or what is wrong with it."""
     number = plan.values.number
     if mark := mark_of(plan.values):
-        click.echo(f"Row {number}: {tell(mark.label)}, says the register of companies")
+        click.echo(f"Row {number}: {translate(mark.label)}, says the register of companies")
     for step in plan.steps:
         click.echo(f"Row {number}: {say(step)}")
     for finding in plan.findings:
-        click.echo(f"Row {number}, {wrong(tell(LABELS.get(finding.field, '')), finding)}")
+        click.echo(f"Row {number}, {wrong(translate(LABELS.get(finding.field, '')), finding)}")
 
 
 def wrong(name: str, finding: Finding) -> str:

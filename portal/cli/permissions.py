@@ -1,10 +1,10 @@
 """`portal permissions`: who may open which page, as the administration shows it."""
 
 import click
-from flask import Flask, current_app
+from flask import current_app
 from flask.cli import with_appcontext
 
-from portal.web.access import check_every_door_is_guarded
+from portal.web.access import require_guards
 from portal.web.permissions import page_access
 
 
@@ -13,12 +13,11 @@ from portal.web.permissions import page_access
 @with_appcontext
 def permissions(*, check: bool) -> None:
     """Print who may open which page."""
-    app: Flask = current_app._get_current_object()  # type: ignore[attr-defined]  # a proxy
     if check:
         try:
-            check_every_door_is_guarded(app)
+            require_guards(current_app)
         except RuntimeError as unguarded:
             raise click.ClickException(str(unguarded)) from unguarded
         return
-    for page in page_access(app):
+    for page in page_access(current_app):
         click.echo(f"{page.methods:<9} {page.address:<60} {page.audience}")

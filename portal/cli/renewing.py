@@ -15,7 +15,7 @@ from portal.members.memberships.service import renewal_runs
 from portal.members.memberships.service import renewals as renewals_service
 from portal.models import Actor, MembershipTier, RenewalOutcome, RenewalRun, RenewalVerdict
 from portal.platform.database import transaction
-from portal.platform.language import say, tell
+from portal.platform.language import say, translate
 
 #: So often is said how far it has come.
 EVERY = 1_000
@@ -61,7 +61,7 @@ def preview(run_id: UUID) -> int:
     with transaction(writing=False):
         tallies = db.session.get_one(RenewalRun, run_id).tallies
     for verdict in RenewalVerdict:
-        click.echo(f"{tell(verdict.label)}: {tallies.get(verdict.value, 0)}")
+        click.echo(f"{translate(verdict.label)}: {tallies.get(verdict.value, 0)}")
     return renewal_count(tallies)
 
 
@@ -77,4 +77,4 @@ def work(run_id: UUID, total: int) -> None:
             said = handled
             click.echo(f"{handled} of {total} members")
     for outcome in RenewalOutcome:
-        click.echo(f"{tell(outcome.label)}: {tallies.get(outcome.value, 0)}")
+        click.echo(f"{translate(outcome.label)}: {tallies.get(outcome.value, 0)}")

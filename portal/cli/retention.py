@@ -10,7 +10,7 @@ from portal.members.privacy.retention import rule as rule_retention
 from portal.members.privacy.retention import rules
 from portal.models import PORTAL, RetentionRun
 from portal.platform.database import transaction
-from portal.platform.language import tell
+from portal.platform.language import translate
 
 
 @click.command()
@@ -33,7 +33,7 @@ def retention(*, clear: bool, chosen: tuple[str, ...]) -> None:
         now = clock.now()
         for key in keys:
             rule = rules.BY_KEY[key]
-            click.echo(f"{rule_retention.count(rule, now=now):>8}  {key}: {tell(rule.label)}")
+            click.echo(f"{rule_retention.count(rule, now=now):>8}  {key}: {translate(rule.label)}")
     click.echo("Nothing was cleared. To clear it, add --clear.")
 
 
@@ -55,5 +55,5 @@ def cleared(keys: list[str]) -> dict[str, dict[str, int]]:
 def report(tallies: dict[str, dict[str, int]]) -> None:
     """Say what was cleared."""
     for key, tally in tallies.items():
-        click.echo(f"{tally['done']:>8}  {key}: {tell(rules.BY_KEY[key].label)}")
+        click.echo(f"{tally['done']:>8}  {key}: {translate(rules.BY_KEY[key].label)}")
     click.echo("Cleared.")

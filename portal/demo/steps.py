@@ -1,6 +1,6 @@
 """The steps of which the demo is made, done in order of time.
 
-Order matters: what happened first has the smaller key and stands lower in every demo.
+Order matters: what happened first has the smaller key and stands lower in every timeline.
 """
 
 from collections.abc import Callable

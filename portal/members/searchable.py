@@ -14,7 +14,7 @@ from portal.members.organisations.queries.organisations import counting_days
 from portal.models import Actor, Affiliation, Organisation, Person
 from portal.models.members.membership import shown_to_all
 from portal.platform.auth import request_time
-from portal.platform.language import in_language, says, tell
+from portal.platform.language import in_language, says, translate
 from portal.search import OF_NAMES, Document, Source, declare
 from portal.search.texts import joined, plain
 
@@ -46,7 +46,7 @@ def organisation_text(row: Organisation) -> str:
     """Return what an organisation tells of itself, in its own language."""
     with in_language(row.language):
         tags = [says(tag, "label") for tag in row.tags]
-        services = [tell(service.label) for service in (*row.offered, *row.sought)]
+        services = [translate(service.label) for service in (*row.offered, *row.sought)]
     website = host_of(row.website) if row.shows_website else ""
     facts = joined(row.place, *tags, *services, website, between=" · ")
     return joined(row.standfirst, plain(row.description), facts)

@@ -33,7 +33,7 @@ UNANSWERED = (ArticleState.PROPOSED, ArticleState.DECLINED, ArticleState.WITHDRA
 RESERVED = frozenset({"feed", "manage", "members", "mine", "private", "proposals", "tags"})
 
 
-class Told(Protocol):
+class ArticleContent(Protocol):
     """A text with its picture, kept or about to be."""
 
     @property
@@ -76,7 +76,7 @@ def is_public(article: Article, *, now: datetime) -> bool:
     return is_out(article, now=now) and article.audience is Audience.PUBLIC
 
 
-def lacks(text: Told, *, pictured: bool) -> Sequence[Sentence]:
+def lacks(text: ArticleContent, *, pictured: bool) -> Sequence[Sentence]:
     """Return everything that keeps a text from being published, in the order to mend it."""
     reasons = (
         None if text.standfirst.strip() else NO_STANDFIRST,
@@ -86,7 +86,7 @@ def lacks(text: Told, *, pictured: bool) -> Sequence[Sentence]:
     return [reason for reason in reasons if reason]
 
 
-def undescribed(text: Told) -> Sentence | None:
+def undescribed(text: ArticleContent) -> Sentence | None:
     """Say what is wrong with the words for a picture."""
     if text.decorative and text.alternative:
         return DESCRIBED_DECORATION

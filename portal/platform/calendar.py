@@ -17,7 +17,7 @@ REQUEST, CANCEL = "REQUEST", "CANCEL"
 
 
 @dataclass(frozen=True, kw_only=True)
-class Entry:
+class CalendarEntry:
     """One time in a calendar.
 
     `uid` never changes. `sequence` grows with what matters to whoever goes; `changed_at` is when
@@ -41,7 +41,7 @@ class Entry:
 class OwnEntries(Protocol):
     """What a room has to say in somebody's own calendar."""
 
-    def __call__(self, person_id: UUID, *, base: str, now: datetime) -> Iterable[Entry]:
+    def __call__(self, person_id: UUID, *, base: str, now: datetime) -> Iterable[CalendarEntry]:
         """Return their entries, in the language in force; `base` is the portal's own address."""
 
 
@@ -54,7 +54,7 @@ def uid(kind: str, id: object) -> str:
     return f"{kind}-{id}@portal"
 
 
-def write_invitation(entry: Entry, *, organiser: str, guest: str) -> str:
+def write_invitation(entry: CalendarEntry, *, organiser: str, guest: str) -> str:
     """Write one time as a letter brings it: the reader's calendar then follows it by its `uid`."""
     from icalendar import Calendar, vCalAddress  # noqa: PLC0415 - as below
 
@@ -76,7 +76,7 @@ def method_of(invitation: str) -> str:
     return CANCEL if f"METHOD:{CANCEL}" in invitation else REQUEST
 
 
-def write_calendar(entries: Sequence[Entry], *, name: str, feed: bool = True) -> bytes:
+def write_calendar(entries: Sequence[CalendarEntry], *, name: str, feed: bool = True) -> bytes:
     """Write a calendar; a feed also says what it is called and how often to ask again."""
     from icalendar import Calendar  # noqa: PLC0415 - heavy, and only where calendars are written
 
@@ -96,7 +96,7 @@ def write_calendar(entries: Sequence[Entry], *, name: str, feed: bool = True) ->
     return content
 
 
-def component(entry: Entry) -> "Event":
+def component(entry: CalendarEntry) -> "Event":
     """Write one entry."""
     from icalendar import Event  # noqa: PLC0415 - as above
 
@@ -116,13 +116,13 @@ def component(entry: Entry) -> "Event":
     return event
 
 
-def status(entry: Entry) -> str:
+def status(entry: CalendarEntry) -> str:
     """Say whether an entry stands."""
     if entry.cancelled:
         return "CANCELLED"
     return "CONFIRMED" if entry.sure else "TENTATIVE"
 
 
-def last_modified(entries: Sequence[Entry]) -> datetime | None:
+def last_modified(entries: Sequence[CalendarEntry]) -> datetime | None:
     """Return when a calendar last changed."""
     return max((entry.changed_at for entry in entries), default=None)

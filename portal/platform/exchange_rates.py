@@ -64,13 +64,13 @@ def latest_rates() -> Sequence[ExchangeRate]:
     return db.session.scalars(rows.order_by(ExchangeRate.currency)).all()
 
 
-def told_since(moment: datetime) -> Collection[str]:
+def currencies_fetched_since(moment: datetime) -> Collection[str]:
     """Return the currencies whose rate was asked for since a moment."""
     rows = select(ExchangeRate.currency).where(ExchangeRate.asked_at > moment)
     return set(db.session.scalars(rows))
 
 
-def is_told_for(currency: str, time: timedelta) -> bool:
+def has_rates_since(currency: str, time: timedelta) -> bool:
     """Tell whether the rates of a currency go back so far."""
     rows = select(ExchangeRate.currency).where(
         ExchangeRate.currency == currency, ExchangeRate.quoted_on < clock.now().date() - time

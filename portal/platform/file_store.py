@@ -48,7 +48,7 @@ class StoreAccess:
         self.silent_until = self.full_until = 0.0
 
     @contextmanager
-    def turn(self) -> Iterator[None]:
+    def guarded_request(self) -> Iterator[None]:
         """Ask something of the store. Raises Unavailable, at once while it is known to be gone."""
         from obstore.exceptions import BaseError  # noqa: PLC0415 - heavy
 
@@ -95,19 +95,19 @@ def access() -> StoreAccess:
 
 def read(key: str) -> bytes:
     """Return bytes. Raises FileNotFoundError when they are gone, Unavailable when the store is."""
-    with access().turn():
+    with access().guarded_request():
         return bytes(store().get(key).bytes())
 
 
 def write(key: str, content: bytes) -> None:
     """Keep bytes. Raises Unavailable when the store does not take them."""
-    with access().turn():
+    with access().guarded_request():
         store(patient=len(content) > LARGE).put(key, content, max_concurrency=1)
 
 
 def delete(key: str) -> None:
     """Delete bytes, if they are there. Raises Unavailable when the store does not answer."""
-    with access().turn():
+    with access().guarded_request():
         try:
             store().delete(key)
         except FileNotFoundError:

@@ -247,7 +247,7 @@ def work(worker: str, stop: Event) -> None:
 
     Without a database it waits, says so once, and goes on when the database is back.
     """
-    app: Flask = current_app._get_current_object()  # type: ignore[attr-defined]  # a proxy
+    app = current_app.app_context().app  # threads cannot use the proxy
     beat_at, waits = 0.0, False
     with ThreadPoolExecutor(len(lanes())) as pool:
         threads = [pool.submit(work_in_lane, app, lane, stop) for lane in lanes()]

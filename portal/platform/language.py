@@ -99,11 +99,11 @@ def requested_language(wishes: str) -> str | None:
 def current() -> str:
     """Return the two letters of the language in force, in a request or in a letter.
 
-    They are noted, because every text of a page asks for them, past the proxy, which takes longer.
+    They are noted, because every text of a page asks for them.
     """
     if not has_app_context():
         return LANGUAGES[0]
-    letters: str | None = getattr(g._get_current_object(), "language", None)
+    letters: str | None = g.get("language")
     if letters is None:
         locale = get_locale()
         letters = g.language = locale.language if locale else LANGUAGES[0]

@@ -23,7 +23,7 @@ from portal.core.wording import Bilingual, Sentence
 from portal.extensions import db
 from portal.models import Actor, Delivery, EmailAddress, MailOutage, MailState, OutgoingMail, Person
 from portal.platform import cluster, jobs, mail_outages, signals, smtp, tokens
-from portal.platform.calendar import Entry, method_of, write_invitation
+from portal.platform.calendar import CalendarEntry, method_of, write_invitation
 from portal.platform.database import transaction
 from portal.platform.language import in_language, in_reader_zone, say
 from portal.platform.personal_data import ERASED, MERGED
@@ -63,7 +63,7 @@ class Letter:
     urgent: bool = False
     prose: str = ""
     written_by_id: UUID | None = None
-    entry: Entry | None = None
+    entry: CalendarEntry | None = None
 
 
 def to(person: Person | Actor) -> Mapping[str, Any]:
@@ -137,7 +137,7 @@ def say_paragraph(paragraph: Sentence | Link) -> tuple[str, str]:
     return say(sentence), address
 
 
-def invitation(letter: Letter, entry: Entry, sender: cluster.Profile | None) -> str:
+def invitation(letter: Letter, entry: CalendarEntry, sender: cluster.Profile | None) -> str:
     """Write the time that a letter brings, from the cluster to its reader."""
     address = sender.sender_address if sender else ""
     return write_invitation(entry, organiser=address or NO_ADDRESS, guest=letter.address)

@@ -38,7 +38,7 @@ def is_pause(row: MailOutage, *, now: datetime) -> bool:
     )
 
 
-def is_told(row: MailOutage, *, now: datetime) -> bool:
+def alerts_administrators(row: MailOutage, *, now: datetime) -> bool:
     """Tell whether administrators hear of an outage: of one that will hardly end by itself."""
     return stops_all(row) or now >= row.since + LONG
 

@@ -11,7 +11,7 @@ from sqlalchemy import ColumnElement, Row, Select, func, or_, select
 from portal.core.alphabet import organisation_key
 from portal.extensions import db
 from portal.models import Affiliation, AffiliationRole, Organisation, Person, PersonState
-from portal.models.members.people import is_told
+from portal.models.members.people import is_notified
 
 #: Those who may bind their organisation.
 BINDING = (AffiliationRole.REPRESENTATIVE, AffiliationRole.ADMINISTRATOR)
@@ -59,7 +59,7 @@ def people_to_notify(
     organisation_id: UUID, concerned: ColumnElement[bool], *, now: datetime
 ) -> Sequence[Person]:
     """Return those of an organisation who are `concerned` and whom we may write to."""
-    found = affiliated(organisation_id, now=now).where(concerned, *is_told())
+    found = affiliated(organisation_id, now=now).where(concerned, *is_notified())
     return db.session.scalars(found).all()
 
 

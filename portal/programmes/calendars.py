@@ -9,7 +9,7 @@ from flask_babel import gettext as _
 
 from portal.models import MentorSession, SessionState
 from portal.platform import calendar
-from portal.platform.calendar import Entry, uid
+from portal.platform.calendar import CalendarEntry, uid
 from portal.programmes.mails.cohort_sessions import calendar_entry
 from portal.programmes.queries import cohort_sessions as cohort_queries
 from portal.programmes.queries import mentor_sessions as queries
@@ -21,13 +21,13 @@ def init_app() -> None:
         calendar.OWN.extend((own_entries, entries_of_cohorts))
 
 
-def own_entries(person_id: UUID, *, base: str, now: datetime) -> Iterable[Entry]:
+def own_entries(person_id: UUID, *, base: str, now: datetime) -> Iterable[CalendarEntry]:
     """Return the hours of a mentor, and those that somebody has booked for a company."""
     found = queries.sessions_in_calendar(person_id, now=now)
     return [session_entry(session, base=base) for session in found]
 
 
-def entries_of_cohorts(person_id: UUID, *, base: str, now: datetime) -> Iterable[Entry]:
+def entries_of_cohorts(person_id: UUID, *, base: str, now: datetime) -> Iterable[CalendarEntry]:
     """Return when the cohorts meet that somebody runs, or looks after for a company.
 
     A company that joins later finds what was planned before.
@@ -39,7 +39,7 @@ def entries_of_cohorts(person_id: UUID, *, base: str, now: datetime) -> Iterable
         yield entry
 
 
-def session_entry(session: MentorSession, *, base: str) -> Entry:
+def session_entry(session: MentorSession, *, base: str) -> CalendarEntry:
     """Return an hour that a company has booked as an entry."""
     participation, url = session.participation, f"{base}/mentors/sessions/{session.id}"
     company = participation.organisation.display_name if participation else ""
@@ -47,7 +47,7 @@ def session_entry(session: MentorSession, *, base: str) -> Entry:
     cancelled = session.state is SessionState.CANCELLED
     if cancelled:  # Outlook shows what is cancelled like everything else
         title = _("Cancelled: %(event)s", event=title)
-    return Entry(
+    return CalendarEntry(
         uid=uid("mentor-session", session.id),
         title=str(title),
         starts_at=session.starts_at,

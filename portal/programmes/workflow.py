@@ -238,7 +238,7 @@ MENTOR_SESSION: Workflow[MentorSession, Actor] = Workflow(
 FIGURES: Workflow[FigureRequest, Actor] = Workflow(
     Move(name="answer", label=N_("Send the figures"), target=Q.ANSWERED, may=policy.tells_figures,
          sources=(Q.OPEN, Q.ANSWERED, Q.RETURNED, Q.ACCEPTED, Q.WAIVED),
-         unless=figure_rules.not_to_be_told),
+         unless=figure_rules.not_reportable),
     Move(name="accept", label=N_("Accept the figures"), sources=(Q.ANSWERED,), target=Q.ACCEPTED,
          may=policy.checks_figures),
     Move(name="return", label=N_("Ask back"), sources=(Q.ANSWERED, Q.ACCEPTED), target=Q.RETURNED,

@@ -27,7 +27,7 @@ def ask_rates() -> None:
     """Ask for the rates that were not asked for lately. A bank that is silent is asked later."""
     with transaction(writing=False):
         bank = sources.rates()
-        known = exchange_rates.told_since(clock.now() - FRESH)
+        known = exchange_rates.currencies_fetched_since(clock.now() - FRESH)
     if bank is None:
         return
     for currency in CURRENCIES:
@@ -46,7 +46,7 @@ def ask_rates() -> None:
 def missing_rates(bank: Register, currency: str) -> Sequence[QuotedRate]:
     """Ask for the last rate, and the first time for those of the years that earlier aid is from."""
     with transaction(writing=False):
-        begun = exchange_rates.is_told_for(currency, HISTORY - timedelta(days=60))
+        begun = exchange_rates.has_rates_since(currency, HISTORY - timedelta(days=60))
     if begun:
         return [rates.latest_rate(bank, currency)]
     return rates.rates_since(bank, currency, clock.now().date() - HISTORY)

@@ -55,7 +55,7 @@ def first_pages(since: datetime | None, *, now: datetime) -> Line | None:
 
 def unsent_mail(outage: MailOutage | None, number: int, *, now: datetime) -> Line | None:
     """Tell administrators that e-mail does not leave, and what to do."""
-    if outage and mail_outages.is_told(outage, now=now):
+    if outage and mail_outages.alerts_administrators(outage, now=now):
         return Line(
             title=Sentence(N_("E-mail does not leave the portal")),
             why=Sentence(outage.fault.label),

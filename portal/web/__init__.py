@@ -3,9 +3,9 @@
 from flask import Flask
 
 from portal.web import context, error_pages, files, headers, requestlog
-from portal.web.access import check_every_door_is_guarded
+from portal.web.access import require_guards
 
-__all__ = ["check_every_door_is_guarded", "init_app"]
+__all__ = ["require_guards", "init_app"]
 
 
 def init_app(app: Flask) -> None:

@@ -1,4 +1,4 @@
-"""Doors: each page says who may open it and what it is about."""
+"""Guards: each page says who may open it and what it is about."""
 
 from collections.abc import Callable
 from typing import Any, overload
@@ -15,11 +15,11 @@ from portal.web.authentication import (
     require_cluster,
     require_fresh_proof,
 )
-from portal.web.view_wrapper import Door, MakeForm, View, door
+from portal.web.view_wrapper import GuardedView, MakeForm, View, wrap_view
 
 __all__ = [
     "allows",
-    "check_every_door_is_guarded",
+    "require_guards",
     "current_actor",
     "everyone",
     "find_actor",
@@ -31,19 +31,19 @@ __all__ = [
     "signed_in",
 ]
 
-Guard = Callable[[View], Door]
+Guard = Callable[[View], GuardedView]
 Finder = Callable[..., Any]
 
 NOT_YOURS = Sentence(N_("You do not have permission to see this page."))
 
 
 @overload
-def everyone(page: View) -> Door: ...
+def everyone(page: View) -> GuardedView: ...
 @overload
 def everyone(*, form: MakeForm | None = None, when_empty: bool = False) -> Guard: ...
 def everyone(
     page: View | None = None, *, form: MakeForm | None = None, when_empty: bool = False
-) -> Door | Guard:
+) -> GuardedView | Guard:
     """Open a page to the public. It asks nobody who they are unless they say so by a cookie.
 
     `when_empty` opens it also while the portal has no cluster.
@@ -54,14 +54,14 @@ def everyone(
             require_cluster()
         return ()
 
-    def guard(view: View) -> Door:
-        return door(view, enter, guard=everyone, form=form)
+    def guard(view: View) -> GuardedView:
+        return wrap_view(view, enter, guard=everyone, form=form)
 
     return guard(page) if page else guard
 
 
 @overload
-def signed_in(page: View) -> Door: ...
+def signed_in(page: View) -> GuardedView: ...
 @overload
 def signed_in(
     *,
@@ -77,7 +77,7 @@ def signed_in(
     form: MakeForm | None = None,
     fresh: bool = False,
     even_barred: bool = False,
-) -> Door | Guard:
+) -> GuardedView | Guard:
     """Open a page to people who are signed in: their own lists, and the making of new things.
 
     `may` is a policy about the person alone, where a role is needed. `fresh` asks for a proof of
@@ -92,8 +92,8 @@ def signed_in(
             require_fresh_proof(actor)
         return ()
 
-    def guard(view: View) -> Door:
-        return door(
+    def guard(view: View) -> GuardedView:
+        return wrap_view(
             view, enter, guard=may or signed_in, form=form, fresh=fresh, even_barred=even_barred
         )
 
@@ -125,8 +125,8 @@ def sees(
             require_fresh_proof(actor)
         return (subject,)
 
-    def guard(view: View) -> Door:
-        opened = door(view, enter, guard=on, form=form, fresh=fresh, even_barred=even_barred)
+    def guard(view: View) -> GuardedView:
+        opened = wrap_view(view, enter, guard=on, form=form, fresh=fresh, even_barred=even_barred)
         opened.__public__ = public  # type: ignore[attr-defined]  # read where rights are told
         return opened
 
@@ -162,7 +162,7 @@ def allows(
 
     again = permit if once else None
     proof: dict[str, Any] = {"fresh": fresh, "even_barred": even_barred}
-    return lambda view: door(view, enter, guard=may, form=form, again=again, **proof)
+    return lambda view: wrap_view(view, enter, guard=may, form=form, again=again, **proof)
 
 
 def guard_of(view: Callable[..., object]) -> object:
@@ -170,11 +170,11 @@ def guard_of(view: Callable[..., object]) -> object:
     return getattr(view, "__guard__", None)
 
 
-def check_every_door_is_guarded(app: Flask) -> None:
+def require_guards(app: Flask) -> None:
     """Stop the portal from starting with a page whose audience nobody decided."""
     ours = {"static", "bootstrap.static"}
-    open_doors = [
+    unguarded = [
         name for name, view in app.view_functions.items() if name not in ours and not guard_of(view)
     ]
-    if open_doors:
-        raise RuntimeError(f"No guard on: {', '.join(sorted(open_doors))}")
+    if unguarded:
+        raise RuntimeError(f"No guard on: {', '.join(sorted(unguarded))}")

@@ -1,4 +1,4 @@
-"""Who comes through a door at all, and why somebody does not."""
+"""Who is let in at all, and why somebody is not."""
 
 from datetime import timedelta
 

@@ -1,7 +1,7 @@
 """The question before a deed that cannot be undone, on a page of its own.
 
 A button that needs one sends it along. A script of ours asks on the spot and takes it out; where
-none runs, the door asks here, once it is clear that the visitor may do the deed.
+none runs, the guard asks here, once it is clear that the visitor may do the deed.
 """
 
 from flask import Response, make_response, render_template, request

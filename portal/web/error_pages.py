@@ -206,7 +206,7 @@ def explain_status(error: HTTPException) -> ResponseReturnValue:
 
 def refuse_stranger() -> ResponseReturnValue:
     """Have somebody sign in who sent a form; what they wrote waits for them."""
-    kept = unsent_forms.keep(now=auth.request_time())
+    kept = unsent_forms.save_form(now=auth.request_time())
     return explain(KEPT if kept else BY_STATUS[401], 401)
 
 
@@ -220,7 +220,7 @@ def explain_token(_error: CSRFError) -> ResponseReturnValue:
     unsent_forms.form_token()  # says who is in this browser now
     if unsent_forms.own_form():
         return explain(OLD_PAGE, 400)
-    if not unsent_forms.keep(now=auth.request_time()):
+    if not unsent_forms.save_form(now=auth.request_time()):
         return explain(BY_STATUS[400], 400)
     return explain(KEPT_FOR_ANOTHER, 400) if auth.find_actor() else explain(KEPT, 401)
 

@@ -76,10 +76,10 @@ class Sessions(SecureCookieSessionInterface):
         if session or session.modified:
             super().save_session(app, session, response)
         if "Cache-Control" not in response.headers:
-            keep_or_not(response, touched=session.accessed)
+            set_cache_headers(response, touched=session.accessed)
 
 
-def keep_or_not(response: Response, *, touched: bool) -> None:
+def set_cache_headers(response: Response, *, touched: bool) -> None:
     """Let anybody keep what is the same for everybody, and nobody what is not.
 
     A page for strangers touches no session, so it is the same for all who read its language and

@@ -58,7 +58,7 @@ def init_app(app: Flask) -> None:
         statements.set(0)
 
     @app.after_request
-    def tell(response: Response) -> Response:
+    def log_response(response: Response) -> Response:
         response.headers["X-Request-ID"] = g.get("request_id", "")
         if log.isEnabledFor(logging.INFO):
             log.info("request", extra=log_record(response))

@@ -122,7 +122,7 @@ def own_form() -> SentForm | None:
     return written_form() if mine else None
 
 
-def keep(*, now: datetime) -> bool:
+def save_form(*, now: datetime) -> bool:
     """Keep what this request sent until its writer signs in. Return whether there was anything."""
     reader, sent = reader_of_form(), written_form()
     if not reader or sent is None:

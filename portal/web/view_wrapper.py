@@ -1,4 +1,4 @@
-"""A request going through a door: it loads, permits, reads, acts and keeps."""
+"""What every guard does around its view: load, permit, read the form, act, commit."""
 
 from collections.abc import Callable
 from functools import wraps
@@ -19,13 +19,13 @@ from portal.web.forms.uploads import discard_files, store_files
 SAFE = {"GET", "HEAD", "OPTIONS"}
 
 View = Callable[..., ResponseReturnValue]
-Door = Callable[..., Response]
+GuardedView = Callable[..., Response]
 MakeForm = type[Form]
 #: Permits once more, given what was found before, and returns that.
 Again = Callable[..., tuple[Any, ...]]
 
 
-def door(
+def wrap_view(
     page: View,
     enter: Callable[..., tuple[Any, ...]],
     *,
@@ -34,12 +34,12 @@ def door(
     again: Again | None = None,
     fresh: bool = False,
     even_barred: bool = False,
-) -> Door:
+) -> GuardedView:
     """Make a page of a view: load its subject, permit, read the form, act, keep.
 
     Everything is looked up and permitted in a transaction that reads, and so is the form: hashing
     and picture work happen while no other writer waits. Only when there is something to write does
-    one begin that writes, and in it subject and permission are looked at afresh. A door with
+    one begin that writes, and in it subject and permission are looked at afresh. A guard with
     `again` asks there for the permission alone: its deed looks at the subject under a lock.
 
     Only a write that succeeded is kept, and it is kept in here, so that a clash which the database
@@ -59,14 +59,14 @@ def door(
         return response
 
     opened.__guard__ = guard  # type: ignore[attr-defined]  # read by guard_of
-    opened.__fresh__ = fresh  # type: ignore[attr-defined]  # read by the table of such doors
+    opened.__fresh__ = fresh  # type: ignore[attr-defined]  # read by the table of such pages
     opened.__even_barred__ = even_barred  # type: ignore[attr-defined]  # as above
     opened.__form__ = form  # type: ignore[attr-defined]  # read by tests of every form
     return opened
 
 
 class Visit:
-    """One request going through a door."""
+    """One request to a guarded view."""
 
     def __init__(
         self,

@@ -39,7 +39,7 @@ members.primary_address members.remove_address members.unsent
 
 
 def told(app, mark):
-    """Name the doors that bear a mark."""
+    """Name the pages that bear a mark."""
     return {name for name, view in app.view_functions.items() if getattr(view, mark, False)}
 
 

@@ -29,7 +29,7 @@ OWN = {
 }
 
 
-def test_the_pages_and_the_matrix_by_hand_know_the_same_doors(database):
+def test_the_pages_and_the_matrix_by_hand_know_the_same_addresses(database):
     found = {
         (method, page.endpoint)
         for page in page_access(database.app)

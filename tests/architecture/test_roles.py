@@ -1,4 +1,4 @@
-"""Every door, tried by everybody, and whether the table of them is complete."""
+"""Every guard, tried by everybody, and whether the table of them is complete."""
 
 from collections.abc import Callable
 from typing import Any
@@ -9,7 +9,7 @@ from tests.architecture.matrix import Row
 from tests.architecture.sample_data import KINDS
 from tests.architecture.sample_portal import SamplePortal
 from tests.architecture.visits import DECIDE_THEMSELVES, ROWS
-from tests.support.doors import Door, asking, door_of, refusal
+from tests.support.guards import Guard, asking, find_guard, refusal
 
 BY_RULE = {"HEAD", "OPTIONS"}
 #: What Flask serves by itself, to everybody alike.
@@ -34,29 +34,29 @@ def test_no_row_is_written_twice():
 
 
 @pytest.fixture(scope="module")
-def doors(sample: SamplePortal) -> list[tuple[Row, Door, Callable[[], object]]]:
-    """Every row of the table with the door that it is about."""
-    return [(row, *door_of(sample.app, sample.place(row), row.method)) for row in ROWS]
+def guards(sample: SamplePortal) -> list[tuple[Row, Guard, Callable[[], object]]]:
+    """Every row of the table with the guard that it is about."""
+    return [(row, *find_guard(sample.app, sample.place(row), row.method)) for row in ROWS]
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_doors_let_in_whom_the_table_says(
-    sample: SamplePortal, doors: Any, unthrottled: None, kind: str
+def test_guards_let_in_whom_the_table_says(
+    sample: SamplePortal, guards: Any, unthrottled: None, kind: str
 ) -> None:
-    answers: dict[Door, int | None] = {}
+    answers: dict[Guard, int | None] = {}
     wrong = {}
     with asking(sample.app, sample.visitors[kind].cookie):
-        for row, door, enter in doors:
-            if door not in answers:
-                answers[door] = refusal(enter)
-            if not is_told(row, kind, answers[door]):
-                wrong[str(row)] = answers[door]
+        for row, guard, enter in guards:
+            if guard not in answers:
+                answers[guard] = refusal(enter)
+            if not is_expected(row, kind, answers[guard]):
+                wrong[str(row)] = answers[guard]
     assert wrong == {}
     assert len(answers) > 400
 
 
-def is_told(row: Row, kind: str, refused: int | None) -> bool:
-    """Tell whether the table says that a door answers so."""
+def is_expected(row: Row, kind: str, refused: int | None) -> bool:
+    """Tell whether the table says that a guard answers so."""
     told = row.status(kind)
     if refused:
         return refused == told

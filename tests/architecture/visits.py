@@ -46,7 +46,7 @@ ROOMS = (
     meetings,
 )  # fmt: skip
 ROWS: Sequence[Row] = [row for room in ROOMS for row in rows_of(room.TABLE, room.WAYS)]
-#: Pages that turn away some whom their door let in.
+#: Pages that turn away some whom their guard let in.
 DECIDE_THEMSELVES = {
     "events.own_calendar",
     "members.choose_company", "members.new_organisation", "members.register",
@@ -65,7 +65,7 @@ def named(*, method: str) -> list[Any]:
 def visitors(row: Row) -> list[str]:
     """Return who is sent to an address: one for each answer, or everybody if the page decides.
 
-    Whom its door lets in, `test_roles` asks for everybody, without a page.
+    Whom its guard lets in, `test_roles` asks for everybody, without a page.
     """
     one_each = list({row.status(kind): kind for kind in reversed(KINDS)}.values())
     return list(KINDS) if row.endpoint in DECIDE_THEMSELVES else one_each

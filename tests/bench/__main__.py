@@ -35,7 +35,7 @@ from tests.bench import (
 )
 from tests.bench.measuring import Cost, measure
 from tests.bench.pages import pages
-from tests.bench.seeding import people as crowd
+from tests.bench.seeding import people as seeded_people
 from tests.bench.seeding import seed
 from tests.bench.serving import floor, portal
 from tests.support import postgres
@@ -48,7 +48,7 @@ SEARCH = 150
 #: What is poured in, and the pages that are opened then.
 SCENES = {
     "everything": (seed, pages),
-    "people": (crowd.seed, people.pages),
+    "people": (seeded_people.seed, people.pages),
     "assessment": (assessment.seed, assessment.pages),
     "cohort": (cohort.seed, cohort.pages),
     "aid": (aid.seed, aid.pages),

@@ -143,7 +143,7 @@ def prepare(app: Flask, size: Size) -> tuple[list[Sent], list[Sent]]:
         factories.set_up()
         early = factories.ticket(factories.Event(slug="early"), few).id
         last = factories.ticket(factories.Event(slug="burst"), size.places).id
-        people = crowd(few + size.people)
+        people = make_people(few + size.people)
         session.commit()
     going = list(
         zip(sign_in(app, [person for person, _organisation in people]), people, strict=True)
@@ -154,7 +154,7 @@ def prepare(app: Flask, size: Size) -> tuple[list[Sent], list[Sent]]:
     )
 
 
-def crowd(number: int) -> list[tuple[UUID, UUID]]:
+def make_people(number: int) -> list[tuple[UUID, UUID]]:
     """Make people of many organisations; return their keys and those of their organisations."""
     people = []
     for place in range(number):

@@ -84,7 +84,7 @@ def seed(app: Flask, size: int) -> dict[str, str]:
             pour_readings(connection, now=now)
     refresh_statistics(app)
     with app.app_context(), transaction():
-        readings.keep(*readings.work_out(now=now))
+        readings.save_reading(*readings.work_out(now=now))
         db.session.flush()
         for key in ("frozen", "won"):
             assessment = db.session.get_one(Assessment, known[key])

@@ -90,7 +90,7 @@ def measure(
     for _ in range(ROUNDS):
         bare.append(round_of(floor, FLOOR, [], requests=2 * requests)[0])
         rounds.append(round_of(server, page, took, requests=requests))
-    together = crowd(server, page, at_once=at_once, each=max(1, requests // at_once))
+    together = ask_at_once(server, page, at_once=at_once, each=max(1, requests // at_once))
     return Cost(
         page=page,
         cpu=min(cpu for cpu, _ in rounds),
@@ -106,7 +106,7 @@ def measure(
     )
 
 
-def crowd(server: Running, page: Page, *, at_once: int, each: int) -> list[float]:
+def ask_at_once(server: Running, page: Page, *, at_once: int, each: int) -> list[float]:
     """Ask for a page as many at once; return how long each answer took."""
     with ThreadPoolExecutor(at_once) as pool:
         asking = [

@@ -58,7 +58,7 @@ def portal(mortal, tmp_path):
         db.engine.dispose()
 
 
-class Crowd:
+class Clients:
     """People who do one deed after another, and remember what they were told of each."""
 
     def __init__(self, app):
@@ -102,15 +102,15 @@ class Crowd:
 
 
 def test_a_database_that_crashes_under_load_loses_nothing(mortal, portal, tmp_path):
-    with Crowd(portal) as crowd:
-        crowd.wait_for_more(200)
+    with Clients(portal) as clients:
+        clients.wait_for_more(200)
         mortal.crash()
-        crowd.wait_for_more(503)
+        clients.wait_for_more(503)
         mortal.start()
-        crowd.wait_for_more(200)
-        worker = crowd.threads[-1]
+        clients.wait_for_more(200)
+        worker = clients.threads[-1]
         assert worker.is_alive()
-    assert set(crowd.told.values()) <= {200, 503, "unsure"}
+    assert set(clients.told.values()) <= {200, 503, "unsure"}
     with portal.app_context():
         with transaction():  # whoever was at it when the database went is not heard of again
             db.session.execute(Job.__table__.update().values(lease=None, leased_until=None))
@@ -120,5 +120,5 @@ def test_a_database_that_crashes_under_load_loses_nothing(mortal, portal, tmp_pa
         assert db.session.scalar(sent) == len(kept) == len(list((tmp_path / "mail").iterdir()))
         assert set(db.session.scalars(select(Job.failed_at))) == {None}
         db.session.remove()
-    assert {address for address, told in crowd.told.items() if told == 200} <= kept
-    assert not kept & {address for address, told in crowd.told.items() if told == 503}
+    assert {address for address, told in clients.told.items() if told == 200} <= kept
+    assert not kept & {address for address, told in clients.told.items() if told == 503}

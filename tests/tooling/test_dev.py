@@ -52,7 +52,7 @@ def test_a_python_that_is_too_old_is_told_what_to_do(monkeypatch):
     )
 
 
-def test_the_door_can_be_read_by_any_python_3():
+def test_the_entry_point_can_be_read_by_any_python_3():
     text = (ROOT / "dev" / "__main__.py").read_text(encoding="ascii")
     ast.parse(text, feature_version=(3, 4))
     assert 'f"' not in text  # these the parser lets pass

@@ -40,7 +40,7 @@ from portal.models import (
     StaffGrant,
     StaffRole,
 )
-from portal.models.members.people import is_told
+from portal.models.members.people import is_notified
 from portal.platform.auth import in_force
 from portal.platform.cluster import today
 
@@ -386,7 +386,7 @@ def programme_team(*, outside: UUID | None = None, now: datetime) -> Sequence[Pe
         granted = select(StaffGrant.person_id).where(
             StaffGrant.role == role, *in_force(StaffGrant, now=now)
         )
-        people = select(Person).where(Person.id.in_(granted), Person.id.not_in(own), *is_told())
+        people = select(Person).where(Person.id.in_(granted), Person.id.not_in(own), *is_notified())
         if found := db.session.scalars(people.order_by(Person.id)).all():
             return found
     return ()

@@ -28,7 +28,7 @@ archive_path = click.Path(dir_okay=False, path_type=Path)
 def backup(file: Path) -> None:
     """Save everything that the portal holds to FILE, which must not exist yet."""
     schema.require_tables()
-    with _told_in_a_sentence(file):
+    with _explain_failures(file):
         manifest, gone = archive.write(file, engine=db.engine, store=file_store.store(patient=True))
     for key in gone:
         click.echo(f"The file {key} is gone from the store, so the backup is without it.")
@@ -42,7 +42,7 @@ def backup(file: Path) -> None:
 def restore(file: Path, *, replace: bool) -> None:
     """Bring back what FILE holds, all of it or nothing."""
     engine, store = db.engine, file_store.store(patient=True)
-    with _told_in_a_sentence(file):
+    with _explain_failures(file):
         manifest = archive.check(file)
         with _tables(file, manifest) as tables:
             schema.bring_up_to_date()
@@ -53,7 +53,7 @@ def restore(file: Path, *, replace: bool) -> None:
 
 
 @contextmanager
-def _told_in_a_sentence(file: Path) -> Iterator[None]:
+def _explain_failures(file: Path) -> Iterator[None]:
     """Say what stopped a backup or a restore, also when it is something outside the portal."""
     from obstore.exceptions import BaseError  # noqa: PLC0415 - heavy
 

@@ -100,7 +100,7 @@ def _from_json(column: Column[Any], value: Any) -> Any:
         if not column.nullable:
             raise ValueError(f"{column} is empty")
         return None
-    if isinstance(kind, PersonName) and value == NAMELESS:  # archives until December 2026 said so
+    if isinstance(kind, PersonName) and value == NAMELESS:  # as older archives say it
         return ""
     if isinstance(kind, EnumType) and kind.enum_class:
         return kind.enum_class(value)

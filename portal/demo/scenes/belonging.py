@@ -131,7 +131,9 @@ def ask(demo: Demo, entry: Entry, wish: list[str], *, now: datetime) -> None:
     """Let an administrator ask for another year or another kind."""
     code, takes, message = wish
     tier, actor = one(MembershipTier, code=code), demo.actor(entry["people"][0][0], now=now)
-    wanted = tier_requests.TierWish(tier=tier, takes=TierRequestTakes.of(takes), message=message)
+    wanted = tier_requests.RequestedTier(
+        tier=tier, takes=TierRequestTakes.of(takes), message=message
+    )
     tier_requests.request_tier(membership(demo, entry), wanted, actor=actor, now=now)
 
 
@@ -170,4 +172,4 @@ def look_ahead(demo: Demo, *, now: datetime) -> None:
     db.session.flush()
     while renewals.gather(run.id, now=now):
         pass
-    status_changes.note_told(demo.calendar.today)
+    status_changes.mark_announced(demo.calendar.today)

@@ -35,7 +35,7 @@ def schedule(demo: Demo) -> None:
     for entry in read("calls")["call"]:
         for name, deed in (("decided", calls.decide_call), ("archived", calls.archive_call)):
             if name in entry:
-                demo.add(demo.calendar.at(entry[name]), settle, entry["key"], deed)
+                demo.add(demo.calendar.at(entry[name]), close_call, entry["key"], deed)
 
 
 def schedule_decision(demo: Demo, round: Entry, entry: Entry, *, late: timedelta) -> None:
@@ -151,6 +151,6 @@ def offer_of(demo: Demo, key: tuple[str, str]) -> Offer:
     return row
 
 
-def settle(demo: Demo, key: str, deed: Callable[..., None], *, now: datetime) -> None:
+def close_call(demo: Demo, key: str, deed: Callable[..., None], *, now: datetime) -> None:
     """Close a call as decided, or put it away."""
     deed(demo.calls[key], actor=demo.actor(PAIR[1], now=now), now=now)

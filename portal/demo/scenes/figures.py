@@ -37,7 +37,7 @@ def schedule(demo: Demo) -> None:
             demo.add(at(f"{day} 08:00"), ask, cohort["key"])
         for number, answer in enumerate(cohort["answer"]):
             told = at(f"{answer['asked']} 09:00") + timedelta(days=3, minutes=17 * number)
-            demo.add(told, tell, (cohort["key"], answer["organisation"]), answer)
+            demo.add(told, report_figures, (cohort["key"], answer["organisation"]), answer)
         demo.add(at(f"{cohort['accepted']} 11:00"), accept, cohort["key"])
 
 
@@ -59,7 +59,7 @@ def ask(demo: Demo, cohort: str, *, now: datetime) -> None:
         figure_requests.ask_participant(place, now=now)
 
 
-def tell(demo: Demo, key: tuple[str, str], script: Entry, *, now: datetime) -> None:
+def report_figures(demo: Demo, key: tuple[str, str], script: Entry, *, now: datetime) -> None:
     """Let a company tell its figures, or staff what they learned of it."""
     place = participation(demo, key)
     newest = select(FigureRequest).where(FigureRequest.participation_id == place.id)

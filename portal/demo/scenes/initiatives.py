@@ -13,7 +13,7 @@ from portal.demo.content import Entry, read
 from portal.demo.scenes.aid import SMALL_AID
 from portal.demo.steps import Demo, Step, one
 from portal.initiatives.queries.catalogue import tiers
-from portal.initiatives.queries.requests import Wish
+from portal.initiatives.queries.requests import RequestedHelp
 from portal.initiatives.service import catalogue, initiatives, reminders, requests
 from portal.initiatives.service.catalogue import ItemTerms
 from portal.initiatives.service.initiatives import Colleague, ContractTerms, InitiativeWords
@@ -123,7 +123,7 @@ def ask(demo: Demo, entry: Entry, *, now: datetime) -> None:
     title = next(each for each in read("initiatives")["item"] if each["key"] == entry["item"])
     item: CatalogueItem = one(CatalogueItem, name_en=title["name_en"])
     company = demo.organisations[entry["organisation"]]
-    wish = Wish(quantity=entry["quantity"], text=entry["wish"])
+    wish = RequestedHelp(quantity=entry["quantity"], text=entry["wish"])
     actor = demo.actor(entry["person"], now=now)
     requests.ask(item, company, wish, key=uuid7(), actor=actor, now=now)
 

@@ -81,4 +81,4 @@ def file_document(demo: Demo, entry: Entry, *, now: datetime) -> None:
 def work_out(_demo: Demo, *, now: datetime) -> None:
     """Work out the indicators, as the worker does every hour."""
     db.session.flush()
-    readings.keep(*readings.work_out(now=now))
+    readings.save_reading(*readings.work_out(now=now))

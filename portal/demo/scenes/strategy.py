@@ -142,7 +142,7 @@ def publish_answers(demo: Demo, entry: Entry, *, now: datetime) -> None:
     consultations.publish_answers(consultation, actor=demo.actor(OFFICE, now=now), now=now)
     for response in voices(consultation):
         if any(each.text for each in response.answers):
-            responses.tell(response, now=now)
+            responses.notify_contributors(response, now=now)
 
 
 def action_called(key: str) -> StrategyAction:

@@ -70,7 +70,7 @@ def block(demo: Demo, entry: Entry, *, now: datetime) -> None:
 
 def invite(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let somebody invite a colleague."""
-    wish = invitations.Wish(
+    wish = invitations.Invitee(
         email=entry["email"],
         role=AffiliationRole.of(entry["role"]),
         message=entry["message"],

@@ -9,7 +9,7 @@ from portal.events.presentation.calendars import delegate_entry
 from portal.events.rules import link_purpose, offers_end, purpose_of
 from portal.models import ACTIVE_STATES, Delegate, DelegateState, Event, UnconfirmedRegistration
 from portal.platform import language, mail, tokens
-from portal.platform.calendar import Entry
+from portal.platform.calendar import CalendarEntry
 from portal.platform.mail import Letter
 
 OPEN_OWN = Sentence(N_("Open your registration"))
@@ -96,7 +96,7 @@ def own_link(registration: Delegate | UnconfirmedRegistration) -> str:
     return f"/events/registrations/by-link/{link_token(registration)}"
 
 
-def entry_for(delegate: Delegate) -> Entry:
+def entry_for(delegate: Delegate) -> CalendarEntry:
     """Return a place as an entry for a calendar, in the language of whoever has it."""
     with language.in_language(reader(delegate)["language"]):
         return delegate_entry(delegate, base=mail.link(""), named=False)

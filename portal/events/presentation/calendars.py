@@ -15,7 +15,7 @@ from portal.models import (
     FormerDelegate,
 )
 from portal.platform import language
-from portal.platform.calendar import Entry, uid
+from portal.platform.calendar import CalendarEntry, uid
 
 #: Outlook shows what is cancelled like everything else, so the title says it.
 CANCELLED = N_("Cancelled: %(event)s")
@@ -32,11 +32,11 @@ def in_paragraphs(*parts: str) -> str:
     return "\n\n".join(part for part in parts if part)
 
 
-def event_entry(event: Event, *, base: str) -> Entry:
+def event_entry(event: Event, *, base: str) -> CalendarEntry:
     """Return a public event as an entry."""
     url, cancelled = f"{base}/events/{event.slug}", event.state is EventState.CANCELLED
     title = language.says(event, "title")
-    return Entry(
+    return CalendarEntry(
         uid=uid("event", event.id),
         title=language.translate(CANCELLED, event=title) if cancelled else title,
         text=in_paragraphs(language.says(event, "standfirst"), hours(event), url),
@@ -58,7 +58,7 @@ def when_and_where(event: Event) -> dict[str, Any]:
     }
 
 
-def delegate_entry(delegate: Delegate, *, base: str, named: bool) -> Entry:
+def delegate_entry(delegate: Delegate, *, base: str, named: bool) -> CalendarEntry:
     """Return somebody's place at an event as an entry; `named` says whose it is."""
     event = delegate.event
     # who has no account could not open the page of their place
@@ -71,7 +71,7 @@ def delegate_entry(delegate: Delegate, *, base: str, named: bool) -> Entry:
     if cancelled:
         title = language.translate(over(event), event=title)
     state, standfirst = _(delegate.state.label), language.says(event, "standfirst")
-    return Entry(
+    return CalendarEntry(
         uid=uid("delegate", delegate.id),
         title=title,
         text=in_paragraphs(state, standfirst, hours(event), url),
@@ -84,11 +84,11 @@ def delegate_entry(delegate: Delegate, *, base: str, named: bool) -> Entry:
     )
 
 
-def former_entry(former: FormerDelegate, event: Event, *, base: str) -> Entry:
+def former_entry(former: FormerDelegate, event: Event, *, base: str) -> CalendarEntry:
     """Return the entry of a place that a colleague has now: it is cancelled, and names nobody."""
     url = f"{base}/events/{event.slug}"
     text = str(_("A colleague has this place now."))
-    return Entry(
+    return CalendarEntry(
         uid=uid("delegate", former.delegate_id),
         title=language.translate(over(event), event=language.says(event, "title")),
         text=in_paragraphs(text, url),

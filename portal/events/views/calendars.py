@@ -12,7 +12,7 @@ from portal.events.service import calendars as service
 from portal.events.views.blueprint import bp
 from portal.models import CalendarFeed, Delegate, Person
 from portal.platform import calendar, cluster
-from portal.platform.calendar import Entry
+from portal.platform.calendar import CalendarEntry
 from portal.platform.language import in_language
 from portal.web.access import current_actor, everyone, request_time, sees, signed_in
 from portal.web.forms import Form
@@ -31,7 +31,9 @@ def cluster_name() -> str:
     return profile.name if profile else ""
 
 
-def calendar_file(found: Sequence[Entry], *, name: str, file: str, feed: bool = True) -> Response:
+def calendar_file(
+    found: Sequence[CalendarEntry], *, name: str, file: str, feed: bool = True
+) -> Response:
     """Return a calendar as a file, with the moment at which it last changed."""
     content = calendar.write_calendar(found, name=name, feed=feed)
     response = Response(content, content_type=MEDIA_TYPE)

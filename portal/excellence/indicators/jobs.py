@@ -14,4 +14,4 @@ def read_indicators() -> None:
     with transaction(writing=False):
         at, found = readings.work_out(now=clock.now())
     with transaction():
-        readings.keep(at, found)
+        readings.save_reading(at, found)

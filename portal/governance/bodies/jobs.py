@@ -9,7 +9,7 @@ from portal.platform.database import transaction
 
 
 @jobs.job("body_seats.tell_former_holders", every=timedelta(hours=1))
-def tell_former_holders() -> None:
+def notify_former_holders() -> None:
     """Tell people that their seat has ended."""
     with transaction():
-        seats.tell_former_holders(now=clock.now())
+        seats.notify_former_holders(now=clock.now())

@@ -9,7 +9,7 @@ from flask_babel import gettext as _
 from portal.governance.meetings.queries.calendars import meetings_in_calendar
 from portal.models import BodyMeeting, BodyMeetingState
 from portal.platform import calendar
-from portal.platform.calendar import Entry, uid
+from portal.platform.calendar import CalendarEntry, uid
 from portal.platform.language import localized_text
 
 
@@ -19,19 +19,19 @@ def init_app() -> None:
         calendar.OWN.append(own_entries)
 
 
-def own_entries(person_id: UUID, *, base: str, now: datetime) -> Iterable[Entry]:
+def own_entries(person_id: UUID, *, base: str, now: datetime) -> Iterable[CalendarEntry]:
     """Return the meetings that somebody is called to."""
     return [meeting_entry(each, base=base) for each in meetings_in_calendar(person_id, now=now)]
 
 
-def meeting_entry(meeting: BodyMeeting, *, base: str) -> Entry:
+def meeting_entry(meeting: BodyMeeting, *, base: str) -> CalendarEntry:
     """Return a meeting as an entry. What its agenda says stays on its page."""
     url = f"{base}/boards/meetings/{meeting.id}"
     title = f"{localized_text(meeting.body, 'name')}: {meeting.title}"
     cancelled = meeting.state is BodyMeetingState.CANCELLED
     if cancelled:  # Outlook shows what is cancelled like everything else
         title = _("Cancelled: %(event)s", event=title)
-    return Entry(
+    return CalendarEntry(
         uid=uid("body-meeting", meeting.id),
         title=str(title),
         starts_at=meeting.starts_at,

@@ -42,12 +42,12 @@ def remind() -> None:
 
 
 @jobs.job(TELL)
-def tell(consultation: str) -> None:
+def notify_contributors(consultation: str) -> None:
     """Tell those who gave thoughts what became of them."""
     now = clock.now()
     with transaction(writing=False):
-        due = queries.responses_to_tell(UUID(consultation))
-    for_each(due, responses.tell, now=now)
+        due = queries.responses_to_notify(UUID(consultation))
+    for_each(due, responses.notify_contributors, now=now)
 
 
 def for_each(ids: Iterable[UUID], deed: Callable[..., None], *, now: datetime) -> None:

@@ -94,7 +94,7 @@ def address(response: ConsultationResponse) -> str:
     return mail.link(f"/consultations/responses/{response.id}")
 
 
-def told(
+def thoughts_answered(
     response: ConsultationResponse, reader: Person, *, readable: Collection[Strategy]
 ) -> Letter:
     """Tell what became of each thought, why, and into which part of the strategy it went.
@@ -108,14 +108,14 @@ def told(
         subject=Sentence(N_("What became of your thoughts: %(title)s"), values),
         paragraphs=(
             Sentence(N_("Thank you for answering “%(title)s”."), values),
-            *(part for each in thoughts for part in tell_thought(each, readable)),
+            *(part for each in thoughts for part in describe_outcome(each, readable)),
         ),
         button=(READ, address(response)),
         why=why(response),
     )
 
 
-def tell_thought(
+def describe_outcome(
     thought: ConsultationAnswer, readable: Collection[Strategy]
 ) -> Iterator[Sentence | Link]:
     """Quote a thought, and say what became of it."""

@@ -41,7 +41,7 @@ def write_to_voters() -> None:
 
 
 @jobs.job(letters.TELL_CANCELLED)
-def tell_cancelled(ballot: str, after: str = "") -> None:
+def announce_cancellation(ballot: str, after: str = "") -> None:
     """Tell some of those who may vote that a vote is cancelled."""
     last = UUID(after) if after else None
     with transaction():
@@ -49,7 +49,7 @@ def tell_cancelled(ballot: str, after: str = "") -> None:
 
 
 @jobs.job(letters.TELL_RESULT)
-def tell_result(ballot: str, after: str = "") -> None:
+def announce_result(ballot: str, after: str = "") -> None:
     """Tell some of those who may vote, and of the candidates, how a vote ended."""
     last = UUID(after) if after else None
     with transaction():

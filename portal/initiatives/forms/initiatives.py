@@ -183,8 +183,8 @@ class StoriesForm(Form):
     def about(cls, initiative: Initiative) -> Self:
         """Offer the newest, with those ticked that stand there, however old."""
         form, actor, now = cls(), current_actor(), request_time()
-        told = queries.told_articles(initiative, actor=actor, now=now)
-        held = queries.told_events(initiative, actor=actor)
+        told = queries.newest_articles(initiative, actor=actor, now=now)
+        held = queries.latest_events(initiative, actor=actor)
         news = db.session.execute(queries.articles(actor=actor, now=now).limit(queries.TO_CHOOSE))
         events = db.session.execute(queries.events(actor=actor).limit(queries.TO_CHOOSE))
         form.articles.choices = offered(told, news.all(), lambda row: row.title)

@@ -14,7 +14,7 @@ from portal.core.vocabulary import Word
 from portal.core.wording import N_
 from portal.initiatives import rules
 from portal.initiatives.queries import catalogue
-from portal.initiatives.queries.requests import Wish
+from portal.initiatives.queries.requests import RequestedHelp
 from portal.models import CatalogueItem, HelpRequest
 from portal.platform import throttle
 from portal.platform.auth import current_actor, request_time
@@ -87,9 +87,9 @@ class AskForm(Form):
         if self.accepted:
             throttle.hit(REQUESTS, "ask_for_help", str(current_actor().id))
 
-    def asked_for(self) -> Wish:
+    def asked_for(self) -> RequestedHelp:
         """Return what is needed."""
-        return Wish(quantity=self.quantity.data, text=self.wish.data or "")
+        return RequestedHelp(quantity=self.quantity.data, text=self.wish.data or "")
 
 
 def wanted_with_a_yes(form: Any, field: Any) -> None:

@@ -158,7 +158,7 @@ def events(*, actor: Actor | None) -> Select[*tuple[Any, ...]]:
     )  # fmt: skip
 
 
-def told_articles(initiative: Initiative, *, actor: Actor | None, now: datetime) -> Sequence[Any]:
+def newest_articles(initiative: Initiative, *, actor: Actor | None, now: datetime) -> Sequence[Any]:
     """Return the newest news about an initiative."""
     link = initiative_article.c
     about = select(link.article_id).where(link.initiative_id == initiative.id)
@@ -166,7 +166,7 @@ def told_articles(initiative: Initiative, *, actor: Actor | None, now: datetime)
     return db.session.execute(found.limit(TOLD)).all()
 
 
-def told_events(initiative: Initiative, *, actor: Actor | None) -> Sequence[Any]:
+def latest_events(initiative: Initiative, *, actor: Actor | None) -> Sequence[Any]:
     """Return the latest events of an initiative."""
     link = initiative_event.c
     about = select(link.event_id).where(link.initiative_id == initiative.id)

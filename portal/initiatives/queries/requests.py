@@ -53,7 +53,7 @@ from portal.models import (
     Organisation,
     Person,
 )
-from portal.models.members.people import is_told
+from portal.models.members.people import is_notified
 from portal.platform.organisations import people_to_notify, people_who_bind
 from portal.platform.paging import Order, PageOfRows, page
 
@@ -69,7 +69,7 @@ CONTRACT, ASKED_BY_US, ASKED_OF_US = "contract", "ours", "theirs"
 
 
 @dataclass(frozen=True, kw_only=True)
-class Wish:
+class RequestedHelp:
     """What a company asks for: how much, and for what."""
 
     quantity: int
@@ -122,7 +122,12 @@ def help_request(id: UUID, *, actor: Actor) -> HelpRequest:
 
 
 def same_request(
-    item: CatalogueItem, organisation: Organisation, wish: Wish, *, actor: Actor, now: datetime
+    item: CatalogueItem,
+    organisation: Organisation,
+    wish: RequestedHelp,
+    *,
+    actor: Actor,
+    now: datetime,
 ) -> HelpRequest | None:
     """Return what the same person asked for a moment ago with the same words, if it is open."""
     found = select(HelpRequest).where(
@@ -249,7 +254,7 @@ def people_who_answer(asked: HelpRequest, *, now: datetime) -> Sequence[Person]:
     works = select(InitiativePerson.person_id).where(
         *may_answer(asked.item.initiative_id, asked.organisation_id)
     )
-    found = select(Person).where(Person.id.in_(works), *is_told()).order_by(Person.id)
+    found = select(Person).where(Person.id.in_(works), *is_notified()).order_by(Person.id)
     return db.session.scalars(found.limit(50)).all() or programme_team(
         outside=asked.organisation_id, now=now
     )
@@ -267,7 +272,7 @@ def people_who_lead(initiative: Initiative, *, now: datetime) -> Sequence[Person
         InitiativePerson.ended_at.is_(None),
         InitiativePerson.role == InitiativeRole.LEAD,
     )
-    found = select(Person).where(Person.id.in_(leads), *is_told()).order_by(Person.id)
+    found = select(Person).where(Person.id.in_(leads), *is_notified()).order_by(Person.id)
     return db.session.scalars(found.limit(50)).all() or programme_team(now=now)
 
 

@@ -324,8 +324,8 @@ def choose_stories(
     now: datetime,
 ) -> None:
     """Say which news and events stand on the page of an initiative."""
-    told = queries.told_articles(initiative, actor=actor, now=now)
-    held = queries.told_events(initiative, actor=actor)
+    told = queries.newest_articles(initiative, actor=actor, now=now)
+    held = queries.latest_events(initiative, actor=actor)
     kept = {"articles": [row.id for row in told], "events": [row.id for row in held]}
     unchanged(initiative, version, theirs=kept)
     changed(initiative)

@@ -17,7 +17,7 @@ from portal.initiatives import policy, rules
 from portal.initiatives.audit_actions import HelpAction
 from portal.initiatives.queries import catalogue as catalogue_queries
 from portal.initiatives.queries import requests as queries
-from portal.initiatives.queries.requests import Wish
+from portal.initiatives.queries.requests import RequestedHelp
 from portal.initiatives.service import aid
 from portal.initiatives.workflow import HELP
 from portal.models import (
@@ -47,7 +47,7 @@ NOT_DELIVERED = Sentence(N_("You can say how it was once you have it."))
 def ask(
     item: CatalogueItem,
     organisation: Organisation,
-    wish: Wish,
+    wish: RequestedHelp,
     *,
     key: UUID,
     actor: Actor,

@@ -52,8 +52,8 @@ def initiative(initiative: Initiative) -> ResponseReturnValue:
         initiative=initiative,
         partners=queries.partners(initiative, now=now),
         items=catalogue_queries.catalogue(actor=actor, whose=initiative),
-        articles=queries.told_articles(initiative, actor=actor, now=now),
-        events=queries.told_events(initiative, actor=actor),
+        articles=queries.newest_articles(initiative, actor=actor, now=now),
+        events=queries.latest_events(initiative, actor=actor),
         may_lead=bool(actor and policy.leads(actor, initiative)),
     )
 

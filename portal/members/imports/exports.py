@@ -24,7 +24,7 @@ from portal.models import (
     Organisation,
     Person,
 )
-from portal.platform.language import NAMES, current, say, tell
+from portal.platform.language import NAMES, current, say, translate
 
 #: The rows of one spreadsheet.
 MOST = 50_000
@@ -35,7 +35,7 @@ EVERY_FIELD = tuple(field for field in FIELDS if field.key not in LEFT_OUT)
 
 def headings() -> list[str]:
     """Name the columns, so that the import knows them again."""
-    return [tell(field.label) for field in EVERY_FIELD]
+    return [translate(field.label) for field in EVERY_FIELD]
 
 
 def export_rows(*, actor: Actor) -> Iterator[list[Any]]:
@@ -81,7 +81,7 @@ def select_export(*, actor: Actor) -> Select[*tuple[Any, ...]]:
 
 def cell_text(value: Any) -> Any:
     """Write a word in the reader's language; leave everything else to the download."""
-    return tell(value.label) if isinstance(value, Word) else value
+    return translate(value.label) if isinstance(value, Word) else value
 
 
 def names_of_tiers() -> dict[str, str]:

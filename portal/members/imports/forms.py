@@ -34,7 +34,7 @@ from portal.members.memberships.queries.tiers import tiers
 from portal.members.organisations.forms.organisations import countries
 from portal.members.organisations.forms.people import EXPLAINED
 from portal.models import AffiliationRole, MemberImport, OrganisationKind, SizeClass
-from portal.platform.language import NAMES, says, tell
+from portal.platform.language import NAMES, says, translate
 from portal.web.forms import DayField, Edited, Form, Trimmed, UploadField, WholeField, choices
 
 #: What the sizes of a column may mean, by what has to be asked.
@@ -241,7 +241,7 @@ class ColumnsForm(Form):
     def ask_marked(self, row: MemberImport) -> None:
         """Ask whom to leave out of those that the register of companies marked."""
         self.left_out.choices = [
-            SelectChoice(number, f"{name}: {tell(mark.label)}")
+            SelectChoice(number, f"{name}: {translate(mark.label)}")
             for number, (name, mark) in queries.marked_organisations(row).items()
         ]
         if not self.left_out.choices:
@@ -316,8 +316,10 @@ def name_of(column: int) -> str:
 
 def field_choices() -> list[SelectChoice]:
     """Return what a column may hold, by what it is about."""
-    groups = [SelectChoice("", tell(N_("Leave out")))]
-    return groups + [SelectChoice(f.key, tell(f.label), optgroup=tell(f.group)) for f in FIELDS]
+    groups = [SelectChoice("", translate(N_("Leave out")))]
+    return groups + [
+        SelectChoice(f.key, translate(f.label), optgroup=translate(f.group)) for f in FIELDS
+    ]
 
 
 def samples(row: MemberImport) -> list[list[str]]:

@@ -51,14 +51,14 @@ def ask(register: Register, rows: Iterable[Values]) -> int:
             found = {one.number: one for one in companies_by_number(register, left[:TOGETHER])}
             for number in left[:TOGETHER]:
                 for row in asked[number]:
-                    row.registered = {"number": number} | told_of(found.get(number))
+                    row.registered = {"number": number} | register_facts(found.get(number))
             del left[:TOGETHER]
     except RegisterUnavailable as error:
         log.warning("the register of companies does not answer: %s", error)
     return len(left)
 
 
-def told_of(company: RegisteredCompany | None) -> dict[str, str]:
+def register_facts(company: RegisteredCompany | None) -> dict[str, str]:
     """Return what the register tells of a company, as it is kept beside its row."""
     if company is None:
         return {}

@@ -57,10 +57,10 @@ def run_renewals(run_id: str) -> None:
 
 
 @jobs.job("members.tell_turns", every=timedelta(hours=1))
-def tell_turns() -> None:
+def announce_status_changes() -> None:
     """Tell what became of memberships since the last day that was told. Done again, it is quiet."""
     with transaction(writing=False):
-        days = status_changes.days_to_tell(today=organisations.today(now=clock.now()))
+        days = status_changes.days_to_announce(today=organisations.today(now=clock.now()))
     for day in days:
         after, more = None, True
         while more:
@@ -68,7 +68,7 @@ def tell_turns() -> None:
                 after = status_changes.notify_part(day, after, now=clock.now())
                 more = after is not None
         with transaction():
-            status_changes.note_told(day)
+            status_changes.mark_announced(day)
 
 
 ROUNDS = (

@@ -10,7 +10,7 @@ from portal.core.numbers import in_threes
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
 from portal.members.merges.organisations import rows_that_stay, second_membership
-from portal.members.merges.reference_rules import CALLED, RULES, Fate, count_references
+from portal.members.merges.reference_rules import CALLED, RULES, ReferenceRule, count_references
 from portal.members.merges.registrations import shared_events
 from portal.members.merges.roles import live_roles
 from portal.models import (
@@ -76,13 +76,13 @@ def clashes_of_organisations(kept: Organisation, lost: Organisation) -> Iterator
         yield {"what": what, "number": lost.number}
 
 
-def moving_rows(row: MergeRecord) -> dict[tuple[str, Fate], int]:
+def moving_rows(row: MergeRecord) -> dict[tuple[str, ReferenceRule], int]:
     """Return how many rows move or end, by what people call them."""
-    found: Counter[tuple[str, Fate]] = Counter()
+    found: Counter[tuple[str, ReferenceRule]] = Counter()
     for key, number in row.counted.get("rows", {}).items():
-        name, fate = CALLED.get(key.partition(".")[0]), RULES.get(key, Fate.STAYS)
-        if name and fate is not Fate.STAYS:
-            found[name, fate] += number
+        name, rule = CALLED.get(key.partition(".")[0]), RULES.get(key, ReferenceRule.STAYS)
+        if name and rule is not ReferenceRule.STAYS:
+            found[name, rule] += number
     return dict(sorted(found.items()))
 
 

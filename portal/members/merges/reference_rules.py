@@ -26,7 +26,7 @@ from portal.models import Base
 from portal.models.members.merging import Mergeable
 
 
-class Fate(Word):
+class ReferenceRule(Word):
     """What becomes of rows when what they point to becomes a part of another.
 
     What moves or is removed does so by `apply_rules`, what ends in its own way before that.
@@ -38,9 +38,9 @@ class Fate(Word):
     STAYS = "stays", N_("Stays as history")
 
 
-MOVES, REMOVED, ENDS, STAYS = Fate
+MOVES, REMOVED, ENDS, STAYS = ReferenceRule
 
-RULES: Mapping[str, Fate] = {
+RULES: Mapping[str, ReferenceRule] = {
     # Keys to people. What gives access never moves: roles are asked for afresh, ways in end, and a
     # place at an event is found again by whoever proves its address.
     "address_claim.person_id": REMOVED,
@@ -230,11 +230,11 @@ def apply_rules(
     for column in columns_to(lost):
         table, theirs = column.table, column == lost.id
         rule = RULES.get(str(column))
-        if rule is Fate.MOVES:
+        if rule is ReferenceRule.MOVES:
             values: dict[str, Any] = {column.name: kept.id}
             if "version" in table.c:
                 values["version"] = table.c.version + 1
             moves = update(table).where(theirs, ~stay.get(table.name, false()))
             db.session.execute(moves.values(values))
-        elif rule is Fate.REMOVED:
+        elif rule is ReferenceRule.REMOVED:
             db.session.execute(delete(table).where(theirs))

@@ -24,7 +24,7 @@ from portal.models import PORTAL, Actor, ExportState, Person, PersonalExport, St
 from portal.platform import audit, files, jobs, mail, personal_data
 from portal.platform.database import transaction
 from portal.platform.files import Upload
-from portal.platform.language import in_language, say, tell
+from portal.platform.language import in_language, say, translate
 from portal.platform.personal_data import DataCategory, DataSubject
 from portal.web.exports import as_csv
 
@@ -157,7 +157,9 @@ def uploaded_files(whose: DataSubject) -> Iterator[StoredFile]:
 def read_me(language: str, left_out: Sequence[str]) -> str:
     """Say in the reader's language what the files of a copy are."""
     with in_language(language):
-        kinds = [f"{each.key}: {tell(each.label)}" for each in personal_data.exported_categories()]
+        kinds = [
+            f"{each.key}: {translate(each.label)}" for each in personal_data.exported_categories()
+        ]
         more = ["", say(TOO_LARGE), *left_out] if left_out else []
         return "\n".join([*(say(sentence) for sentence in ABOUT), "", *kinds, *more, ""])
 

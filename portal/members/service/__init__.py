@@ -53,8 +53,8 @@ from portal.members.organisations.service.identity_proposals import (
     propose,
     withdraw_proposal,
 )
+from portal.members.organisations.service.invitations import Invitee as Wish
 from portal.members.organisations.service.invitations import (
-    Wish,
     accept_invitation,
     decline_invitation,
     invite,

@@ -84,7 +84,7 @@ class Person(Named):
         return select(cls).where((cls.id == actor.id) | cls.id.in_(colleagues))
 
 
-def is_told() -> Sequence[ColumnElement[bool]]:
+def is_notified() -> Sequence[ColumnElement[bool]]:
     """Return what is true of people who are written to about what is theirs to see.
 
     Their account is in use and its address proven. Who was added by staff and was never here is
@@ -100,7 +100,7 @@ def is_asked() -> Sequence[ColumnElement[bool]]:
 
     Importing a list sends nothing: who was brought in by one is not asked before they are invited.
     """
-    return (*is_told(), or_(Person.verified_at.is_not(None), Person.invited_at.is_not(None)))
+    return (*is_notified(), or_(Person.verified_at.is_not(None), Person.invited_at.is_not(None)))
 
 
 class LoginSession(Row):

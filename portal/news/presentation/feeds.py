@@ -32,7 +32,7 @@ HTML = "text/html"
 
 
 @dataclass(frozen=True, kw_only=True)
-class Entry:
+class FeedEntry:
     """One story as feeds tell it. Its id stays when its address changes."""
 
     id: UUID
@@ -63,7 +63,7 @@ class Feed:
     url: str
     publisher: str
     language: str
-    entries: Sequence[Entry]
+    entries: Sequence[FeedEntry]
 
     @property
     def updated(self) -> datetime:
@@ -94,7 +94,7 @@ def as_atom(feed: Feed) -> bytes:
     return to_bytes(root)
 
 
-def atom_entry(root: Element, entry: Entry) -> None:
+def atom_entry(root: Element, entry: FeedEntry) -> None:
     """Write one story as Atom."""
     node = SubElement(root, f"{{{ATOM}}}entry", {"xml:lang": entry.language})
     add(node, "id", entry.urn)
@@ -145,7 +145,7 @@ def as_rss(feed: Feed) -> bytes:
     return to_bytes(root)
 
 
-def rss_item(channel: Element, entry: Entry) -> None:
+def rss_item(channel: Element, entry: FeedEntry) -> None:
     """Write one story as RSS; when it last changed is said in Atom's own word."""
     item = SubElement(channel, "item")
     add(item, "title", entry.title, space="")
@@ -180,7 +180,7 @@ def as_json(feed: Feed) -> bytes:
     return json.dumps(content, ensure_ascii=False, indent=1).encode()
 
 
-def json_item(entry: Entry) -> Mapping[str, Any]:
+def json_item(entry: FeedEntry) -> Mapping[str, Any]:
     """Write one story as JSON Feed; what there is nothing of is left out."""
     content = {
         "id": entry.urn,

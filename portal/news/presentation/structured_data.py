@@ -7,7 +7,7 @@ from flask import current_app, url_for
 from sqlalchemy import Row
 
 from portal.models import Actor, Audience, Organisation
-from portal.news.presentation.feeds import Entry, Feed, absolute, stamp
+from portal.news.presentation.feeds import Feed, FeedEntry, absolute, stamp
 from portal.news.queries import stories as queries
 from portal.news.queries.stories import ALL, Subject
 from portal.platform import cluster
@@ -31,9 +31,9 @@ def picture_of(row: Any) -> str | None:
     return absolute_url("files.show", id=row.picture_id) if row.picture_id else None
 
 
-def entry(row: Any, tags: Sequence[str]) -> Entry:
+def entry(row: Any, tags: Sequence[str]) -> FeedEntry:
     """Return a story as feeds tell it."""
-    return Entry(
+    return FeedEntry(
         id=row.id,
         url=absolute_url("news.story", slug=row.slug),
         title=row.title,

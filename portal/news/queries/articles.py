@@ -28,7 +28,7 @@ from portal.models import (
     Tag,
 )
 from portal.models.members.membership import counts_now
-from portal.models.members.people import is_told
+from portal.models.members.people import is_notified
 from portal.platform.auth import in_force, request_time
 from portal.platform.moments import moments
 from portal.platform.paging import Order, PageOfRows, page
@@ -266,7 +266,7 @@ def editors(*, now: datetime) -> Sequence[Person]:
         granted = select(StaffGrant.person_id).where(
             StaffGrant.role == role, *in_force(StaffGrant, now=now)
         )
-        people = select(Person).where(Person.id.in_(granted), *is_told())
+        people = select(Person).where(Person.id.in_(granted), *is_notified())
         if found := db.session.scalars(people.order_by(Person.id)).all():
             return found
     return ()

@@ -178,7 +178,7 @@ def actor_if_read() -> Actor | None:
 
 
 def current_actor() -> Actor:
-    """Return who is signed in; a stranger is sent to the door (401)."""
+    """Return who is signed in; a stranger is asked to sign in (401)."""
     return find_actor() or abort(401)
 
 

@@ -92,11 +92,11 @@ def describe(asked: AskedFigure) -> str:
     elif asked.before is not None:
         before = {"value": write_figure(asked.before, figure.unit), "day": asked.before_on}
         told.append(say(Sentence(LAST_TIME, before)))
-    told.append(tell_register(asked))
+    told.append(describe_register_value(asked))
     return " ".join(filter(None, told))
 
 
-def tell_register(asked: AskedFigure) -> str:
+def describe_register_value(asked: AskedFigure) -> str:
     """Say what a register tells of a figure, also once that was put down as the answer."""
     known, given = asked.known, asked.given
     if given and given.source is FigureSource.REGISTER:
@@ -185,7 +185,7 @@ class FiguresForm(Form):
             if "".join(field.raw_data or ()).strip() in {"", at_first}:
                 field.data, field.raw_data = first_value(asked, repeat=True), None
 
-    def tell_filled(self) -> str:
+    def describe_filled(self) -> str:
         """Say what was filled in as last time: nothing new is 0, and no answer is none."""
         figures = self.figures
         nothing_new = any(each.since and field.data == 0 for each, field in figures)

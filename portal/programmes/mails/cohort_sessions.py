@@ -6,7 +6,7 @@ from datetime import timedelta
 from portal.core.wording import N_, Bilingual, InZone, Sentence
 from portal.models import CohortSession, Person
 from portal.platform import language, mail
-from portal.platform.calendar import Entry, uid
+from portal.platform.calendar import CalendarEntry, uid
 from portal.platform.mail import Letter
 
 Words = tuple[str, Sequence[str]]
@@ -53,9 +53,9 @@ def letters(session: CohortSession, people: Iterable[Person], words: Words) -> S
     ]
 
 
-def calendar_entry(session: CohortSession) -> Entry:
+def calendar_entry(session: CohortSession) -> CalendarEntry:
     """Return a session as calendars read it; its version says how often it was changed."""
-    return Entry(
+    return CalendarEntry(
         uid=uid("cohort-session", session.id),
         title=session.title,
         starts_at=session.starts_at,

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from portal.core.wording import N_, Sentence
 from portal.models import MentorSession, Person, SessionState, SessionWord
 from portal.platform import language, mail
-from portal.platform.calendar import Entry
+from portal.platform.calendar import CalendarEntry
 from portal.platform.mail import Letter
 from portal.programmes.calendars import session_entry
 from portal.programmes.mails.mentors import MENTOR
@@ -91,7 +91,7 @@ def letters(
     ]
 
 
-def entry_for(session: MentorSession, person: Person) -> Entry | None:
+def entry_for(session: MentorSession, person: Person) -> CalendarEntry | None:
     """Return the entry for a calendar in its reader’s language; what is over has none."""
     if session.state not in {SessionState.BOOKED, SessionState.CANCELLED}:
         return None

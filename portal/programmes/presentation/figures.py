@@ -61,7 +61,7 @@ def name_time(moment: FigureMoment, months: int) -> str:
     return translate(AT_START if moment is FigureMoment.START else AT_END)
 
 
-def tell_change(figure: Figure, change: Change) -> str:
+def describe_change(figure: Figure, change: Change) -> str:
     """Say what came of a figure from the start to now: “2 of 3 companies: 5 → 5 jobs”."""
     if not change.counted:
         return translate(NOBODY if change.before is None else NOTHING_TO_COMPARE)
@@ -77,7 +77,7 @@ def tell_change(figure: Figure, change: Change) -> str:
     return translate_sentence(Sentence(words, said | {"before": before}))
 
 
-def tell_missing(change: Change) -> str:
+def describe_missing(change: Change) -> str:
     """Say which companies closed, and which are in neither sum."""
     told = [(text, getattr(change, name)) for name, text in NOTES]
     return ", ".join(translate(text, number=number) for text, number in told if number)

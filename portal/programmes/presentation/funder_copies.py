@@ -16,6 +16,8 @@ from portal.programmes.presentation.funder_reports import (
     changes_in,
     choose,
     days_of_last,
+    describe_gaps,
+    disclosed_numbers,
     document_rows,
     explain_number,
     head_changes,
@@ -24,8 +26,6 @@ from portal.programmes.presentation.funder_reports import (
     name_change,
     name_number,
     sections_of,
-    tell_gaps,
-    told_numbers,
     write_change,
     write_coverage,
     write_number,
@@ -65,7 +65,7 @@ def for_funder(section: ReportSection) -> ReportSection:
     )
 
 
-def told_changes(report: FunderReport) -> Sequence[ChangedNumber]:
+def disclosed_changes(report: FunderReport) -> Sequence[ChangedNumber]:
     """Return what a funder reads of the changes since the last report."""
     return [change for change in changes_in(report) if change.public]
 
@@ -76,7 +76,7 @@ def name_file(report: FunderReport) -> str:
     return name if report.state is ReportState.HANDED_OVER else f"{name}-{translate(DRAFT)}"
 
 
-def tell_draft(report: FunderReport) -> str:
+def describe_draft(report: FunderReport) -> str:
     """Say that a report is a draft, and of which day; nothing of one that was handed over."""
     if report.state is ReportState.HANDED_OVER:
         return ""
@@ -101,17 +101,17 @@ def write_workbook(
     ]  # fmt: skip
     book = [[translate(N_("What")), translate(N_("What it means"))]]
     for section in sections:
-        for number, said in told_numbers(section, earlier):
+        for number, said in disclosed_numbers(section, earlier):
             cells = cells_of(number) if said == write_number(number) else ("", said, "")
             first.append([translate(SECTIONS[section.key]), name_number(number), *cells])
             book.append([name_number(number), explain_number(number)])
-    first += [[translate(N_("Method and gaps")), gap] for gap in tell_gaps(report)]
+    first += [[translate(N_("Method and gaps")), gap] for gap in describe_gaps(report)]
     sheets: dict[str, Sequence[Sequence[Any]]] = {
         translate(SECTIONS[section.key])[:31]: [headings(section), *list_rows(section)]
         for section in map(for_funder, sections)
         if section.key in FOR_FUNDERS
     }
-    if changes := told_changes(report):
+    if changes := disclosed_changes(report):
         sheets[translate(N_("Changes in the last report"))] = rows_of_changes(report, changes)
     return first, sheets | {translate(N_("Code book")): book}
 
@@ -124,7 +124,7 @@ def rows_about(report: FunderReport) -> Sequence[Sequence[Any]]:
         (N_("First day"), report.from_on),
         (N_("Last day"), report.to_on),
         (N_("As of"), language.day_of(report.made_at, language.zone())),
-        (N_("Stands"), tell_draft(report)),
+        (N_("Stands"), describe_draft(report)),
     )
     return [
         *([translate(N_("Report")), translate(what), "", value] for what, value in known if value),
@@ -174,18 +174,18 @@ def write_document(
     """Write the funder's copy as a document."""
     title = translate(N_("Report on %(programme)s"), programme=name_programme(report))
     parts = [document_part(section, earlier) for section in sections_of(report)]
-    if changes := told_changes(report):
+    if changes := disclosed_changes(report):
         numbers = [{"name": name_change(each), "value": write_change(each)} for each in changes]
         parts.append({"heading": head_changes(report), "numbers": numbers})
     content = {
         "sender": name_sender(),
         "period": f"{language.day(report.from_on)} – {language.day(report.to_on)}",
-        "draft": tell_draft(report),
+        "draft": describe_draft(report),
         "comment": report.comment.split("\n") if report.comment else [],
         "parts": parts,
         "columns": [translate(N_("What")), translate(N_("Value"))],
         "method": translate(N_("Method and gaps")),
-        "gaps": list(tell_gaps(report)),
+        "gaps": list(describe_gaps(report)),
     }
     return write_pdf("report", title, content, at=report.handed_over_at or now)
 
@@ -205,7 +205,7 @@ def document_part(
             "name": name_number(number), "means": explain_number(number), "value": said,
             "covers": write_coverage(number, exactly=False) if said == write_number(number) else "",
         }
-        for number, said in told_numbers(section, earlier)
+        for number, said in disclosed_numbers(section, earlier)
     ]  # fmt: skip
     part = {"heading": translate(SECTIONS[section.key]), "numbers": numbers}
     shown = section.key in FOR_FUNDERS and section.rows

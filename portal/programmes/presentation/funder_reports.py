@@ -27,8 +27,8 @@ from portal.programmes.rules.funder_reports import (
     ReportNumber,
     ReportSection,
     Shares,
+    disclosed_keys,
     is_few_missing,
-    told_keys,
 )
 
 #: What sections and numbers are called, and what each means: the code book.
@@ -273,11 +273,11 @@ def list_rows(section: ReportSection) -> Sequence[Sequence[Any]]:
     ]
 
 
-def told_numbers(
+def disclosed_numbers(
     section: ReportSection, earlier: Mapping[str, Sequence[Shares]]
 ) -> Sequence[tuple[ReportNumber, str]]:
     """Return the numbers that a funder reads; in place of some stands why they are not told."""
-    told = told_keys(section.numbers, earlier)
+    told = disclosed_keys(section.numbers, earlier)
     return [
         (number, write_number(number) if number.key in told else translate(NOT_TOLD))
         for number in section.numbers
@@ -326,7 +326,7 @@ def in_document(column: str, cell: Any) -> str:
     return language.number(cell) if grouped else str(cell)
 
 
-def tell_gaps(report: FunderReport) -> Sequence[str]:
+def describe_gaps(report: FunderReport) -> Sequence[str]:
     """Say how the numbers came to be, and what is missing in them."""
     values = {n.key: n.value for section in sections_of(report) for n in section.numbers}
     numbers = {key: value or 0 for key, value in values.items()}

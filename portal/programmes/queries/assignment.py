@@ -135,7 +135,7 @@ def trades_of(organisation_ids: Collection[UUID]) -> Mapping[UUID, set[UUID]]:
     return tags
 
 
-def conflicts_told(stage: CallStage) -> Select[UUID, UUID, UUID, str]:
+def select_barred_pairs(stage: CallStage) -> Select[UUID, UUID, UUID, str]:
     """Select who may not read which application: for a conflict, or until staff have judged it."""
     return (
         select(ConflictOfInterest.application_id, Reviewer.id, Reviewer.person_id, literal(TOLD))
@@ -182,7 +182,7 @@ def select_ties(stage: CallStage) -> CompoundSelect[*tuple[Any, ...]]:
         .join(Participation, followed),
         pairs(stage, employed).join(OrganisationDomain, theirs).join(EmailAddress, writes_from),
         pairs(stage, employed).join(Affiliation, worked),
-        conflicts_told(stage),
+        select_barred_pairs(stage),
         select_unknown_ties(stage),
     )
 

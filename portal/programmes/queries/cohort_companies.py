@@ -25,7 +25,7 @@ from portal.models import (
     Person,
     Programme,
 )
-from portal.models.members.people import is_told
+from portal.models.members.people import is_notified
 from portal.platform.cluster import today
 from portal.platform.paging import Order, PageOfRows, page
 from portal.programmes.queries.cohorts import with_cohort_and_company
@@ -295,7 +295,7 @@ def people_to_notify(
         .join(Person, Person.id == Affiliation.person_id)
         .where(Participation.id.in_(ids), Affiliation.starts_at <= now)
         .where(or_(Affiliation.ends_at.is_(None), Affiliation.ends_at > now))
-        .where(or_(responsible, Affiliation.role.in_(BINDING)), *is_told())
+        .where(or_(responsible, Affiliation.role.in_(BINDING)), *is_notified())
         .order_by(Person.name, Person.id)
     )
     people: dict[UUID, dict[bool, list[Person]]] = {id: {True: [], False: []} for id in ids}

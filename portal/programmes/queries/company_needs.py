@@ -145,12 +145,12 @@ def signs(actor: Actor) -> Mapping[Sign, Select[Any]]:
         Sign.MILESTONE: select(Milestone.submitted_at).where(
             Milestone.participation_id == own, Milestone.submitted_at.is_not(None)
         ),
-        Sign.FIGURES: select(told_figures_at()).where(FigureRequest.participation_id == own),
+        Sign.FIGURES: select(figures_reported_at()).where(FigureRequest.participation_id == own),
         Sign.TALK: talks.where(ContactNote.organisation_id == Participation.organisation_id),
     }
 
 
-def told_figures_at() -> ColumnElement[Any]:
+def figures_reported_at() -> ColumnElement[Any]:
     """Return when a company told its figures last.
 
     What staff enter is accepted at once, and tells of them and not of the company.

@@ -172,7 +172,7 @@ def earlier_requests(place: Participation | Application) -> Sequence[Row[*tuple[
     return db.session.execute(found).all()
 
 
-def end_told_elsewhere(place: Participation | Application) -> CompanyFate | None:
+def end_reported_elsewhere(place: Participation | Application) -> CompanyFate | None:
     """Return that a company closed or was sold, if that is the last it told since it came here."""
     came_on = place.joined_on if isinstance(place, Participation) else place.created_at.date()
     last = (

@@ -92,7 +92,7 @@ def figure_sheet(id: UUID, *, actor: Actor) -> FigureSheet:
 def make_sheet(request: FigureRequest) -> FigureSheet:
     """Put what is known beside each figure that a request asks for."""
     given = {value.figure_id: value for value in request.values}
-    told = told_values(request)
+    told = reported_values(request)
     record = record_to_use(request.organisation)
     known = register_figures(request.organisation, record, as_of=request.as_of)
     return FigureSheet(
@@ -152,7 +152,7 @@ def last_before(request: Any, figure: Figure, told: Sequence[ToldValue]) -> Told
     return found[-1] if found else None
 
 
-def told_values(request: FigureRequest) -> Sequence[ToldValue]:
+def reported_values(request: FigureRequest) -> Sequence[ToldValue]:
     """Return what a company told until about the day of a request, in order of time."""
     rows = (
         select(

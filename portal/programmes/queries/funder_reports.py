@@ -22,7 +22,7 @@ from portal.models import (
     StaffRole,
 )
 from portal.models.programmes.conflicts import kept_from
-from portal.programmes.rules.funder_reports import ReportSection, Shares, told_keys
+from portal.programmes.rules.funder_reports import ReportSection, Shares, disclosed_keys
 
 
 def any_report(id: UUID) -> FunderReport:
@@ -61,7 +61,7 @@ def last_handed_over(report: FunderReport) -> FunderReport | None:
     return db.session.scalar(found.order_by(FunderReport.handed_over_at.desc()).limit(1))
 
 
-def told_before(report: FunderReport) -> Mapping[str, Sequence[Shares]]:
+def disclosed_before(report: FunderReport) -> Mapping[str, Sequence[Shares]]:
     """Return what funders had read of each number before this report, in all others."""
     found = select(FunderReport.content).where(
         FunderReport.state == ReportState.HANDED_OVER, FunderReport.id != report.id
@@ -71,7 +71,7 @@ def told_before(report: FunderReport) -> Mapping[str, Sequence[Shares]]:
     told: dict[str, list[Shares]] = defaultdict(list)
     for content in db.session.scalars(found.order_by(FunderReport.handed_over_at)):
         for section in map(ReportSection.of, content["sections"]):
-            keys = told_keys(section.numbers, told)
+            keys = disclosed_keys(section.numbers, told)
             for number in section.numbers:
                 if number.who and number.key in keys:
                     told[number.key].append(number.who)

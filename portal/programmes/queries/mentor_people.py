@@ -7,14 +7,16 @@ from sqlalchemy import or_, select
 
 from portal.extensions import db
 from portal.models import Mentor, MentorSession, Person
-from portal.models.members.people import is_told
+from portal.models.members.people import is_notified
 from portal.programmes.queries.cohorts import company_to_notify
 from portal.programmes.queries.organisations import people_to_notify
 
 
 def mentor_to_notify(mentor: Mentor) -> Sequence[Person]:
     """Return the mentor, if letters may go to them."""
-    return db.session.scalars(select(Person).where(Person.id == mentor.person_id, *is_told())).all()
+    return db.session.scalars(
+        select(Person).where(Person.id == mentor.person_id, *is_notified())
+    ).all()
 
 
 def people_of_company(session: MentorSession, *, now: datetime) -> Sequence[Person]:

@@ -34,7 +34,7 @@ from portal.models import (
     SubmittedReview,
     Tag,
 )
-from portal.models.members.people import is_told
+from portal.models.members.people import is_notified
 from portal.programmes.queries.answers import files_in, sections_of_version
 
 #: So many stand on a reviewer's desk; nobody reads more in one stage.
@@ -75,7 +75,7 @@ def earlier_reviewers(stage: CallStage) -> Sequence[Row[*tuple[Any, ...]]]:
         .join(Reviewer.stage)
         .join(CallStage.call)
         .where(Call.programme_id == stage.call.programme_id, Reviewer.stage_id != stage.id)
-        .where(Reviewer.state == ReviewerState.READY, *is_told())
+        .where(Reviewer.state == ReviewerState.READY, *is_notified())
         .group_by(Person.id)
         .order_by(Person.name_key, Person.id)
     )  # fmt: skip

@@ -146,7 +146,7 @@ def is_answered(request: FigureRequest) -> bool:
     return not waits and request.fate is not CompanyFate.UNREACHABLE
 
 
-def not_to_be_told(request: FigureRequest, *, now: datetime) -> Sentence | None:
+def not_reportable(request: FigureRequest, *, now: datetime) -> Sentence | None:
     """Say that figures are in that staff have accepted already, or do without."""
     settled = request.state in {FigureRequestState.ACCEPTED, FigureRequestState.WAIVED}
     return FIGURES_ARE_IN if settled and is_answered(request) else None

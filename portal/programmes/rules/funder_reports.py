@@ -64,7 +64,7 @@ class ReportSection:
         return cls(**{**kept, "numbers": numbers})
 
 
-def is_told(number: ReportNumber, earlier: Sequence[Shares]) -> bool:
+def is_disclosed(number: ReportNumber, earlier: Sequence[Shares]) -> bool:
     """Tell whether a funder may read a number, who read the same about other companies `earlier`.
 
     Whoever takes one or two totals from another learns about the companies whose share is left.
@@ -106,7 +106,7 @@ def differing(one: Shares, other: Shares) -> Collection[str]:
     return (one.keys() ^ other.keys()) | {id for id in both if one[id] != other[id]}
 
 
-def told_keys(
+def disclosed_keys(
     numbers: Sequence[ReportNumber], earlier: Mapping[str, Sequence[Shares]]
 ) -> Collection[str]:
     """Return which numbers of a section a funder may read.
@@ -115,7 +115,7 @@ def told_keys(
     two of them stay back, about several companies; where there are no two, the total does. Of a
     total about one or two companies no part is told, not even that there is nothing in it.
     """
-    told = {each.key for each in numbers if is_told(each, earlier.get(each.key, ()))}
+    told = {each.key for each in numbers if is_disclosed(each, earlier.get(each.key, ()))}
     for total in numbers:
         parts = [each for each in numbers if each.part_of == total.key and each.who]
         while total.key in told and is_worked_out([each for each in parts if each.key not in told]):

@@ -50,10 +50,10 @@ def answer(review: Review, tie: Tie | None, *, actor: Actor, now: datetime) -> N
         return
     review.independent_since = None
     source = ConflictSource.REVIEWER
-    tell(review.application, actor.id, tie, source=source, actor=actor, now=now)
+    declare_conflict(review.application, actor.id, tie, source=source, actor=actor, now=now)
 
 
-def tell(
+def declare_conflict(
     application: Application,
     person_id: UUID,
     tie: Tie,

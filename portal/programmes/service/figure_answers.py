@@ -71,16 +71,16 @@ class GivenAnswer:
 def answer(request: FigureRequest, given: GivenAnswer, *, now: datetime) -> None:
     """Take the figures that a company tells by its link. Sent twice, they are told once."""
     lock(request)
-    if is_told(request, given) and request.state is FigureRequestState.ANSWERED:
+    if is_repeated(request, given) and request.state is FigureRequestState.ANSWERED:
         return
     unchanged(request, given.version, theirs=current_values(request))
     FIGURES.make("answer", request, actor=PORTAL, now=now)
     was_over = request.fate in OVER
-    keep(request, given, actor=PORTAL, now=now)
+    save_values(request, given, actor=PORTAL, now=now)
     request.reply = given.reply or request.reply
     record(FigureAction.ANSWERED, request, actor=PORTAL, now=now)
     waive_earlier(request, actor=PORTAL, now=now)
-    tell_elsewhere(request, was_over=was_over, actor=PORTAL, now=now)
+    share_fate(request, was_over=was_over, actor=PORTAL, now=now)
 
 
 def enter(request: FigureRequest, given: GivenAnswer, *, actor: Actor, now: datetime) -> None:
@@ -90,12 +90,12 @@ def enter(request: FigureRequest, given: GivenAnswer, *, actor: Actor, now: date
     with db.session.no_autoflush:  # the row is whole again only when all is written
         FIGURES.make("enter", request, actor=actor, now=now)
         was_over = request.fate in OVER
-        keep(request, given, actor=actor, now=now)
+        save_values(request, given, actor=actor, now=now)
         request.accepted_at, request.accepted_by_id = now, actor.id
         request.question = request.contact_email = ""
     record(FigureAction.ENTERED, request, note=given.source, internal=True, actor=actor, now=now)
     waive_earlier(request, actor=actor, now=now)
-    tell_elsewhere(request, was_over=was_over, actor=actor, now=now)
+    share_fate(request, was_over=was_over, actor=actor, now=now)
 
 
 def ask_company(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
@@ -164,7 +164,7 @@ def waive_earlier(request: FigureRequest, *, actor: Actor, now: datetime) -> Non
         waive(each, actor=actor, now=now)
 
 
-def tell_elsewhere(request: FigureRequest, *, was_over: bool, actor: Actor, now: datetime) -> None:
+def share_fate(request: FigureRequest, *, was_over: bool, actor: Actor, now: datetime) -> None:
     """Let other programmes know that a company closed or was sold, or that this was a mistake."""
     if request.fate in OVER:
         waive_elsewhere(request, actor=actor, now=now)
@@ -199,7 +199,7 @@ def waive_elsewhere(request: FigureRequest, *, actor: Actor, now: datetime) -> N
         each.fate = request.fate
 
 
-def keep(request: FigureRequest, given: GivenAnswer, *, actor: Actor, now: datetime) -> None:
+def save_values(request: FigureRequest, given: GivenAnswer, *, actor: Actor, now: datetime) -> None:
     """Keep what was told: a value that differs is added, and the one before stays."""
     last = last_values(request.values)
     for each in given.figures:
@@ -225,7 +225,7 @@ def last_values(values: Iterable[FigureValue]) -> Mapping[UUID, FigureValue]:
     return {value.figure_id: value for value in values}
 
 
-def is_told(request: FigureRequest, given: GivenAnswer) -> bool:
+def is_repeated(request: FigureRequest, given: GivenAnswer) -> bool:
     """Tell whether just that was told before."""
     last = last_values(request.values)
     same = all(

@@ -86,7 +86,7 @@ def ask(
         return None
     request = make_request(place, due, now=now)
     request.figures = [each.figure for each in plan if times.is_asked_at(each, due)]
-    known = CompanyFate.UNREACHABLE if lost else queries.end_told_elsewhere(place)
+    known = CompanyFate.UNREACHABLE if lost else queries.end_reported_elsewhere(place)
     if known:
         request.state, request.fate = FigureRequestState.WAIVED, known
     db.session.add(request)

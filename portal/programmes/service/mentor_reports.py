@@ -88,7 +88,7 @@ def make(
     session.absent = counts.absent
 
 
-def settle(
+def resolve_dispute(
     session: MentorSession, counts: SessionWord, *, reason: str, actor: Actor, now: datetime
 ) -> None:
     """Say which word counts where the two sides differ, and why. What they said stays."""

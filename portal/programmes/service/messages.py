@@ -85,7 +85,7 @@ def is_same(message: ApplicationMessage, text: str, *, actor: Actor) -> bool:
     return message.author_id == actor.id and message.text == text
 
 
-def settle(application: Application, *, seen: UUID, actor: Actor, now: datetime) -> None:
+def mark_answered(application: Application, *, seen: UUID, actor: Actor, now: datetime) -> None:
     """Say that nothing needs an answer of all that somebody has read."""
     if not policy.fills_in(actor, application):
         raise NotAllowed

@@ -3,13 +3,13 @@
 from typing import Protocol, TypeVar
 
 
-class Placed(Protocol):
+class Positioned(Protocol):
     """Anything that has a place among others."""
 
     position: int
 
 
-P = TypeVar("P", bound=Placed)
+P = TypeVar("P", bound=Positioned)
 
 
 def shift(rows: list[P], row: P, *, up: bool) -> bool:

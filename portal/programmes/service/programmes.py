@@ -114,7 +114,7 @@ def make_cohort(programme: Programme, terms: CohortTerms, *, actor: Actor, now: 
     cohort = Cohort(programme_id=programme.id, **asdict(terms))
     db.session.add(cohort)
     audit.record(ProgrammeAction.COHORT_MADE, cohort, actor=actor, now=now)
-    tell_manager(cohort, actor=actor)
+    notify_manager(cohort, actor=actor)
     return cohort
 
 
@@ -135,10 +135,10 @@ def edit_cohort(
     assign(cohort, terms)
     audit.record(ProgrammeAction.COHORT_EDITED, cohort, actor=actor, now=now)
     if is_given_on:
-        tell_manager(cohort, actor=actor)
+        notify_manager(cohort, actor=actor)
 
 
-def tell_manager(cohort: Cohort, *, actor: Actor) -> None:
+def notify_manager(cohort: Cohort, *, actor: Actor) -> None:
     """Write to whoever runs a cohort from now on, unless they took it themselves."""
     manager = db.session.get(Person, cohort.manager_id)
     if manager and manager.id != actor.id:

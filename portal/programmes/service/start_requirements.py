@@ -115,7 +115,7 @@ def programme_of(requirement: StartRequirement, *, actor: Actor) -> Programme:
     return programme
 
 
-def settle(
+def mark_requirement(
     item: StartItem, *, is_done: bool, waived_because: str = "", actor: Actor, now: datetime
 ) -> None:
     """Tick what a company owes or waive it and say why; or say that it is missing after all."""

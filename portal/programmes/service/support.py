@@ -215,7 +215,9 @@ def sign(participation: Participation, *, name: str, actor: Actor, now: datetime
     return True
 
 
-def settle(unused: UnusedAid, cents: int, *, reason: str, actor: Actor, now: datetime) -> None:
+def take_back_unused(
+    unused: UnusedAid, cents: int, *, reason: str, actor: Actor, now: datetime
+) -> None:
     """Take back what a company did not use. Nothing at all is an answer.
 
     Each grant gives its share of what is proposed, and of the rest where more is taken.

@@ -56,11 +56,11 @@ def answer(sheet: FigureSheet, form: FiguresForm) -> ResponseReturnValue:
     told = is_answered(asked)
     corrects = asked.state is FigureRequestState.ANSWERED and "correct" in request.args
     if told and request.method == "GET" and not corrects:
-        return for_one_reader(told_page(asked))
+        return for_one_reader(thanks_page(asked))
     return for_one_reader(form.page("programmes/figures/answer.html", sheet=sheet))
 
 
-def told_page(asked: FigureRequest) -> ResponseReturnValue:
+def thanks_page(asked: FigureRequest) -> ResponseReturnValue:
     """Thank for the figures and give them back as curves.
 
     Once staff have accepted them, only the company's own people who are signed in see them.

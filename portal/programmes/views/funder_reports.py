@@ -54,10 +54,10 @@ def page_of(report: FunderReport, form: HandOverForm) -> ResponseReturnValue:
         "programmes/reports/report.html",
         report=report,
         sections=presentation.sections_of(report),
-        earlier=queries.told_before(report),
+        earlier=queries.disclosed_before(report),
         closed=queries.closed_records(actor=current_actor()),
-        gaps=presentation.tell_gaps(report),
-        tell=presentation,
+        gaps=presentation.describe_gaps(report),
+        presentation=presentation,
     )
 
 
@@ -97,7 +97,7 @@ def report_copy(report: FunderReport) -> ResponseReturnValue:
     """Send the funder's copy: a document, or a workbook."""
     if report.state is ReportState.MAKING:
         abort(404)
-    earlier = queries.told_before(report)
+    earlier = queries.disclosed_before(report)
     name = copies.name_file(report)
     if request.args.get("kind") == "xlsx":
         numbers, sheets = copies.write_workbook(report, earlier)

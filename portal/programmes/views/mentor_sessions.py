@@ -194,7 +194,7 @@ def settle(session: MentorSession, form: SettleForm) -> ResponseReturnValue:
         return form.page("programmes/mentors/settle.html", session=session)
     counts, reason = SessionWord.of(form.counts.data), form.reason.data or ""
     actor, now = current_actor(), request_time()
-    mentor_reports.settle(session, counts, reason=reason, actor=actor, now=now)
+    mentor_reports.resolve_dispute(session, counts, reason=reason, actor=actor, now=now)
     flash(_("Saved. Both sides are told."), "good")
     return redirect_to_session(session)
 

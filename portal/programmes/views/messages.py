@@ -83,6 +83,6 @@ def conversation_page(application: Application, form: SeenForm) -> ResponseRetur
 def settle_messages(application: Application, form: SeenForm) -> ResponseReturnValue:
     """Say that what was written needs no answer."""
     seen = form.last_seen or queries.NONE
-    service.settle(application, seen=seen, actor=current_actor(), now=request_time())
+    service.mark_answered(application, seen=seen, actor=current_actor(), now=request_time())
     flash(_("Nothing waits for an answer any more."))
     return redirect_to_conversation(application)

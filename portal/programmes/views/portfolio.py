@@ -12,7 +12,7 @@ from portal.models import Cohort, FigureSource, Programme
 from portal.platform import cluster
 from portal.platform.language import says
 from portal.programmes import policy
-from portal.programmes.presentation.figures import name_time, tell_change, tell_missing
+from portal.programmes.presentation.figures import describe_change, describe_missing, name_time
 from portal.programmes.queries import portfolio as queries
 from portal.programmes.queries import programmes as programme_queries
 from portal.programmes.queries.portfolio import Portfolio, Scope
@@ -58,8 +58,8 @@ def portfolio_page(scope: Scope, *, export: str) -> ResponseReturnValue:
         waiting=sum(row.state == "answered" for row in found.requests),
         exports=[(_(label), url_for(export, id=scope.id, kind=kind)) for kind, label in KINDS],
         name_time=name_time,
-        tell_change=tell_change,
-        tell_missing=tell_missing,
+        describe_change=describe_change,
+        describe_missing=describe_missing,
     )
 
 

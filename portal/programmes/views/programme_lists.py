@@ -111,7 +111,7 @@ def settle_start(item: StartItem, form: SettleStartForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("programmes/start/settle.html", item=item)
     answer, why = form.answer.data, form.waived_because.data or ""
-    start_service.settle(
+    start_service.mark_requirement(
         item,
         is_done=answer != "missing",
         waived_because=why if answer == "waived" else "",

@@ -30,7 +30,7 @@ def reviewers(stage: CallStage, form: AskReviewersForm) -> ResponseReturnValue:
     """Show who reads in a stage and how far they are, and ask more people."""
     actor = current_actor()
     if form.accepted:
-        invite_and_tell(stage, form.invited())
+        invite_reviewers(stage, form.invited())
         return redirect(url_for(".reviewers", id=stage.id))
     found = queries.conflicts(stage, actor=actor)
     return form.page(
@@ -47,7 +47,7 @@ def reviewers(stage: CallStage, form: AskReviewersForm) -> ResponseReturnValue:
     )
 
 
-def invite_and_tell(stage: CallStage, invited: Mapping[str, Sequence[Invited]]) -> None:
+def invite_reviewers(stage: CallStage, invited: Mapping[str, Sequence[Invited]]) -> None:
     """Ask people, by the field that names them, and say who was asked before."""
     actor, now = current_actor(), request_time()
     before = [

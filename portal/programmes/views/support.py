@@ -64,7 +64,9 @@ def settle_aid(unused: UnusedAid, form: SettleForm) -> ResponseReturnValue:
     """Take back what a company that left early did not use of its aid."""
     if form.accepted:
         actor, now = current_actor(), request_time()
-        service.settle(unused, form.cents(), reason=form.reason.data or "", actor=actor, now=now)
+        service.take_back_unused(
+            unused, form.cents(), reason=form.reason.data or "", actor=actor, now=now
+        )
         flash(_("Noted. What is taken back frees the company’s room."))
         return redirect(url_for(".participation", id=unused.participation.id))
     return form.page("programmes/support/settle.html", unused=unused)

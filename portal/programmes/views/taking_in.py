@@ -26,11 +26,11 @@ def take_in_together(call: Call, form: TakeInTogetherForm) -> ResponseReturnValu
     if not form.accepted:
         return form.page("programmes/decisions/take_in_together.html", call=call)
     actor, now = current_actor(), request_time()
-    tell(service.take_in_together(call, form.checked(), actor=actor, now=now))
+    flash_results(service.take_in_together(call, form.checked(), actor=actor, now=now))
     return redirect(url_for(".call_applications", id=call.id))
 
 
-def tell(done: TakenTogether) -> None:
+def flash_results(done: TakenTogether) -> None:
     """Say how many applications are in assessment, and which are not, by the reason why."""
     if done.number:
         text = ngettext(

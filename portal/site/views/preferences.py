@@ -32,7 +32,7 @@ def set_language() -> ResponseReturnValue:
     chosen = request.form.get("language", "")
     response = redirect_back()
     if chosen in LANGUAGES:
-        keep(response, COOKIE, chosen)
+        remember_choice(response, COOKIE, chosen)
         if actor := find_actor_if_known():
             person = queries.person(actor=actor)
             service.choose_language(person, chosen, actor=actor, now=request_time())
@@ -47,7 +47,7 @@ def set_theme() -> ResponseReturnValue:
     chosen = request.form.get("theme", "")
     response = redirect_back()
     if chosen in THEMES:
-        keep(response, THEME, chosen)
+        remember_choice(response, THEME, chosen)
     return response
 
 
@@ -81,7 +81,7 @@ def page_at(address: str) -> str:
     return path or "/"
 
 
-def keep(response: Response, name: str, value: str) -> None:
+def remember_choice(response: Response, name: str, value: str) -> None:
     """Keep a choice in the browser for a year."""
     response.set_cookie(
         name,

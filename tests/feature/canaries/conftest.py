@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from tests.feature.canaries.world import build
+from tests.feature.canaries.sample_data import build
 from tests.support.browser import Browser
 from tests.support.databases import Database, temporary_database
 

@@ -20,7 +20,7 @@ from werkzeug.routing import Rule
 from portal import models
 from portal.extensions import db
 from tests.feature.canaries.words import SHARED, told
-from tests.support.doors import Door, asking, door_of, refusal
+from tests.support.guards import Guard, asking, find_guard, refusal
 
 #: What the first gap of an address is filled with, by how the address begins: longest first.
 GAPS: Mapping[str, Any] = {
@@ -184,25 +184,25 @@ def choices(gap: Any) -> list[str]:
     return [str(value) for value in db.session.scalars(asked)]
 
 
-def doors(app: Flask) -> dict[str, tuple[Door, Callable[[], object]]]:
-    """Return the door of every address at which there is something."""
+def guards(app: Flask) -> dict[str, tuple[Guard, Callable[[], object]]]:
+    """Return the guard of every address at which there is something."""
     found = {}
     for path in addresses(app):
         with suppress(NotFound):
-            found[path] = door_of(app, path)
+            found[path] = find_guard(app, path)
     return found
 
 
 def refused(
-    app: Flask, cookie: str, tried: Mapping[str, tuple[Door, Callable[[], object]]]
+    app: Flask, cookie: str, tried: Mapping[str, tuple[Guard, Callable[[], object]]]
 ) -> list[str]:
-    """Return the addresses whose doors turn somebody away, without having that drawn."""
-    answers: dict[Door, int | None] = {}
+    """Return the addresses whose guards turn somebody away, without having that drawn."""
+    answers: dict[Guard, int | None] = {}
     with asking(app, cookie):
-        for door, enter in tried.values():
-            if door not in answers:
-                answers[door] = refusal(enter)
-    return [path for path, (door, _enter) in tried.items() if answers[door]]
+        for guard, enter in tried.values():
+            if guard not in answers:
+                answers[guard] = refusal(enter)
+    return [path for path, (guard, _enter) in tried.items() if answers[guard]]
 
 
 class Crawler:

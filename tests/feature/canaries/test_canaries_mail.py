@@ -10,8 +10,8 @@ from portal.core import clock
 from portal.extensions import db
 from portal.models import Article, Delegate, Event, OutgoingMail, Person, Registration
 from portal.platform import jobs
+from tests.feature.canaries.sample_data import build
 from tests.feature.canaries.words import KINDS, READERS, root, told, word
-from tests.feature.canaries.world import build
 from tests.support.browser import Browser
 
 WRITTEN = "zqwrittentothem"

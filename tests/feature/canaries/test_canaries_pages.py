@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 import pytest
 
-from tests.feature.canaries.crawl import Crawler, doors, refused
+from tests.feature.canaries.crawl import Crawler, guards, refused
 from tests.feature.canaries.words import KINDS, READERS
 
 #: Where whoever knows the secret of somebody's feeds finds them.
@@ -25,7 +25,7 @@ def crawl(kept, browse):
     All others try whatever told a secret to those who know them, and leave out what told none.
     """
     portal, crawlers = kept[0], {}
-    tried = doors(portal)
+    tried = guards(portal)
 
     def crawl_as(kind: str) -> Crawler:
         if kind not in crawlers:

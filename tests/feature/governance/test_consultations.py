@@ -256,7 +256,7 @@ def test_a_thought_is_followed_to_its_result_and_its_giver_is_told_once(
     office.press("governance.consultation", "Publish what became", id=consultation.id)
     for _again in range(2):
         with app.app_context():
-            jobs.tell(str(consultation.id))
+            jobs.notify_contributors(str(consultation.id))
     told = letters(session)[-1]
     assert told == "What became of your thoughts: What next?"
     assert letters(session).count(told) == 1
@@ -295,7 +295,7 @@ def test_the_letter_leads_to_where_a_thought_went_if_its_giver_may_read_that(
         make.ConsultationAnswer(response=voice, question=question, **outcome, **into)
     session.commit()
     with app.app_context():
-        jobs.tell(str(asked.id))
+        jobs.notify_contributors(str(asked.id))
     session.rollback()
     letter = session.scalars(select(OutgoingMail)).one()
     told = state == "adopted"

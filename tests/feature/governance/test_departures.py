@@ -71,7 +71,7 @@ def test_whose_last_day_is_over_hears_so_once_unless_they_go_on(session, make):
     make.BodySeat(body=over.body, person=goes_on.person, starts_at=days(-1))
     session.commit()
     for _time in range(2):
-        jobs.tell_former_holders()
+        jobs.notify_former_holders()
     told = session.scalars(select(OutgoingMail.recipient)).all()
     assert sorted(told) == sorted([over.person.email, "before@data.example"])
 

@@ -97,7 +97,7 @@ class Story:
         self.now += timedelta(days=length)
 
     def check(self):
-        """Compare the rights that the door reads with the rows, looked at one by one."""
+        """Compare the rights that the guard reads with the rows, looked at one by one."""
         with transaction(writing=False):
             lasting = db.session.scalars(select(Affiliation).where(Affiliation.ends_at.is_(None)))
             live = {(row.person_id, row.organisation_id) for row in lasting}

@@ -142,7 +142,7 @@ class Story:
     def invite(self, n, m):
         self.gone(self.firm(m))
         if self.actor(n).administers(self.world["firms"][m]):
-            wish = invitations.Wish(email=f"new{n}{m}@example.org", role=AffiliationRole.MEMBER)
+            wish = invitations.Invitee(email=f"new{n}{m}@example.org", role=AffiliationRole.MEMBER)
             invitations.invite(self.firm(m), wish, actor=self.actor(n), now=self.now)
 
     def ask(self, n, m):
@@ -194,7 +194,7 @@ class Story:
         service.approve(row, actor=self.staff(1), now=self.now)
 
     def ranks(self):
-        """Return what everybody is everywhere, as the door reads it."""
+        """Return what everybody is everywhere, as the guard reads it."""
         with transaction(writing=False):
             found = {}
             for id in self.world["people"]:

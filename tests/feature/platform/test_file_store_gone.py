@@ -67,8 +67,8 @@ def test_while_the_store_is_silent_one_thread_stays_free_and_nobody_asks_again(a
     store.manner, store.asked = "silent", 0
     threads = app.config["SETTINGS"].threads
     began = monotonic()
-    with ThreadPoolExecutor(threads) as crowd:
-        pictures = [crowd.submit(app.test_client().get, logo) for _ in range(3 * threads)]
+    with ThreadPoolExecutor(threads) as pool:
+        pictures = [pool.submit(app.test_client().get, logo) for _ in range(3 * threads)]
         assert app.test_client().get("/").status_code == 200
         assert {each.result().status_code for each in pictures} == {503}
     assert monotonic() - began < 2

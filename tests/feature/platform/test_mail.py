@@ -12,7 +12,7 @@ from sqlalchemy import select, update
 from portal.core.wording import N_, Sentence
 from portal.models import Cluster, Job, OutgoingMail
 from portal.platform import jobs, mail
-from portal.platform.calendar import Entry
+from portal.platform.calendar import CalendarEntry
 from portal.platform.database import transaction
 from tests.support.ports import free_port
 
@@ -100,7 +100,7 @@ def test_what_somebody_wrote_is_shown_as_on_pages_and_answered_to_them(app, sess
 
 def test_a_letter_brings_a_time_that_the_readers_calendar_follows(inside, postbox):
     starts = datetime(2026, 12, 1, 9, tzinfo=UTC)
-    entry = Entry(
+    entry = CalendarEntry(
         uid="session-1@portal", title="Selling abroad", starts_at=starts, ends_at=starts,
         place="Room 2", text="", url="http://127.0.0.1:8000/", sequence=1, changed_at=starts,
     )  # fmt: skip

@@ -85,7 +85,7 @@ def test_only_a_write_that_succeeded_is_kept(session, organisation, signed, meth
     assert (organisation.standfirst == "after") is kept
 
 
-def test_a_door_for_people_signed_in_is_shut_to_strangers_whatever_the_page_does(app, session):
+def test_a_guard_for_people_signed_in_is_shut_to_strangers_whatever_the_page_does(app, session):
     with app.test_request_context(), pytest.raises(Unauthorized):
         signed_in(lambda: "a page that never asks who is reading")()
 

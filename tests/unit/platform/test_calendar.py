@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 import pytest
 from icalendar import Calendar
 
-from portal.platform.calendar import Entry, last_modified, uid, write_calendar
+from portal.platform.calendar import CalendarEntry, last_modified, uid, write_calendar
 
 CHANGED = datetime(2027, 5, 1, 12, 30, 15, tzinfo=UTC)
 
@@ -23,7 +23,7 @@ def entry(**more):
         "sequence": 2,
         "changed_at": CHANGED,
     }
-    return Entry(**(given | more))
+    return CalendarEntry(**(given | more))
 
 
 def read(*entries, **more):

@@ -7,9 +7,9 @@ from portal.programmes.rules.funder_reports import (
     ReportSection,
     changed_lists,
     changed_numbers,
+    disclosed_keys,
+    is_disclosed,
     is_few_missing,
-    is_told,
-    told_keys,
 )
 
 
@@ -33,21 +33,21 @@ def number(who, **more):
 )
 def test_no_total_tells_of_fewer_than_three_also_not_beside_another(who, earlier, told):
     shares = [dict.fromkeys(each, 1) for each in earlier]
-    assert is_told(number(dict.fromkeys(who, 1)), shares) is told
+    assert is_disclosed(number(dict.fromkeys(who, 1)), shares) is told
 
 
 def test_what_one_company_brought_since_is_not_told_by_a_second_total():
     spring, year = {"a": 60, "b": 60, "c": 60}, {"a": 90, "b": 60, "c": 60}
-    assert not is_told(number(year), [spring])
-    assert is_told(number(spring), [spring])
-    assert is_told(number({"a": 90, "b": 90, "c": 90}), [spring])
+    assert not is_disclosed(number(year), [spring])
+    assert is_disclosed(number(spring), [spring])
+    assert is_disclosed(number({"a": 90, "b": 90, "c": 90}), [spring])
 
 
 def test_two_totals_together_leave_nobody_alone_in_a_third():
     first, second = dict.fromkeys("abcd", 1), dict.fromkeys("efg", 1)
-    assert not is_told(number(first | second | {"h": 1}), [first, second])
-    assert not is_told(number(second), [first, first | second | {"h": 1}])
-    assert is_told(number(first | second | dict.fromkeys("hij", 1)), [first, second])
+    assert not is_disclosed(number(first | second | {"h": 1}), [first, second])
+    assert not is_disclosed(number(second), [first, first | second | {"h": 1}])
+    assert is_disclosed(number(first | second | dict.fromkeys("hij", 1)), [first, second])
 
 
 def test_of_a_figure_it_is_not_told_that_one_or_two_companies_are_missing():
@@ -59,19 +59,19 @@ def test_of_a_figure_it_is_not_told_that_one_or_two_companies_are_missing():
 
 def test_figures_do_not_add_up_over_totals():
     told = {"a": [1, 2], "b": [1, 2], "c": [1, 2]}
-    assert is_told(number(told), [told, told])
+    assert is_disclosed(number(told), [told, told])
 
 
 def test_a_part_that_is_not_told_cannot_be_worked_out_from_the_others():
     """Earlier reports keep the second part back, and the third is nothing at all."""
     numbers = [counted("all", "abcdef"), counted("0", "abcdef", "all"), counted("1", "", "all")]
-    assert told_keys(numbers, {"0": [dict.fromkeys("abcde", 1)]}) == {"1"}
+    assert disclosed_keys(numbers, {"0": [dict.fromkeys("abcde", 1)]}) == {"1"}
 
 
 def test_reports_that_name_only_the_companies_are_read_too():
     kept = {"key": "hours", "value": 5, "public": False, "who": ["a", "b", "c"]}
-    assert is_told(ReportNumber.of(kept), [{"a": 1, "b": 2, "c": 3}])
-    assert not is_told(ReportNumber.of(kept), [{"a": 1, "b": 2, "c": 3, "d": 1}])
+    assert is_disclosed(ReportNumber.of(kept), [{"a": 1, "b": 2, "c": 3}])
+    assert not is_disclosed(ReportNumber.of(kept), [{"a": 1, "b": 2, "c": 3, "d": 1}])
 
 
 def counted(key, who, part_of=""):
@@ -92,11 +92,11 @@ def counted(key, who, part_of=""):
 )
 def test_parts_that_are_told_leave_nobody_alone_in_the_rest(parts, told):
     numbers = [counted(str(place), who, "all") for place, who in enumerate(parts)]
-    assert told_keys([counted("all", "".join(parts)), *numbers], {}) == told
+    assert disclosed_keys([counted("all", "".join(parts)), *numbers], {}) == told
 
 
 def test_names_and_aid_are_told_anyway():
-    assert is_told(ReportNumber(key="aid", value=1, who={"a": 1}), [])
+    assert is_disclosed(ReportNumber(key="aid", value=1, who={"a": 1}), [])
 
 
 def test_what_changed_is_told_by_number():

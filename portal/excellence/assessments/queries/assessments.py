@@ -29,7 +29,7 @@ from portal.models import (
     StaffRole,
     StoredFile,
 )
-from portal.models.members.people import is_told
+from portal.models.members.people import is_notified
 from portal.platform.auth import in_force, request_time
 
 #: More assessments, documents or tasks than any cluster has.
@@ -231,7 +231,7 @@ def office(*, now: datetime) -> Sequence[Person]:
         granted = select(StaffGrant.person_id).where(
             StaffGrant.role == role, *in_force(StaffGrant, now=now)
         )
-        people = select(Person).where(Person.id.in_(granted), *is_told())
+        people = select(Person).where(Person.id.in_(granted), *is_notified())
         if found := db.session.scalars(people.order_by(Person.id)).all():
             return found
     return ()

@@ -50,7 +50,7 @@ def freeze(
         assessment.frozen_at = now
     keep_copies(assessment, copies, actor=actor, now=now)
     if values:
-        readings.keep(*values)
+        readings.save_reading(*values)
     db.session.flush()
     pack = AssessmentPack(
         assessment=assessment, content=content_of(assessment, now=now), created_at=now
@@ -58,7 +58,7 @@ def freeze(
     db.session.add(pack)
     audit.record(AssessmentAction.FROZEN, assessment, actor=actor, now=now)
     jobs.enqueue(MAKE, {"pack": str(pack.id)}, key=f"{MAKE}:{pack.id}", urgent=True)
-    tell_experts(assessment, now=now)
+    notify_experts(assessment, now=now)
     return pack
 
 
@@ -85,7 +85,7 @@ def reopen(assessment: Assessment, *, actor: Actor, now: datetime) -> None:
     )
 
 
-def tell_experts(assessment: Assessment, *, now: datetime) -> None:
+def notify_experts(assessment: Assessment, *, now: datetime) -> None:
     """Write to the experts that they can read; who was never here chooses a password first."""
     for expert in queries.experts(assessment):
         if expert.ended_at is None:

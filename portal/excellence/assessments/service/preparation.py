@@ -146,7 +146,7 @@ def give_task(
     )  # fmt: skip
     db.session.add(task)
     audit.record(AssessmentAction.TASK_GIVEN, task, actor=actor, now=now)
-    tell_owner(task, actor=actor)
+    notify_owner(task, actor=actor)
     return task
 
 
@@ -168,9 +168,9 @@ def change_task(
     task.done_at = None
     audit.record(AssessmentAction.TASK_CHANGED, task, actor=actor, now=now)
     if is_new or was_done:
-        tell_owner(task, actor=actor)
+        notify_owner(task, actor=actor)
     if is_new and not was_done:
-        tell_former_owner(task, before, actor=actor, now=now)
+        notify_former_owner(task, before, actor=actor, now=now)
 
 
 def finish_task(task: AssessmentTask, note: str, *, actor: Actor, now: datetime) -> None:
@@ -191,14 +191,16 @@ def require_colleague(words: TaskWords, *, now: datetime) -> None:
         raise Mistake("owner_id", NOT_OURS)
 
 
-def tell_owner(task: AssessmentTask, *, actor: Actor) -> None:
+def notify_owner(task: AssessmentTask, *, actor: Actor) -> None:
     """Write to whoever got a task from somebody else."""
     if task.owner_id != actor.id:
         db.session.refresh(task, ["owner"])
         mail.queue(mails.task_given(task))
 
 
-def tell_former_owner(task: AssessmentTask, former: Person, *, actor: Actor, now: datetime) -> None:
+def notify_former_owner(
+    task: AssessmentTask, former: Person, *, actor: Actor, now: datetime
+) -> None:
     """Write to whoever has a task no more, while they work here."""
     if former.id != actor.id and former.id in {each.id for each in queries.colleagues(now=now)}:
         mail.queue(mails.task_taken(task, former))

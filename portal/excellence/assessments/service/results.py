@@ -66,7 +66,7 @@ def enter_result(
         pass_percent=scale.pass_percent,
         missed=[score.indicator.code for score in scores if score.minimum_missed],
     )
-    step = settle(assessment, tally, actor=actor, now=now)
+    step = decide_outcome(assessment, tally, actor=actor, now=now)
     assessment.points, assessment.report_note = tally.points, note
     about = About(step=step)
     audit.record(AssessmentAction.RESULT, assessment, actor=actor, now=now, about=about)
@@ -87,7 +87,7 @@ def point_field(score: AssessmentScore) -> str:
     return f"points_{score.indicator.position}"
 
 
-def settle(assessment: Assessment, tally: Tally, *, actor: Actor, now: datetime) -> Step:
+def decide_outcome(assessment: Assessment, tally: Tally, *, actor: Actor, now: datetime) -> Step:
     """Count an assessment as passed or not."""
     with db.session.no_autoflush:  # nothing of it is kept before it is permitted
         move = "pass" if tally.passes else "fail"

@@ -92,14 +92,14 @@ def is_alike(name: str, indicator: Indicator, own: Sequence[Indicator]) -> bool:
 
 def likeness(name: str, indicator: Indicator) -> float:
     """Return how much of what a name tells is in that of an indicator, in either language."""
-    told = telling_words(name)
+    told = word_beginnings(name)
     names = indicator.name_en, indicator.name_nb
     if name.casefold() in {each.casefold() for each in names}:
         return SAME_NAME
-    return max(len(told & telling_words(each)) / max(len(told), 1) for each in names)
+    return max(len(told & word_beginnings(each)) / max(len(told), 1) for each in names)
 
 
-def telling_words(name: str) -> set[str]:
+def word_beginnings(name: str) -> set[str]:
     """Return how the words of a name begin, so that “participants” and “participation” are one."""
     words = {word[:5] for word in re.findall(r"\w{4,}", name.casefold())}
     return {"staff" if word == "human" else word for word in words - EVERYWHERE or words}

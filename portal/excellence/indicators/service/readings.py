@@ -37,7 +37,7 @@ def work_out(*, now: datetime) -> Worked:
     return at, found
 
 
-def keep(at: AsOf, readings: Mapping[str, Kept]) -> None:
+def save_reading(at: AsOf, readings: Mapping[str, Kept]) -> None:
     """Keep what was worked out. What is as it was before gets no row of its own."""
     db.session.execute(select(IndicatorSet.id).with_for_update())  # one worker at a time
     for key, (value, listed) in readings.items():

@@ -22,7 +22,7 @@ from portal.models import (
     StaffGrant,
     seat_counts,
 )
-from portal.models.members.people import is_told
+from portal.models.members.people import is_notified
 from portal.platform.auth import in_force, represents_member
 
 #: So many people are offered to answer for something.
@@ -61,7 +61,7 @@ def people_to_write_to(body: Body, *, now: datetime) -> Sequence[Person]:
 
 def has_people(body: Body, *, now: datetime) -> bool:
     """Tell whether anybody sits in a body now who can be written to. The assembly has members."""
-    held = (BodySeat.body_id == body.id, *seat_counts(now=now), *is_told())
+    held = (BodySeat.body_id == body.id, *seat_counts(now=now), *is_notified())
     found = select(BodySeat.id).join(BodySeat.person).where(*held)
     return body.kind is BodyKind.ASSEMBLY or db.session.scalar(found.limit(1)) is not None
 
@@ -72,7 +72,7 @@ def select_people(body: Body, *, now: datetime) -> Select[Person]:
     sits: ColumnElement[bool] = exists().where(*seats)
     if body.kind is BodyKind.ASSEMBLY:
         sits = or_(sits, represents_member(Person.id, now=now))
-    return select(Person).where(sits, *is_told())
+    return select(Person).where(sits, *is_notified())
 
 
 def has_left(*, now: datetime) -> ColumnElement[bool]:
@@ -91,7 +91,7 @@ def people_in_charge(*, now: datetime) -> Sequence[Any]:
         select(StaffGrant.person_id).where(*in_force(StaffGrant, now=now)),
         select(BodySeat.person_id).where(*seat_counts(now=now)),
     )
-    found = select(Person.id, Person.name).where(Person.id.in_(concerned), *is_told())
+    found = select(Person.id, Person.name).where(Person.id.in_(concerned), *is_notified())
     return db.session.execute(found.order_by(Person.name, Person.id).limit(MOST_PEOPLE)).all()
 
 
@@ -100,4 +100,4 @@ def leaders(body: Body, *, now: datetime) -> Sequence[Person]:
     led = select(BodySeat.person_id).where(
         BodySeat.body_id == body.id, BodySeat.role.in_(LEADING), *seat_counts(now=now)
     )
-    return db.session.scalars(select(Person).where(Person.id.in_(led), *is_told())).all()
+    return db.session.scalars(select(Person).where(Person.id.in_(led), *is_notified())).all()

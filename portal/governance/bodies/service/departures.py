@@ -20,7 +20,7 @@ from portal.models import (
     RequestState,
     SeatRequest,
 )
-from portal.models.members.people import is_told
+from portal.models.members.people import is_notified
 from portal.platform import mail
 
 #: Why a seat ended, as its row keeps it.
@@ -77,7 +77,7 @@ def representatives(organisation_id: UUID, *, but: UUID) -> Sequence[Person]:
             Affiliation.role != AffiliationRole.MEMBER,
             Affiliation.ends_at.is_(None),
             Person.id != but,
-            *is_told(),
+            *is_notified(),
         )
     )
     return db.session.scalars(found.order_by(Person.id)).all()

@@ -30,7 +30,7 @@ from portal.models import (
     Reminder,
     SeatRole,
 )
-from portal.models.members.people import is_told
+from portal.models.members.people import is_notified
 from portal.platform import audit, language, mail, newcomers, signals
 from portal.platform.audit import About
 from portal.platform.auth import in_force
@@ -231,7 +231,7 @@ def close(seat: BodySeat, reason: str, *, actor: Actor, now: datetime) -> None:
     db.session.flush()
 
 
-def tell_former_holders(*, now: datetime) -> None:
+def notify_former_holders(*, now: datetime) -> None:
     """Write once to whoever sits in a body no more: their term ran out, or another has the seat."""
     later = aliased(BodySeat)
     goes_on = exists().where(
@@ -243,7 +243,7 @@ def tell_former_holders(*, now: datetime) -> None:
     over = (BodySeat.ends_at <= now, BodySeat.ends_at > now - IS_NEWS, Body.dissolved_on.is_(None))
     was_held = (BodySeat.reason.in_(("", HANDED_ON)), BodySeat.created_at < BodySeat.ends_at)
     found = select(BodySeat).join(BodySeat.person).join(BodySeat.body)
-    found = found.where(*over, *was_held, *is_told(), ~goes_on, ~told)
+    found = found.where(*over, *was_held, *is_notified(), ~goes_on, ~told)
     for seat in db.session.scalars(found.order_by(BodySeat.id)).all():
         db.session.add(Reminder(subject_id=seat.id, rule=TERM_OVER, sent_at=now))
         mail.queue(mails.ended(seat))

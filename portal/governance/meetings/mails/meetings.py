@@ -9,7 +9,7 @@ from portal.core.wording import N_, Bilingual, Sentence
 from portal.governance.meetings.calendars import meeting_entry
 from portal.models import AgendaItem, BodyMeeting, Person
 from portal.platform import language, mail, newcomers
-from portal.platform.calendar import Entry
+from portal.platform.calendar import CalendarEntry
 from portal.platform.mail import Letter
 
 WHY = N_("You get this because you have a seat in %(body)s.")
@@ -156,7 +156,7 @@ def letters(
     ]
 
 
-def entry_for(meeting: BodyMeeting, person: Person) -> Entry:
+def entry_for(meeting: BodyMeeting, person: Person) -> CalendarEntry:
     """Return the entry for a calendar in its reader’s language."""
     with language.in_language(person.language):
         return meeting_entry(meeting, base=mail.link(""))

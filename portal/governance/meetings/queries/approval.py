@@ -27,7 +27,7 @@ from portal.models import (
     Person,
     Presence,
 )
-from portal.models.members.people import is_told
+from portal.models.members.people import is_notified
 from portal.platform.auth import in_force
 from portal.platform.organisations import BINDING
 
@@ -201,4 +201,4 @@ def select_people_to_approve(meeting: BodyMeeting, *, now: datetime) -> Select[P
         BodySeat.person_id == Person.id,
         BodySeat.votes,
     )
-    return select(Person).where(Person.id.in_(speaks), ~has_seat, *is_told())
+    return select(Person).where(Person.id.in_(speaks), ~has_seat, *is_notified())

@@ -35,7 +35,7 @@ from portal.models import (
     seat_counts,
     stepped_out_of,
 )
-from portal.models.members.people import is_told
+from portal.models.members.people import is_notified
 from portal.platform import language
 from portal.platform.paging import Order, PageOfRows, page
 
@@ -294,7 +294,7 @@ def people_to_call(of: BodyMeeting, *, now: datetime) -> Sequence[Person]:
         for place in found
         if place.seat.deputy_of_id is None or place.seat.deputy_of_id not in come
     ]
-    people = select(Person).where(Person.id.in_(called), *is_told())
+    people = select(Person).where(Person.id.in_(called), *is_notified())
     return db.session.scalars(people.order_by(Person.id)).all()
 
 
@@ -314,7 +314,7 @@ def people_who_lead(of: BodyMeeting, *, now: datetime) -> Sequence[Person]:
     held = select(BodySeat.person_id).where(
         BodySeat.body_id == of.body_id, BodySeat.role.in_(leading), *seat_counts(now=now)
     )
-    people = select(Person).where(Person.id.in_(held), *is_told())
+    people = select(Person).where(Person.id.in_(held), *is_notified())
     return db.session.scalars(people.order_by(Person.id)).all()
 
 

@@ -61,14 +61,14 @@ def answer(meeting: BodyMeeting, presence: Presence, *, actor: Actor, now: datet
 def keep_answer(meeting: BodyMeeting, place: Place, presence: Presence, *, now: datetime) -> None:
     """Keep whether who has a seat comes. Deputies are called when their member cannot."""
     before = queries.people_to_call(meeting, now=now)
-    keep(meeting, place, presence)
+    save_presence(meeting, place, presence)
     called = queries.people_to_call(meeting, now=now)
     deputies = [person for person in called if person not in before]
     mail.queue(*letters.called(meeting, deputies, now=now))
     release_deputies(meeting, before, now=now)
 
 
-def keep(meeting: BodyMeeting, place: Place, presence: Presence) -> None:
+def save_presence(meeting: BodyMeeting, place: Place, presence: Presence) -> None:
     """Keep whether somebody comes, or came."""
     if place.attendance:
         place.attendance.presence = presence
@@ -101,7 +101,7 @@ def save_attendance(
 def note(meeting: BodyMeeting, place: Place, presence: Presence) -> None:
     """Keep whether somebody came. Who got the seat later that day is not missed otherwise."""
     if presence is Presence.PRESENT or not place.began_later(meeting):
-        keep(meeting, place, presence)
+        save_presence(meeting, place, presence)
     elif place.attendance:
         db.session.delete(place.attendance)
 

@@ -77,7 +77,7 @@ def add(
     add_paper(item, paper, actor=actor)
     audit.record(MeetingAction.ITEM_ADDED, item, actor=actor, now=now)
     if words.purpose is AgendaPurpose.DECIDE:
-        tell_of(item, now=now)
+        announce_item(item, now=now)
     return item
 
 
@@ -87,7 +87,7 @@ def require_time(meeting: BodyMeeting, *, now: datetime) -> None:
         raise Mistake("purpose", BEGUN)
 
 
-def tell_of(item: AgendaItem, news: str = "added", *, now: datetime) -> None:
+def announce_item(item: AgendaItem, news: str = "added", *, now: datetime) -> None:
     """Tell those who were called that there is something more to decide, or in other words."""
     meeting = item.meeting
     if meeting.state is BodyMeetingState.CALLED and meeting.called_at and meeting.starts_at > now:
@@ -141,9 +141,9 @@ def edit(
     add_paper(item, paper, actor=actor)
     audit.record(MeetingAction.ITEM_EDITED, item, actor=actor, now=now)
     if decides:
-        tell_of(item, now=now)
+        announce_item(item, now=now)
     elif reworded and words.purpose is AgendaPurpose.DECIDE:
-        tell_of(item, "edited", now=now)
+        announce_item(item, "edited", now=now)
 
 
 def add_paper(item: AgendaItem, paper: Upload | None, *, actor: Actor) -> None:

@@ -32,7 +32,7 @@ from portal.models import (
     Resolution,
     seat_counts,
 )
-from portal.models.members.people import is_told
+from portal.models.members.people import is_notified
 from portal.platform import audit, mail
 from portal.platform.locks import lock
 from portal.platform.versions import unchanged
@@ -162,7 +162,7 @@ def waiting(
 def people_to_approve(there: Sequence[MeetingAttendance]) -> Sequence[Person]:
     """Return who was there with a vote and can be written to, also if they have left the body."""
     came = [row.seat.person_id for row in there if row.was_there and row.seat.votes]
-    people = select(Person).where(Person.id.in_(came), *is_told())
+    people = select(Person).where(Person.id.in_(came), *is_notified())
     return db.session.scalars(people.order_by(Person.id)).all()
 
 
@@ -230,7 +230,7 @@ def ask_correction(meeting: BodyMeeting, text: str, *, actor: Actor, now: dateti
     mail.queue(*letters.correction_asked(meeting, leaders, text=text, by=actor, now=now))
 
 
-def settle(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> None:
+def close_approval(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> None:
     """Take silence for consent, once everybody had a week to read the minutes."""
     lock(meeting)
     until = present(latest_minutes(meeting)).created_at + rules.SILENCE

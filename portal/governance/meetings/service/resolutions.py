@@ -37,7 +37,7 @@ from portal.models import (
     WrittenAnswer,
     WrittenChoice,
 )
-from portal.models.members.people import is_told
+from portal.models.members.people import is_notified
 from portal.platform import audit, counters, language, mail
 from portal.platform.locks import lock
 
@@ -191,9 +191,9 @@ def write(
             resolution=resolution, owner_id=words.owner_id, due_on=words.due_on, created_at=now
         )
         db.session.add(follow_up)
-        tell_owner(follow_up, actor=actor, now=now)
+        notify_owner(follow_up, actor=actor, now=now)
     if dropped and dropped.owner_id != words.owner_id:
-        tell_former_owner(dropped, actor=actor, now=now)
+        notify_former_owner(dropped, actor=actor, now=now)
     return resolution
 
 
@@ -260,17 +260,17 @@ def choose_replaced(old: Resolution | None, chosen_id: UUID | None) -> Resolutio
     return latest
 
 
-def tell_owner(follow_up: FollowUp, *, actor: Actor, now: datetime) -> None:
+def notify_owner(follow_up: FollowUp, *, actor: Actor, now: datetime) -> None:
     """Write to whoever sees to a resolution, unless they wrote it down themselves."""
     owner = db.session.get_one(Person, follow_up.owner_id)
     if owner.id != actor.id:
         mail.queue(letters.to_owner(follow_up, owner, now=now))
 
 
-def tell_former_owner(follow_up: FollowUp | None, *, actor: Actor, now: datetime) -> None:
+def notify_former_owner(follow_up: FollowUp | None, *, actor: Actor, now: datetime) -> None:
     """Write to whoever does not see to a resolution any more, while they sit or work here."""
     if follow_up and follow_up.owner_id != actor.id:
-        here = (Person.id == follow_up.owner_id, ~has_left(now=now), *is_told())
+        here = (Person.id == follow_up.owner_id, ~has_left(now=now), *is_notified())
         people = db.session.scalars(select(Person).where(*here))
         old = follow_up.resolution
         mail.queue(*(letters.to_former_owner(old, each, now=now) for each in people))
@@ -292,13 +292,13 @@ def entrust(
         raise Mistake("due_on", Sentence(TOO_EARLY, {"day": resolution.decided_on}))
     before = follow_up.owner_id if follow_up else None
     if owner_id != before:
-        tell_former_owner(follow_up, actor=actor, now=now)
+        notify_former_owner(follow_up, actor=actor, now=now)
     follow_up = follow_up or FollowUp(resolution=resolution, created_at=now)
     follow_up.owner_id, follow_up.due_on = owner_id, due_on
     db.session.add(follow_up)
     audit.record(ResolutionAction.ENTRUSTED, resolution, actor=actor, now=now)
     if owner_id != before:
-        tell_owner(follow_up, actor=actor, now=now)
+        notify_owner(follow_up, actor=actor, now=now)
 
 
 def finish(follow_up: FollowUp, *, note: str, actor: Actor, now: datetime) -> None:
@@ -311,7 +311,7 @@ def finish(follow_up: FollowUp, *, note: str, actor: Actor, now: datetime) -> No
 def drop(follow_up: FollowUp, *, actor: Actor, now: datetime) -> None:
     """Say that what a resolution asks for is no longer needed."""
     close(follow_up, "drop", actor=actor, now=now)
-    tell_former_owner(follow_up, actor=actor, now=now)
+    notify_former_owner(follow_up, actor=actor, now=now)
     audit.record(ResolutionAction.DROPPED, follow_up.resolution, actor=actor, now=now)
 
 

@@ -156,7 +156,7 @@ def ask_correction(meeting: BodyMeeting, form: CorrectionForm) -> ResponseReturn
 @allows(policy.prepares, on=meeting_queries.meeting)
 def settle_minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     """Take silence for consent."""
-    service.settle(meeting, actor=current_actor(), now=request_time())
+    service.close_approval(meeting, actor=current_actor(), now=request_time())
     flash(_("The minutes are approved."), "good")
     return redirect(url_for("governance.minutes", id=meeting.id))
 

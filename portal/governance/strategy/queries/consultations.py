@@ -168,7 +168,7 @@ def responses_to_remind(*, now: datetime) -> Sequence[UUID]:
     ).all()
 
 
-def responses_to_tell(consultation_id: UUID) -> Sequence[UUID]:
+def responses_to_notify(consultation_id: UUID) -> Sequence[UUID]:
     """Return the voices that gave thoughts and were not told yet what became of them."""
     thoughts = select(ConsultationAnswer.response_id).where(ConsultationAnswer.text != "")
     return db.session.scalars(
@@ -181,7 +181,7 @@ def responses_to_tell(consultation_id: UUID) -> Sequence[UUID]:
     ).all()
 
 
-def responses_told_of(strategy: Strategy) -> Sequence[ConsultationResponse]:
+def notified_responses(strategy: Strategy) -> Sequence[ConsultationResponse]:
     """Return the voices that were told of a thought that went into a version of the strategy."""
     aims = select(StrategyAim.id).where(StrategyAim.strategy_id == strategy.id)
     actions = select(StrategyAction.id).where(StrategyAction.aim_id.in_(aims))

@@ -7,7 +7,7 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.strategy.audit_actions import StrategyAuditAction
 from portal.governance.strategy.queries import strategies as queries
-from portal.governance.strategy.queries.consultations import responses_told_of
+from portal.governance.strategy.queries.consultations import notified_responses
 from portal.governance.strategy.service import responses
 from portal.governance.strategy.service.strategies import StrategyTerms, copy_aim, next_version
 from portal.governance.strategy.workflow import STRATEGY
@@ -40,7 +40,7 @@ def take_back_adoption(strategy: Strategy, reason: str, *, actor: Actor, now: da
     if former := queries.last_replaced():
         again = About(step=STRATEGY.undo("replace", former, "adopted", actor=actor))
         audit.record(StrategyAuditAction.RESTORED, former, actor=actor, now=now, about=again)
-    for response in responses_told_of(strategy):
+    for response in notified_responses(strategy):
         responses.correct(response, now=now)
 
 

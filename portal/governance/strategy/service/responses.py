@@ -159,7 +159,7 @@ def remind(response: ConsultationResponse, *, now: datetime) -> None:
         mail.queue(*(mails.reminded(response, person) for person in people))
 
 
-def people_to_tell(response: ConsultationResponse, *, now: datetime) -> Sequence[Person]:
+def recipients_of(response: ConsultationResponse, *, now: datetime) -> Sequence[Person]:
     """Return who hears what became of thoughts: who wrote them, else who took over."""
     author: Sequence[Person] = ()
     if response.organisation_id:
@@ -168,17 +168,17 @@ def people_to_tell(response: ConsultationResponse, *, now: datetime) -> Sequence
     return author or people_behind(response, now=now)
 
 
-def tell(response: ConsultationResponse, *, now: datetime) -> None:
+def notify_contributors(response: ConsultationResponse, *, now: datetime) -> None:
     """Tell who gave thoughts what became of them, once."""
     if response.told_at is None:
         response.told_at = now
-        for person in people_to_tell(response, now=now):
+        for person in recipients_of(response, now=now):
             reader = actor_of(person, now=now)
             readable = queries.strategies_from(response.consultation, actor=reader)
-            mail.queue(mails.told(response, person, readable=readable))
+            mail.queue(mails.thoughts_answered(response, person, readable=readable))
 
 
 def correct(response: ConsultationResponse, *, now: datetime) -> None:
     """Tell who gave thoughts that what they went into is not adopted after all."""
-    people = people_to_tell(response, now=now)
+    people = recipients_of(response, now=now)
     mail.queue(*(mails.corrected(response, person) for person in people))

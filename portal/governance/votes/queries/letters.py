@@ -21,7 +21,7 @@ from portal.models import (
     Membership,
     Person,
 )
-from portal.models.members.people import is_asked, is_told
+from portal.models.members.people import is_asked, is_notified
 from portal.platform.auth import in_force
 from portal.platform.organisations import BINDING
 
@@ -99,7 +99,7 @@ def select_voters(ballot: Ballot, *, now: datetime) -> Select[Person]:
         BallotDeputy.person_id == Person.id, BallotDeputy.ballot_id == ballot.id
     )
     votes = and_(or_(binds, stands_in), *is_asked())
-    return select(Person).where(or_(votes, and_(stands_for_election(ballot), *is_told())))
+    return select(Person).where(or_(votes, and_(stands_for_election(ballot), *is_notified())))
 
 
 def stands_for_election(ballot: Ballot) -> ColumnElement[bool]:
@@ -109,5 +109,5 @@ def stands_for_election(ballot: Ballot) -> ColumnElement[bool]:
 
 def candidates_to_write(ballot: Ballot) -> Sequence[Person]:
     """Return the candidates that can be written to."""
-    found = select(Person).where(stands_for_election(ballot), *is_told())
+    found = select(Person).where(stands_for_election(ballot), *is_notified())
     return db.session.scalars(found.order_by(Person.id)).all()

@@ -78,11 +78,11 @@ def certify_ballot(ballot: Ballot, form: CertifyForm) -> ResponseReturnValue:
     certified = service.certify(
         ballot, shown=shown, replaces_id=chosen, actor=actor, now=request_time()
     )
-    tell_certified(certified)
+    describe_certification(certified)
     return redirect(back)
 
 
-def tell_certified(certified: service.Certified) -> None:
+def describe_certification(certified: service.Certified) -> None:
     """Say what it means that somebody certified a protocol."""
     if certified.unseated:
         said = _("Certified. The body has no empty seat for %(names)s: end one, then appoint them.",

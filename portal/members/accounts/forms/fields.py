@@ -82,7 +82,7 @@ def line_field(
 
 
 def new_password_field(label: Label) -> PasswordField:
-    """Make a field for a password that is chosen now; the form checks it by `insist_on_strong`."""
+    """Make a field for a new password; the form checks it by `require_strong_password`."""
     return PasswordField(
         label,
         [InputRequired(_("Choose a password."))],

@@ -105,7 +105,7 @@ class AnswerForm(Form):
             return
         try:
             throttle.hit(ANSWERS, limits.ISSUER_FROM.counts, throttling.network())
-            attempt = self.insist_on_attempt()
+            attempt = self.require_attempt()
             back, now = redirect_uri(self.issuer), request_time()
             code = self.code.data or ""
             self.vouched = issuers.exchange_code(self.issuer, attempt, code, back=back, now=now)
@@ -113,7 +113,7 @@ class AnswerForm(Form):
         except (issuers.InvalidAnswer, issuers.IssuerUnavailable, Over) as refusal:
             self.accepted, self.problem = False, refusal.reason
 
-    def insist_on_attempt(self) -> Attempt:
+    def require_attempt(self) -> Attempt:
         """Return the attempt that this answer is of. Raises Over for another’s, or an old one."""
         attempt = self.attempt
         fits = (

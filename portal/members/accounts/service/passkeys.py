@@ -61,7 +61,7 @@ def remove_passkey(row: Passkey, *, actor: Actor, now: datetime) -> None:
     audit.record(SecondFactorAction.PASSKEY_REMOVED, person, actor=actor, now=now)
 
 
-def tell_of_twin(row: Passkey, *, now: datetime) -> None:
+def report_clone(row: Passkey, *, now: datetime) -> None:
     """Write down that a passkey may have been copied, and tell its owner."""
     told = factors_mails.passkey_copied(row.person, row.name)
     mail.queue(*factors_mails.to_every_address(told, factors_queries.addresses(row.person_id)))

@@ -14,7 +14,7 @@ from portal.members.accounts.queries import email_owners
 from portal.members.accounts.workflow import PERSON
 from portal.members.audit_actions import MemberAction
 from portal.models import PORTAL, Actor, LoginSession, Person, PersonState, StaffGrant, StaffRole
-from portal.models.members.people import is_told
+from portal.models.members.people import is_notified
 from portal.platform import audit, auth, mail, signals
 from portal.platform.audit import About
 from portal.platform.newcomers import Invited, find_or_make, lead_to
@@ -164,7 +164,7 @@ def people_who_work_on(role: StaffRole, *, now: datetime) -> list[Person]:
     holders = (
         select(Person)
         .join(StaffGrant, StaffGrant.person_id == Person.id)
-        .where(*auth.in_force(StaffGrant, now=now), *is_told())
+        .where(*auth.in_force(StaffGrant, now=now), *is_notified())
         .distinct()
     )
     found = list(db.session.scalars(holders.where(StaffGrant.role == role)))

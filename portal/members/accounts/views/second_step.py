@@ -61,7 +61,7 @@ def second_step(form: SecondForm) -> ResponseReturnValue:
 def refuse_twin(shown: factor_proofs.Shown) -> ResponseReturnValue:
     """Let nobody in with a passkey that may have a copy, and tell its owner."""
     row = factors.passkey_by_key(shown.id)
-    passkeys.tell_of_twin(row, now=request_time())
+    passkeys.report_clone(row, now=request_time())
     flash(_("We refused this passkey, because there may be a copy of it. We have written to its"
             " owner. Sign in in another way."), "error")  # fmt: skip
     return redirect(url_with_next(".sign_in"))

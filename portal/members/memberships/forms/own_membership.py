@@ -13,7 +13,7 @@ from portal.members.accounts.forms import throttling
 from portal.members.accounts.forms.fields import text_field
 from portal.members.memberships.queries import tier_requests, tiers
 from portal.members.memberships.rules import periods
-from portal.members.memberships.service.tier_requests import TierWish
+from portal.members.memberships.service.tier_requests import RequestedTier
 from portal.members.organisations.queries import organisations
 from portal.models import Membership, MembershipTier, TierRequestTakes
 from portal.platform.auth import current_actor, request_time
@@ -81,10 +81,10 @@ class AskForm(Form):
         if self.accepted:
             throttling.count_letter_to_staff(current_actor().id)
 
-    def wish(self) -> TierWish:
+    def wish(self) -> RequestedTier:
         """Return the answers as the service takes them."""
         chosen: dict[str, MembershipTier] = {str(tier.id): tier for tier in tiers.tiers()}
-        return TierWish(
+        return RequestedTier(
             tier=chosen[str(self.tier.data)],
             takes=self.takes.data,
             message=self.message.data or "",

@@ -22,7 +22,7 @@ from portal.models import (
     StaffGrant,
     StaffRole,
 )
-from portal.models.members.people import is_told
+from portal.models.members.people import is_notified
 from portal.platform import auth
 
 #: Who hears what becomes of their organisation's membership.
@@ -77,7 +77,7 @@ def people_to_notify(
         .where(
             Affiliation.organisation_id.in_(organisation_ids),
             Affiliation.role.in_(HEAR),
-            *is_told(),
+            *is_notified(),
             *conditions,
             *auth.in_force(Affiliation, now=now),
         )
@@ -96,7 +96,7 @@ def membership_staff(*, now: datetime) -> Sequence[Person]:
         .join(StaffGrant, StaffGrant.person_id == Person.id)
         .where(
             StaffGrant.role == StaffRole.MEMBERSHIP,
-            *is_told(),
+            *is_notified(),
             *auth.in_force(StaffGrant, now=now),
         )
         .order_by(Person.id)

@@ -9,7 +9,7 @@ from portal.extensions import db
 from portal.members.accounts.service.staff_roles import people_who_work_on
 from portal.members.organisations.service import affiliations
 from portal.models import MembershipApplication, Person, StaffRole
-from portal.models.members.people import is_told
+from portal.models.members.people import is_notified
 from portal.platform.audit import About
 
 
@@ -24,7 +24,7 @@ def lock_application(row: MembershipApplication) -> None:
 def readers_of(row: MembershipApplication) -> list[Person]:
     """Return who hears of it on the side of the applicant: whoever sent it, and administrators."""
     found = {person.id: person for person in affiliations.administrators_of(row.organisation_id)}
-    still = select(Person).where(Person.id == row.applicant_id, *is_told())
+    still = select(Person).where(Person.id == row.applicant_id, *is_notified())
     applicant = db.session.scalar(still)
     if applicant and affiliations.live(applicant.id, row.organisation_id):
         found[applicant.id] = applicant

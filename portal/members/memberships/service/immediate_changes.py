@@ -6,7 +6,7 @@ from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.members.memberships.queries import terms
 from portal.members.memberships.service.memberships import change_tier, renew, start_membership
-from portal.members.memberships.service.tier_changes import tell_of_tier
+from portal.members.memberships.service.tier_changes import announce_tier
 from portal.models import Actor, Membership, MembershipPeriod, MembershipTier, Organisation
 
 TWO = Sentence(
@@ -56,7 +56,7 @@ def change_tier_at_once(
     """Give a membership another tier that takes no two, and tell its people."""
     require_one_approver(membership, tier, from_on)
     change_tier(membership, tier, from_on=from_on, actor=actor, now=now)
-    tell_of_tier(membership, tier, from_on, now=now)
+    announce_tier(membership, tier, from_on, now=now)
 
 
 def require_one_approver(membership: Membership, tier: MembershipTier, day: date) -> None:

@@ -66,7 +66,7 @@ DEEDS = {
 }
 
 
-def days_to_tell(*, today: date) -> Sequence[date]:
+def days_to_announce(*, today: date) -> Sequence[date]:
     """Return the days to tell, up to today; on the very first only today.
 
     The one that was told last is looked at again, for what staff entered later that day.
@@ -77,7 +77,7 @@ def days_to_tell(*, today: date) -> Sequence[date]:
     return [first + timedelta(days=n) for n in range((today - first).days + 1)]
 
 
-def note_told(day: date) -> None:
+def mark_announced(day: date) -> None:
     """Keep that a day was told."""
     kept = db.session.get(Counter, TOLD)
     if kept is None:

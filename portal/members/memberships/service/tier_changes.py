@@ -46,7 +46,7 @@ def take_back_tier_change(membership: Membership, *, actor: Actor, now: datetime
     db.session.flush()
     db.session.expire(membership, ["periods"])
     record(MemberAction.TIER_CHANGE_TAKEN_BACK, membership, tier=tier, actor=actor, now=now)
-    tell_of_tier(membership, tier, first, is_back=True, now=now)
+    announce_tier(membership, tier, first, is_back=True, now=now)
 
 
 def restore_tiers(
@@ -61,7 +61,7 @@ def restore_tiers(
             db.session.delete(period)
 
 
-def tell_of_tier(
+def announce_tier(
     membership: Membership,
     tier: MembershipTier,
     first: date,

@@ -40,7 +40,7 @@ NOT_BEFORE_TODAY = Sentence(N_("Choose today or a later day."))
 
 
 @dataclass(frozen=True, kw_only=True)
-class TierWish:
+class RequestedTier:
     """What a member would like: which kind, from when, and what it says about it."""
 
     tier: MembershipTier
@@ -49,7 +49,7 @@ class TierWish:
 
 
 def request_tier(
-    membership: Membership, wish: TierWish, *, actor: Actor, now: datetime
+    membership: Membership, wish: RequestedTier, *, actor: Actor, now: datetime
 ) -> TierRequest:
     """Ask for another year or another kind. The price is kept as it is today for that day."""
     if not policy.requests_tier(actor, membership):
@@ -76,7 +76,7 @@ def request_tier(
     return row
 
 
-def require_possible(membership: Membership, wish: TierWish, *, now: datetime) -> None:
+def require_possible(membership: Membership, wish: RequestedTier, *, now: datetime) -> None:
     """Refuse what could not be agreed to."""
     if membership.ends_on is not None:
         raise Refused(NOTICE)

@@ -9,7 +9,7 @@ from portal.members.memberships.rules.applications import is_late
 from portal.members.organisations.queries.organisations import today
 from portal.models import JoiningState as S
 from portal.models import MembershipApplication
-from portal.platform.language import tell
+from portal.platform.language import translate
 
 NEXT = {
     S.DRAFT: N_("Nothing is sent yet. Write what is missing, then look it over and send it."),
@@ -58,7 +58,7 @@ def stages(row: MembershipApplication) -> list[Stage]:
     here = 0 if row.state is S.DRAFT else 3 if over else 2
     labels = [WRITTEN, SENT, THIRD.get(row.state, LOOKED_AT), row.state.label if over else ANSWER]
     return [
-        Stage(tell(label), step_status(number, here, over=row.state is S.APPROVED))
+        Stage(translate(label), step_status(number, here, over=row.state is S.APPROVED))
         for number, label in enumerate(labels)
         if not (over and row.submitted_at is None and number in (1, 2))
     ]

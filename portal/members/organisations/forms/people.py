@@ -62,9 +62,9 @@ class InviteForm(Form):
         if self.accepted:
             throttling.count_letter(f"invite-{current_actor().id}", self.email.data)
 
-    def wish(self) -> invitations.Wish:
+    def wish(self) -> invitations.Invitee:
         """Return whom the service invites."""
-        return invitations.Wish(
+        return invitations.Invitee(
             email=self.email.data,
             role=self.role.data,
             message=self.message.data or "" if self.message else "",

@@ -26,7 +26,7 @@ from portal.models import (
     PersonState,
     SuccessionCause,
 )
-from portal.models.members.people import is_told
+from portal.models.members.people import is_notified
 from portal.platform import audit, auth, mail, signals
 from portal.platform.audit import About
 from portal.platform.organisations import people_to_notify
@@ -250,7 +250,7 @@ def administrators_of(organisation_id: UUID) -> list[Person]:
             Affiliation.organisation_id == organisation_id,
             Affiliation.role == AffiliationRole.ADMINISTRATOR,
             Affiliation.ends_at.is_(None),
-            *is_told(),
+            *is_notified(),
         )
     )
     return list(db.session.scalars(found))

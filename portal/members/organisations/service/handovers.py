@@ -50,7 +50,7 @@ def invite_successor(
     row: Succession, email: str, *, language: str, actor: Actor, now: datetime
 ) -> Invitation:
     """Invite somebody to the role. It is handed over when they accept."""
-    wish = invitations.Wish(email=email, role=row.role, language=language)
+    wish = invitations.Invitee(email=email, role=row.role, language=language)
     invitation, _secret = invitations.invite(row.organisation, wish, actor=actor, now=now)
     return invitation
 

@@ -40,7 +40,7 @@ NO_LONGER = Sentence(
 
 
 @dataclass(frozen=True, kw_only=True)
-class Wish:
+class Invitee:
     """Whom to invite, as what."""
 
     email: str
@@ -50,7 +50,7 @@ class Wish:
 
 
 def invite(
-    organisation: Organisation, wish: Wish, *, actor: Actor, now: datetime
+    organisation: Organisation, wish: Invitee, *, actor: Actor, now: datetime
 ) -> tuple[Invitation, str]:
     """Send somebody an invitation. Return it with the secret that only the letter holds.
 

@@ -19,7 +19,7 @@ from portal.models import (
     SuccessionState,
 )
 from portal.models.members.addresses import Delivery
-from portal.models.members.people import is_told
+from portal.models.members.people import is_notified
 from portal.platform import mail
 
 #: Which roles a role covers: administrators may do all that representatives may.
@@ -80,7 +80,7 @@ def reachable_administrators(row: Affiliation) -> list[Person]:
             Affiliation.role == AffiliationRole.ADMINISTRATOR,
             Affiliation.ends_at.is_(None),
             Person.id != row.person_id,
-            *is_told(),
+            *is_notified(),
             ~comes_back,
         )
         .order_by(Person.id)

@@ -54,7 +54,7 @@ def owns_copy(id: UUID, *, actor: Actor | None) -> bool:
     return db.session.scalar(mine.with_only_columns(PersonalExport.id)) is not None
 
 
-def copies(*, actor: Actor) -> Sequence[Any]:
+def data_exports_of(*, actor: Actor) -> Sequence[Any]:
     """Return the copies that somebody asked for, the newest first."""
     rows = PersonalExport.visible_to(actor).with_only_columns(
         PersonalExport.id, PersonalExport.state, PersonalExport.asked_at, PersonalExport.handled,

@@ -21,7 +21,7 @@ def privacy() -> ResponseReturnValue:
     actor = current_actor()
     return render_template(
         "members/privacy/own.html",
-        copies=requests.copies(actor=actor),
+        copies=requests.data_exports_of(actor=actor),
         requests=requests.own_requests(actor=actor),
         consents=requests.consents(actor=actor),
         to_read=requests.texts_to_read(actor.id),

@@ -121,7 +121,7 @@ def test_candidates_hear_that_they_stand_and_everybody_how_it_ended(app, browser
     ).one()
     session.rollback()
     with app.app_context():
-        jobs.tell_result(**arguments)
+        jobs.announce_result(**arguments)
     told = [to for to, subject in subjects(session) if "The result of the vote" in subject]
     assert told == ["ada@example.org", "voter@example.org"]
 
@@ -151,7 +151,7 @@ def test_who_may_vote_is_told_once_why_a_vote_is_cancelled(
         session.rollback()
         with app.app_context():
             for arguments in waiting:
-                jobs.tell_cancelled(**arguments)
+                jobs.announce_cancellation(**arguments)
     found = session.scalars(select(OutgoingMail)).all()
     assert sorted(row.recipient for row in found) == ["both@example.org", "other@example.org"]
     assert all("A clause is wrong." in row.text for row in found)

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
-from portal.members.memberships.jobs import tell_turns
+from portal.members.memberships.jobs import announce_status_changes
 from portal.models import (
     MembershipPeriod,
     Person,
@@ -128,7 +128,7 @@ def test_who_lapsed_asks_for_a_period_from_today_and_hears_of_it_once(
     again = asked(row, NEXT, silver)
     browser.sign_in(make.staff("membership"))
     browser.fill("members.tier_request", {}, id=again.id)
-    work_on(tell_turns, "2026-06-11")
+    work_on(announce_status_changes, "2026-06-11")
     assert len(letters(session.get_one(Person, wish.asked_by_id).email)) == 2  # one for each answer
 
 

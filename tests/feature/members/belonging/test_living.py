@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
-from portal.members.memberships.jobs import tell_turns
+from portal.members.memberships.jobs import announce_status_changes
 from portal.models import (
     AuditEvent,
     EndReason,
@@ -66,7 +66,7 @@ def test_staff_take_back_what_they_entered_for_the_wrong_company(
     assert (row.ends_on, row.end_reason) == (None, None)
     assert letters(chair.email) == []  # it never heard that it left
     browser.fill("members.end_membership", {"reason": "dissolved"}, **where)
-    work_on(tell_turns, "2026-06-10")
+    work_on(announce_status_changes, "2026-06-10")
     time_machine.move_to(DAY, tick=False)
     browser.press("members.membership", "Take back that it ends", **where)
     assert [each.subject for each in letters(chair.email)][-1].endswith("stays a member")

@@ -6,7 +6,7 @@ from functools import partial
 import pytest
 from sqlalchemy import func, select
 
-from portal.members.memberships.jobs import tell_turns
+from portal.members.memberships.jobs import announce_status_changes
 from portal.models import (
     AuditEvent,
     EndReason,
@@ -21,7 +21,7 @@ TOLD = select(MembershipNotice.turn, MembershipNotice.on_day).order_by(Membershi
 
 @pytest.fixture
 def on(work_on):
-    return partial(work_on, tell_turns)
+    return partial(work_on, announce_status_changes)
 
 
 def test_each_turn_is_told_once_however_often_the_worker_comes_round(

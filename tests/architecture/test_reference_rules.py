@@ -1,6 +1,6 @@
 """Every key to a person or an organisation: somebody decided what becomes of it in a merge."""
 
-from portal.members.merges.reference_rules import CALLED, RULES, Fate
+from portal.members.merges.reference_rules import CALLED, RULES, ReferenceRule
 from portal.models import Base
 
 #: What must never move from one account to another: it opens something.
@@ -33,11 +33,11 @@ def test_every_key_has_a_rule_and_every_rule_a_key():
 
 
 def test_what_opens_something_never_moves():
-    assert {key for key in OPENS if RULES.get(key) is Fate.MOVES} == set()
+    assert {key for key in OPENS if RULES.get(key) is ReferenceRule.MOVES} == set()
 
 
 def test_append_only_rows_stay():
     kept = {table.name for table in Base.metadata.sorted_tables if table.info.get("append_only")}
-    moved = {key for key, fate in RULES.items() if fate is not Fate.STAYS}
+    moved = {key for key, rule in RULES.items() if rule is not ReferenceRule.STAYS}
     assert {key for key in moved if key.partition(".")[0] in kept} == set()
     assert set(CALLED) <= set(Base.metadata.tables)

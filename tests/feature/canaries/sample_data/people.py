@@ -26,7 +26,7 @@ STAFF = {
 }  # fmt: skip
 
 
-class Cast:
+class People:
     """Everybody who visits, the organisations, and what all rooms put in the same way."""
 
     def __init__(self, session: Session) -> None:

@@ -22,11 +22,11 @@ from portal.models import (
 )
 from tests import factories as make
 from tests.factories.members import LONG_AGO, today
+from tests.feature.canaries.sample_data.people import People
 from tests.feature.canaries.words import text, word
-from tests.feature.canaries.world.cast import Cast
 
 
-class Belonging(Cast):
+class Belonging(People):
     """What is asked, answered and kept about members, their people and their ways in."""
 
     def belonging(self) -> None:

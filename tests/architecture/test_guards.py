@@ -1,4 +1,4 @@
-"""Promises about doors, addresses and templates, whichever room they lead to."""
+"""Promises about guards, addresses and templates, whichever room they belong to."""
 
 import re
 from pathlib import Path
@@ -7,7 +7,7 @@ import pytest
 from flask import Flask
 
 from portal import create_app, web
-from portal.web.access import check_every_door_is_guarded
+from portal.web.access import require_guards
 from tests.support.databases import settings
 
 ROOT = Path(__file__).parents[2]
@@ -19,10 +19,10 @@ def test_a_page_nobody_guards_keeps_the_portal_from_starting():
     app = Flask("leaky")
     app.add_url_rule("/secrets", "secrets", lambda: "everything")
     with pytest.raises(RuntimeError, match="secrets"):
-        check_every_door_is_guarded(app)
+        require_guards(app)
 
 
-def test_the_portal_looks_at_its_own_doors(monkeypatch, tmp_path):
+def test_the_portal_looks_at_its_own_guards(monkeypatch, tmp_path):
     monkeypatch.setattr(web.access, "guard_of", lambda view: None)
     with pytest.raises(RuntimeError, match="files.show"):
         create_app(settings(f"sqlite:///{tmp_path / 'x.db'}", tmp_path))

@@ -9,11 +9,11 @@ from portal.models import (
 )
 from tests import factories as make
 from tests.factories.base import days
+from tests.feature.canaries.sample_data.people import People
 from tests.feature.canaries.words import text, word
-from tests.feature.canaries.world.cast import Cast
 
 
-class News(Cast):
+class News(People):
     """Articles of every kind that not everybody reads."""
 
     def story(self, secret: str, **more: Any) -> Any:

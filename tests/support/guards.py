@@ -1,4 +1,4 @@
-"""Who is let in at the door of a page: its policy is asked about its subject, and no page drawn."""
+"""Whom the guard of a page lets in: its policy is asked about its subject, and no page drawn."""
 
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
@@ -19,7 +19,7 @@ REFUSALS: Mapping[type[Exception], int] = {
 }  # fmt: skip
 
 
-class Door(NamedTuple):
+class Guard(NamedTuple):
     """What decides who comes in. Where all of it is the same, so is the answer."""
 
     guard: Any
@@ -28,16 +28,16 @@ class Door(NamedTuple):
     subject: str
 
 
-def door_of(app: Flask, path: str, method: str = "GET") -> tuple[Door, Callable[[], object]]:
-    """Return the door of an address, and what tries it as whoever is asking."""
+def find_guard(app: Flask, path: str, method: str = "GET") -> tuple[Guard, Callable[[], object]]:
+    """Return the guard of an address, and what tries it as whoever is asking."""
     path = unquote(path.partition("?")[0])
     endpoint, values = app.url_map.bind("localhost").match(path, method)
     view = app.view_functions[endpoint]
-    # A door keeps to itself how it looks for its subject.
+    # A guard keeps to itself how it looks for its subject.
     enter = getclosurevars(view).nonlocals.get("enter", lambda: None)
     kept = getclosurevars(enter).nonlocals
-    door = Door(guard_of(view), kept.get("on"), kept.get("public", False), repr(values))
-    return door, lambda: enter(**values)
+    guard = Guard(guard_of(view), kept.get("on"), kept.get("public", False), repr(values))
+    return guard, lambda: enter(**values)
 
 
 def refusal(enter: Callable[[], object]) -> int | None:
@@ -51,7 +51,7 @@ def refusal(enter: Callable[[], object]) -> int | None:
 
 @contextmanager
 def asking(app: Flask, cookie: str) -> Iterator[None]:
-    """Stand at the doors as whoever has this cookie."""
+    """Make requests as whoever has this cookie."""
     with app.test_request_context(headers={"Cookie": f"portal={cookie}"}):
         app.preprocess_request()
         begin(writing=False)

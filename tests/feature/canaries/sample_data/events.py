@@ -6,11 +6,11 @@ from portal.models import (
     EventState,
 )
 from tests import factories as make
+from tests.feature.canaries.sample_data.people import People
 from tests.feature.canaries.words import SHARED, text, word
-from tests.feature.canaries.world.cast import Cast
 
 
-class Events(Cast):
+class Events(People):
     """An event that nobody was told of, and one that people are registered for."""
 
     def events(self) -> None:

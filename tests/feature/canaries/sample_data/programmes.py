@@ -16,11 +16,11 @@ from portal.models import (
 from tests import factories as make
 from tests.factories.base import days
 from tests.factories.members import LONG_AGO
+from tests.feature.canaries.sample_data.people import People
 from tests.feature.canaries.words import text, word
-from tests.feature.canaries.world.cast import Cast
 
 
-class Programmes(Cast):
+class Programmes(People):
     """Programmes, calls, applications and decisions that are not public."""
 
     def programmes(self) -> None:

@@ -12,11 +12,11 @@ from portal.search.index import rebuild
 from tests import factories as make
 from tests.factories.base import days
 from tests.factories.members import LONG_AGO
+from tests.feature.canaries.sample_data.belonging import Belonging
+from tests.feature.canaries.sample_data.events import Events
+from tests.feature.canaries.sample_data.news import News
+from tests.feature.canaries.sample_data.programmes import Programmes
 from tests.feature.canaries.words import text
-from tests.feature.canaries.world.belonging import Belonging
-from tests.feature.canaries.world.events import Events
-from tests.feature.canaries.world.news import News
-from tests.feature.canaries.world.programmes import Programmes
 
 
 def build(app: Flask) -> dict[str, Any]:

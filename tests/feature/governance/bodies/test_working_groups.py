@@ -1,0 +1,113 @@
+"""Members join working groups: at once, by asking, and under the rules for competitors."""
+
+from sqlalchemy import select
+
+from portal.models import (
+    BodyJoining,
+    GovernanceAudience,
+    PageRevision,
+    RequestState,
+    SeatRequest,
+    SeatRole,
+)
+from tests.feature.governance.bodies.conftest import GROUP, seats, subjects
+
+
+def test_one_click_is_enough_where_a_group_is_open(browser, session, make, member):
+    make.Body(slug="export", joining=BodyJoining.OPEN, term_months=12, **GROUP)
+    browser.sign_in(member)
+    browser.press("governance.body", "Join", slug="export")
+    [seat] = seats(session)
+    assert (seat.person_id, seat.organisation.display_name) == (member.id, "Nordlys")
+    assert "Leave" in browser.get("governance.body", slug="export").text
+    browser.press("governance.body", "Leave", slug="export")
+    assert seat.ends_at is not None
+
+
+def test_who_joins_a_full_group_is_told_whom_to_ask(browser, make, member):
+    make.BodySeat(body=make.Body(slug="export", joining=BodyJoining.OPEN, size=1, **GROUP))
+    browser.sign_in(member)
+    page = browser.send("governance.join_body", slug="export", expect=409)
+    assert "Ask whoever leads the group" in page.text
+
+
+def test_who_is_no_member_any_more_is_not_let_in_by_their_old_request(office, make, session):
+    firm = make.Organisation(display_name="Strime")
+    asks = make.colleague(firm, "member")
+    request = make.SeatRequest(body=make.Body(**GROUP), person=asks, organisation=firm)
+    page = office.send("governance.accept_request", id=request.id, expect=409)
+    assert "Strime is no member in good standing any more." in page.text
+    assert (request.state, seats(session)) == (RequestState.OPEN, [])
+
+
+def test_only_members_in_good_standing_join(browser, make):
+    make.Body(slug="export", joining=BodyJoining.OPEN, **GROUP)
+    make.Body(slug="open", joining=BodyJoining.OPEN, audience=GovernanceAudience.EVERYBODY, **GROUP)
+    browser.sign_in(make.colleague(make.Organisation()))
+    browser.get("governance.body", slug="export", expect=404)
+    page = browser.send("governance.join_body", slug="open", expect=409)
+    assert "members in good standing" in page.text
+
+
+def test_who_also_belongs_elsewhere_reads_for_whom_they_join(browser, session, make, member):
+    make.Body(slug="captions", joining=BodyJoining.REQUEST, **GROUP)
+    make.Affiliation(person=member, organisation=make.Organisation(display_name="Aas Consulting"))
+    browser.sign_in(member)
+    page = browser.get("governance.join_body", slug="captions")
+    assert "You sit there for Nordlys." in page.text
+    browser.fill("governance.join_body", slug="captions")
+    assert session.scalars(select(SeatRequest)).one().organisation.display_name == "Nordlys"
+
+
+def test_a_request_reaches_the_chair_who_accepts_or_declines(browser, session, make, member):
+    group = make.Body(slug="captions", joining=BodyJoining.REQUEST, **GROUP)
+    chair = make.BodySeat(body=group, role=SeatRole.CHAIR).person
+    browser.sign_in(member)
+    browser.fill("governance.join_body", {"message": "We caption."}, slug="captions")
+    browser.send("governance.join_body", slug="captions", expect=409)  # pressed twice
+    assert "Kari Nes would like a seat in “Captions”" in subjects(session)
+    browser.sign_in(chair)
+    assert "Kari Nes would like a seat" in browser.get("site.desk").text
+    asked = session.scalars(select(SeatRequest)).one()
+    browser.fill("governance.decline_request", {"reason": "We are full."}, id=asked.id)
+    assert asked.state is RequestState.DECLINED
+    browser.sign_in(member)
+    browser.fill("governance.join_body", {}, slug="captions")
+    browser.sign_in(chair)
+    browser.press("governance.body", "Accept", slug="captions")
+    assert [seat.person_id for seat in seats(session)] == [chair.id, member.id]
+
+
+def test_rivals_accept_the_rules_first_in_the_version_that_they_read(
+    office, browser, session, make, member
+):
+    terms = {"kind": "working_group", "name_en": "Rivals", "joining": "open", "rivals": "y"}
+    office.fill("governance.make_body", terms)
+    browser.sign_in(member)
+    page = browser.fill("governance.join_body", slug="rivals", expect=422)
+    assert "keep to them. Read the rules, and accept them first." in page.text
+    old = session.scalars(select(PageRevision).filter_by(page_key="competition")).one()
+    browser.sign_in(make.staff("editor"))
+    browser.fill("site.edit_page", {"title_en": "Our rules"}, key="competition")
+    browser.sign_in(member)
+    sent = {"shown": str(old.id), "accepts": "y"}
+    page = browser.send("governance.join_body", sent, slug="rivals", expect=422)
+    assert "The rules were changed a moment ago" in page.text
+    browser.fill("governance.join_body", {"accepts": "y"}, slug="rivals")
+    [seat] = seats(session)
+    assert (seat.rules.number, seat.rules.title_en) == (2, "Our rules")
+
+
+def test_an_appointed_rivals_seat_counts_once_the_rules_are_accepted(
+    office, browser, session, make
+):
+    office.fill("governance.make_body", {"kind": "committee", "name_en": "Rivals", "rivals": "y",
+                                         "audience": "body"})  # fmt: skip
+    person = make.Person()
+    office.fill("governance.appoint", {"email": person.email}, slug="rivals")
+    [seat] = seats(session)
+    browser.sign_in(person)
+    browser.get("governance.body", slug="rivals", expect=404)
+    assert "Accept the rules on competition" in browser.get("site.desk").text
+    browser.fill("governance.accept_rules", {"accepts": "y"}, id=seat.id)
+    browser.get("governance.body", slug="rivals")
