@@ -47,7 +47,7 @@ from portal.programmes.rules.cohorts import EDITABLE, PRESENT
 #: More companies than any cohort has.
 MOST = 1000
 #: So many stand on one page, sorted by what they need.
-SIZE = 20
+SIZE = 200
 #: Milestones are shown so long before their day.
 AHEAD = timedelta(weeks=4)
 NEEDS = "any"
@@ -89,7 +89,7 @@ def lines(
     chosen: CompanyFilter,
     mark: str | None = None,
     *,
-    size: int = SIZE,
+    size: int | None = None,
     actor: Actor,
     now: datetime,
 ) -> PageOfRows:
@@ -98,7 +98,8 @@ def lines(
     found = select_chosen(cohort, chosen, actor=actor, now=now)
     places = found.with_only_columns(Participation.id, order).limit(MOST).subquery()
     sorted_by = Order(places.c.urgency, places.c.id)
-    shown = page(select(places), sorted_by, mark, size=size)  # details of these alone are looked up
+    # Details are looked up of those alone that are shown.
+    shown = page(select(places), sorted_by, mark, size=size or SIZE)
     ids = {row.id: place for place, row in enumerate(shown.rows)}
     rows = db.session.execute(select_companies(actor=actor).where(Participation.id.in_(ids)))
     in_order = sorted(rows, key=lambda row: ids[row.id])

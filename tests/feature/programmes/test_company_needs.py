@@ -88,8 +88,9 @@ def test_both_say_the_same_of_every_company(app, companies, cohort, team):
 
 
 def test_the_list_is_paged_in_the_order_of_need_and_files_have_all(
-    browser, companies, cohort, team
+    browser, companies, cohort, team, monkeypatch
 ):
+    monkeypatch.setattr(queries, "SIZE", 20)
     browser.sign_in(team)
     browser.get("programmes.export_companies", id=cohort.id, kind="csv")
     whole = [line.split(";")[0] for line in browser.response.text.splitlines()[1:]]

@@ -3,6 +3,7 @@
 import pytest
 
 from portal.models import CohortState, ParticipationState, StartRule
+from portal.programmes.queries import cohort_companies
 
 
 @pytest.fixture
@@ -125,10 +126,11 @@ def test_all_who_are_ready_begin_at_once(browser, make, team, cohort, place, fou
 
 
 def test_who_is_ready_begins_from_the_first_page_also_when_it_stands_on_a_later_one(
-    browser, make, team, cohort, place
+    browser, make, team, cohort, place, monkeypatch
 ):
+    monkeypatch.setattr(cohort_companies, "SIZE", 2)
     place.organisation.display_name = "Øya"
-    for _company in range(20):
+    for _company in range(2):
         busy = make.Participation(cohort=cohort, state=ParticipationState.ACTIVE)
         make.Milestone(participation=busy, state="missed")
     browser.sign_in(team)
