@@ -184,7 +184,7 @@ def test_nothing_is_put_down_twice_of_a_company_that_is_followed(make, followed,
         rows = session.execute(select(table)).mappings().all()
         assert rows, table.name
         for row in rows:
-            with subtests.test(table.name):
+            with subtests.test(str(table.name)):
                 with pytest.raises(IntegrityError, match="(?i)unique"):
                     session.connection().execute(insert(table).values({**row, "id": UUID(int=1)}))
                 session.rollback()
