@@ -76,12 +76,7 @@ def settle_aid(unused: UnusedAid, form: SettleForm) -> ResponseReturnValue:
 @allows(policy.settles, on=support_queries.place_hours, form=MoreHoursForm)
 def grant_hours(hours: PlaceUse, form: MoreHoursForm) -> ResponseReturnValue:
     """Show how many of the hours that a place brings were held, and grant more."""
-    if form.accepted:
-        actor, now = current_actor(), request_time()
-        service.grant_more(hours, form.number.data, key=form.key.data, actor=actor, now=now)
-        flash(_("Granted, and the company is told."))
-        return redirect(url_for(".participation", id=hours.participation.id))
-    return form.page("programmes/support/hours.html", hours=hours)
+    return grant_more(hours, form)
 
 
 @bp.route("/manage/participations/<uuid:id>/desk", methods=["GET", "POST"])
@@ -100,9 +95,14 @@ def note_desk(desk: PlaceUse, form: DeskForm) -> ResponseReturnValue:
 @allows(policy.settles, on=support_queries.place_desk, form=MoreMonthsForm)
 def grant_months(desk: PlaceUse, form: MoreMonthsForm) -> ResponseReturnValue:
     """Grant months at a desk beyond those that a place brings."""
+    return grant_more(desk, form)
+
+
+def grant_more(use: PlaceUse, form: MoreHoursForm) -> ResponseReturnValue:
+    """Ask how many hours or months to grant beyond those of a place, and grant them."""
     if not form.accepted:
-        return form.page("programmes/support/months.html", desk=desk)
+        return form.page("programmes/support/more.html", use=use)
     actor, now = current_actor(), request_time()
-    service.grant_more(desk, form.number.data, key=form.key.data, actor=actor, now=now)
+    service.grant_more(use, form.number.data, key=form.key.data, actor=actor, now=now)
     flash(_("Granted, and the company is told."))
-    return redirect(url_for(".participation", id=desk.participation.id))
+    return redirect(url_for(".participation", id=use.participation.id))
