@@ -88,10 +88,6 @@ def poured(known: Mapping[str, Any], size: int) -> dict[Any, list[dict[str, Any]
     day, staff = base["created_at"].date(), known["staff"]
     firms = [(number, uuid7(), uuid7()) for number in range(COMPANIES)]
     met = {"id": uuid7(), "cohort_id": known["cohort"], "title": "Start", "minutes": 60}
-    asked = [
-        (uuid7(), firms[number % COMPANIES], QUARTER * (number // COMPANIES))
-        for number in range(size)
-    ]
     return {
         Organisation.__table__: [organisation(n, firm, base) for n, firm, _place in firms],
         Participation.__table__: [
@@ -119,6 +115,19 @@ def poured(known: Mapping[str, Any], size: int) -> dict[Any, list[dict[str, Any]
                     "held_on": (now - timedelta(days=n)).date(), "author_id": staff}
             for n, firm, _place in firms
         ],
+    } | poured_figures(known, firms, base, size)  # fmt: skip
+
+
+def poured_figures(
+    known: Mapping[str, Any], firms: list[Any], base: dict[str, Any], size: int
+) -> dict[Any, list[dict[str, Any]]]:
+    """Return so many requests for figures, a quarter apart for each company, with their values."""
+    now, day = clock.now(), base["created_at"].date()
+    asked = [
+        (uuid7(), firms[number % COMPANIES], QUARTER * (number // COMPANIES))
+        for number in range(size)
+    ]
+    return {
         FigureRequest.__table__: [
             base | {"id": id, "organisation_id": firm, "participation_id": place,
                     "moment": FigureMoment.DURING, "as_of": day - ago, "due_on": day - ago,
