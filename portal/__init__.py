@@ -20,7 +20,8 @@ from portal import (
     web,
 )
 from portal.config import ROOT, Settings
-from portal.platform import auth, database, file_store, language
+from portal.platform import database, file_store, language
+from portal.platform.auth import who
 from portal.web import proxies, request_limits, requestlog, statics
 
 
@@ -43,7 +44,7 @@ def create_app(settings: Settings | None = None) -> Flask:
     database.init_app(app)
     file_store.init_app(app)
     language.init_app(app, ROOT / "translations")
-    auth.init_app(app)
+    who.init_app(app)
     web.init_app(app)
     search.init_app(app)
     aid.init_app(app)

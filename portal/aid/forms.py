@@ -35,21 +35,13 @@ from portal.core.dates import DAY_FIRST, MONTH_FIRST
 from portal.core.errors import Refused
 from portal.core.wording import N_, Bilingual, Money, Sentence
 from portal.models import AidEntry, AidNotice, AidScheme, Organisation, Participation
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
 from portal.platform.exchange_rates import KRONER, rate_on, rate_to_compare, write_rate
 from portal.platform.language import day, say, says
-from portal.web.forms import (
-    BlankForm,
-    DayField,
-    Edited,
-    Form,
-    NewKey,
-    OrganisationField,
-    Prose,
-    Trimmed,
-    WholeField,
-)
+from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed, WholeField
+from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.organisations import OrganisationField
 from portal.web.money import Kroner
 
 EURO = "EUR"

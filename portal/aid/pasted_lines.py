@@ -10,7 +10,7 @@ from portal.core.amounts import named_currencies, without_euro
 from portal.core.dates import ASK, MONTH_FIRST, find_day_order, is_meant, read_day
 from portal.core.wording import N_, Sentence
 from portal.models import Organisation
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
 from portal.platform.money import parse_amount
 from portal.platform.organisations import find_organisation

@@ -37,7 +37,7 @@ from portal.platform.cluster import today
 from portal.platform.exchange_rates import KRONER
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.exports import download
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 RATE_LACKS = Sentence(N_("The portal does not know this rate. Write what one euro cost that day."))
 bp = Blueprint("aid", __name__, url_prefix="/aid")

@@ -59,7 +59,7 @@ def compile_all(root: Path = ROOT) -> None:
 
 def complain(root: Path = ROOT) -> Iterator[str]:
     """Say of every catalogue what is missing, unsure, left over, or has other gaps."""
-    texts = marked(root)
+    texts = marked_texts(root)
     for source in sorted(root.glob("translations/*/LC_MESSAGES/messages.po")):
         language = source.parts[-3]
         catalogue = read(source)
@@ -70,7 +70,7 @@ def complain(root: Path = ROOT) -> Iterator[str]:
             yield from (f"{language}: “{_say(key)}” {fault}" for fault in _faults(known[key]))
 
 
-def marked(root: Path = ROOT) -> set[Marked]:
+def marked_texts(root: Path = ROOT) -> set[Marked]:
     """Return every text that the code and the templates mark; a plural is a pair."""
     with (root / "babel.cfg").open(encoding="utf-8") as mapping:
         methods, options = parse_mapping_cfg(mapping)  # type: ignore[no-untyped-call]

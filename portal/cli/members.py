@@ -10,7 +10,7 @@ from flask.cli import with_appcontext
 from sqlalchemy import select
 
 from portal.cli.factors import take_factors
-from portal.cli.renewing import renew
+from portal.cli.renewals import renew
 from portal.cli.retention import retention
 from portal.core import clock
 from portal.core.errors import Refused
@@ -33,7 +33,8 @@ from portal.models import (
     StaffGrant,
     StaffRole,
 )
-from portal.platform import auth
+from portal.platform.auth.roles import in_force
+from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 from portal.platform.language import say, translate
 from portal.platform.spreadsheets import Rows, Table
@@ -202,7 +203,7 @@ def somebody(by: str | None) -> Actor:
     staff = (
         select(Person)
         .join(StaffGrant, StaffGrant.person_id == Person.id)
-        .where(StaffGrant.role.in_(ROLES), *auth.in_force(StaffGrant, now=now))
+        .where(StaffGrant.role.in_(ROLES), *in_force(StaffGrant, now=now))
         .distinct()
     )
     staff = staff.where(Person.email == by.lower()) if by else staff
@@ -213,7 +214,7 @@ def somebody(by: str | None) -> Actor:
             else "Say with --by in whose name: the e-mail address of somebody who looks after"
             " membership."
         )  # fmt: skip
-    return auth.actor_of(found[0], now=now)
+    return actor_of(found[0], now=now)
 
 
 def write(id: UUID) -> None:

@@ -27,7 +27,7 @@ def retention(*, clear: bool, chosen: tuple[str, ...]) -> None:
     """Say how much is kept longer than it should be, rule by rule, and clear it if told to."""
     keys = [rule.key for rule in rules.RULES if not chosen or rule.key in chosen]
     if clear:
-        report(cleared(keys))
+        report(clear_in_batches(keys))
         return
     with transaction(writing=False):
         now = clock.now()
@@ -37,7 +37,7 @@ def retention(*, clear: bool, chosen: tuple[str, ...]) -> None:
     click.echo("Nothing was cleared. To clear it, add --clear.")
 
 
-def cleared(keys: list[str]) -> dict[str, dict[str, int]]:
+def clear_in_batches(keys: list[str]) -> dict[str, dict[str, int]]:
     """Count and clear, batch by batch, and return how much of what."""
     with transaction():
         now = clock.now()

@@ -7,11 +7,11 @@ from pathlib import Path
 from typing import Self
 
 from portal.config.addresses import is_local, is_loopback, reachable
+from portal.config.environment import DEMO_PASSWORD, Environment
 from portal.config.issuers import Issuer, read_issuers
 from portal.config.kept import make_private
 from portal.config.places import INSTALLED, ROOT, default_instance
 from portal.config.problem import SettingError
-from portal.config.reading import DEMO_PASSWORD, Environment
 
 __all__ = [
     "DEMO_PASSWORD",

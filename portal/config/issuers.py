@@ -4,8 +4,8 @@ from dataclasses import dataclass, field
 from urllib.parse import urlsplit
 
 from portal.config.addresses import has_host, is_loopback
+from portal.config.environment import Environment
 from portal.config.problem import SettingError
-from portal.config.reading import Environment
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -42,9 +42,9 @@ def _issuer(given: Environment, key: str, *, development: bool) -> Issuer:
     prefix = f"OIDC_{key.upper()}"
     issuer = Issuer(
         key=key,
-        name=_needed(given, f"{prefix}_NAME"),
-        url=_needed(given, f"{prefix}_URL"),
-        client_id=_needed(given, f"{prefix}_CLIENT_ID"),
+        name=_require_setting(given, f"{prefix}_NAME"),
+        url=_require_setting(given, f"{prefix}_URL"),
+        client_id=_require_setting(given, f"{prefix}_CLIENT_ID"),
         client_secret=given.text(f"{prefix}_CLIENT_SECRET"),
     )
     secure = issuer.url.startswith("https://")
@@ -57,7 +57,7 @@ def _issuer(given: Environment, key: str, *, development: bool) -> Issuer:
     return issuer
 
 
-def _needed(given: Environment, name: str) -> str:
+def _require_setting(given: Environment, name: str) -> str:
     text = given.text(name)
     if not text:
         raise SettingError(f"{name} is missing: OIDC_ISSUERS names it.")

@@ -63,7 +63,10 @@ def load(*, password: str, now: datetime) -> None:
     begin(writing=False)
     require_empty_portal()
     demo = Demo(Calendar.of(read("cluster")["cluster"]["zone"], now=now), now)
-    ours, locked = passwords.hashed(password), passwords.hashed(secrets.token_urlsafe())
+    ours, locked = (
+        passwords.hash_password(password),
+        passwords.hash_password(secrets.token_urlsafe()),
+    )
     for entry in organisations():
         mark, palette = entry["logo"].split()
         demo.uploads[entry["key"]] = pictures.upload(mark, palette, entry["key"])

@@ -115,4 +115,4 @@ def presentation(title: str, lines: list[str], *, mark: str, palette: str) -> Up
         draw.text((60, 330 + 36 * place), text, fill=first, font=ImageFont.load_default(24))
     content = BytesIO()
     page.save(content, "PDF", resolution=96, quality=70)
-    return files.checked(content.getvalue(), f"{title}.pdf")
+    return files.check_upload(content.getvalue(), f"{title}.pdf")

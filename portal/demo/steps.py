@@ -36,7 +36,7 @@ from portal.models import (
     StaffGrant,
     Tag,
 )
-from portal.platform import auth
+from portal.platform.auth.who import actor_of
 from portal.platform.files import Upload
 
 #: Does a step: takes the demo, what was scheduled with it, and the moment as `now`.
@@ -105,7 +105,7 @@ class Demo:
         """Return somebody as one who acts, with the rights of that moment."""
         db.session.flush()
         if key not in self.actors:
-            self.actors[key] = auth.actor_of(self.person(key), now=now)
+            self.actors[key] = actor_of(self.person(key), now=now)
         return self.actors[key]
 
 

@@ -12,7 +12,7 @@ from portal.models import Event, EventState
 from portal.platform import language
 from portal.platform.language import in_language
 from portal.search import Document, Source, declare
-from portal.search.texts import in_both_languages, joined
+from portal.search.texts import in_both_languages, join_texts
 
 TEXTS = ("standfirst", "text")
 CANCELLED = N_("Cancelled: %(title)s")
@@ -31,7 +31,7 @@ def documents(ids: Sequence[UUID]) -> Iterator[Document]:
         Event.state,
     )  # fmt: skip
     for row in db.session.execute(rows.where(Event.id.in_(ids))):
-        facts = joined(row.show, row.place, row.address, between=" · ")
+        facts = join_texts(row.show, row.place, row.address, between=" · ")
         address = f"/events/{row.slug}"
         found = in_both_languages(row, address, title="title", texts=TEXTS, more=facts)
         cancelled = row.state is EventState.CANCELLED

@@ -13,10 +13,10 @@ from portal.members.accounts.rules.display import host_of
 from portal.members.organisations.queries.organisations import counting_days
 from portal.models import Actor, Affiliation, Organisation, Person
 from portal.models.members.membership import shown_to_all
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 from portal.platform.language import in_language, says, translate
 from portal.search import OF_NAMES, Document, Source, declare
-from portal.search.texts import joined, plain
+from portal.search.texts import join_texts, plain
 
 PEOPLE = N_("People")
 
@@ -48,8 +48,8 @@ def organisation_text(row: Organisation) -> str:
         tags = [says(tag, "label") for tag in row.tags]
         services = [translate(service.label) for service in (*row.offered, *row.sought)]
     website = host_of(row.website) if row.shows_website else ""
-    facts = joined(row.place, *tags, *services, website, between=" · ")
-    return joined(row.standfirst, plain(row.description), facts)
+    facts = join_texts(row.place, *tags, *services, website, between=" · ")
+    return join_texts(row.standfirst, plain(row.description), facts)
 
 
 def visible_organisations(actor: Actor | None) -> Select[Organisation]:
@@ -86,7 +86,7 @@ def colleague_documents(ids: Sequence[UUID]) -> Iterator[Document]:
             subject_id=row.id,
             language=OF_NAMES,
             title=row.name,
-            text=joined(row.title, row.display_name, between=" · "),
+            text=join_texts(row.title, row.display_name, between=" · "),
             address=f"/organisations/{row.slug}/people",
         )
 

@@ -168,7 +168,7 @@ from portal.models.members.addresses import (
     EmailAddress as EmailAddress,
     domain_of as domain_of,
 )
-from portal.models.members.belonging import (
+from portal.models.members.membership_changes import (
     Exclusion as Exclusion,
     ExclusionState as ExclusionState,
     FormerSuspension as FormerSuspension,
@@ -192,7 +192,7 @@ from portal.models.members.domains import (
     DomainProof as DomainProof,
     OrganisationDomain as OrganisationDomain,
 )
-from portal.models.members.entering import (
+from portal.models.members.sign_in_ways import (
     IssuerIdentity as IssuerIdentity,
     SignInLink as SignInLink,
     UsedAnswer as UsedAnswer,
@@ -216,11 +216,11 @@ from portal.models.members.imports import (
     MemberImport as MemberImport,
     RegisterMark as RegisterMark,
 )
-from portal.models.members.inviting import (
+from portal.models.members.invitations import (
     Invitation as Invitation,
     JoinRequest as JoinRequest,
 )
-from portal.models.members.joining import (
+from portal.models.members.applications import (
     DECIDED_JOINING as DECIDED_JOINING,
     OPEN_JOINING as OPEN_JOINING,
     QUEUED_JOINING as QUEUED_JOINING,
@@ -239,7 +239,7 @@ from portal.models.members.membership import (
     MembershipTier as MembershipTier,
     members_on as members_on,
 )
-from portal.models.members.merging import (
+from portal.models.members.merges import (
     MergeRecord as MergeRecord,
     MergeState as MergeState,
 )

@@ -50,7 +50,7 @@ def name_words(
 
 
 @event.listens_for(Session, "after_flush")
-def keep_words(session: Session, _context: object) -> None:
+def sync_name_words(session: Session, _context: object) -> None:
     """Keep the words in step with the rows that are written."""
     new = [row for row in session.new if isinstance(row, Named)]
     renamed = [row for row in session.dirty if isinstance(row, Named) and is_renamed(row)]

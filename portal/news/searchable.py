@@ -9,10 +9,10 @@ from sqlalchemy.orm import selectinload
 from portal.core.wording import N_
 from portal.extensions import db
 from portal.models import Actor, Article, ArticleRevision
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 from portal.platform.moments import moments
 from portal.search import Document, Source, declare
-from portal.search.texts import joined, plain
+from portal.search.texts import join_texts, plain
 
 
 def init_app() -> None:
@@ -34,7 +34,9 @@ def documents(ids: Sequence[UUID]) -> Iterator[Document]:
             subject_id=article.id,
             language=article.language,
             title=version.title,
-            text=joined(version.standfirst, plain(version.body), joined(*labels, between=" · ")),
+            text=join_texts(
+                version.standfirst, plain(version.body), join_texts(*labels, between=" · ")
+            ),
             address=f"/news/{article.slug}",
         )
 

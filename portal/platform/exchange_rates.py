@@ -78,7 +78,7 @@ def has_rates_since(currency: str, time: timedelta) -> bool:
     return db.session.scalar(rows.limit(1)) is not None
 
 
-def keep_rate(
+def store_rate(
     currency: str, quoted_on: date, rate: Decimal, *, source: str = BANK, now: datetime
 ) -> None:
     """Keep what one unit of a currency costs; a rate that was put right replaces the wrong one."""

@@ -95,7 +95,7 @@ class Upload:
     key: str = ""
 
 
-def checked(content: bytes, name: str) -> Upload:
+def check_upload(content: bytes, name: str) -> Upload:
     """Take a document or picture as an upload. Raises Refused with the reason."""
     check_size(content, LARGEST_FILE)
     media_type = media_type_of(content)
@@ -236,7 +236,7 @@ def store_bytes(upload: Upload, *, folder: str = "uploads") -> Upload:
     return replace(upload, key=key)
 
 
-def copied(row: StoredFile) -> Upload:
+def copy_file(row: StoredFile) -> Upload:
     """Return a stored file as one of its own, which stays when the first is discarded."""
     small = read_small(row) if row.width and row.width > SMALL_WIDTH else None
     upload = Upload(

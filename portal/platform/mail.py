@@ -91,7 +91,7 @@ def queue(*letters: Letter) -> None:
         if letter.address.endswith((ERASED, MERGED)):
             continue
         with in_language(letter.language), in_reader_zone(letter.zone):
-            row = rendered(letter, sender)
+            row = render_letter(letter, sender)
         db.session.add(row)
         how = {"secret": letter.secret, "urgent": letter.urgent}
         arguments = {"mail": str(row.id)} | {name: True for name, said in how.items() if said}
@@ -100,7 +100,7 @@ def queue(*letters: Letter) -> None:
         jobs.enqueue_all(letters_of_kind, urgent=urgent)
 
 
-def rendered(letter: Letter, sender: cluster.Profile | None) -> OutgoingMail:
+def render_letter(letter: Letter, sender: cluster.Profile | None) -> OutgoingMail:
     """Write a letter: text and HTML from the same words."""
     subject = say(letter.subject)
     context = {
@@ -126,7 +126,7 @@ def rendered(letter: Letter, sender: cluster.Profile | None) -> OutgoingMail:
         text=template("mail/letter.txt").render(context),
         html=template("mail/letter.html").render(context),
         calendar=letter.entry and invitation(letter, letter.entry, sender) or "",
-        named=named(letter),
+        named=placeholder_values(letter),
         language=letter.language,
     )
 
@@ -143,7 +143,7 @@ def invitation(letter: Letter, entry: CalendarEntry, sender: cluster.Profile | N
     return write_invitation(entry, organiser=address or NO_ADDRESS, guest=letter.address)
 
 
-def named(letter: Letter) -> str:
+def placeholder_values(letter: Letter) -> str:
     """Return what fills the gaps of a letter, but for its reader's own name, each on a line."""
     parts = (letter.subject, *letter.paragraphs, letter.button, letter.why)
     sentences = [each[0] if isinstance(each, tuple) else each for each in parts if each]

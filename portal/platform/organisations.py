@@ -50,7 +50,7 @@ def similar_names(text: str) -> Sequence[str]:
 
 def people_of(organisation_id: UUID, *, now: datetime) -> Sequence[Row[*tuple[Any, ...]]]:
     """Return the ids and names of those who belong to an organisation now, and their roles."""
-    found = affiliated(organisation_id, now=now).where(Person.state == PersonState.ACTIVE)
+    found = select_affiliated(organisation_id, now=now).where(Person.state == PersonState.ACTIVE)
     columns = found.with_only_columns(Person.id, Person.name, Affiliation.role)
     return db.session.execute(columns.limit(200)).all()
 
@@ -59,7 +59,7 @@ def people_to_notify(
     organisation_id: UUID, concerned: ColumnElement[bool], *, now: datetime
 ) -> Sequence[Person]:
     """Return those of an organisation who are `concerned` and whom we may write to."""
-    found = affiliated(organisation_id, now=now).where(concerned, *is_notified())
+    found = select_affiliated(organisation_id, now=now).where(concerned, *is_notified())
     return db.session.scalars(found).all()
 
 
@@ -68,7 +68,7 @@ def people_who_bind(organisation_id: UUID, *, now: datetime) -> Sequence[Person]
     return people_to_notify(organisation_id, Affiliation.role.in_(BINDING), now=now)
 
 
-def affiliated(organisation_id: UUID, *, now: datetime) -> Select[Person]:
+def select_affiliated(organisation_id: UUID, *, now: datetime) -> Select[Person]:
     """Select the people whose affiliation with an organisation is in force."""
     return (
         select(Person)

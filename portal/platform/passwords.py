@@ -38,7 +38,7 @@ def nobodys(*, cheap: bool) -> str:
     return hasher(cheap=cheap).hash("no account has this password")
 
 
-def hashed(password: str) -> str:
+def hash_password(password: str) -> str:
     """Hash a password. Takes tens of milliseconds: never inside a writing transaction."""
     with AT_ONCE:
         return ours().hash(password)

@@ -21,7 +21,7 @@ def digest(token: str) -> str:
     return sha256(token.encode()).hexdigest()
 
 
-def signed(id: UUID, *, purpose: str) -> str:
+def sign_id(id: UUID, *, purpose: str) -> str:
     """Return the key of a row as a secret that this portal alone can make, for one purpose."""
     return signer(purpose).sign(id.hex).decode()
 

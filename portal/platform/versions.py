@@ -8,7 +8,7 @@ from portal.core.errors import Clash
 from portal.models import Row
 
 
-def unchanged(row: Row, version: int | None, *, theirs: Mapping[str, object]) -> None:
+def require_version(row: Row, version: int | None, *, theirs: Mapping[str, object]) -> None:
     """Insist that nobody saved since this version was read. `theirs` is by field of the form.
 
     Raises Clash, which shows the form again with both texts.
@@ -17,6 +17,6 @@ def unchanged(row: Row, version: int | None, *, theirs: Mapping[str, object]) ->
         raise Clash(theirs, version=row.version)
 
 
-def changed(row: Row) -> None:
+def bump_version(row: Row) -> None:
     """Count a change of what belongs to a row, but stands in other tables, as one of the row."""
     flag_modified(row, "created_at")

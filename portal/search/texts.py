@@ -13,7 +13,7 @@ def plain(text: str) -> str:
     return str(render(text).striptags())
 
 
-def joined(*parts: str, between: str = " ") -> str:
+def join_texts(*parts: str, between: str = " ") -> str:
     """Return the parts of a text that there are, one after the other."""
     return between.join(part for part in parts if part)
 
@@ -32,6 +32,6 @@ def in_both_languages(
                 subject_id=row.id,
                 language=language,
                 title=named,
-                text=joined(*told, more),
+                text=join_texts(*told, more),
                 address=address,
             )

@@ -40,12 +40,12 @@ def results() -> ResponseReturnValue:
         question=question,
         in_menu=in_menu,
         meant=None if groups or in_menu else suggestions.suggest_name(question, actor=actor),
-        groups=[(group, highlighted(question, group.results)) for group in groups],
+        groups=[(group, highlight_results(question, group.results)) for group in groups],
         only=source,
     )
 
 
-def highlighted(question: Question, results: Sequence[Result]) -> list[dict[str, Any]]:
+def highlight_results(question: Question, results: Sequence[Result]) -> list[dict[str, Any]]:
     """Return what is shown of each result, with the words marked that match."""
     return [
         {

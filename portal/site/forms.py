@@ -13,19 +13,13 @@ from portal.core.addresses import email_address
 from portal.members.accounts.rules.passwords import weakness
 from portal.models import Cluster, Page
 from portal.platform import passwords, throttle
-from portal.platform.auth import current_actor, request_time
+from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import NAMES, current, say
 from portal.site import queries, service
-from portal.web.forms import (
-    Edited,
-    Form,
-    MarkedText,
-    OneTimeCode,
-    PictureField,
-    Trimmed,
-    earlier_version,
-    zone_choices,
-)
+from portal.web.forms.fields import MarkedText, OneTimeCode, Trimmed
+from portal.web.forms.form import Edited, Form, earlier_version
+from portal.web.forms.times import zone_choices
+from portal.web.forms.uploads import PictureField
 
 LONGEST_TEXT = 50_000
 WANTED = _("Write this in both languages: people read the page in theirs.")
@@ -143,7 +137,7 @@ class SetUpForm(CodeField, ClusterFields, Form):
         """Hash the password while no other writer waits."""
         super().read()
         if self.accepted:
-            self.password_hash = passwords.hashed(self.password.data)
+            self.password_hash = passwords.hash_password(self.password.data)
 
     def newcomer(self) -> service.Newcomer:
         """Return the first administrator as the service takes them."""

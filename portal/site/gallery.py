@@ -23,7 +23,10 @@ from portal.core.vocabulary import Word
 from portal.core.wording import N_
 from portal.platform.audit import TimelineEntry
 from portal.platform.paging import PageOfRows
-from portal.web.forms import Form, Trimmed, UploadField, ZonedField
+from portal.web.forms.fields import Trimmed
+from portal.web.forms.form import Form
+from portal.web.forms.times import ZonedField
+from portal.web.forms.uploads import UploadField
 
 NEEDED = [InputRequired()]
 MARKETS = [

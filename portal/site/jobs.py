@@ -40,7 +40,7 @@ def ask_rates() -> None:
             continue
         with transaction():
             for rate in told:
-                exchange_rates.keep_rate(currency, rate.on, rate.rate, now=clock.now())
+                exchange_rates.store_rate(currency, rate.on, rate.rate, now=clock.now())
 
 
 def missing_rates(bank: Register, currency: str) -> Sequence[QuotedRate]:
@@ -62,7 +62,7 @@ COUNT_EMPTY_TABLES = """
 
 
 @jobs.job("site.keep_statistics", every=timedelta(days=1))
-def keep_statistics() -> None:
+def update_statistics() -> None:
     """Let SQLite count its tables, so that it takes the best index. PostgreSQL does by itself."""
     with transaction():
         connection = db.session.connection()

@@ -33,7 +33,7 @@ def author(actor: Actor, _page: Page) -> bool:
     return editor(actor)
 
 
-def keeper(actor: Actor, _cluster: Cluster) -> bool:
+def edits_cluster(actor: Actor, _cluster: Cluster) -> bool:
     """Somebody who may change the cluster's name, address and manners."""
     return administrator(actor)
 

@@ -23,9 +23,9 @@ from portal.models import (
 )
 from portal.platform import audit, files, jobs, mail, signals, tokens
 from portal.platform.audit import About
-from portal.platform.auth import actor_of
+from portal.platform.auth.who import actor_of
 from portal.platform.cluster import forget
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 from portal.site import first_pages, rules
 from portal.site.audit_actions import SiteAction
 
@@ -168,7 +168,7 @@ def change_cluster(
 ) -> None:
     """Give the cluster another name, place, sender, language, zone or logo."""
     kept = {name: getattr(cluster, name) for name in asdict(details)}
-    unchanged(cluster, version, theirs=kept)
+    require_version(cluster, version, theirs=kept)
     for name, value in asdict(details).items():
         setattr(cluster, name, value)
     save_logo(cluster, logo, actor=actor)
@@ -194,7 +194,7 @@ def edit_page(
     portal came with may be published as it is: so an editor says that it is right.
     """
     kept = {name: getattr(page.revision, name) for name in words}
-    unchanged(page, version, theirs=kept)
+    require_version(page, version, theirs=kept)
     first = page.revision.number == 1 and page.revision.edited_by_id is None
     if (reason := rules.nothing_new(kept, words)) and not first:
         raise Mistake("title_en", reason)

@@ -8,10 +8,10 @@ from flask import Flask
 from portal.core.errors import NotAllowed
 from portal.core.wording import N_, Sentence
 from portal.models import Actor
-from portal.platform.auth import current_actor, find_actor, request_time
+from portal.platform.auth.who import current_actor, find_actor, request_time
 from portal.web.authentication import (
-    admitted,
     find_actor_if_known,
+    require_actor,
     require_cluster,
     require_fresh_proof,
 )
@@ -85,7 +85,7 @@ def signed_in(
     """
 
     def enter() -> tuple[()]:
-        actor = admitted(even_barred=even_barred)
+        actor = require_actor(even_barred=even_barred)
         if may and not may(actor):
             raise NotAllowed(NOT_YOURS)
         if fresh:
@@ -119,7 +119,7 @@ def sees(
         if public:
             require_cluster()
             return (on(*address.values(), actor=find_actor_if_known()),)
-        actor = admitted(even_barred=even_barred)
+        actor = require_actor(even_barred=even_barred)
         subject = on(*address.values(), actor=actor)
         if fresh:
             require_fresh_proof(actor)
@@ -150,7 +150,7 @@ def allows(
     """
 
     def permit(subject: Any) -> tuple[Any]:
-        actor = admitted(even_barred=even_barred)
+        actor = require_actor(even_barred=even_barred)
         if not may(actor, subject):
             raise NotAllowed(NOT_YOURS)
         if fresh:
@@ -158,7 +158,7 @@ def allows(
         return (subject,)
 
     def enter(**address: Any) -> tuple[Any]:
-        return permit(on(*address.values(), actor=admitted(even_barred=even_barred)))
+        return permit(on(*address.values(), actor=require_actor(even_barred=even_barred)))
 
     again = permit if once else None
     proof: dict[str, Any] = {"fresh": fresh, "even_barred": even_barred}

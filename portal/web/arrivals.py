@@ -7,7 +7,7 @@ from flask import current_app, request
 from werkzeug.exceptions import HTTPException
 
 from portal.models import Organisation
-from portal.platform import auth
+from portal.platform.auth.who import forget_rights
 
 #: By the endpoint that somebody was heading for: returns a page further on, if it can lead there.
 ARRIVALS: dict[str, Callable[..., str | None]] = {}
@@ -22,7 +22,7 @@ def lead_on(path: str, organisation: Organisation) -> str:
     arrival = ARRIVALS.get(endpoint)
     if arrival is None:
         return path
-    auth.forget_rights()  # they belong to the organisation since a moment
+    forget_rights()  # they belong to the organisation since a moment
     return arrival(organisation, **values) or path
 
 

@@ -8,7 +8,7 @@ from portal.core.errors import NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.models import Actor
 from portal.platform import cluster
-from portal.platform.auth import current_actor, find_actor, request_time
+from portal.platform.auth.who import current_actor, find_actor, request_time
 
 NOT_OPENED = Sentence(N_("This portal has not been set up yet. Whoever started it can open it."))
 
@@ -46,7 +46,7 @@ class OnlyEvidence(NotAllowed):
     """An expert asked for something that is no evidence for the assessment."""
 
 
-def admitted(*, even_barred: bool) -> Actor:
+def require_actor(*, even_barred: bool) -> Actor:
     """Return who is signed in, once it is sure that this page is open to them at all."""
     require_cluster()
     actor = current_actor()

@@ -15,7 +15,7 @@ from portal.core.numbers import in_threes
 from portal.core.vocabulary import Word
 from portal.core.wording import N_
 from portal.platform import cluster, language
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 from portal.web import navigation, unsent_forms
 from portal.web.access import find_actor_if_known
 from portal.web.statics import asset, asset_bootstrap
@@ -45,7 +45,7 @@ def init_app(app: Flask) -> None:
         in_threes=in_threes,
         breaking=breaking,
         ago=ago,
-        left=left,
+        left=time_left,
         soon=is_soon,
         plain=plain,
         unbroken=unbroken,
@@ -107,7 +107,7 @@ def ago(value: datetime) -> str:
     return language.translate(N_("%(length)s ago"), length=language.span(length))
 
 
-def left(value: datetime) -> str:
+def time_left(value: datetime) -> str:
     """Write how long there is until something: “9 days left”."""
     length = value - request_time()
     if length <= timedelta(0):

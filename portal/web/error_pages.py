@@ -22,7 +22,9 @@ from werkzeug.exceptions import HTTPException, MethodNotAllowed
 
 from portal.core.errors import Clash, Missing, Mistake, NotAllowed, Refused, TooOften, Unavailable
 from portal.core.wording import N_, Sentence
-from portal.platform import auth, outages
+from portal.platform import outages
+from portal.platform.auth.sessions import half_session
+from portal.platform.auth.who import find_actor, request_time
 from portal.platform.language import current, translate_sentence
 from portal.web import unsent_forms
 from portal.web.authentication import FOR_EXPERTS, Barred, NotSetUp, OnlyEvidence
@@ -206,7 +208,7 @@ def explain_status(error: HTTPException) -> ResponseReturnValue:
 
 def refuse_stranger() -> ResponseReturnValue:
     """Have somebody sign in who sent a form; what they wrote waits for them."""
-    kept = unsent_forms.save_form(now=auth.request_time())
+    kept = unsent_forms.save_form(now=request_time())
     return explain(KEPT if kept else BY_STATUS[401], 401)
 
 
@@ -220,9 +222,9 @@ def explain_token(_error: CSRFError) -> ResponseReturnValue:
     unsent_forms.form_token()  # says who is in this browser now
     if unsent_forms.own_form():
         return explain(OLD_PAGE, 400)
-    if not unsent_forms.save_form(now=auth.request_time()):
+    if not unsent_forms.save_form(now=request_time()):
         return explain(BY_STATUS[400], 400)
-    return explain(KEPT_FOR_ANOTHER, 400) if auth.find_actor() else explain(KEPT, 401)
+    return explain(KEPT_FOR_ANOTHER, 400) if find_actor() else explain(KEPT, 401)
 
 
 def lead_to_sign_in() -> Response:
@@ -232,7 +234,7 @@ def lead_to_sign_in() -> Response:
     """
     query = quote(request.query_string, safe=AS_SENT)
     wanted = f"{quote(request.path)}?{query}" if query else quote(request.path)
-    half = auth.half_session(now=auth.request_time())
+    half = half_session(now=request_time())
     page = "members.second_step" if half else "members.sign_in"
     return make_response(redirect(url_for(page, next=wanted)))
 

@@ -39,14 +39,14 @@ def visible_file(id: UUID, *, actor: Actor | None) -> StoredFile:
 @sees(on=visible_file, public=True)
 def show(file: StoredFile) -> Response:
     """Serve a file: a picture as a picture, anything else only to be saved."""
-    return served(file, content_of(file, files.read))
+    return file_response(file, content_of(file, files.read))
 
 
 @bp.get("/<uuid:id>/small")
 @sees(on=visible_file, public=True)
 def small(file: StoredFile) -> Response:
     """Serve a picture as lists show it; anything else as it is."""
-    return served(file, content_of(file, files.read_small))
+    return file_response(file, content_of(file, files.read_small))
 
 
 def content_of(file: StoredFile, read: Callable[[StoredFile], bytes]) -> bytes:
@@ -57,7 +57,7 @@ def content_of(file: StoredFile, read: Callable[[StoredFile], bytes]) -> bytes:
         raise Missing from gone
 
 
-def served(file: StoredFile, content: bytes) -> Response:
+def file_response(file: StoredFile, content: bytes) -> Response:
     """Return a file with what browsers and caches may do with it."""
     response = Response(content, content_type=file.media_type)
     inline = file.media_type in files.PICTURES

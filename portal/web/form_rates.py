@@ -11,7 +11,7 @@ from flask import current_app, request
 
 from portal.core.errors import TooOften
 from portal.core.wording import N_, Sentence
-from portal.platform import auth
+from portal.platform.auth.who import actor_if_read
 
 #: Of one account, and of all strangers with one network address, as a hall full of people has.
 ACCOUNT, NETWORK = 240, 1200
@@ -45,7 +45,7 @@ def count_form() -> None:
     """Count a form that somebody sent. Raises TooOften."""
     if not current_app.config["COUNTS_FORMS"]:
         return
-    actor = auth.actor_if_read()
+    actor = actor_if_read()
     sender, most = (str(actor.id), ACCOUNT) if actor else (request.remote_addr or "", NETWORK)
     if COUNTER.add(sender) > most:
         raise TooOften(WAIT, seconds=MINUTE)

@@ -124,7 +124,7 @@ def link_addresses(state: "StateCore") -> None:
             if child.type == "link_open":
                 child.attrs["href"] = with_scheme(str(child.attrs["href"]))
             plain = child.type == "text" and not inside
-            children.extend(linked(child) if plain else [child])
+            children.extend(split_at_links(child) if plain else [child])
         token.children = children or token.children
 
 
@@ -136,7 +136,7 @@ def with_scheme(href: str) -> str:
     return ("mailto:" if found["mail"] else "https://") + href
 
 
-def linked(text: "Token") -> "Iterator[Token]":
+def split_at_links(text: "Token") -> "Iterator[Token]":
     """Yield a piece of text with its addresses as links."""
     from markdown_it.token import Token  # noqa: PLC0415 - only where such a text is shown
 

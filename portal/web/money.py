@@ -8,7 +8,7 @@ from flask_babel import lazy_gettext as _
 
 from portal.platform import language
 from portal.platform.money import parse_amount
-from portal.web.forms import Trimmed
+from portal.web.forms.fields import Trimmed
 
 #: No price of ours has more figures.
 MOST_ORE = 100_000_000

@@ -150,27 +150,27 @@ def urgency(line: Line, *, now: datetime) -> tuple[int, datetime]:
 
 def of_desk(actor: Actor, *, now: datetime) -> Sequence[Panel]:
     """Return the panels beside a desk."""
-    return ranked(room(actor=actor, now=now) for room in DESK_PANELS)
+    return sort_panels(room(actor=actor, now=now) for room in DESK_PANELS)
 
 
 def of_organisation(
     organisation: Organisation, *, actor: Actor | None, now: datetime
 ) -> Sequence[Panel]:
     """Return what each room has to say of an organisation to this visitor."""
-    return ranked(room(organisation, actor=actor, now=now) for room in ORGANISATION)
+    return sort_panels(room(organisation, actor=actor, now=now) for room in ORGANISATION)
 
 
 def of_home(*, now: datetime) -> Sequence[Panel]:
     """Return what each room shows on the public home."""
-    return ranked(room(now=now) for room in HOME)
+    return sort_panels(room(now=now) for room in HOME)
 
 
 def of_plain_page(key: str, *, now: datetime) -> Sequence[Panel]:
     """Return what each room shows on a plain page."""
-    return ranked(room(key, now=now) for room in PLAIN_PAGE)
+    return sort_panels(room(key, now=now) for room in PLAIN_PAGE)
 
 
-def ranked(panels: Iterable[Panel | None]) -> Sequence[Panel]:
+def sort_panels(panels: Iterable[Panel | None]) -> Sequence[Panel]:
     """Put the panels that there are in order."""
     return sorted((panel for panel in panels if panel), key=lambda panel: panel.rank)
 

@@ -11,7 +11,7 @@ from flask import Flask, Response, g, request
 from uuid_utils.compat import uuid7
 
 from portal.core.legible import without_addresses
-from portal.platform.auth import actor_if_read
+from portal.platform.auth.who import actor_if_read
 from portal.platform.database import statements
 
 log = logging.getLogger("portal.requests")

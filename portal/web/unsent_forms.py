@@ -23,7 +23,8 @@ from portal.models import Person, PersonState, UnsentForm
 from portal.platform import tokens
 from portal.platform.database import insert, separate_transaction
 from portal.web.authentication import find_actor_if_known
-from portal.web.forms import EditedVersion, Form, OneTimeCode
+from portal.web.forms.fields import OneTimeCode
+from portal.web.forms.form import EditedVersion, Form
 
 #: Where a session and a form keep the token, as Flask-WTF calls it, and how it signs it there.
 TOKEN, SIGNED_AS = "csrf_token", "wtf-csrf-token"

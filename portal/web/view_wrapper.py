@@ -10,10 +10,11 @@ from flask_babel import gettext as _
 
 from portal.core.errors import Clash, Mistake, TooOften
 from portal.extensions import db
-from portal.platform import auth, outages
+from portal.platform import outages
+from portal.platform.auth.who import find_actor, forget_rights, touch
 from portal.platform.database import begin
 from portal.web import confirmation, form_rates, unsent_forms
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 from portal.web.forms.uploads import discard_files, store_files
 
 SAFE = {"GET", "HEAD", "OPTIONS"}
@@ -55,7 +56,7 @@ def wrap_view(
                 response = visit.write()
         finally:
             db.session.close()  # what was not kept is gone before an error page is drawn
-        auth.touch()
+        touch()
         return response
 
     opened.__guard__ = guard  # type: ignore[attr-defined]  # read by guard_of
@@ -105,7 +106,7 @@ class Visit:
 
     def show_again(self, subjects: tuple[Any, ...]) -> Response:
         """Show the form filled in with what was sent, unread, for its writer to send it."""
-        if auth.find_actor():
+        if find_actor():
             flash(
                 _("Nothing is sent yet. This is what you wrote: look at it, and send it."), "info"
             )
@@ -125,7 +126,7 @@ class Visit:
 
     def write(self) -> Response:
         """Do the deed and keep it; a mistake that only the deed could find goes to its field."""
-        auth.forget_rights()
+        forget_rights()
         db.session.rollback()
         try:
             if self.form is not None:

@@ -16,7 +16,7 @@ from babel.messages.mofile import write_mo
 from lxml.html import document_fromstring
 
 import portal
-from portal.cli.catalogues import Marked, marked
+from portal.cli.catalogues import Marked, marked_texts
 from portal.config import ROOT
 from portal.platform import language
 
@@ -54,7 +54,7 @@ def wrapped(text: str) -> str:
 @cache
 def texts() -> set[Marked]:
     """Collect every marked text, which takes seconds, once for all portals that speak so."""
-    return marked(ROOT)
+    return marked_texts(ROOT)
 
 
 def write_catalogue(folder: Path) -> None:

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from bs4 import BeautifulSoup
 
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 from portal.web.unsent_forms import SHOWN_AGAIN
 from tests.architecture.matrix import Row
 from tests.architecture.sample_data import KINDS

@@ -6,7 +6,7 @@ from pathlib import Path
 from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
-from portal.platform import auth
+from portal.platform.auth.sessions import store_half_session, store_in_browser
 
 #: Password, also where an address is confirmed; passkey; a link by mail; an account of another
 #: provider; the second step of each of them; and the code of an empty portal.
@@ -16,7 +16,7 @@ members.second_step members.verify members.reset
 site.setup
 """
 #: What gives a browser a session.
-GIVES = {auth.keep_in_browser, auth.keep_half}
+GIVES = {store_in_browser, store_half_session}
 
 
 def names_in(code: CodeType) -> set[str]:

@@ -10,7 +10,7 @@ from flask_wtf.csrf import generate_csrf
 from portal.core import clock
 from portal.extensions import db
 from portal.models import Person
-from portal.platform import auth
+from portal.platform.auth.sessions import open_session, store_in_browser
 from portal.platform.database import transaction
 
 
@@ -29,14 +29,14 @@ def sign_in(app: Flask, person_ids: Sequence[UUID]) -> list[Held]:
     with app.app_context(), transaction():
         for id in person_ids:
             person = db.session.get_one(Person, id)
-            opened.append(auth.open_session(person, browser="bench", address="", now=clock.now()))
+            opened.append(open_session(person, browser="bench", address="", now=clock.now()))
     return [hold(app, id, token) for id, token in zip(person_ids, opened, strict=True)]
 
 
 def hold(app: Flask, person_id: UUID, token: str) -> Held:
     """Put a session in a browser, with the token that any page with a form gives it once."""
     with app.test_request_context():
-        auth.keep_in_browser(token)
+        store_in_browser(token)
         csrf = generate_csrf()
         kept = dict(session)
     serializer = app.session_interface.get_signing_serializer(app)

@@ -21,7 +21,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 from uuid_utils.compat import uuid7
 
-from portal.cli import renewing
+from portal.cli import renewals
 from portal.cli.catalogues import compile_all
 from portal.core import clock
 from portal.extensions import db
@@ -35,7 +35,7 @@ from portal.models import (
     Person,
     PersonState,
 )
-from portal.platform import auth
+from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 from tests import factories
 from tests.bench.seeding.members import organisation
@@ -72,10 +72,10 @@ def run(app: Flask, count: int) -> tuple[float, str]:
     staff_id = fill(app, count)
     with app.app_context():
         with transaction(writing=False):
-            actor = auth.actor_of(db.session.get_one(Person, staff_id), now=clock.now())
+            actor = actor_of(db.session.get_one(Person, staff_id), now=clock.now())
         year = clock.now().year
         started = perf_counter()
-        renewing.renew(date(year, 12, 1), date(year, 12, 31), None, dry_run=False, actor=actor)
+        renewals.renew(date(year, 12, 1), date(year, 12, 31), None, dry_run=False, actor=actor)
         seconds = perf_counter() - started
         with transaction(writing=False):
             periods = db.session.scalar(select(func.count(MembershipPeriod.id)))

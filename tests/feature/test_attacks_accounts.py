@@ -131,7 +131,7 @@ def test_a_known_address_leaves_the_same_cookies_as_a_new_one(
     app, browser, another_browser, session, make
 ):
     with app.app_context():
-        make.Person(email=VICTIM, password_hash=passwords.hashed(THEIRS))
+        make.Person(email=VICTIM, password_hash=passwords.hash_password(THEIRS))
     seen = []
     for visitor, email in ((browser, VICTIM), (another_browser, "nobody@example.org")):
         visitor.fill("members.sign_up", SIGN_UP | {"email": email, "password": MINE})

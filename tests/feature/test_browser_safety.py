@@ -73,7 +73,7 @@ def test_the_cookie_of_a_session_is_for_us_alone(behind):
 def over_https(app, session, make, tmp_path):
     """The same portal at an HTTPS address, and what somebody signs in with there."""
     with app.app_context():
-        holder = make.Person(password_hash=passwords.hashed(SECRET))
+        holder = make.Person(password_hash=passwords.hash_password(SECRET))
     answers = {"email": holder.email, "password": SECRET}
     session.commit()
     url = app.config["SQLALCHEMY_DATABASE_URI"]
@@ -186,7 +186,9 @@ def log(monkeypatch: pytest.MonkeyPatch) -> Iterator[io.StringIO]:
 def test_the_log_names_a_person_by_key_and_tells_no_secret(app, browser, make, session, log):
     with app.app_context():
         holder = make.Person(
-            name="Ingrid Lie", email="ingrid@lie.example", password_hash=passwords.hashed(SECRET)
+            name="Ingrid Lie",
+            email="ingrid@lie.example",
+            password_hash=passwords.hash_password(SECRET),
         )
     id = str(holder.id)
     browser.fill("members.sign_in", {"email": "ingrid@lie.example", "password": SECRET})

@@ -61,7 +61,7 @@ from portal.models import (
     StaffRole,
 )
 from portal.platform import files, jobs, passwords
-from portal.platform.auth import actor_of
+from portal.platform.auth.who import actor_of
 from portal.platform.demo import may_sign_in
 from portal.platform.exchange_rates import rate_on
 from portal.programmes.queries.cohort_companies import CompanyFilter, all_lines, causes_of_manager

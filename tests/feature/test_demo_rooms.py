@@ -51,7 +51,7 @@ from portal.models import (
 )
 from portal.news.rules import phase
 from portal.platform import files, passwords
-from portal.platform.auth import actor_of
+from portal.platform.auth.who import actor_of
 from tests.support.demo_portal import NOW, PASSWORD, DemoPortal
 
 

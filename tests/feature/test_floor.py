@@ -3,7 +3,7 @@
 from datetime import UTC, datetime, timedelta
 
 from portal.platform import language
-from portal.web.context import left
+from portal.web.context import time_left
 
 
 def test_the_process_says_that_it_is_there(browser):
@@ -27,7 +27,7 @@ def test_a_deadline_is_days_away_in_both_languages(app, at):
         for tongue in ("en", "nb"):
             with language.in_language(tongue):
                 lengths = [timedelta(days=9), timedelta(days=2), timedelta(hours=3)]
-                told[tongue] = [left(now + length) for length in lengths]
+                told[tongue] = [time_left(now + length) for length in lengths]
     assert told == {
         "en": ["9 days left", "2 days left", "3 hours left"],
         "nb": ["9 dager igjen", "2 dager igjen", "3 timer igjen"],

@@ -7,7 +7,7 @@ from sqlalchemy import select
 
 from portal.extensions import db
 from portal.models import Application, Milestone, Participation
-from portal.platform import auth
+from portal.platform.auth.who import actor_of, request_time
 from portal.platform.database import transaction
 from tests.factories.members import LONG_AGO
 
@@ -86,7 +86,7 @@ def test_a_list_shows_what_its_pages_show(app, session, browser, world, subtests
 
 def ids_listed(app, model, person):
     with app.test_request_context(), transaction(writing=False):
-        actor = auth.actor_of(db.session.get(type(person), person.id), now=auth.request_time())
+        actor = actor_of(db.session.get(type(person), person.id), now=request_time())
         return {row.id for row in db.session.scalars(model.visible_to(actor))}
 
 

@@ -100,7 +100,7 @@ def visitor(visitors) -> Visitor:
 def known(app: Flask, walk: Walk) -> dict[str, str]:
     """What somebody is made with who signs in on this walk: `make.staff("programmes", **known)`."""
     with app.app_context():
-        return {"password_hash": passwords.hashed(PASSWORD), "language": walk.language}
+        return {"password_hash": passwords.hash_password(PASSWORD), "language": walk.language}
 
 
 @pytest.fixture

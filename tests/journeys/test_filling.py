@@ -17,7 +17,7 @@ from portal.models import (
     Person,
     Question,
 )
-from portal.platform.auth import actor_of
+from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 from portal.programmes.service import answers, applications
 from portal.programmes.service.answers import Given

@@ -17,7 +17,7 @@ from portal.core.errors import Refused
 from portal.events.service import capacity
 from portal.extensions import db
 from portal.models import Actor, Event, Person, Quota
-from portal.platform.auth import actor_of
+from portal.platform.auth.who import actor_of
 from portal.platform.database import begin, transaction
 from tests.support.databases import patient_portal
 from tests.support.processes import PROCESSES

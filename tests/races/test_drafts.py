@@ -9,7 +9,7 @@ from portal.core import clock
 from portal.core.errors import Refused
 from portal.extensions import db
 from portal.models import Answer, Application, ApplicationRevision, Call, Organisation, Person
-from portal.platform.auth import actor_of
+from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 from portal.programmes.service import answers, applications
 from portal.programmes.service.answers import AnswersClash, Given

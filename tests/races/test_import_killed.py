@@ -13,7 +13,8 @@ from portal.members.imports import apply, batches, service
 from portal.members.imports import jobs as imports_jobs
 from portal.members.imports.reader import read_table
 from portal.models import AuditEvent, MemberImport, Organisation, Person
-from portal.platform import auth, jobs
+from portal.platform import jobs
+from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 from tests.support.databases import patient_portal
 from tests.support.processes import PROCESSES
@@ -79,7 +80,7 @@ def confirmed(app, person_id):
     table = read_table("\r\n".join(["Bedrift;E-post;Person", *lines]).encode(), "list.csv")
     with app.test_request_context(), transaction():
         now = clock.now()
-        actor = auth.actor_of(db.session.get(Person, person_id), now=now)
+        actor = actor_of(db.session.get(Person, person_id), now=now)
         row = service.upload(table, actor=actor, now=now)
         service.match(row, row.columns, row.defaults, actor=actor, now=now)
         id, round = row.id, row.round

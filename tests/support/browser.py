@@ -18,7 +18,7 @@ from werkzeug.local import LocalProxy
 from portal.core import clock
 from portal.extensions import db
 from portal.models import Person
-from portal.platform import auth
+from portal.platform.auth.sessions import open_session
 from portal.platform.database import transaction
 from tests.support.page_checks import check_page
 
@@ -47,7 +47,7 @@ class Browser:
         self._settle()
         with self.app.test_request_context(), transaction():
             somebody = db.session.get(Person, id)
-            token = auth.open_session(
+            token = open_session(
                 somebody, browser="test", address="127.0.0", now=now or clock.now()
             )
         with self.client.session_transaction() as cookie:

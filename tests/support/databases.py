@@ -17,7 +17,7 @@ from portal.config import Settings
 from portal.extensions import db
 from portal.models import Base
 from portal.platform import database, sqlite
-from portal.site.jobs import keep_statistics
+from portal.site.jobs import update_statistics
 from tests.support.compiled import TEMPLATES, KnownRule
 
 Flask.url_rule_class = KnownRule
@@ -67,7 +67,7 @@ def hurry(app: Flask) -> None:
 def refresh_statistics(app: Flask) -> None:
     """Let the database count its tables, which ours does daily and PostgreSQL by itself."""
     with app.app_context():
-        keep_statistics()
+        update_statistics()
         if db.engine.dialect.name == "postgresql":
             with db.engine.connect() as connection:
                 settling = connection.execution_options(isolation_level="AUTOCOMMIT")

@@ -15,7 +15,7 @@ from portal.events.service import registrations
 from portal.events.service.registrations import Attendee, Booking
 from portal.extensions import db
 from portal.models import Delegate, DelegateHistory, Event, OutgoingMail, Person, Row
-from portal.platform.auth import actor_of
+from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 
 

@@ -3,8 +3,8 @@
 import pytest
 
 from portal.config import Issuer, SettingError
+from portal.config.environment import Environment
 from portal.config.issuers import read_issuers
-from portal.config.reading import Environment
 
 ENTRA = {
     "OIDC_ISSUERS": "entra",

@@ -41,7 +41,7 @@ from portal.models import (
     StaffRole,
 )
 from portal.models.members.people import is_notified
-from portal.platform.auth import in_force
+from portal.platform.auth.roles import in_force
 from portal.platform.cluster import today
 
 Reversal = aliased(AidEntry)

@@ -17,9 +17,9 @@ from portal.models import Actor, AidScheme, Organisation
 from portal.platform import audit, cluster
 from portal.platform.audit import About
 from portal.platform.cluster import today
-from portal.platform.exchange_rates import keep_rate
+from portal.platform.exchange_rates import store_rate
 from portal.platform.language import localized_text, translate
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 FIELDS = ("name_en", "name_nb", "basis_en", "basis_nb", "ceiling", "years", "register_days")
 #: The small aid of which a company is told by that name.
@@ -73,7 +73,7 @@ def edit(
 ) -> None:
     """Change what the law says; what was granted before stays as it was."""
     db.session.refresh(scheme, with_for_update=True)
-    unchanged(scheme, version, theirs={name: getattr(scheme, name) for name in FIELDS})
+    require_version(scheme, version, theirs={name: getattr(scheme, name) for name in FIELDS})
     for name in FIELDS:
         setattr(scheme, name, words[name])
     audit.record(AidAction.SCHEME_EDITED, scheme, actor=actor, now=now)
@@ -100,7 +100,7 @@ def correct_industry(organisation: Organisation, code: str, *, actor: Actor, now
 
 def enter_rate(rate: Decimal, *, source: str, now: datetime) -> None:
     """Keep what one euro costs today, and who says so."""
-    keep_rate("EUR", today(now=now), rate, source=source, now=now)
+    store_rate("EUR", today(now=now), rate, source=source, now=now)
 
 
 def register_rows(found: Iterable[Any]) -> Sequence[Sequence[Any]]:

@@ -34,8 +34,10 @@ from portal.events.queries.tickets import tickets_of
 from portal.events.service.delegates import Substitute
 from portal.models import Delegate, DelegateState, Event
 from portal.platform import language
-from portal.platform.auth import current_actor, request_time
-from portal.web.forms import BlankForm, Form, MarkedText, Prose, ReasonInBothLanguages, Trimmed
+from portal.platform.auth.who import current_actor, request_time
+from portal.web.forms.fields import MarkedText, Prose, Trimmed
+from portal.web.forms.form import BlankForm, Form
+from portal.web.forms.reasons import ReasonInBothLanguages
 
 REASON = Length(max=1000, message=_("Write at most 1,000 characters."))
 

@@ -26,22 +26,12 @@ from portal.events.queries import events as queries
 from portal.events.service.events import EventTerms, Picture, Relocation
 from portal.models import Event, EventState
 from portal.platform import language
-from portal.platform.auth import current_actor, request_time
-from portal.web.forms import (
-    BlankForm,
-    Edited,
-    Form,
-    MarkedText,
-    OneLanguage,
-    PictureField,
-    Prose,
-    ReasonInBothLanguages,
-    Trimmed,
-    WholeField,
-    ZonedField,
-    ZonedForm,
-    zone_choices,
-)
+from portal.platform.auth.who import current_actor, request_time
+from portal.web.forms.fields import MarkedText, OneLanguage, Prose, Trimmed, WholeField
+from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.reasons import ReasonInBothLanguages
+from portal.web.forms.times import ZonedField, ZonedForm, zone_choices
+from portal.web.forms.uploads import PictureField
 
 LINE = Length(max=120, message=_("Write at most 120 characters."))
 SHORT = Length(max=300, message=_("Write at most 300 characters."))

@@ -14,7 +14,7 @@ from portal.events.presentation.tickets import price, room
 from portal.events.queries.tickets import Availability
 from portal.models import TicketType
 from portal.platform import language
-from portal.web.forms import Label, Validator
+from portal.web.forms.fields import Label, Validator
 
 LINE = Length(max=120, message=_("Write at most 120 characters."))
 ADDRESS = Email(_("Write a whole e-mail address, such as name@example.org."), allow_smtputf8=False)

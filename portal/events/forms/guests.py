@@ -14,7 +14,8 @@ from portal.events.queries.tickets import free_tickets
 from portal.events.service.registrations import Attendee
 from portal.models import Event
 from portal.platform import throttle, tokens
-from portal.web.forms import Form, Trimmed
+from portal.web.forms.fields import Trimmed
+from portal.web.forms.form import Form
 
 #: A hall full of people behind one network address can register in an hour.
 FROM_NETWORK, FROM_EVERYBODY = "600 per 1 hour", "1000 per 5 minutes"

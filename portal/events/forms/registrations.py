@@ -38,8 +38,10 @@ from portal.events.queries.tickets import free_tickets, tickets_of
 from portal.events.service.registrations import REGISTERED, Attendee, Booking
 from portal.models import Actor, Event, Standing, TicketType
 from portal.platform import language, throttle, tokens
-from portal.platform.auth import current_actor, request_time
-from portal.web.forms import Form, OrganisationField, Prose, Trimmed
+from portal.platform.auth.who import current_actor, request_time
+from portal.web.forms.fields import Prose, Trimmed
+from portal.web.forms.form import Form
+from portal.web.forms.organisations import OrganisationField
 
 FORMS, TO_ONE = "30 per 1 hour", "10 per 1 hour"
 FIRST_ROWS, MOST_ROWS = 3, 20

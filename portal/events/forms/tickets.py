@@ -14,16 +14,9 @@ from portal.events.queries.tickets import quotas_of
 from portal.events.service.tickets import QuotaTerms, TicketTerms
 from portal.models import AidScheme, Event, TicketType, VatCode
 from portal.platform import language
-from portal.web.forms import (
-    Edited,
-    Form,
-    OneLanguage,
-    Prose,
-    Trimmed,
-    WholeField,
-    WordField,
-    choices,
-)
+from portal.web.forms.fields import OneLanguage, Prose, Trimmed, WholeField
+from portal.web.forms.form import Edited, Form
+from portal.web.forms.words import WordField, choices
 from portal.web.money import Kroner
 
 LINE = Length(max=120, message=_("Write at most 120 characters."))

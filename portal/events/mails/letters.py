@@ -83,12 +83,12 @@ def reader(delegate: Delegate) -> Mapping[str, Any]:
 
 def offer_token(delegate: Delegate) -> str:
     """Return what lets the reader of a letter answer the offer in it."""
-    return tokens.signed(delegate.id, purpose=purpose_of(delegate))
+    return tokens.sign_id(delegate.id, purpose=purpose_of(delegate))
 
 
 def link_token(registration: Delegate | UnconfirmedRegistration) -> str:
     """Return what shows somebody their registration, and lets them withdraw, without an account."""
-    return tokens.signed(registration.id, purpose=link_purpose(registration.email))
+    return tokens.sign_id(registration.id, purpose=link_purpose(registration.email))
 
 
 def own_link(registration: Delegate | UnconfirmedRegistration) -> str:

@@ -13,7 +13,7 @@ from portal.core.wording import N_
 from portal.events import rules
 from portal.models import Event, EventPhase
 from portal.platform import language
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 
 #: What ISO 3166 keeps for other uses than countries.
 NO_COUNTRIES = {"EU", "EZ", "QO", "UN", "XA", "XB", "ZZ"}

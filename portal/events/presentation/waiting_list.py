@@ -11,7 +11,7 @@ from portal.events import rules
 from portal.events.queries.waiting_list import MOST_COUNTED
 from portal.models import Delegate, DelegateOutcome, DelegateState, Event, EventState, Quota
 from portal.platform import language
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 
 #: What each state of a delegate means for the person, and what happens next.
 MEANINGS = {

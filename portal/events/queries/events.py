@@ -24,7 +24,7 @@ from portal.models import (
     StaffRole,
     TicketType,
 )
-from portal.platform.auth import in_force
+from portal.platform.auth.roles import in_force
 from portal.platform.paging import Order, PageOfRows, page
 
 NEXT_FIRST = Order(Event.starts_at, Event.id)

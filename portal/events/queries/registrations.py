@@ -25,8 +25,8 @@ from portal.models import (
     TicketType,
     Viewer,
 )
-from portal.models.members.visibility import shown
-from portal.platform.auth import in_force
+from portal.models.members.visibility import visible_column
+from portal.platform.auth.roles import in_force
 from portal.platform.paging import Order, PageOfRows, page
 
 
@@ -80,8 +80,8 @@ def colleagues(organisation_id: UUID, event: Event, *, now: datetime) -> Sequenc
         select(
             Person.id,
             Person.name,
-            shown(Field.EMAIL, viewer=Viewer.KEEPER).label("email"),
-            func.coalesce(shown(Field.PHONE, viewer=Viewer.KEEPER), "").label("phone"),
+            visible_column(Field.EMAIL, viewer=Viewer.KEEPER).label("email"),
+            func.coalesce(visible_column(Field.PHONE, viewer=Viewer.KEEPER), "").label("phone"),
             Affiliation.title,
         )
         .join(Affiliation, Affiliation.person_id == Person.id)

@@ -34,7 +34,7 @@ from portal.platform import audit, files
 from portal.platform.audit import About
 from portal.platform.files import Upload
 from portal.platform.language import day_of
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 #: What owns the picture of an event, whose policy says who sees it.
 PICTURE_OWNER = Event.__tablename__
@@ -162,7 +162,7 @@ def edit_event(
     lock_event(event.id)
     names = (*terms.columns(), "alternative_en", "alternative_nb")
     theirs = {name: getattr(event, name) for name in names}
-    unchanged(event, version, theirs=theirs)
+    require_version(event, version, theirs=theirs)
     if reason := rules.settled(event, now=now):
         raise Refused(reason)
     check_dates(terms)
@@ -234,7 +234,7 @@ def move_event(
     """Hold an event at another time or place. Registrations stand, and everybody is told."""
     require_staff(actor=actor)
     lock_event(event.id)
-    unchanged(event, version, theirs=asdict(to))
+    require_version(event, version, theirs=asdict(to))
     if event.state is EventState.DRAFT:
         raise Refused(NOT_PUBLISHED)
     if refused := rules.settled(event, now=now):

@@ -29,7 +29,7 @@ from portal.models import (
 )
 from portal.platform import audit
 from portal.platform.audit import About
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 IN_USE = Sentence(N_("People have this ticket, or had it. Take it off sale instead."))
 FIXED = Sentence(N_("People have this ticket, or had it. Make another one for other quotas."))
@@ -90,7 +90,7 @@ def edit_quota(
 ) -> None:
     """Rename a quota or change its size: never below what is held; more goes to those who wait."""
     lock_for_editing(quota.event, actor=actor, now=now)
-    unchanged(quota, version, theirs={name: getattr(quota, name) for name in asdict(terms)})
+    require_version(quota, version, theirs={name: getattr(quota, name) for name in asdict(terms)})
     renamed = (quota.name_en, quota.name_nb) != (terms.name_en, terms.name_nb)
     if renamed:
         quota.name_en, quota.name_nb = terms.name_en, terms.name_nb
@@ -163,7 +163,9 @@ def edit_ticket(
     """Change a ticket. What it takes places from is fixed once somebody has it."""
     event = ticket.event
     lock_for_editing(event, actor=actor, now=now)
-    unchanged(ticket, version, theirs={name: getattr(ticket, name) for name in terms.columns()})
+    require_version(
+        ticket, version, theirs={name: getattr(ticket, name) for name in terms.columns()}
+    )
     check_price(terms)
     require_maximum(terms.max_per_organisation, largest_delegation(event.id, ticket.id))
     quotas = chosen_quotas(event, terms.quota_ids)

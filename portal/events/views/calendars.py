@@ -15,7 +15,7 @@ from portal.platform import calendar, cluster
 from portal.platform.calendar import CalendarEntry
 from portal.platform.language import in_language
 from portal.web.access import current_actor, everyone, request_time, sees, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 MEDIA_TYPE = "text/calendar; charset=utf-8"
 

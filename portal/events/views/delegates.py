@@ -41,7 +41,7 @@ from portal.platform.language import says
 from portal.platform.paging import PageOfRows
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.exports import PhoneNumber, download
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 TOO_MANY = Sentence(
     N_("These are more than %(most)s delegates, too many for one file. Filter the list first."),

@@ -24,7 +24,7 @@ from portal.models import (
 )
 from portal.platform import language
 from portal.web.access import find_actor_if_known, request_time, sees
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 from portal.web.headers import for_one_reader
 
 

@@ -13,7 +13,7 @@ from portal.excellence.assessments.queries import certificates, packs
 from portal.excellence.assessments.queries.desk import waiting_for
 from portal.excellence.assessments.service.assessments import midnight
 from portal.models import Actor, Assessment, AssessmentDocument, AssessmentPack
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 from portal.web import authentication, files, panels
 from portal.web.panels import AdminEntry, Line, Panel
 

@@ -26,24 +26,13 @@ from portal.models import (
     SeatRole,
 )
 from portal.platform import cluster, language
-from portal.platform.auth import current_actor, request_time
+from portal.platform.auth.who import current_actor, request_time
 from portal.platform.newcomers import Invited
-from portal.web.forms import (
-    BlankForm,
-    DayField,
-    Edited,
-    Form,
-    InvitationFields,
-    MarkedText,
-    OneLanguage,
-    OrganisationField,
-    Prose,
-    Trimmed,
-    WholeField,
-    WordField,
-    choices,
-)
-from portal.web.forms.newcomers import ADDRESS
+from portal.web.forms.fields import DayField, MarkedText, OneLanguage, Prose, Trimmed, WholeField
+from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.newcomers import ADDRESS, InvitationFields
+from portal.web.forms.organisations import OrganisationField
+from portal.web.forms.words import WordField, choices
 
 LINE = Length(max=120, message=_("Write at most 120 characters."))
 TEXT = Length(max=20_000, message=_("Write at most 20,000 characters."))

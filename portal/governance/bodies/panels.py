@@ -13,7 +13,7 @@ from portal.governance.bodies.queries import bodies as queries
 from portal.models import Actor, Body, Organisation
 from portal.web import navigation, panels
 from portal.web.navigation import Item
-from portal.web.panels import Panel, ranked
+from portal.web.panels import Panel, sort_panels
 
 
 class AboutBody(Protocol):
@@ -29,7 +29,7 @@ OF_BODY: list[AboutBody] = []
 
 def of_body(body: Body, *, actor: Actor | None, now: datetime) -> Sequence[Panel]:
     """Return what the other subjects have to say of a body."""
-    return ranked(subject(body, actor=actor, now=now) for subject in OF_BODY)
+    return sort_panels(subject(body, actor=actor, now=now) for subject in OF_BODY)
 
 
 def of_organisation(

@@ -10,7 +10,7 @@ from portal.extensions import db
 from portal.models import Resolution
 from portal.platform.language import LANGUAGES
 from portal.search import Document, Source, declare
-from portal.search.texts import joined
+from portal.search.texts import join_texts
 
 
 def init_app() -> None:
@@ -26,7 +26,7 @@ def documents(ids: Sequence[UUID]) -> Iterator[Document]:
                 subject_id=row.id,
                 language=language,
                 title=row.title,
-                text=joined(row.number, row.text, between=": "),
+                text=join_texts(row.number, row.text, between=": "),
                 address=f"/resolutions/{row.id}",
             )
 

@@ -19,7 +19,7 @@ from portal.models import (
 )
 from portal.platform.language import LANGUAGES
 from portal.search import Document, Source, declare
-from portal.search.texts import in_both_languages, joined, plain
+from portal.search.texts import in_both_languages, join_texts, plain
 
 
 def init_app() -> None:
@@ -51,7 +51,7 @@ def with_parts(
                 subject_id=row.id,
                 language=language,
                 title=title,
-                text=joined(*texts, between=" · "),
+                text=join_texts(*texts, between=" · "),
                 address=address,
             )
 

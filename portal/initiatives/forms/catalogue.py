@@ -14,16 +14,9 @@ from portal.initiatives.queries import catalogue as queries
 from portal.initiatives.service.catalogue import ItemTerms
 from portal.models import AidScheme, CatalogueItem, HelpAudience, HelpKind, HelpUnit, VatCode
 from portal.platform.language import says
-from portal.web.forms import (
-    Edited,
-    Form,
-    MarkedText,
-    OneLanguage,
-    Trimmed,
-    WholeField,
-    WordField,
-    choices,
-)
+from portal.web.forms.fields import MarkedText, OneLanguage, Trimmed, WholeField
+from portal.web.forms.form import Edited, Form
+from portal.web.forms.words import WordField, choices
 from portal.web.money import Kroner
 
 TEXT = Length(max=3000, message=_("Write at most 3,000 characters."))

@@ -16,19 +16,11 @@ from portal.initiatives.queries import initiatives as queries
 from portal.initiatives.service.initiatives import Colleague, ContractTerms, InitiativeWords
 from portal.models import Initiative, InitiativeRole, PartnerRole
 from portal.platform import language
-from portal.platform.auth import current_actor, request_time
-from portal.web.forms import (
-    BlankForm,
-    DayField,
-    Edited,
-    Form,
-    MarkedText,
-    OneLanguage,
-    Trimmed,
-    UploadField,
-    WordField,
-    choices,
-)
+from portal.platform.auth.who import current_actor, request_time
+from portal.web.forms.fields import DayField, MarkedText, OneLanguage, Trimmed
+from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.uploads import UploadField
+from portal.web.forms.words import WordField, choices
 
 LINE = Length(max=120, message=_("Write at most 120 characters."))
 SUMMARY = Length(max=300, message=_("Write at most 300 characters."))

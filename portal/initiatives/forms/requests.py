@@ -17,19 +17,12 @@ from portal.initiatives.queries import catalogue
 from portal.initiatives.queries.requests import RequestedHelp
 from portal.models import CatalogueItem, HelpRequest
 from portal.platform import throttle
-from portal.platform.auth import current_actor, request_time
+from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import translate
 from portal.platform.moments import today
-from portal.web.forms import (
-    BlankForm,
-    DayField,
-    Form,
-    NewKey,
-    Prose,
-    WholeField,
-    WordField,
-    choices,
-)
+from portal.web.forms.fields import DayField, NewKey, Prose, WholeField
+from portal.web.forms.form import BlankForm, Form
+from portal.web.forms.words import WordField, choices
 
 TEXT = Length(max=3000, message=_("Write at most 3,000 characters."))
 SOME = NumberRange(1, 1000, message=_("Write a number from 1 to 1,000."))

@@ -20,7 +20,7 @@ from portal.models import (
     VatCode,
 )
 from portal.platform import audit
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 FIELDS = (
     "kind", "name_en", "name_nb", "about_en", "about_nb", "audience", "unit", "price_ore",
@@ -67,7 +67,7 @@ def edit_item(
     item: CatalogueItem, terms: ItemTerms, *, version: int | None, actor: Actor, now: datetime
 ) -> None:
     """Change the terms; what was promised before stays as it was."""
-    unchanged(item, version, theirs={name: getattr(item, name) for name in FIELDS})
+    require_version(item, version, theirs={name: getattr(item, name) for name in FIELDS})
     write(item, terms)
     audit.record(InitiativeAction.ITEM_EDITED, item, actor=actor, now=now)
 

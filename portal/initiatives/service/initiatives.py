@@ -35,12 +35,12 @@ from portal.models import (
     initiative_event,
 )
 from portal.platform import audit, files, mail
-from portal.platform.auth import in_force
+from portal.platform.auth.roles import in_force
 from portal.platform.files import Upload
 from portal.platform.locks import lock
 from portal.platform.moments import today
 from portal.platform.organisations import find_organisation
-from portal.platform.versions import changed, unchanged
+from portal.platform.versions import bump_version, require_version
 
 CONTRACTS = InitiativeContract.__tablename__
 STILL_ASKED = Sentence(
@@ -123,7 +123,7 @@ def edit_initiative(
     now: datetime,
 ) -> None:
     """Change what an initiative says of itself."""
-    unchanged(
+    require_version(
         initiative, version, theirs={name: getattr(initiative, name) for name in asdict(words)}
     )
     for name, text in asdict(words).items():
@@ -235,7 +235,7 @@ def edit_contract(
 ) -> None:
     """Change a contract: a new last day, a new file, or that it may end."""
     kept = ("partner_id", "title", "starts_on", "ends_on", "accepted")
-    unchanged(contract, version, theirs={name: getattr(contract, name) for name in kept})
+    require_version(contract, version, theirs={name: getattr(contract, name) for name in kept})
     write_contract(contract, terms, actor=actor)
     about = audit.About(note=terms.title, internal=True)
     audit.record(
@@ -327,8 +327,8 @@ def choose_stories(
     told = queries.newest_articles(initiative, actor=actor, now=now)
     held = queries.latest_events(initiative, actor=actor)
     kept = {"articles": [row.id for row in told], "events": [row.id for row in held]}
-    unchanged(initiative, version, theirs=kept)
-    changed(initiative)
+    require_version(initiative, version, theirs=kept)
+    bump_version(initiative)
     for table, column, ids in (
         (initiative_article, "article_id", articles),
         (initiative_event, "event_id", events),

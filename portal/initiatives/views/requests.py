@@ -24,7 +24,7 @@ from portal.models import HelpRequest, HelpState
 from portal.platform.language import moment, nameless
 from portal.platform.moments import today
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 def back_to(asked: HelpRequest) -> ResponseReturnValue:

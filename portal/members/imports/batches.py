@@ -31,8 +31,9 @@ from portal.models import (
     Person,
     PersonState,
 )
-from portal.platform import audit, auth
+from portal.platform import audit
 from portal.platform.audit import About
+from portal.platform.auth.who import actor_of
 
 #: So many rows are written at once: a person who saves something meanwhile waits a moment for them.
 BATCH = 20
@@ -50,7 +51,7 @@ def write_batch(list_id: UUID, *, now: datetime) -> bool:
     if row.state is not ImportState.WRITING:
         return False
     person = db.session.get_one(Person, row.confirmed_by_id)
-    actor = auth.actor_of(person, now=now)  # with the rights of now: blocked, with none
+    actor = actor_of(person, now=now)  # with the rights of now: blocked, with none
     if person.state is not PersonState.ACTIVE:
         actor = replace(actor, staff=frozenset())
     waiting = next_rows(row)

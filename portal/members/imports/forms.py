@@ -35,7 +35,10 @@ from portal.members.organisations.forms.organisations import countries
 from portal.members.organisations.forms.people import EXPLAINED
 from portal.models import AffiliationRole, MemberImport, OrganisationKind, SizeClass
 from portal.platform.language import NAMES, says, translate
-from portal.web.forms import DayField, Edited, Form, Trimmed, UploadField, WholeField, choices
+from portal.web.forms.fields import DayField, Trimmed, WholeField
+from portal.web.forms.form import Edited, Form
+from portal.web.forms.uploads import UploadField
+from portal.web.forms.words import choices
 
 #: What the sizes of a column may mean, by what has to be asked.
 SIZES = {

@@ -10,8 +10,9 @@ from portal.members.accounts.service.accounts import one_time
 from portal.members.imports import mails, queries
 from portal.members.imports.audit_actions import ImportAction
 from portal.models import Actor, Person, TokenPurpose
-from portal.platform import audit, auth, jobs, mail
+from portal.platform import audit, jobs, mail
 from portal.platform.audit import About
+from portal.platform.auth.who import actor_of
 
 INVITE = "members.invite_people"
 #: So many letters are written at once.
@@ -33,7 +34,7 @@ def enqueue_inviting(actor_id: UUID) -> None:
 
 def invite_batch(actor_id: UUID, *, now: datetime) -> bool:
     """Invite the next people, in the unit of whoever calls. Return whether there may be more."""
-    actor = auth.actor_of(db.session.get_one(Person, actor_id), now=now)
+    actor = actor_of(db.session.get_one(Person, actor_id), now=now)
     if not policy.membership_staff(actor):
         return False
     found = queries.select_uninvited().order_by(Person.id).limit(BATCH)

@@ -36,7 +36,7 @@ from portal.models import (
     StaffRole,
 )
 from portal.platform import audit, jobs, mail
-from portal.platform.agreeing import still_counts
+from portal.platform.approvals import still_counts
 from portal.platform.audit import About
 from portal.platform.database import transaction
 from portal.platform.spreadsheets import LOOKED_AT, MOST_COLUMNS, Rows, Table

@@ -17,10 +17,10 @@ from portal.members.imports.workflow import BEFORE_WRITING
 from portal.members.memberships.queries.two_person_rule import requires_two
 from portal.models import ImportState, MemberImport
 from portal.platform import mail
-from portal.platform.agreeing import still_counts
+from portal.platform.approvals import still_counts
 from portal.web import exports
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 WORKING = (ImportState.CHECKING, ImportState.WRITING)
 

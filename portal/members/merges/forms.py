@@ -16,8 +16,8 @@ from portal.members.accounts.queries.email_owners import holder
 from portal.members.merges import queries
 from portal.members.merges.organisations import have_own_numbers
 from portal.models import Organisation, Person
-from portal.platform.auth import current_actor
-from portal.web.forms import BlankForm, Form
+from portal.platform.auth.who import current_actor
+from portal.web.forms.form import BlankForm, Form
 
 
 class MergeForm(Form):

@@ -34,7 +34,7 @@ from portal.models import (
     Succession,
     article_organisation,
 )
-from portal.models.members.joining import OPEN_JOINING
+from portal.models.members.applications import OPEN_JOINING
 from portal.platform import mail
 from portal.platform.organisations import people_to_notify
 

@@ -27,7 +27,8 @@ from portal.models import (
 )
 from portal.models.members.privacy import PrivacyState
 from portal.models.members.visibility import DEFAULTS, narrower
-from portal.platform import auth, mail, personal_data, signals
+from portal.platform import mail, personal_data, signals
+from portal.platform.auth.sessions import end_sessions
 
 UNDER_WAY = Sentence(
     N_("A request about personal data is under way for one of the two. Finish it first.")
@@ -80,7 +81,7 @@ def end_grants(lost: Person, *, actor: Actor, now: datetime) -> None:
 
 def end_ways_in(lost: Person, *, now: datetime) -> None:
     """End every session of the account that goes, and free its other addresses and its places."""
-    auth.end_sessions(lost.id, now=now, reason=roles.REASON)
+    end_sessions(lost.id, now=now, reason=roles.REASON)
     others = delete(EmailAddress).where(EmailAddress.person_id == lost.id)
     db.session.execute(others.where(EmailAddress.is_primary.is_(False)))
     held = update(Delegate).where(Delegate.person_id == lost.id, Delegate.state.in_(ACTIVE_STATES))

@@ -23,7 +23,7 @@ from portal.core.vocabulary import Word
 from portal.core.wording import N_
 from portal.extensions import db
 from portal.models import Base
-from portal.models.members.merging import Mergeable
+from portal.models.members.merges import Mergeable
 
 
 class ReferenceRule(Word):

@@ -13,7 +13,7 @@ from portal.members.organisations.service import affiliations
 from portal.members.organisations.service.successions import COVERS
 from portal.members.organisations.workflow import REQUEST
 from portal.models import Actor, Affiliation, JoinRequest, Person, RequestState
-from portal.models.members.merging import Mergeable
+from portal.models.members.merges import Mergeable
 from portal.platform import mail
 
 #: Why a role ended, as its row keeps it.

@@ -18,9 +18,9 @@ from portal.members.merges.queries import waiting_for
 from portal.members.merges.reference_rules import count_references
 from portal.members.merges.workflow import MERGE
 from portal.models import Actor, Affiliation, MergeRecord, Organisation, Person
-from portal.models.members.merging import Mergeable
+from portal.models.members.merges import Mergeable
 from portal.platform import audit
-from portal.platform.agreeing import still_counts
+from portal.platform.approvals import still_counts
 from portal.platform.audit import About
 
 SAME = Sentence(N_("This is the same one. Choose the other."))

@@ -19,7 +19,7 @@ from portal.members.organisations.queries import organisations
 from portal.models import MergeRecord, Organisation, Person
 from portal.platform import audit
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.get("/admin/merges")

@@ -34,9 +34,10 @@ from portal.models import (
     PrivacyState,
 )
 from portal.models.base import Moment
-from portal.platform import audit, auth, jobs, mail, personal_data, signals
-from portal.platform.agreeing import still_counts
+from portal.platform import audit, jobs, mail, personal_data, signals
+from portal.platform.approvals import still_counts
 from portal.platform.audit import About
+from portal.platform.auth.sessions import end_sessions
 from portal.platform.personal_data import DataSubject
 
 FORGET = "members.forget_words"
@@ -92,7 +93,7 @@ def wipe(person: Person, *, actor: Actor, now: datetime) -> None:
     for place in requests.live_places(person.id):
         affiliations.end_affiliation(place, actor=actor, now=now)
     signals.send(signals.ACCOUNT_ENDED, person, now=now)
-    auth.end_sessions(person.id, now=now, reason="erased")
+    end_sessions(person.id, now=now, reason="erased")
     data_exports.forget_all(person.id)
     make_nameless(person, actor=actor, now=now)
     empty_audit(whose, now=now)

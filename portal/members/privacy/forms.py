@@ -14,8 +14,10 @@ from portal.members.accounts.forms.texts import TextsField
 from portal.members.privacy.retention.rules import RULES
 from portal.models import PrivacyKind
 from portal.platform import language
-from portal.platform.auth import request_time
-from portal.web.forms import BlankForm, DayField, Form, WordField, choices
+from portal.platform.auth.who import request_time
+from portal.web.forms.fields import DayField
+from portal.web.forms.form import BlankForm, Form
+from portal.web.forms.words import WordField, choices
 
 #: What people ask for themselves, in their own words.
 OWN = {

@@ -91,10 +91,12 @@ class BodyMeeting(Row):
         """
         if actor.works_on(StaffRole.MEMBERSHIP):
             return select(cls)
-        return select(cls).where(cls.body_id.in_(actor.body_ids) | cls.id.in_(unapproved(actor)))
+        return select(cls).where(
+            cls.body_id.in_(actor.body_ids) | cls.id.in_(select_unapproved(actor))
+        )
 
 
-def unapproved(actor: Actor) -> Select[UUID]:
+def select_unapproved(actor: Actor) -> Select[UUID]:
     """Select the meetings at which somebody was, and whose minutes are not approved yet."""
     return (
         select(MeetingAttendance.meeting_id)
@@ -291,7 +293,9 @@ class Resolution(Row):
         inside: ColumnElement[bool] = true()
         if not actor.works_on(StaffRole.MEMBERSHIP):
             carried_out = select(FollowUp.resolution_id).where(FollowUp.owner_id == actor.id)
-            in_minutes = select(AgendaItem.id).where(AgendaItem.meeting_id.in_(unapproved(actor)))
+            in_minutes = select(AgendaItem.id).where(
+                AgendaItem.meeting_id.in_(select_unapproved(actor))
+            )
             inside = or_(
                 cls.body_id.in_(actor.body_ids),
                 cls.id.in_(carried_out),

@@ -89,7 +89,7 @@ class EmailAddress(Row):
 
 
 @event.listens_for(Person, "after_insert")
-def keep_first(_mapper: Mapper[Person], connection: Connection, person: Person) -> None:
+def insert_first_address(_mapper: Mapper[Person], connection: Connection, person: Person) -> None:
     """Let everybody have the address that they begin with."""
     connection.execute(
         insert(EmailAddress).values(
@@ -108,7 +108,7 @@ def keep_first(_mapper: Mapper[Person], connection: Connection, person: Person) 
 
 
 @event.listens_for(Person, "after_update")
-def keep_primary(_mapper: Mapper[Person], connection: Connection, person: Person) -> None:
+def sync_primary_address(_mapper: Mapper[Person], connection: Connection, person: Person) -> None:
     """Let the primary address follow the person."""
     kept: Any = inspect(person).attrs
     if not (kept.email.history.has_changes() or kept.verified_at.history.has_changes()):

@@ -112,12 +112,12 @@ def lets(field: Field, *, viewer: Viewer) -> ColumnElement[bool]:
     return case((chosen.is_(None), by_default), else_=chosen.in_(sorted(let)))
 
 
-def seen(field: Field, chosen: Reach | None, *, viewer: Viewer) -> bool:
+def may_see_detail(field: Field, chosen: Reach | None, *, viewer: Viewer) -> bool:
     """Tell the same of one person whose choice is known."""
     return (chosen or DEFAULTS[field]) in LETS[viewer][field]
 
 
-def shown(field: Field, *, viewer: Viewer) -> ColumnElement[Any]:
+def visible_column(field: Field, *, viewer: Viewer) -> ColumnElement[Any]:
     """Return a detail as a column: nothing where this viewer may not see it."""
     return case((lets(field, viewer=viewer), COLUMNS[field]), else_=null())
 

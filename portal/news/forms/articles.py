@@ -12,17 +12,11 @@ from portal.news import rules
 from portal.news.queries import articles as queries
 from portal.news.service.articles import Text, text_values
 from portal.platform import language, throttle
-from portal.platform.auth import current_actor
+from portal.platform.auth.who import current_actor
 from portal.platform.language import NAMES, say
-from portal.web.forms import (
-    Edited,
-    Form,
-    MarkedText,
-    PictureField,
-    Prose,
-    Trimmed,
-    earlier_version,
-)
+from portal.web.forms.fields import MarkedText, Prose, Trimmed
+from portal.web.forms.form import Edited, Form, earlier_version
+from portal.web.forms.uploads import PictureField
 
 MARKS = _(
     "An empty line begins a paragraph, ## a heading, - a list; **strong**, and [words](address)"

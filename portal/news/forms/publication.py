@@ -15,19 +15,11 @@ from portal.news.forms.articles import LANGUAGES
 from portal.news.queries import articles as queries
 from portal.news.service.articles import Details
 from portal.platform import language
-from portal.platform.auth import request_time
-from portal.web.forms import (
-    BlankForm,
-    Edited,
-    EditedVersion,
-    Form,
-    Prose,
-    Trimmed,
-    WordField,
-    ZonedField,
-    ZonedForm,
-    choices,
-)
+from portal.platform.auth.who import request_time
+from portal.web.forms.fields import Prose, Trimmed
+from portal.web.forms.form import BlankForm, Edited, EditedVersion, Form
+from portal.web.forms.times import ZonedField, ZonedForm
+from portal.web.forms.words import WordField, choices
 
 MOST_RELATED = 25
 

@@ -13,7 +13,8 @@ from portal.models import Tag
 from portal.news.queries import tags as queries
 from portal.news.service.tags import Labels
 from portal.platform import language
-from portal.web.forms import Edited, Form, Trimmed
+from portal.web.forms.fields import Trimmed
+from portal.web.forms.form import Edited, Form
 
 SHORT = Length(max=60, message=_("Write at most 60 characters."))
 

@@ -11,7 +11,7 @@ from portal.news.presentation.feeds import Feed, FeedEntry, absolute, stamp
 from portal.news.queries import stories as queries
 from portal.news.queries.stories import ALL, Subject
 from portal.platform import cluster
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 from portal.web.markdown import render
 
 

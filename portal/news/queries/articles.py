@@ -29,7 +29,8 @@ from portal.models import (
 )
 from portal.models.members.membership import counts_now
 from portal.models.members.people import is_notified
-from portal.platform.auth import in_force, request_time
+from portal.platform.auth.roles import in_force
+from portal.platform.auth.who import request_time
 from portal.platform.moments import moments
 from portal.platform.paging import Order, PageOfRows, page
 

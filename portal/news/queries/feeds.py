@@ -8,7 +8,7 @@ from portal.core.errors import Missing, present
 from portal.extensions import db
 from portal.models import Actor, NewsFeed, Person, PersonState
 from portal.platform import tokens
-from portal.platform.auth import actor_of
+from portal.platform.auth.who import actor_of
 
 
 def own_feed(*, actor: Actor) -> NewsFeed | None:

@@ -26,7 +26,7 @@ from portal.models import (
 )
 from portal.models.members.membership import shown_to_all
 from portal.news import policy, rules
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 from portal.platform.moments import moments
 from portal.platform.paging import Order, PageOfRows, page
 

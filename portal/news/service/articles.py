@@ -28,7 +28,7 @@ from portal.news.queries import articles as queries
 from portal.platform import audit, files
 from portal.platform.audit import About
 from portal.platform.files import Upload
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 #: What owns a picture: the version that brought it.
 PICTURES = ArticleRevision.__tablename__
@@ -135,7 +135,7 @@ def edit_text(
     article: Article, text: Text, *, version: int | None, actor: Actor, now: datetime
 ) -> ArticleRevision:
     """Write a new version. Readers of a live article keep the old one until it is published."""
-    unchanged(article, version, theirs=text_values(queries.newest_version(article)))
+    require_version(article, version, theirs=text_values(queries.newest_version(article)))
     if reason := rules.closed(article):
         raise Refused(reason)
     newest = queries.newest_version(article)
@@ -165,7 +165,7 @@ def edit_details(
     article: Article, details: Details, *, version: int | None, actor: Actor, now: datetime
 ) -> None:
     """Change what is said around an article; of a live one, readers see it at once."""
-    unchanged(article, version, theirs=detail_values(article))
+    require_version(article, version, theirs=detail_values(article))
     if reason := rules.closed(article):
         raise Refused(reason)
     was_public = rules.is_public(article, now=now)

@@ -12,7 +12,7 @@ from portal.news.service.articles import Details, Text, create_article, text_val
 from portal.news.workflow import ARTICLE
 from portal.platform import audit, mail
 from portal.platform.audit import About
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 
 def propose(
@@ -52,7 +52,7 @@ def edit_proposal(
     article: Article, text: Text, *, version: int | None, actor: Actor, now: datetime
 ) -> None:
     """Change what was proposed, until an editor has answered."""
-    unchanged(article, version, theirs=text_values(queries.newest_version(article)))
+    require_version(article, version, theirs=text_values(queries.newest_version(article)))
     if not policy.speaks_for(actor, article):
         raise NotAllowed
     require_unanswered(article)

@@ -13,7 +13,7 @@ from portal.news.service.articles import note_change, remember_address
 from portal.news.workflow import ARTICLE
 from portal.platform import audit, mail
 from portal.platform.audit import About
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 WRITTEN_MEANWHILE = Sentence(
     N_("Somebody wrote another version meanwhile. Go back and read it before you publish it.")
@@ -134,7 +134,7 @@ def archive(article: Article, *, version: int | None = None, actor: Actor, now: 
     was_public, waits = rules.is_public(article, now=now), rules.proposer_waits(article, now=now)
     step = ARTICLE.make("archive", article, actor=actor, now=now)
     if version is not None:  # somebody may have published it since
-        unchanged(article, version, theirs={})
+        require_version(article, version, theirs={})
     article.edited_at = now
     note_change(article, was_public=was_public, now=now)
     audit.record(NewsAction.ARCHIVED, article, actor=actor, now=now, about=About(step=step))

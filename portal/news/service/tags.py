@@ -27,7 +27,7 @@ from portal.news.audit_actions import NewsAction
 from portal.news.queries import tags as queries
 from portal.platform import audit, jobs
 from portal.platform.audit import About
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 #: The job that lets the search find what has a tag by its new name.
 FOUND_ANEW = "news.tag_renamed"
@@ -61,7 +61,7 @@ def rename_tag(
     """Call a tag otherwise. Its address stays, so that links and feeds do."""
     require_editor(actor=actor)
     theirs = {"label_en": tag.label_en, "label_nb": tag.label_nb}
-    unchanged(tag, version, theirs=theirs)
+    require_version(tag, version, theirs=theirs)
     require_new_name(labels, but=tag.id)
     tag.label_en, tag.label_nb = labels.label_en, labels.label_nb
     note_change(tag, now=now)

@@ -18,7 +18,7 @@ from portal.news.views.blueprint import bp
 from portal.news.views.stories import EVERYTHING
 from portal.platform import throttle
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 KINDS = "<any(rss,atom,json):kind>"
 

@@ -49,11 +49,11 @@ def open_session(
     db.session.add(session)
     if not half:
         factor = FactorKind.PASSKEY if way is SignInWay.PASSKEY else None
-        make_whole(session, person, factor=factor, now=now)
+        complete_session(session, person, factor=factor, now=now)
     return token
 
 
-def make_whole(
+def complete_session(
     session: LoginSession, person: Person, *, factor: FactorKind | None, now: datetime
 ) -> None:
     """Let a session count: all that its person has to show was shown."""
@@ -64,7 +64,7 @@ def make_whole(
     person.last_signed_in_at = now
 
 
-def rotated(session: LoginSession) -> str:
+def rotate_token(session: LoginSession) -> str:
     """Give a session another token, when somebody proved more than before; the old one dies."""
     token = tokens.fresh()
     session.token_hash = tokens.digest(token)
@@ -91,14 +91,14 @@ def half_session(*, now: datetime) -> LoginSession | None:
     return db.session.scalar(waiting)
 
 
-def keep_in_browser(token: str) -> None:
+def store_in_browser(token: str) -> None:
     """Give the browser its token, and nothing of what it had before."""
     session.clear()
     login_user(SessionToken(token))
     forget_rights()
 
 
-def keep_half(token: str) -> None:
+def store_half_session(token: str) -> None:
     """Give the browser the token of a session that waits for the second factor."""
     logout_user()
     session.clear()

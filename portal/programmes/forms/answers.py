@@ -26,7 +26,7 @@ from portal.programmes.queries.answers import (
 from portal.programmes.rules import answer_values
 from portal.programmes.rules import answers as rules
 from portal.programmes.service.answers import Given
-from portal.web.forms import EditedVersion, Form
+from portal.web.forms.form import EditedVersion, Form
 
 
 def name_of(key: str) -> str:

@@ -8,9 +8,11 @@ from wtforms import BooleanField, HiddenField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, Length
 
-from portal.platform.auth import current_actor
+from portal.platform.auth.who import current_actor
 from portal.programmes.queries.answers import Questionnaire
-from portal.web.forms import BlankForm, Form, OrganisationField, Prose
+from portal.web.forms.fields import Prose
+from portal.web.forms.form import BlankForm, Form
+from portal.web.forms.organisations import OrganisationField
 
 
 class BeginForm(Form):

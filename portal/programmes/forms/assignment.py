@@ -9,7 +9,8 @@ from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
 from portal.programmes.forms.programmes import as_id
 from portal.programmes.queries import reviews as queries
-from portal.web.forms import BlankForm, Form, Prose, WholeField
+from portal.web.forms.fields import Prose, WholeField
+from portal.web.forms.form import BlankForm, Form
 
 
 class ShareOutForm(BlankForm):

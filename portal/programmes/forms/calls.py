@@ -10,7 +10,7 @@ from wtforms.validators import DataRequired, InputRequired, Length, NumberRange,
 
 from portal.models import Call, Cohort, Measure
 from portal.platform import language
-from portal.platform.auth import current_actor
+from portal.platform.auth.who import current_actor
 from portal.programmes.forms.programmes import (
     LINE,
     MARKS,
@@ -22,21 +22,11 @@ from portal.programmes.forms.programmes import (
 )
 from portal.programmes.queries import calls as queries
 from portal.programmes.service.calls import CallTerms, Limits
-from portal.web.forms import (
-    DayField,
-    Edited,
-    Form,
-    MarkedText,
-    OneLanguage,
-    Prose,
-    ReasonInBothLanguages,
-    Trimmed,
-    WholeField,
-    WordField,
-    ZonedField,
-    ZonedForm,
-    choices,
-)
+from portal.web.forms.fields import DayField, MarkedText, OneLanguage, Prose, Trimmed, WholeField
+from portal.web.forms.form import Edited, Form
+from portal.web.forms.reasons import ReasonInBothLanguages
+from portal.web.forms.times import ZonedField, ZonedForm
+from portal.web.forms.words import WordField, choices
 
 BOUND = NumberRange(min=0, max=10**12, message=_("Write a whole number that is not below 0."))
 TITLE = OneLanguage(_("Write a title, in English or in Norwegian."))

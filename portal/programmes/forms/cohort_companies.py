@@ -11,23 +11,15 @@ from wtforms.validators import DataRequired, InputRequired, Length, NumberRange,
 from portal.core.wording import Bilingual
 from portal.models import Cohort, Programme
 from portal.platform import language
-from portal.platform.auth import current_actor, request_time
+from portal.platform.auth.who import current_actor, request_time
 from portal.programmes.forms.programmes import as_id
 from portal.programmes.queries import cohort_companies as queries
 from portal.programmes.queries import milestone_templates as template_queries
 from portal.programmes.queries.cohort_companies import CompanyFilter
 from portal.programmes.service.milestone_templates import TemplateWords
-from portal.web.forms import (
-    DayField,
-    Edited,
-    Form,
-    MarkedText,
-    NewKey,
-    Prose,
-    TickField,
-    Trimmed,
-    WholeField,
-)
+from portal.web.forms.fields import DayField, MarkedText, NewKey, Prose, Trimmed, WholeField
+from portal.web.forms.form import Edited, Form
+from portal.web.forms.ticks import TickField
 
 LINE = Length(max=160, message=_("Write at most 160 characters."))
 TEXT = Length(max=5000, message=_("Write at most 5,000 characters."))

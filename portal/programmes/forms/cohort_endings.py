@@ -13,7 +13,9 @@ from wtforms.validators import DataRequired, InputRequired, Length
 from portal.models import ParticipationState
 from portal.programmes.queries.cohort_endings import CohortEnding
 from portal.programmes.service.cohort_endings import Settlement
-from portal.web.forms import BlankForm, Prose, ReasonInBothLanguages
+from portal.web.forms.fields import Prose
+from portal.web.forms.form import BlankForm
+from portal.web.forms.reasons import ReasonInBothLanguages
 
 SHORT = Length(max=1000, message=_("Write at most 1,000 characters."))
 UNDERSTOOD = _("Write a sentence that all of them will understand.")

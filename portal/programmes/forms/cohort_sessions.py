@@ -12,16 +12,10 @@ from portal.programmes.forms.lengths_of_time import MinutesField
 from portal.programmes.forms.programmes import as_id
 from portal.programmes.queries import cohort_sessions as queries
 from portal.programmes.service.cohort_sessions import SessionWords
-from portal.web.forms import (
-    Edited,
-    EditedVersion,
-    Form,
-    MarkedText,
-    NewKey,
-    TickField,
-    Trimmed,
-    ZonedField,
-)
+from portal.web.forms.fields import MarkedText, NewKey, Trimmed
+from portal.web.forms.form import Edited, EditedVersion, Form
+from portal.web.forms.ticks import TickField
+from portal.web.forms.times import ZonedField
 
 LINE = Length(max=160, message=_("Write at most 160 characters."))
 

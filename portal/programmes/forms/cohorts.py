@@ -10,7 +10,7 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, Length, Optional
 
 from portal.models import Milestone, Participation, Person
-from portal.platform.auth import current_actor, request_time
+from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import localized_text
 from portal.programmes.forms.applications import ForOrganisationForm
 from portal.programmes.queries.cohorts import is_untouched
@@ -18,16 +18,10 @@ from portal.programmes.queries.milestones import given_with
 from portal.programmes.queries.organisations import people_of
 from portal.programmes.queries.programmes import programmes
 from portal.programmes.service.milestones import MilestoneWords
-from portal.web.forms import (
-    BlankForm,
-    DayField,
-    Edited,
-    Form,
-    OrganisationField,
-    Prose,
-    ReasonInBothLanguages,
-    Trimmed,
-)
+from portal.web.forms.fields import DayField, Prose, Trimmed
+from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.organisations import OrganisationField
+from portal.web.forms.reasons import ReasonInBothLanguages
 
 SHORT = Length(max=1000, message=_("Write at most 1,000 characters."))
 TEXT = Length(max=4000, message=_("Write at most 4,000 characters."))

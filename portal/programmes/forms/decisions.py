@@ -16,17 +16,10 @@ from portal.programmes.queries.decisions import ApprovedDecisions, Checklist, Ch
 from portal.programmes.rules import decisions as rules
 from portal.programmes.service import decisions as service
 from portal.programmes.service.decisions import Check, DecisionWords
-from portal.web.forms import (
-    BlankForm,
-    EditedVersion,
-    Form,
-    Prose,
-    ReasonInBothLanguages,
-    Trimmed,
-    WholeField,
-    WordField,
-    choices,
-)
+from portal.web.forms.fields import Prose, Trimmed, WholeField
+from portal.web.forms.form import BlankForm, EditedVersion, Form
+from portal.web.forms.reasons import ReasonInBothLanguages
+from portal.web.forms.words import WordField, choices
 
 NOTE = Length(max=300, message=_("Write at most 300 characters."))
 TEXT = Length(max=4000, message=_("Write at most 4,000 characters."))

@@ -7,7 +7,9 @@ from wtforms.validators import DataRequired, InputRequired, Length
 
 from portal.models import Application, Call
 from portal.programmes.forms.applications import ForOrganisationForm
-from portal.web.forms import Prose, ReasonInBothLanguages, ZonedField, ZonedForm
+from portal.web.forms.fields import Prose
+from portal.web.forms.reasons import ReasonInBothLanguages
+from portal.web.forms.times import ZonedField, ZonedForm
 
 
 class ExtensionForm(ReasonInBothLanguages, ZonedForm):

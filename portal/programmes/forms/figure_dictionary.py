@@ -25,7 +25,9 @@ from portal.programmes.service.figure_dictionary import (
     field_name,
     field_values,
 )
-from portal.web.forms import Edited, Form, OneLanguage, Trimmed, WordField, choices
+from portal.web.forms.fields import OneLanguage, Trimmed
+from portal.web.forms.form import Edited, Form
+from portal.web.forms.words import WordField, choices
 
 NAME = OneLanguage(_("Write a name, in English or in Norwegian."))
 LINE = Length(max=120, message=_("Write at most 120 characters."))

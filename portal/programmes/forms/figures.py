@@ -20,7 +20,9 @@ from portal.programmes.queries.figure_sheets import AskedFigure, FigureSheet
 from portal.programmes.rules.answers import NOT_A_NUMBER, NOT_AN_AMOUNT
 from portal.programmes.rules.figure_values import guess_meant, is_counted_whole, read_figure
 from portal.programmes.service.figure_answers import GivenAnswer, GivenFigure
-from portal.web.forms import BlankForm, EditedVersion, Form, Prose, Trimmed, WordField, choices
+from portal.web.forms.fields import Prose, Trimmed
+from portal.web.forms.form import BlankForm, EditedVersion, Form
+from portal.web.forms.words import WordField, choices
 
 SINCE = N_("Since %(day)s.")
 LAST_TIME = N_("%(value)s on %(day)s.")

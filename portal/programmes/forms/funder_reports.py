@@ -11,9 +11,10 @@ from portal.aid.forms import Sum
 from portal.core.wording import N_, Sentence
 from portal.models import Programme
 from portal.platform import language
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
-from portal.web.forms import BlankForm, DayField, Edited, Form, NewKey, Prose, Trimmed, WholeField
+from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed, WholeField
+from portal.web.forms.form import BlankForm, Edited, Form
 
 TITLE = [
     InputRequired(_("Write what it is.")),

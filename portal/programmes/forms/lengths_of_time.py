@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from decimal import Decimal
 
 from portal.core.amounts import read_number
-from portal.web.forms import WholeField
+from portal.web.forms.fields import WholeField
 
 WITH_UNIT = re.compile(
     r"(?P<number>.*?\d)\s*(?:(?P<minutes>min(?:utes?|utt(?:er)?)?\.?)|(?:t|timer?|h|hours?)\.?)",

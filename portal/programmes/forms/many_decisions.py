@@ -13,7 +13,7 @@ from wtforms.validators import InputRequired, ValidationError
 
 from portal.core.wording import Sentence, list_names
 from portal.models import CallStage, Outcome
-from portal.platform.auth import current_actor
+from portal.platform.auth.who import current_actor
 from portal.platform.language import say
 from portal.programmes.forms.decisions import TEXT
 from portal.programmes.forms.programmes import as_id
@@ -26,7 +26,11 @@ from portal.programmes.rules.decisions import unknown_gap, without_feedback
 from portal.programmes.rules.scores import Cut
 from portal.programmes.rules.stages import next_stage
 from portal.programmes.service.decisions import DecisionWords
-from portal.web.forms import Form, Prose, ReasonInBothLanguages, TickField, WordField, choices
+from portal.web.forms.fields import Prose
+from portal.web.forms.form import Form
+from portal.web.forms.reasons import ReasonInBothLanguages
+from portal.web.forms.ticks import TickField
+from portal.web.forms.words import WordField, choices
 
 #: Of a list that is not cut, nobody is above a line.
 NO_CUT = Cut(above=frozenset(), tied=frozenset())

@@ -10,7 +10,7 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, Length, NumberRange, Optional, ValidationError
 
 from portal.models import MentorSession, Participation, SessionSide, SessionWord
-from portal.platform.auth import current_actor, request_time
+from portal.platform.auth.who import current_actor, request_time
 from portal.platform.cluster import today
 from portal.platform.language import localized_text
 from portal.programmes import policy
@@ -26,16 +26,9 @@ from portal.programmes.rules.mentor_sessions import (
 )
 from portal.programmes.service.mentor_reports import Notes
 from portal.programmes.service.mentor_sessions import Appointment
-from portal.web.forms import (
-    BlankForm,
-    ClockField,
-    DayField,
-    Edited,
-    Form,
-    Prose,
-    Trimmed,
-    ZonedField,
-)
+from portal.web.forms.fields import DayField, Prose, Trimmed
+from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.times import ClockField, ZonedField
 
 LINE = Length(max=300, message=_("Write at most 300 characters."))
 TEXT = Length(max=4000, message=_("Write at most 4,000 characters."))

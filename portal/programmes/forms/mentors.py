@@ -13,7 +13,7 @@ from wtforms.widgets import CheckboxInput, ListWidget
 from portal.core.alphabet import name_key
 from portal.models import Mentor, Mentoring, Participation, Service
 from portal.platform import language
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 from portal.programmes.forms.lengths_of_time import HoursField
 from portal.programmes.forms.programmes import as_id
 from portal.programmes.queries.mentor_matches import candidates
@@ -21,7 +21,9 @@ from portal.programmes.queries.reviews import trades
 from portal.programmes.rules.mentors import Candidate, propose
 from portal.programmes.service.mentorings import Terms
 from portal.programmes.service.mentors import Absence, Profile, profile_values
-from portal.web.forms import DayField, Edited, Form, Prose, Trimmed, WordField, choices
+from portal.web.forms.fields import DayField, Prose, Trimmed
+from portal.web.forms.form import Edited, Form
+from portal.web.forms.words import WordField, choices
 
 TEXT = Length(max=2000, message=_("Write at most 2,000 characters."))
 

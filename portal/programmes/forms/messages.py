@@ -9,10 +9,11 @@ from wtforms import BooleanField, HiddenField
 from wtforms.validators import InputRequired, Length
 
 from portal.platform import throttle
-from portal.platform.auth import current_actor
+from portal.platform.auth.who import current_actor
 from portal.programmes.queries.messages import Conversation
 from portal.programmes.rules.messages import LONGEST
-from portal.web.forms import BlankForm, Prose
+from portal.web.forms.fields import Prose
+from portal.web.forms.form import BlankForm
 
 #: What one person writes to others; each message may go to a dozen people.
 MOST = "30 per 1 hour"

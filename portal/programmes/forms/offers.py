@@ -8,11 +8,13 @@ from wtforms.validators import DataRequired, InputRequired, Length
 
 from portal.aid.forms import declaration
 from portal.models import Application, Offer, Participation
-from portal.platform.auth import current_actor
+from portal.platform.auth.who import current_actor
 from portal.platform.language import say
 from portal.programmes.queries.offers import next_on_waiting_list
 from portal.programmes.rules import offers as rules
-from portal.web.forms import BlankForm, Form, Prose, ReasonInBothLanguages, Trimmed
+from portal.web.forms.fields import Prose, Trimmed
+from portal.web.forms.form import BlankForm, Form
+from portal.web.forms.reasons import ReasonInBothLanguages
 
 SHORT = Length(max=1000, message=_("Write at most 1,000 characters."))
 

@@ -9,22 +9,12 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
 from portal.models import Cohort, ProgrammeKind
-from portal.platform.auth import current_actor, request_time
+from portal.platform.auth.who import current_actor, request_time
 from portal.programmes.queries import programmes as queries
 from portal.programmes.service.programmes import RETENTION_MONTHS, CohortTerms, ProgrammeWords
-from portal.web.forms import (
-    DayField,
-    Edited,
-    EditedVersion,
-    Form,
-    MarkedText,
-    OneLanguage,
-    Prose,
-    Trimmed,
-    WholeField,
-    WordField,
-    choices,
-)
+from portal.web.forms.fields import DayField, MarkedText, OneLanguage, Prose, Trimmed, WholeField
+from portal.web.forms.form import Edited, EditedVersion, Form
+from portal.web.forms.words import WordField, choices
 
 LINE = Length(max=120, message=_("Write at most 120 characters."))
 SUMMARY = Length(max=400, message=_("Write at most 400 characters."))

@@ -20,7 +20,7 @@ from portal.platform import language
 from portal.platform.language import says
 from portal.programmes.rules import answer_values
 from portal.programmes.rules.answers import MOST_ROWS
-from portal.web.forms import UploadField
+from portal.web.forms.uploads import UploadField
 
 #: From so many options on, one is chosen from a list that opens.
 MANY = 8

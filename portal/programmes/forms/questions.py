@@ -15,16 +15,9 @@ from portal.programmes.queries.questions import NewQuestion, earlier_questions
 from portal.programmes.rules.company_facts import facts_for
 from portal.programmes.rules.conditions import Condition, codes_of
 from portal.programmes.service.questions import Asked, condition_of
-from portal.web.forms import (
-    Edited,
-    Form,
-    OneLanguage,
-    Prose,
-    Trimmed,
-    WholeField,
-    WordField,
-    choices,
-)
+from portal.web.forms.fields import OneLanguage, Prose, Trimmed, WholeField
+from portal.web.forms.form import Edited, Form
+from portal.web.forms.words import WordField, choices
 
 HELP = Length(max=600, message=_("Write at most 600 characters."))
 LABEL = Length(max=300, message=_("Write at most 300 characters."))

@@ -11,7 +11,9 @@ from wtforms.widgets import CheckboxInput, ListWidget
 from portal.models import Application
 from portal.platform.language import says
 from portal.programmes.queries.answers import sections_of
-from portal.web.forms import Prose, ReasonInBothLanguages, ZonedField, ZonedForm
+from portal.web.forms.fields import Prose
+from portal.web.forms.reasons import ReasonInBothLanguages
+from portal.web.forms.times import ZonedField, ZonedForm
 
 
 class ReopenForm(ReasonInBothLanguages, ZonedForm):

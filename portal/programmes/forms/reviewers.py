@@ -15,7 +15,10 @@ from portal.programmes.forms.decisions import TEXT
 from portal.programmes.forms.programmes import as_id
 from portal.programmes.queries import reviews as queries
 from portal.programmes.rules.answer_values import is_email
-from portal.web.forms import Form, InvitationFields, Prose, TickField
+from portal.web.forms.fields import Prose
+from portal.web.forms.form import Form
+from portal.web.forms.newcomers import InvitationFields
+from portal.web.forms.ticks import TickField
 
 LONGEST_NAME = 120
 

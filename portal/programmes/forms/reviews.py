@@ -30,15 +30,9 @@ from portal.programmes.queries.reviews import ties_named, trades
 from portal.programmes.service.conflicts import Tie
 from portal.programmes.service.reviewers import Commitment
 from portal.programmes.service.reviews import Opinion, ScoreGiven, find_missing
-from portal.web.forms import (
-    BlankForm,
-    Edited,
-    Form,
-    Prose,
-    Trimmed,
-    WholeField,
-    choices,
-)
+from portal.web.forms.fields import Prose, Trimmed, WholeField
+from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.words import choices
 
 TEXT = Length(max=4000, message=_("Write at most 4,000 characters."))
 LINE = Length(max=300, message=_("Write at most 300 characters."))

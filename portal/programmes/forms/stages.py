@@ -10,17 +10,10 @@ from portal.models import CallStage, CommentRule, StageKind
 from portal.programmes.forms.programmes import LINE, NAME
 from portal.programmes.service.rubric import CriterionWords
 from portal.programmes.service.stages import StagePlan
-from portal.web.forms import (
-    DayField,
-    Edited,
-    Form,
-    OneLanguage,
-    Trimmed,
-    WholeField,
-    WordField,
-    ZonedField,
-    choices,
-)
+from portal.web.forms.fields import DayField, OneLanguage, Trimmed, WholeField
+from portal.web.forms.form import Edited, Form
+from portal.web.forms.times import ZonedField
+from portal.web.forms.words import WordField, choices
 
 WORDS = Length(max=300, message=_("Write at most 300 characters."))
 

@@ -11,7 +11,9 @@ from portal.models import Programme, StartRule
 from portal.platform import language
 from portal.programmes.queries.start_requirements import StartItem
 from portal.programmes.service.start_requirements import WHY, RequirementWords
-from portal.web.forms import Edited, Form, NewKey, Prose, Trimmed, WordField, choices
+from portal.web.forms.fields import NewKey, Prose, Trimmed
+from portal.web.forms.form import Edited, Form
+from portal.web.forms.words import WordField, choices
 
 LINE = Length(max=160, message=_("Write at most 160 characters."))
 

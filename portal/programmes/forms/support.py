@@ -22,7 +22,9 @@ from portal.programmes.forms.offers import AcceptForm
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.support import PlaceUse, UnusedAid
 from portal.programmes.rules.support import SupportKind, SupportLine, support_lines
-from portal.web.forms import EditedVersion, Form, NewKey, Trimmed, WholeField, choices
+from portal.web.forms.fields import NewKey, Trimmed, WholeField
+from portal.web.forms.form import EditedVersion, Form
+from portal.web.forms.words import choices
 from portal.web.money import Kroner
 
 #: So many things a place can bring; nobody has named more.

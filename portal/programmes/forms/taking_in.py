@@ -14,7 +14,8 @@ from portal.programmes.queries import calls as call_queries
 from portal.programmes.queries import taking_in as queries
 from portal.programmes.service.taking_in import CheckedApplication
 from portal.web.access import current_actor, request_time
-from portal.web.forms import Form, TickField
+from portal.web.forms.form import Form
+from portal.web.forms.ticks import TickField
 
 
 def read_application(text: str) -> tuple[UUID, int, int]:

@@ -18,7 +18,8 @@ from portal.models import (
     Person,
     PersonState,
 )
-from portal.programmes.queries.organisations import BINDING, affiliated
+from portal.platform.organisations import select_affiliated
+from portal.programmes.queries.organisations import BINDING
 
 MOST_CONTACTS, MOST_EARLIER = 10, 5
 
@@ -36,7 +37,7 @@ def applicant_of(application: Application, *, actor: Actor, now: datetime) -> Ap
     """Return who applies: one statement, whose rows are few people times few applications."""
     concerned = or_(Affiliation.role.in_(BINDING), Person.id == application.lead_id)
     contacts = (
-        affiliated(application.organisation_id, now=now)
+        select_affiliated(application.organisation_id, now=now)
         .where(concerned, Person.state == PersonState.ACTIVE)
         .with_only_columns(
             Person.id.label("person_id"), Person.name, Person.phone, Person.email, Affiliation.role

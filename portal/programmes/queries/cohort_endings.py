@@ -34,7 +34,7 @@ from portal.models import (
 )
 from portal.models import Row as Model
 from portal.models.base import is_one_of
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 from portal.programmes.audit_actions import CohortAction, MentorAction, ProgrammeAction
 from portal.programmes.queries import programmes
 from portal.programmes.queries.cohort_sessions import open_sessions

@@ -40,7 +40,7 @@ from portal.models import (
 )
 from portal.models.base import is_one_of
 from portal.platform import cluster, tokens
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.queries.organisations import people_of
 from portal.programmes.rules import figure_times as times
@@ -127,7 +127,7 @@ def link_purposes(request: FigureRequest) -> Iterator[str]:
 def link_token(request: FigureRequest, *, to_colleague: bool = False) -> str:
     """Return what lets its reader answer a request: its own people, or the last colleague."""
     purpose = list(link_purposes(request))[-1 if to_colleague else 0]
-    return tokens.signed(request.id, purpose=purpose)
+    return tokens.sign_id(request.id, purpose=purpose)
 
 
 def request_by_link(token: str, *, actor: Actor | None) -> FigureRequest:

@@ -24,7 +24,7 @@ from portal.models import (
     Person,
     SessionState,
 )
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 from portal.programmes.rules.cohorts import PRESENT
 
 #: So many fit on a page; nobody has more in a few weeks.

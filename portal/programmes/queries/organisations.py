@@ -11,9 +11,6 @@ from portal.platform.organisations import (
     BINDING as BINDING,
 )
 from portal.platform.organisations import (
-    affiliated as affiliated,
-)
-from portal.platform.organisations import (
     find_organisation as find_organisation,
 )
 from portal.platform.organisations import (

@@ -23,7 +23,7 @@ from portal.models import (
     StaffGrant,
     StaffRole,
 )
-from portal.platform.auth import in_force
+from portal.platform.auth.roles import in_force
 
 
 def programme(id: UUID, *, actor: Actor) -> Programme:

@@ -22,7 +22,7 @@ from portal.models import (
 )
 from portal.platform import audit, mail
 from portal.platform.audit import About
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 from portal.programmes.audit_actions import ApplicationAction, ProgrammeAction
 from portal.programmes.mails import calls as letters
 from portal.programmes.queries import calls as queries
@@ -96,7 +96,7 @@ def make_call(
 
 def edit_call(call: Call, terms: CallTerms, *, version: int, actor: Actor, now: datetime) -> None:
     """Change what a call says. An announced deadline only ever moves later, while it lasts."""
-    unchanged(call, version, theirs={name: getattr(call, name) for name in asdict(terms)})
+    require_version(call, version, theirs={name: getattr(call, name) for name in asdict(terms)})
     if reason := rules.settled(call):
         raise Refused(reason)
     require_order(terms)
@@ -173,7 +173,7 @@ def edit_criterion(
 ) -> None:
     """Reword a term: first in English, then in Norwegian. Without limits, those stay."""
     theirs = {"text_en": criterion.text_en, "text_nb": criterion.text_nb}
-    unchanged(criterion, version, theirs=theirs)
+    require_version(criterion, version, theirs=theirs)
     require_draft(criterion.call)
     criterion.text_en, criterion.text_nb = texts
     if limits is not None:

@@ -12,7 +12,7 @@ from portal.models import Actor, Attendance, Cohort, CohortSession, CohortState
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import CohortAction
 from portal.programmes.mails import cohort_sessions as letters
@@ -88,7 +88,7 @@ def edit(
     """Change a session to come. Companies hear of it, but not of another text alone."""
     require_coming(session, actor=actor, now=now)
     before = {name: getattr(session, name) for name in asdict(words)}
-    unchanged(session, version, theirs=before)
+    require_version(session, version, theirs=before)
     if words.starts_at <= now:
         raise Mistake("starts_at", TOO_EARLY)
     if words.starts_at != session.starts_at:
@@ -134,7 +134,7 @@ def save_attendance(
     companies = queries.companies_then(session)
     ticked = [id for id, _name, was_there in companies if was_there]
     if version is not None and {*ticked} != {*came}:
-        unchanged(session, version, theirs={"came": ticked})
+        require_version(session, version, theirs={"came": ticked})
     kept = queries.attendances(session)
     for id, _name, _came in companies:
         if id in kept:

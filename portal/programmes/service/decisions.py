@@ -18,9 +18,9 @@ from portal.models import (
     Outcome,
 )
 from portal.platform import audit, language, mail
-from portal.platform.agreeing import still_counts
+from portal.platform.approvals import still_counts
 from portal.platform.audit import About
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.mails import decisions as letters
@@ -196,7 +196,7 @@ def require_unchanged(decision: ApplicationDecision, version: int | None) -> Non
     if reason := rules.already_approved(decision):
         raise Refused(reason)
     if version is not None:
-        unchanged(decision, version, theirs=decision_values(decision))
+        require_version(decision, version, theirs=decision_values(decision))
 
 
 def decision_values(decision: ApplicationDecision) -> dict[str, object]:

@@ -65,7 +65,7 @@ def copy_file(application: str, *, key: str, file: str, sent_at: str) -> None:
         if stored is None:
             return
         db.session.expunge(stored)
-    upload = files.copied(stored)
+    upload = files.copy_file(stored)
     with transaction():
         draft = db.session.get_one(Application, UUID(application))
         lock(draft)

@@ -23,7 +23,7 @@ from portal.models import (
     Participation,
 )
 from portal.platform.cluster import today
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.mails import figures as letters
 from portal.programmes.queries import figure_requests as queries
@@ -73,7 +73,7 @@ def answer(request: FigureRequest, given: GivenAnswer, *, now: datetime) -> None
     lock(request)
     if is_repeated(request, given) and request.state is FigureRequestState.ANSWERED:
         return
-    unchanged(request, given.version, theirs=current_values(request))
+    require_version(request, given.version, theirs=current_values(request))
     FIGURES.make("answer", request, actor=PORTAL, now=now)
     was_over = request.fate in OVER
     save_values(request, given, actor=PORTAL, now=now)
@@ -86,7 +86,7 @@ def answer(request: FigureRequest, given: GivenAnswer, *, now: datetime) -> None
 def enter(request: FigureRequest, given: GivenAnswer, *, actor: Actor, now: datetime) -> None:
     """Put down what staff learned elsewhere, with where they know it from."""
     lock(request)
-    unchanged(request, given.version, theirs=current_values(request))
+    require_version(request, given.version, theirs=current_values(request))
     with db.session.no_autoflush:  # the row is whole again only when all is written
         FIGURES.make("enter", request, actor=actor, now=now)
         was_over = request.fate in OVER

@@ -22,7 +22,7 @@ from portal.models import (
     Programme,
 )
 from portal.platform import audit
-from portal.platform.versions import changed, unchanged
+from portal.platform.versions import bump_version, require_version
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.queries import figures as queries
 from portal.programmes.service.locks import lock
@@ -127,7 +127,7 @@ def edit_figure(
 ) -> None:
     """Change what a figure is called. What its values mean stays once there are any."""
     kept = {name: getattr(figure, name) for name in asdict(words)}
-    unchanged(figure, version, theirs=kept)
+    require_version(figure, version, theirs=kept)
     require_new_names(words, but=figure)
     for name in ("unit", "period", "total"):
         if kept[name] is not getattr(words, name) and queries.has_values(figure):
@@ -163,8 +163,8 @@ def plan_figures(
     if not {figure.id for figure in offered} >= plan.keys():
         raise Refused(NO_SUCH)
     kept = {row.figure_id: row for row in queries.planned_figures(programme)}
-    unchanged(programme, version, theirs=field_values(offered, kept))
-    changed(programme)
+    require_version(programme, version, theirs=field_values(offered, kept))
+    bump_version(programme)
     for position, (figure_id, wanted) in enumerate(plan.items(), start=1):
         row = kept.get(figure_id)
         if wanted.is_empty:

@@ -20,7 +20,7 @@ from portal.models import (
 )
 from portal.platform import audit, jobs
 from portal.platform.cluster import today
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import ProgrammeAction
 from portal.programmes.queries import funder_reports as queries
@@ -195,7 +195,7 @@ def edit_budget_line(
     """Put a line of the budget right: its `title`, `year` and `amount`."""
     if not policy.runs(actor, line.programme):
         raise NotAllowed
-    unchanged(line, version, theirs={name: getattr(line, name) for name in words})
+    require_version(line, version, theirs={name: getattr(line, name) for name in words})
     for name, value in words.items():
         setattr(line, name, value)
     audit.record(ProgrammeAction.BUDGET_EDITED, line.programme, actor=actor, now=now)

@@ -12,7 +12,7 @@ from portal.extensions import db
 from portal.models import Actor, Mentor, Mentoring, MentorSession, Participation, SessionState
 from portal.platform import audit, language, mail
 from portal.platform.audit import About
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import MentorAction
 from portal.programmes.mails import mentor_sessions as letters
@@ -201,7 +201,7 @@ def move(
     ):
         raise Refused(GONE_BY)
     fields = ("starts_at", "minutes", "place")
-    unchanged(session, version, theirs={name: getattr(session, name) for name in fields})
+    require_version(session, version, theirs={name: getattr(session, name) for name in fields})
     with db.session.no_autoflush:  # the time is not kept before it is known to be free
         session.starts_at, session.minutes, session.place = (
             when.starts_at, when.minutes, when.place,

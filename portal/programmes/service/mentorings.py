@@ -11,7 +11,7 @@ from portal.models import Actor, Mentor, Mentoring, Participation
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import MentorAction
 from portal.programmes.mails import mentors as letters
@@ -96,7 +96,7 @@ def change(
     require(policy.runs_mentoring(actor, mentoring))
     lock(mentoring.mentor)
     lock(mentoring)
-    unchanged(mentoring, version, theirs={"goal": mentoring.goal, "hours": mentoring.hours})
+    require_version(mentoring, version, theirs={"goal": mentoring.goal, "hours": mentoring.hours})
     if mentoring.ended_on is not None:
         raise Refused(OVER)
     if terms.hours > mentoring.hours:

@@ -15,7 +15,7 @@ from portal.platform import audit, mail, newcomers
 from portal.platform.audit import About
 from portal.platform.cluster import today
 from portal.platform.newcomers import Invited, find_or_make
-from portal.platform.versions import changed, unchanged
+from portal.platform.versions import bump_version, require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import MentorAction
 from portal.programmes.mails import mentors as letters
@@ -97,9 +97,9 @@ def edit(
     """Change what a mentor offers."""
     require(policy.keeps_hours(actor, mentor))
     require_present(mentor)
-    unchanged(mentor, version, theirs=profile_values(mentor))
+    require_version(mentor, version, theirs=profile_values(mentor))
     write(mentor, profile)
-    changed(mentor)
+    bump_version(mentor)
     record(MentorAction.EDITED, mentor, actor=actor, now=now)
 
 

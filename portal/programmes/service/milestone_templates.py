@@ -11,7 +11,7 @@ from portal.extensions import db
 from portal.models import Actor, Cohort, MilestoneTemplate, Programme
 from portal.platform import audit, mail
 from portal.platform.cluster import today
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import ProgrammeAction
 from portal.programmes.mails import cohorts as letters
@@ -60,7 +60,9 @@ def edit_template(
     now: datetime,
 ) -> None:
     """Reword a milestone of a programme. Companies that have it already keep theirs."""
-    unchanged(template, version, theirs={name: getattr(template, name) for name in asdict(words)})
+    require_version(
+        template, version, theirs={name: getattr(template, name) for name in asdict(words)}
+    )
     require_new_title(template.programme_id, words.title, but=template)
     for name, value in asdict(words).items():
         setattr(template, name, value)

@@ -21,7 +21,7 @@ from portal.models import (
 from portal.platform import audit, language, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import CohortAction
 from portal.programmes.mails import cohorts as letters
@@ -102,7 +102,7 @@ def edit(
         raise NotAllowed
     lock(milestone)
     theirs = {name: getattr(milestone, name) for name in asdict(words)}
-    unchanged(milestone, version, theirs=theirs | {"owner_id": str(milestone.owner_id or "")})
+    require_version(milestone, version, theirs=theirs | {"owner_id": str(milestone.owner_id or "")})
     participation = milestone.participation
     if reason := cohort_rules.gone(participation) or cohort_rules.not_editable(milestone):
         raise Refused(reason)

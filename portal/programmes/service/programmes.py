@@ -22,7 +22,7 @@ from portal.models import (
 )
 from portal.platform import audit, mail
 from portal.platform.audit import About
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 from portal.programmes import places
 from portal.programmes.audit_actions import ProgrammeAction
 from portal.programmes.mails import cohorts as letters
@@ -87,7 +87,7 @@ def edit_programme(
     programme: Programme, words: ProgrammeWords, *, version: int, actor: Actor, now: datetime
 ) -> None:
     """Put other words in the place of a programme's."""
-    unchanged(programme, version, theirs=field_values(programme, words))
+    require_version(programme, version, theirs=field_values(programme, words))
     assign(programme, words)
     audit.record(ProgrammeAction.PROGRAMME_EDITED, programme, actor=actor, now=now)
 
@@ -122,7 +122,7 @@ def edit_cohort(
     cohort: Cohort, terms: CohortTerms, *, version: int, actor: Actor, now: datetime
 ) -> None:
     """Change a cohort's terms; there are never fewer places than are held."""
-    unchanged(cohort, version, theirs=field_values(cohort, terms))
+    require_version(cohort, version, theirs=field_values(cohort, terms))
     if cohort.state in {CohortState.COMPLETED, CohortState.CANCELLED}:
         raise Refused(OVER)
     require_order(terms)

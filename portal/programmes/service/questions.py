@@ -22,7 +22,7 @@ from portal.models import (
 )
 from portal.platform import audit, mail
 from portal.platform.audit import About
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 from portal.programmes.audit_actions import ProgrammeAction
 from portal.programmes.mails import calls as letters
 from portal.programmes.queries import questions as queries
@@ -89,7 +89,7 @@ def edit_section(
 ) -> None:
     """Rename a page of questions: first in English, then in Norwegian."""
     theirs = {"title_en": section.title_en, "title_nb": section.title_nb}
-    unchanged(section, version, theirs=theirs)
+    require_version(section, version, theirs=theirs)
     require_draft(section.form)
     section.title_en, section.title_nb = titles
     record_change(
@@ -145,7 +145,7 @@ def edit_question(
     question: Question, asked: Asked, *, version: int, actor: Actor, now: datetime
 ) -> None:
     """Reword a question. Its key and the kind of its answer stay as they are."""
-    unchanged(question, version, theirs=field_values(question))
+    require_version(question, version, theirs=field_values(question))
     require_draft(question.section.form)
     reword(question, asked)
     form, deed = question.section.form, ProgrammeAction.QUESTION_EDITED

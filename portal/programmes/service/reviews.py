@@ -21,7 +21,7 @@ from portal.models import (
 )
 from portal.platform import audit
 from portal.platform.audit import About
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import ReviewAction
 from portal.programmes.queries import reviews as queries
@@ -90,7 +90,7 @@ def fill_in(
     """Keep what a reviewer thinks so far, and hand it in when it is finished."""
     require(policy.reviews(actor, review))
     lock(review)
-    unchanged(review, version, theirs={"note": review.note, "feedback": review.feedback})
+    require_version(review, version, theirs={"note": review.note, "feedback": review.feedback})
     if reason := rules.closed(review):
         raise Refused(reason)
     finished = finished or review.state is ReviewState.SUBMITTED

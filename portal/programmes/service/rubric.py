@@ -6,7 +6,7 @@ from datetime import datetime
 from portal.core.errors import Refused
 from portal.extensions import db
 from portal.models import Actor, CallStage, CommentRule, RubricCriterion
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 from portal.programmes.queries import stages as queries
 from portal.programmes.rules import stages as rules
 from portal.programmes.service import positions
@@ -53,7 +53,7 @@ def edit_criterion(
 ) -> None:
     """Reword a criterion; how much it counts stays once reviews were handed in."""
     theirs = {name: getattr(criterion, name) for name in asdict(words)}
-    unchanged(criterion, version, theirs=theirs)
+    require_version(criterion, version, theirs=theirs)
     if words.weight != criterion.weight or words.required != criterion.required:
         require_unscored(criterion.stage)
     for name, value in asdict(words).items():

@@ -14,7 +14,7 @@ from portal.models import (
 )
 from portal.platform import audit
 from portal.platform.audit import About
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 from portal.programmes.audit_actions import ProgrammeAction
 from portal.programmes.queries import stages as queries
 from portal.programmes.rules import stages as rules
@@ -59,7 +59,7 @@ def edit_stage(
     stage: CallStage, plan: StagePlan, *, version: int, actor: Actor, now: datetime
 ) -> None:
     """Change what happens in a stage."""
-    unchanged(stage, version, theirs={name: getattr(stage, name) for name in asdict(plan)})
+    require_version(stage, version, theirs={name: getattr(stage, name) for name in asdict(plan)})
     require_planned(stage.call)
     require_sensible(plan)
     if plan.blind != stage.blind and queries.has_reviews(stage):

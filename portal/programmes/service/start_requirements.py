@@ -20,7 +20,7 @@ from portal.models import (
 from portal.platform import audit
 from portal.platform.audit import About
 from portal.platform.language import translate_sentence
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import CohortAction, ProgrammeAction
 from portal.programmes.queries import start_requirements as queries
@@ -75,7 +75,7 @@ def edit_requirement(
     """Change what companies owe at the start, or its words."""
     programme = programme_of(requirement, actor=actor)
     theirs = {name: getattr(requirement, name) for name in asdict(words)}
-    unchanged(requirement, version, theirs=theirs)
+    require_version(requirement, version, theirs=theirs)
     others = [each for each in queries.requirements(programme.id) if each is not requirement]
     require_sense(words, [each.rule for each in others])
     for name, value in asdict(words).items():

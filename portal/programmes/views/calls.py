@@ -31,7 +31,7 @@ from portal.programmes.service import calls as service
 from portal.programmes.views.blueprint import bp
 from portal.programmes.workflow import CALL
 from portal.web.access import allows, current_actor, request_time
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.route("/manage/cohorts/<uuid:id>/calls/new", methods=["GET", "POST"])

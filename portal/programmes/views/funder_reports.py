@@ -21,7 +21,7 @@ from portal.programmes.service import funder_reports as service
 from portal.programmes.views.blueprint import bp
 from portal.web.access import allows, current_actor, request_time
 from portal.web.exports import download
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.route("/manage/programmes/<uuid:id>/reports", methods=["GET", "POST"])

@@ -19,7 +19,7 @@ from portal.programmes.queries import mentors as queries
 from portal.programmes.queries.desk import own_participations
 from portal.programmes.service import mentors as service
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
-from portal.web.forms import InvitationForm
+from portal.web.forms.newcomers import InvitationForm
 
 bp = Blueprint("mentors", __name__, url_prefix="/mentors")
 

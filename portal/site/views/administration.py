@@ -60,7 +60,7 @@ def retry(job: Job) -> ResponseReturnValue:
 
 
 @bp.post("/admin/jobs/retry")
-@allows(policy.keeper, on=queries.cluster)
+@allows(policy.edits_cluster, on=queries.cluster)
 def retry_all(cluster: Cluster) -> ResponseReturnValue:
     """Have all failed work tried again, and all e-mail that waits sent now."""
     service.retry_all(cluster, actor=current_actor(), now=request_time())

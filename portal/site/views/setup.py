@@ -6,7 +6,8 @@ from flask_babel import gettext as _
 
 from portal.core.errors import Refused
 from portal.models import Cluster
-from portal.platform import auth, cluster
+from portal.platform import cluster
+from portal.platform.auth.sessions import open_session, store_in_browser
 from portal.site import policy, queries, service
 from portal.site.forms import ClusterForm, SetUpForm
 from portal.site.views.blueprint import bp
@@ -27,8 +28,8 @@ def setup(form: SetUpForm) -> ResponseReturnValue:
     details, code = form.details(), form.code.data or ""
     person = service.set_up(code, details, administrator=administrator, now=now, logo=logo)
     browser = request.user_agent.string
-    token = auth.open_session(person, browser=browser, address="", now=now)
-    auth.keep_in_browser(token)
+    token = open_session(person, browser=browser, address="", now=now)
+    store_in_browser(token)
     flash(_("The portal is open. This is your desk."), "good")
     return redirect(url_for("site.desk"))
 
@@ -40,7 +41,7 @@ def show_empty(_error: NotSetUp) -> ResponseReturnValue:
 
 
 @bp.route("/admin/cluster", methods=["GET", "POST"])
-@allows(policy.keeper, on=queries.cluster, form=ClusterForm)
+@allows(policy.edits_cluster, on=queries.cluster, form=ClusterForm)
 def edit_cluster(subject: Cluster, form: ClusterForm) -> ResponseReturnValue:
     """Change what the cluster says of itself."""
     if not form.accepted:

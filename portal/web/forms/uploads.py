@@ -12,7 +12,7 @@ from wtforms.validators import StopValidation
 from portal.core.errors import Mistake, Refused, Unavailable
 from portal.core.wording import N_, Sentence
 from portal.platform import files, throttle
-from portal.platform.auth import find_actor
+from portal.platform.auth.who import find_actor
 from portal.platform.language import translate_sentence
 from portal.web.forms.form import Form
 
@@ -26,7 +26,7 @@ NOT_STORED = Sentence(
 class UploadField(FileField):  # type: ignore[misc]  # WTForms has no type hints
     """A file; after validation `upload` holds it checked and, if a picture, written anew."""
 
-    check = staticmethod(files.checked)
+    check = staticmethod(files.check_upload)
     accept = files.ACCEPTED
     upload: files.Upload | None = None
 

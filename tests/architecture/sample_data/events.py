@@ -48,7 +48,7 @@ def make(everybody: dict[str, Any], own: dict[str, Any]) -> dict[str, Any]:
         ),
     }  # fmt: skip
     offered = made["delegate_offered"]
-    made["offer_secret"] = tokens.signed(offered.id, purpose=purpose_of(offered))
+    made["offer_secret"] = tokens.sign_id(offered.id, purpose=purpose_of(offered))
     closes = fair.registration_closes_at.strftime("%Y-%m-%dT%H:%M")
     return (
         made

@@ -45,7 +45,7 @@ class Visitor:
 
 def make() -> dict[str, Any]:
     """Make a person of each kind that has an account; `members` gives them their places."""
-    hashed = passwords.hashed(PASSWORD)
+    hashed = passwords.hash_password(PASSWORD)
     everybody: dict[str, Any] = {}
     for kind in KINDS[1:]:
         more = {"verified_at": None} if kind == "unverified" else {}

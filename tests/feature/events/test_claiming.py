@@ -65,7 +65,7 @@ def test_a_letter_that_resets_a_password_proves_the_address_too(
     browser, app, make, session, place, work
 ):
     with app.app_context():
-        kept = passwords.hashed(PASSWORD)
+        kept = passwords.hash_password(PASSWORD)
     ingrid = make.Person(email="ingrid@example.org", verified_at=None, password_hash=kept)
     browser.sign_in(ingrid)
     browser.get("events.delegate", id=place.id, expect=404)

@@ -10,7 +10,7 @@ from portal.excellence.assessments.queries import assessments as queries
 from portal.excellence.assessments.queries import certificates, packs
 from portal.extensions import db
 from portal.models import Assessment, AssessmentState, StoredFile
-from portal.platform.auth import actor_of
+from portal.platform.auth.who import actor_of
 from portal.web.files import OWNERS
 from tests.support.demo_portal import NOW
 

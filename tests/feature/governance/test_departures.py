@@ -12,7 +12,7 @@ from portal.governance.bodies import jobs
 from portal.members.merges import service as merges
 from portal.members.privacy import erasure, inactive_accounts
 from portal.models import PORTAL, BodySeat, OutgoingMail, Person, RequestState
-from portal.platform import auth
+from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 from tests.factories.base import days
 from tests.factories.members import today
@@ -34,7 +34,7 @@ def test_a_merge_hands_no_seat_on(session, make, app):
     request = make.SeatRequest(person=seat.person)
     staff = [make.staff("membership"), make.staff("membership")]
     session.commit()
-    one, two = (auth.actor_of(db.session.get_one(Person, p.id), now=days(0)) for p in staff)
+    one, two = (actor_of(db.session.get_one(Person, p.id), now=days(0)) for p in staff)
     with transaction():
         pair = [db.session.get_one(Person, id) for id in (other.id, seat.person_id)]
         row = merges.propose(*pair, "Twice.", actor=one, now=days(0))

@@ -5,7 +5,7 @@ from sqlalchemy import select
 
 from portal.extensions import db
 from portal.models import AffiliationRole, Body, Cluster, GovernanceAudience, Person
-from portal.platform import auth
+from portal.platform.auth.who import actor_of
 from tests.factories.base import days
 
 
@@ -16,7 +16,7 @@ def inside(app):
 
 
 def actor_at(person, *, now):
-    return auth.actor_of(db.session.get_one(Person, person.id), now=now)
+    return actor_of(db.session.get_one(Person, person.id), now=now)
 
 
 def sees(person, body, *, now):

@@ -14,7 +14,7 @@ from portal.governance.bodies.service import seats
 from portal.governance.bodies.service.seats import SeatTerms
 from portal.members.organisations.service import affiliations
 from portal.models import Affiliation, AffiliationRole, Body, BodySeat, Organisation, Person
-from portal.platform import auth
+from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 from portal.platform.newcomers import Invited
 
@@ -61,7 +61,7 @@ class Story:
     @property
     def by(self):
         staff = self.row(Person, "staff", 0)
-        return {"actor": auth.actor_of(staff, now=self.now), "now": self.now}
+        return {"actor": actor_of(staff, now=self.now), "now": self.now}
 
     def belong(self, n, m):
         person, firm = self.row(Person, "people", n), self.row(Organisation, "firms", m)
@@ -110,7 +110,7 @@ class Story:
                     assert (seat.person_id, seat.body_id) not in held
                     held.add((seat.person_id, seat.body_id))
             for id in self.world["people"]:
-                actor = auth.actor_of(db.session.get_one(Person, id), now=self.now)
+                actor = actor_of(db.session.get_one(Person, id), now=self.now)
                 assert {(id, body) for body in actor.body_ids} == {p for p in held if p[0] == id}
 
 

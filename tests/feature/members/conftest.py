@@ -32,7 +32,7 @@ def holder(app, make):
 
     def made(**answers):
         with app.app_context():
-            password_hash = passwords.hashed(answers.pop("password", PASSWORD))
+            password_hash = passwords.hash_password(answers.pop("password", PASSWORD))
         return make.Person(password_hash=password_hash, **answers)
 
     return made

@@ -93,8 +93,8 @@ def test_a_weak_password_is_refused_with_the_reason(browser, subtests):
 
 def heard_hashes(monkeypatch):
     hashed = []
-    real = passwords.hashed
-    monkeypatch.setattr(passwords, "hashed", lambda text: hashed.append(1) or real(text))
+    real = passwords.hash_password
+    monkeypatch.setattr(passwords, "hash_password", lambda text: hashed.append(1) or real(text))
     return hashed
 
 

@@ -21,7 +21,7 @@ from portal.models import (
     StaffGrant,
     StaffRole,
 )
-from portal.platform import auth
+from portal.platform.auth.who import rights
 from portal.platform.database import transaction
 
 START = datetime(2026, 1, 1, tzinfo=UTC)
@@ -50,7 +50,7 @@ def test_whatever_is_granted_and_ended_the_past_can_be_read_back(app, make, sess
             past.append((now, dict(expected)))
         for now, then in past:
             for who, role in then.items():
-                standings, _staff = auth.rights(people[who], now=now)
+                standings, _staff = rights(people[who], now=now)
                 assert [s.role for s in standings] == ([role] if role else [])
 
 

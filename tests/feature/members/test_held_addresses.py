@@ -9,7 +9,8 @@ from portal.members.accounts.service import staff_roles
 from portal.members.imports.records import load_records
 from portal.members.imports.values import Values
 from portal.models import EmailAddress, Person
-from portal.platform import auth, signals
+from portal.platform import signals
+from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 
 SECOND = "kari@firma.example"
@@ -30,7 +31,7 @@ def test_staff_who_add_somebody_find_them_by_any_address(app, session, make, kar
     by = make.staff("membership")
     session.commit()
     with app.test_request_context(), transaction():
-        actor = auth.actor_of(db.session.get(Person, by.id), now=clock.now())
+        actor = actor_of(db.session.get(Person, by.id), now=clock.now())
         found = staff_roles.find_or_add("Kari", SECOND, language="en", actor=actor, now=clock.now())
         assert found.id == kari.id
     session.rollback()

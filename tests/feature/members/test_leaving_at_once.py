@@ -7,7 +7,7 @@ from portal.core import clock
 from portal.extensions import db
 from portal.members.organisations.service import affiliations
 from portal.models import Affiliation, Invitation, Job, LoginSession, Milestone, Participation
-from portal.platform import auth
+from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 
 
@@ -47,7 +47,7 @@ def test_all_of_it_ends_with_the_role_or_none_of_it(app, parting):
     with app.app_context():
         with transaction(writing=False):
             assert had() == ALL
-            actor = auth.actor_of(boss, now=clock.now())
+            actor = actor_of(boss, now=clock.now())
         with pytest.raises(ValueError, match="the deed failed"), transaction():
             end(role_id, actor)
             assert had() == NOTHING, "nothing waits for a worker"

@@ -31,7 +31,7 @@ from portal.models import (
     Succession,
     SuccessionState,
 )
-from portal.platform import auth
+from portal.platform.auth.who import actor_of, rights
 from portal.platform.database import transaction
 
 START, LATER = datetime(2026, 3, 1, 12, tzinfo=UTC), datetime(2036, 3, 1, tzinfo=UTC)
@@ -112,10 +112,10 @@ class Story:
 
     def staff(self, n=0):
         person = db.session.get_one(Person, self.world["staff"][n])
-        return auth.actor_of(person, now=self.now)
+        return actor_of(person, now=self.now)
 
     def actor(self, n):
-        return auth.actor_of(self.person(n), now=self.now)
+        return actor_of(self.person(n), now=self.now)
 
     def live(self, n, m):
         return db.session.scalar(
@@ -198,7 +198,7 @@ class Story:
         with transaction(writing=False):
             found = {}
             for id in self.world["people"]:
-                standings, staff = auth.rights(id, now=self.now)
+                standings, staff = rights(id, now=self.now)
                 assert staff == frozenset()
                 for standing in standings:
                     found[id, standing.organisation_id] = RANK[standing.role.value]

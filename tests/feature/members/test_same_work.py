@@ -80,7 +80,7 @@ def dear(app, session, people, monkeypatch):
     """Passwords are hashed as people meet it: what an account costs must show if it can."""
     monkeypatch.setitem(app.config, "CHEAP_HASHING", False)
     with app.app_context():
-        kept = passwords.hashed(PASSWORD)
+        kept = passwords.hash_password(PASSWORD)
     session.scalar(select(Person).where(Person.email == KNOWN)).password_hash = kept
     session.commit()
 

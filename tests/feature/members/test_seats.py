@@ -8,7 +8,8 @@ from portal.core.errors import Refused
 from portal.extensions import db
 from portal.members.organisations.service import affiliations
 from portal.models import Affiliation, AffiliationRole
-from portal.platform import auth, tokens
+from portal.platform import tokens
+from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 
 NOW = clock.now()
@@ -77,7 +78,7 @@ def test_no_way_leads_past_the_last_place(app, browser, session, make, small):
     session.commit()
     with app.app_context(), transaction():  # as imports do it
         there = [db.session.get_one(type(row), row.id) for row in (staff, third, small)]
-        actor = auth.actor_of(there[0], now=NOW)
+        actor = actor_of(there[0], now=NOW)
         with pytest.raises(Refused):
             affiliations.affiliate(*there[1:], role=AffiliationRole.MEMBER, actor=actor, now=NOW)
     browser.sign_in(boss)

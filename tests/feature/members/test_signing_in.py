@@ -129,7 +129,7 @@ def test_a_refused_try_stands_in_the_persons_own_timeline(browser, session, hold
 
 def test_an_outdated_hash_is_made_anew(app, browser, session, make, monkeypatch):
     with app.app_context():
-        old = passwords.hashed(PASSWORD)
+        old = passwords.hash_password(PASSWORD)
     person = make.Person(password_hash=old)
     monkeypatch.setattr(passwords, "is_outdated", lambda kept: kept == old)
     enter(browser, person)

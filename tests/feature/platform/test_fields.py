@@ -4,7 +4,8 @@ from flask import request
 from wtforms import EmailField, PasswordField, SelectField
 
 from portal.core.addresses import email_address
-from portal.web.forms import Form, Prose, Trimmed, WholeField
+from portal.web.forms.fields import Prose, Trimmed, WholeField
+from portal.web.forms.form import Form
 
 PASTED = {
     "text": "Three signed\x0bNo churn\x0bDanish first\r\n",

@@ -42,7 +42,7 @@ def bomb():
 
 
 def test_a_document_is_kept_as_it_is(app):
-    upload = files.checked(PDF, "Our plan.pdf")
+    upload = files.check_upload(PDF, "Our plan.pdf")
     assert (upload.content, upload.media_type) == (PDF, "application/pdf")
     assert upload.name == "Our plan.pdf"
 
@@ -78,7 +78,7 @@ def a_document(*parts):
     ],
 )
 def test_a_document_that_readers_open_is_taken(app, content, ending):
-    assert files.checked(content, "plan").name == f"file{ending}"
+    assert files.check_upload(content, "plan").name == f"file{ending}"
 
 
 def test_sixteen_bits_of_grey_stay_grey(app):
@@ -139,7 +139,7 @@ def test_the_picture_of_a_telephone_is_made_smaller(app):
 
 def test_a_photograph_as_telephones_save_it_is_taken(app):
     pillow_heif.register_heif_opener()
-    upload = files.checked(a_picture("HEIF", (64, 48)), "IMG_0001.HEIC")
+    upload = files.check_upload(a_picture("HEIF", (64, 48)), "IMG_0001.HEIC")
     assert (upload.media_type, upload.name) == ("image/webp", "IMG_0001.webp")
     with Image.open(BytesIO(upload.content)) as kept:
         red, green, blue = kept.convert("RGB").getpixel((30, 20))
@@ -164,7 +164,7 @@ def test_a_large_picture_is_made_smaller(app):
 )
 def test_what_is_not_what_we_take_is_refused_with_a_sentence(app, content, name, says):
     with pytest.raises(Refused) as refusal:
-        files.checked(content, name)
+        files.check_upload(content, name)
     assert says in refusal.value.reason.text
 
 
@@ -218,7 +218,7 @@ def kept(app, session, monkeypatch):
 
 def test_a_file_is_served_under_the_policy_of_the_row_that_owns_it(kept, browser, make):
     reader, stranger = make.Person(), make.Person()
-    id = kept(files.checked(PDF, "plan.pdf"), readers=[reader.id])
+    id = kept(files.check_upload(PDF, "plan.pdf"), readers=[reader.id])
     browser.get("files.show", id=id, expect=404)
     browser.sign_in(stranger)
     browser.get("files.show", id=id, expect=404)
@@ -228,7 +228,7 @@ def test_a_file_is_served_under_the_policy_of_the_row_that_owns_it(kept, browser
 
 
 def test_what_is_not_a_picture_is_only_ever_saved(kept, browser):
-    id = kept(files.checked(PDF, "plan.pdf"), readers=[None])
+    id = kept(files.check_upload(PDF, "plan.pdf"), readers=[None])
     browser.get("files.show", id=id)
     headers = browser.response.headers
     assert headers["Content-Disposition"] == "attachment; filename=plan.pdf"
@@ -262,7 +262,7 @@ def test_a_wide_picture_has_a_small_rendition_and_others_are_served_whole(kept, 
 def test_a_file_of_a_kind_of_row_that_nobody_answers_for_is_not_there(app, session, browser):
     session.commit()
     with app.app_context(), transaction():
-        upload = files.checked(PDF, "plan.pdf")
+        upload = files.check_upload(PDF, "plan.pdf")
         id = files.keep(upload, owner_type="unheard", owner_id=uuid4(), actor=None).id
     browser.get("files.show", id=id, expect=404)
 
@@ -271,7 +271,7 @@ def test_a_deed_that_is_rolled_back_leaves_no_name_without_bytes(app, session):
     session.commit()
     with app.app_context():
         with pytest.raises(ValueError, match="undone"), transaction():
-            upload = files.checked(PDF, "plan.pdf")
+            upload = files.check_upload(PDF, "plan.pdf")
             files.keep(upload, owner_type="test", owner_id=uuid4(), actor=None)
             raise ValueError("undone")
         assert db.session.scalars(select(StoredFile)).all() == []

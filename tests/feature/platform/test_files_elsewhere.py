@@ -60,7 +60,7 @@ def test_what_is_kept_in_a_bucket_comes_back_and_goes_with_its_row(app, bucket):
     with app.app_context():
         with transaction():
             plan = files.keep(
-                files.checked(PDF, "plan.pdf"), owner_type="test", owner_id=uuid4(), actor=None
+                files.check_upload(PDF, "plan.pdf"), owner_type="test", owner_id=uuid4(), actor=None
             )
             wide = files.keep(picture(), owner_type="test", owner_id=uuid4(), actor=None)
             ids = plan.id, wide.id

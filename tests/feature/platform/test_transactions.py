@@ -12,7 +12,8 @@ from portal.extensions import db
 from portal.models import Organisation, Person
 from portal.platform.database import is_writing, separate_transaction, transaction
 from portal.web.access import allows, everyone, signed_in
-from portal.web.forms import Form, Trimmed
+from portal.web.forms.fields import Trimmed
+from portal.web.forms.form import Form
 
 pytestmark = pytest.mark.both_databases
 

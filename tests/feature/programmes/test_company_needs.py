@@ -7,7 +7,7 @@ from urllib.parse import parse_qs, urlsplit
 import pytest
 
 from portal.models import CohortState, ParticipationState, SessionState
-from portal.platform.auth import actor_of
+from portal.platform.auth.who import actor_of
 from portal.programmes.queries import cohort_companies as queries
 from portal.programmes.queries.cohort_companies import CompanyFilter
 from portal.programmes.rules.cohort_needs import Need

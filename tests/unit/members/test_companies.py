@@ -10,7 +10,7 @@ from portal.core.errors import NotAllowed, Refused
 from portal.members.merges.workflow import MERGE
 from portal.members.organisations.workflow import PROPOSAL, SUCCESSION
 from portal.models import Actor, AffiliationRole, Field, Reach, StaffRole, Standing, Viewer
-from portal.models.members.visibility import narrower, seen
+from portal.models.members.visibility import may_see_detail, narrower
 
 NOW = datetime(2026, 11, 23, 12, tzinfo=UTC)
 FIRM, OTHER, ME, COLLEAGUE = UUID(int=1), UUID(int=2), UUID(int=9), UUID(int=8)
@@ -126,10 +126,10 @@ SEES = {
 @pytest.mark.parametrize("viewer", list(Viewer))
 def test_what_a_viewer_sees_by_what_was_chosen(viewer):
     for field, letters in zip(Field, SEES[viewer.value], strict=True):
-        found = {reach.value[0] for reach in Reach if seen(field, reach, viewer=viewer)}
+        found = {reach.value[0] for reach in Reach if may_see_detail(field, reach, viewer=viewer)}
         assert found == set(letters), field
         default = "m" if field is Field.NAME else "s"
-        assert seen(field, None, viewer=viewer) is (default in letters)
+        assert may_see_detail(field, None, viewer=viewer) is (default in letters)
 
 
 def test_of_two_choices_the_narrower_counts():

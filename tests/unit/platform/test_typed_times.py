@@ -9,7 +9,7 @@ from hypothesis import strategies as some
 from werkzeug.datastructures import MultiDict
 from wtforms import Form
 
-from portal.web.forms import ZonedField
+from portal.web.forms.times import ZonedField
 
 ZONES = ("Europe/Oslo", "Europe/London", "America/New_York", "Asia/Singapore",
          "Australia/Lord_Howe", "UTC")  # fmt: skip

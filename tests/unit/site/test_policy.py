@@ -27,5 +27,5 @@ def test_what_each_role_opens(role, rights):
     assert policy.editor(actor) is editor
     assert policy.staff(actor) is works_here
     assert policy.author(actor, Page()) is editor
-    assert policy.keeper(actor, None) is administrator
+    assert policy.edits_cluster(actor, None) is administrator
     assert policy.mender(actor, None) is administrator

@@ -14,8 +14,9 @@ from wtforms.validators import (
 from portal.excellence.assessments.forms.preparation import TEXT
 from portal.excellence.assessments.queries import packs
 from portal.excellence.assessments.queries.packs import FrozenQuestion
-from portal.platform.auth import current_actor
-from portal.web.forms import BlankForm, Edited, Form, NewKey, Prose, WholeField
+from portal.platform.auth.who import current_actor
+from portal.web.forms.fields import NewKey, Prose, WholeField
+from portal.web.forms.form import BlankForm, Edited, Form
 
 QUESTION = Length(max=2000, message=_("Write at most 2,000 characters."))
 

@@ -19,18 +19,10 @@ from portal.excellence.assessments.service.preparation import TaskWords
 from portal.excellence.indicators.service import readings
 from portal.excellence.indicators.service.readings import Worked
 from portal.models import Assessment, AssessmentScore
-from portal.platform.auth import current_actor, request_time
-from portal.web.forms import (
-    BlankForm,
-    DayField,
-    Edited,
-    Form,
-    NewKey,
-    Prose,
-    Trimmed,
-    UploadField,
-    WholeField,
-)
+from portal.platform.auth.who import current_actor, request_time
+from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed, WholeField
+from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.uploads import UploadField
 
 TEXT = Length(max=5000, message=_("Write at most 5,000 characters."))
 LINE = Length(max=200, message=_("Write at most 200 characters."))

@@ -22,7 +22,9 @@ from portal.excellence.assessments.service.results import (
 from portal.excellence.indicators.rules import misses_minimum
 from portal.models import Assessment, AssessmentScore
 from portal.platform.language import says
-from portal.web.forms import DayField, Edited, Form, Prose, Trimmed, UploadField, WholeField
+from portal.web.forms.fields import DayField, Prose, Trimmed, WholeField
+from portal.web.forms.form import Edited, Form
+from portal.web.forms.uploads import UploadField
 
 
 class ResultForm(Form):

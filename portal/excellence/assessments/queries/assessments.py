@@ -30,7 +30,8 @@ from portal.models import (
     StoredFile,
 )
 from portal.models.members.people import is_notified
-from portal.platform.auth import in_force, request_time
+from portal.platform.auth.roles import in_force
+from portal.platform.auth.who import request_time
 
 #: More assessments, documents or tasks than any cluster has.
 MOST = 500

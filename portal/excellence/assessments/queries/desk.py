@@ -33,7 +33,7 @@ from portal.models import (
     ExpertQuestion,
     StaffGrant,
 )
-from portal.platform.auth import in_force
+from portal.platform.auth.roles import in_force
 
 MOST = 30
 #: A document comes to the desk of its owner so long before it runs out.

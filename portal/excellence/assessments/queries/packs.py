@@ -22,7 +22,7 @@ from portal.models import (
     Indicator,
     StoredFile,
 )
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 
 VISIT_OVER = Sentence(
     N_("There is nothing to read now: your visit is over, or the evidence is not ready yet.")

@@ -36,7 +36,9 @@ def copy_filed_documents(assessment: Assessment) -> Sequence[CopiedDocument]:
     if size > MOST_BYTES:
         raise Refused(TOO_MUCH)
     return [
-        CopiedDocument(indicator_id=by_code[row.code], title=row.title, upload=files.copied(file))
+        CopiedDocument(
+            indicator_id=by_code[row.code], title=row.title, upload=files.copy_file(file)
+        )
         for row, file in found
     ]
 
@@ -48,7 +50,7 @@ def copy_earlier_documents(*, now: datetime) -> Sequence[CopiedDocument]:
         return ()
     goes_on = successors(earlier.indicator_set, in_force)
     return [
-        CopiedDocument(indicator_id=later.id, title=row.title, upload=files.copied(row.file))
+        CopiedDocument(indicator_id=later.id, title=row.title, upload=files.copy_file(row.file))
         for row in queries.documents(earlier)
         if (later := goes_on.get(row.indicator_id))
     ]

@@ -24,7 +24,7 @@ from portal.platform import audit, mail, newcomers
 from portal.platform.auth.roles import helps_here, read_roles
 from portal.platform.locks import lock
 from portal.platform.newcomers import Invited
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 ALREADY = Sentence(N_("This person was asked already."))
 HAS_ROLE = Sentence(
@@ -126,7 +126,7 @@ def answer(
     if not policy.prepares(actor, asked):
         raise NotAllowed
     lock(asked)
-    unchanged(asked, version, theirs={"answer": asked.answer})
+    require_version(asked, version, theirs={"answer": asked.answer})
     is_new = asked.answer != text
     asked.answer, asked.answered_at, asked.answered_by_id = text, now, actor.id
     assessment = asked.expert.assessment

@@ -23,7 +23,7 @@ from portal.models import (
 from portal.platform import audit, files, mail
 from portal.platform.files import Upload
 from portal.platform.locks import lock
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 #: All documents go into one archive, which is put together in memory.
 MOST_BYTES = 100 * 1024 * 1024
@@ -66,7 +66,7 @@ def give_score(
     if (points, note) == (score.own_points, score.own_note):
         return
     theirs = {"own_points": score.own_points, "own_note": score.own_note}
-    unchanged(score, version, theirs=theirs)
+    require_version(score, version, theirs=theirs)
     score.own_points, score.own_note = points, note
     audit.record(AssessmentAction.ANSWERED, score, actor=actor, now=now)
 
@@ -157,7 +157,7 @@ def change_task(
     if not policy.prepares(actor, task):
         raise NotAllowed
     before, was_done = task.owner, task.done_at is not None
-    unchanged(task, version, theirs={name: getattr(task, name) for name in asdict(words)})
+    require_version(task, version, theirs={name: getattr(task, name) for name in asdict(words)})
     is_new = words.owner_id != before.id
     if is_new:
         require_colleague(words, now=now)

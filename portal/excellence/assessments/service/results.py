@@ -19,7 +19,7 @@ from portal.platform import audit, files
 from portal.platform.audit import About
 from portal.platform.files import Upload
 from portal.platform.locks import lock
-from portal.platform.versions import changed, unchanged
+from portal.platform.versions import bump_version, require_version
 
 NOT_PASSED = Sentence(N_("There is a certificate only for an assessment that was passed."))
 BACKWARDS = Sentence(N_("Choose a day after the first."))
@@ -54,8 +54,8 @@ def enter_result(
     """Enter the points of the report, by indicator, and say whether they pass."""
     lock(assessment)
     scores = queries.scores(assessment)
-    unchanged(assessment, version, theirs=result_values(assessment, scores))
-    changed(assessment)
+    require_version(assessment, version, theirs=result_values(assessment, scores))
+    bump_version(assessment)
     for score in scores:
         score.final_points = points[score.indicator_id]
         score.minimum_missed = score.indicator_id in missed
@@ -109,7 +109,9 @@ def enter_certificate(
     lock(assessment)
     if assessment.state is not AssessmentState.PASSED:
         raise Refused(NOT_PASSED)
-    unchanged(assessment, version, theirs={name: getattr(assessment, name) for name in vars(words)})
+    require_version(
+        assessment, version, theirs={name: getattr(assessment, name) for name in vars(words)}
+    )
     if words.certificate_to <= words.certificate_from:
         raise Mistake("certificate_to", BACKWARDS)
     if words.renewable_to and words.renewable_to < words.certificate_to:

@@ -22,7 +22,7 @@ from portal.excellence.assessments.service import packs as service
 from portal.excellence.assessments.views.blueprint import bp
 from portal.models import Assessment, AssessmentPack
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.route("/<uuid:id>/freeze", methods=["GET", "POST"])

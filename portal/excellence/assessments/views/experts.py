@@ -12,7 +12,8 @@ from portal.excellence.assessments.service import experts as service
 from portal.excellence.assessments.views.blueprint import bp
 from portal.models import Assessment, AssessmentExpert, ExpertQuestion
 from portal.web.access import allows, current_actor, request_time
-from portal.web.forms import Form, InvitationForm
+from portal.web.forms.form import Form
+from portal.web.forms.newcomers import InvitationForm
 
 
 @bp.route("/<uuid:id>/experts", methods=["GET", "POST"])

@@ -25,7 +25,7 @@ from portal.excellence.assessments.service import preparation as service
 from portal.excellence.assessments.views.blueprint import bp
 from portal.models import Assessment, AssessmentDocument, AssessmentScore, AssessmentTask
 from portal.web.access import allows, current_actor, request_time, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 #: Where buttons beside a question lead. They save first what was typed, so that nothing is lost.
 BESIDE = {"document": ".add_document", "task": ".give_task"}

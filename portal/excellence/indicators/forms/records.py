@@ -23,17 +23,10 @@ from portal.excellence.indicators.queries.indicators import today
 from portal.excellence.indicators.service.documents import DocumentWords
 from portal.excellence.indicators.service.office import PostWords
 from portal.models import Cluster, EvidenceDocument, OfficePost
-from portal.platform.auth import current_actor, request_time
-from portal.web.forms import (
-    BlankForm,
-    DayField,
-    Edited,
-    Form,
-    NewKey,
-    Trimmed,
-    UploadField,
-    WholeField,
-)
+from portal.platform.auth.who import current_actor, request_time
+from portal.web.forms.fields import DayField, NewKey, Trimmed, WholeField
+from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.uploads import UploadField
 
 LINE = Length(max=200, message=_("Write at most 200 characters."))
 DAY = timedelta(days=1)

@@ -23,7 +23,9 @@ from portal.excellence.indicators.sheets import (
 from portal.models import Indicator, IndicatorUnit
 from portal.platform.indicators import CALCULATIONS
 from portal.platform.language import NAMES, number, say, translate
-from portal.web.forms import DayField, Edited, Form, Prose, Trimmed, UploadField, WholeField
+from portal.web.forms.fields import DayField, Prose, Trimmed, WholeField
+from portal.web.forms.form import Edited, Form
+from portal.web.forms.uploads import UploadField
 
 LINE = Length(max=200, message=_("Write at most 200 characters."))
 TEXT = Length(max=200_000, message=_("This list is too long."))

@@ -11,7 +11,7 @@ from portal.core.errors import present
 from portal.extensions import db
 from portal.models import Actor, Assessment, Indicator, IndicatorReading, IndicatorSet
 from portal.platform import indicators
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 
 #: More sets than any cluster sees.
 MOST_SETS = 100

@@ -9,7 +9,7 @@ from portal.extensions import db
 from portal.models import Actor, EvidenceDocument, Indicator
 from portal.platform import audit, files
 from portal.platform.files import Upload
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 OWNER = EvidenceDocument.__tablename__
 
@@ -48,7 +48,7 @@ def edit_document(
 ) -> None:
     """Replace a document that ran out, or hand it to somebody else."""
     names = ("title", "url", "owner_id", "due_on")
-    unchanged(document, version, theirs={name: getattr(document, name) for name in names})
+    require_version(document, version, theirs={name: getattr(document, name) for name in names})
     write_words(document, words, actor=actor)
     audit.record(IndicatorAction.DOCUMENT_EDITED, document, actor=actor, now=now)
 

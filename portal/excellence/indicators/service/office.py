@@ -14,7 +14,7 @@ from portal.excellence.indicators.service import readings
 from portal.extensions import db
 from portal.models import Actor, Cluster, OfficePost, OfficeTraining
 from portal.platform import audit
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 FULL_POST = 100
 TOO_MUCH = N_("Together with “%(title)s” that is more than a full post. End that one first.")
@@ -64,7 +64,7 @@ def edit_post(
 ) -> None:  # fmt: skip
     """Change a post, or say when it ended."""
     new = {"person_id": person_id, **asdict(words)}
-    unchanged(post, version, theirs={name: getattr(post, name) for name in new})
+    require_version(post, version, theirs={name: getattr(post, name) for name in new})
     check_days(words)
     require_time(person_id, words, but=post)
     for name, value in new.items():

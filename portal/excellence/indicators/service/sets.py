@@ -28,7 +28,7 @@ from portal.models import (
 from portal.platform import audit
 from portal.platform.indicators import CALCULATIONS
 from portal.platform.locks import lock
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 SCORED = Sentence(
     N_("The cluster was assessed with this set, so its minimums stay. Bring the new sheet as a set"
@@ -127,7 +127,9 @@ def edit_indicator(
     now: datetime,
 ) -> None:
     """Change how an indicator is worked out, our aim, or a minimum that was read wrongly."""
-    unchanged(indicator, version, theirs={name: getattr(indicator, name) for name in vars(words)})
+    require_version(
+        indicator, version, theirs={name: getattr(indicator, name) for name in vars(words)}
+    )
     require_unit(indicator, words)
     is_new = (words.minimum, words.at_most) != (indicator.minimum, indicator.at_most)
     was_entered = not indicator.unread or indicator.minimum is not None

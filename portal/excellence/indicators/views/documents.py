@@ -12,7 +12,7 @@ from portal.excellence.indicators.service import documents as service
 from portal.excellence.indicators.views.blueprint import bp
 from portal.models import EvidenceDocument, Indicator
 from portal.web.access import allows, current_actor, request_time
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.route("/indicators/<uuid:id>/documents", methods=["GET", "POST"])

@@ -19,7 +19,7 @@ from portal.excellence.indicators.views.blueprint import bp
 from portal.models import Indicator
 from portal.platform.indicators import CALCULATIONS, Calculation
 from portal.web.access import allows, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.get("/")

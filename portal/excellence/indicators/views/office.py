@@ -16,7 +16,7 @@ from portal.excellence.indicators.service import office as service
 from portal.excellence.indicators.views.blueprint import bp
 from portal.models import Cluster, OfficePost, OfficeTraining
 from portal.web.access import allows, current_actor, request_time, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.route("/team", methods=["GET", "POST"])

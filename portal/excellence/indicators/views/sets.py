@@ -13,7 +13,7 @@ from portal.excellence.indicators.service.plans import plan
 from portal.excellence.indicators.views.blueprint import bp
 from portal.models import Indicator, IndicatorSet
 from portal.web.access import allows, current_actor, request_time, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.get("/sets")

@@ -27,7 +27,7 @@ from portal.models import (
     seat_counts,
 )
 from portal.platform import paging
-from portal.platform.auth import in_force
+from portal.platform.auth.roles import in_force
 from portal.platform.paging import Order, PageOfRows
 
 #: A page shows no more bodies, seats or requests than that.

@@ -23,7 +23,7 @@ from portal.models import (
     seat_counts,
 )
 from portal.models.members.people import is_notified
-from portal.platform.auth import in_force, represents_member
+from portal.platform.auth.roles import in_force, represents_member
 
 #: So many people are offered to answer for something.
 MOST_PEOPLE = 500

@@ -28,7 +28,7 @@ from portal.models import (
     WrittenState,
 )
 from portal.platform import audit, cluster, mail
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 #: Words that the portal itself uses in the place where a body's address stands.
 RESERVED = frozenset({"meetings", "new", "requests", "resolutions", "seats", "votes"})
@@ -94,7 +94,7 @@ def edit_body(
     if not policy.keeps(actor, body):
         raise NotAllowed
     require_present(body)
-    unchanged(body, version, theirs={name: getattr(body, name) for name in asdict(terms)})
+    require_version(body, version, theirs={name: getattr(body, name) for name in asdict(terms)})
     require_one_assembly(terms, but=body)
     seats = queries.open_seats(body, now=now)
     held = len([seat for seat in seats if seat.starts_at <= now and rules.takes_room(seat)])

@@ -33,7 +33,7 @@ from portal.models import (
 from portal.models.members.people import is_notified
 from portal.platform import audit, language, mail, newcomers, signals
 from portal.platform.audit import About
-from portal.platform.auth import in_force
+from portal.platform.auth.roles import in_force
 from portal.platform.newcomers import Invited
 
 ENDED, HANDED_ON = "ended", "handed_on"

@@ -15,9 +15,11 @@ from portal.governance.meetings.forms.fields import as_id
 from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries import members as member_queries
 from portal.models import BodyMeeting, Presence
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 from portal.platform.paging import PageOfRows
-from portal.web.forms import BlankForm, TickField, Trimmed
+from portal.web.forms.fields import Trimmed
+from portal.web.forms.form import BlankForm
+from portal.web.forms.ticks import TickField
 
 
 class AttendanceForm(BlankForm):

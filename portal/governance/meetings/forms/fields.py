@@ -11,7 +11,8 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, Length, Optional
 
 from portal.models import Body, BodyKind, GovernanceAudience, Resolution
-from portal.web.forms import DayField, MarkedText, Prose, Trimmed, WordField, choices
+from portal.web.forms.fields import DayField, MarkedText, Prose, Trimmed
+from portal.web.forms.words import WordField, choices
 
 LINE = Length(max=160, message=_("Write at most 160 characters."))
 TEXT = Length(max=10_000, message=_("Write at most 10,000 characters."))

@@ -21,19 +21,12 @@ from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.service.items import ItemWords
 from portal.governance.meetings.service.meetings import MeetingFacts
 from portal.models import AgendaItem, AgendaPurpose, BodyMeeting
-from portal.platform.auth import current_actor, request_time
-from portal.web.forms import (
-    BlankForm,
-    Edited,
-    Form,
-    NewKey,
-    Trimmed,
-    UploadField,
-    WholeField,
-    WordField,
-    ZonedField,
-    choices,
-)
+from portal.platform.auth.who import current_actor, request_time
+from portal.web.forms.fields import NewKey, Trimmed, WholeField
+from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.times import ZonedField
+from portal.web.forms.uploads import UploadField
+from portal.web.forms.words import WordField, choices
 
 
 class MeetingFields(Form):

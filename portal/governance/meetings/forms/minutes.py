@@ -42,8 +42,10 @@ from portal.models import (
     WrittenAnswer,
     WrittenChoice,
 )
-from portal.platform.auth import current_actor, request_time
-from portal.web.forms import BlankForm, Edited, Form, NewKey, WordField, choices
+from portal.platform.auth.who import current_actor, request_time
+from portal.web.forms.fields import NewKey
+from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.words import WordField, choices
 
 
 class MinutesForm(Edited, Form):

@@ -7,8 +7,8 @@ from flask_babel import lazy_gettext as _
 from portal.governance.meetings.forms.fields import replaces_field, resolution_choices
 from portal.governance.meetings.queries import resolutions as queries
 from portal.models import Body, Resolution
-from portal.platform.auth import current_actor
-from portal.web.forms import Form
+from portal.platform.auth.who import current_actor
+from portal.web.forms.form import Form
 
 
 class Replacing:

@@ -21,8 +21,12 @@ from portal.governance.meetings.queries import written as queries
 from portal.governance.meetings.service.resolutions import ResolutionWords
 from portal.governance.meetings.service.written import Proposal
 from portal.models import Body, ResolutionOutcome, WrittenChoice
-from portal.platform.auth import current_actor, request_time
-from portal.web.forms import BlankForm, NewKey, UploadField, WordField, ZonedField, choices
+from portal.platform.auth.who import current_actor, request_time
+from portal.web.forms.fields import NewKey
+from portal.web.forms.form import BlankForm
+from portal.web.forms.times import ZonedField
+from portal.web.forms.uploads import UploadField
+from portal.web.forms.words import WordField, choices
 
 VOTES = (WrittenChoice.YES, WrittenChoice.NO, WrittenChoice.ABSTAIN)
 

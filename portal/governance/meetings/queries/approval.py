@@ -28,7 +28,7 @@ from portal.models import (
     Presence,
 )
 from portal.models.members.people import is_notified
-from portal.platform.auth import in_force
+from portal.platform.auth.roles import in_force
 from portal.platform.organisations import BINDING
 
 #: The deeds by which minutes are approved.

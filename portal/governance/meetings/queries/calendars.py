@@ -18,7 +18,7 @@ from portal.models import (
     Presence,
     seat_counts,
 )
-from portal.platform.auth import represents_member
+from portal.platform.auth.roles import represents_member
 
 Member = aliased(BodySeat)
 #: How long calendars keep what is over; what was cancelled stays as long, so that they hear of it.

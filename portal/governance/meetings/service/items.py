@@ -26,7 +26,7 @@ from portal.platform import audit, files
 from portal.platform.files import Upload
 from portal.platform.language import translate
 from portal.platform.locks import lock
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 OPEN = (BodyMeetingState.PLANNED, BodyMeetingState.CALLED, BodyMeetingState.HELD)
 FROZEN = Sentence(N_("What was resolved about this item holds on to it. It stays as it is."))
@@ -131,7 +131,7 @@ def edit(
 ) -> None:
     """Change an item, and perhaps add a paper. What was resolved about it freezes it."""
     lock_item(item, actor=actor)
-    unchanged(item, version, theirs={name: getattr(item, name) for name in asdict(words)})
+    require_version(item, version, theirs={name: getattr(item, name) for name in asdict(words)})
     decides = words.purpose is AgendaPurpose.DECIDE and item.purpose is not AgendaPurpose.DECIDE
     reworded = words.proposal != item.proposal or paper is not None
     if decides:

@@ -28,7 +28,7 @@ from portal.models import (
 )
 from portal.platform import audit, jobs
 from portal.platform.locks import lock
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 CALL_NEWCOMER = "body_meetings.call_newcomer"
 TOO_EARLY = Sentence(N_("Choose a time that is not past."))
@@ -117,7 +117,7 @@ def edit(
     """
     lock_open(meeting, actor=actor, now=now)
     before = {name: getattr(meeting, name) for name in asdict(facts)}
-    unchanged(meeting, version, theirs=before | {"called": meeting.called_elsewhere})
+    require_version(meeting, version, theirs=before | {"called": meeting.called_elsewhere})
     check_time(facts, held=bool(meeting.called_elsewhere), now=now)
     if meeting.called_elsewhere:
         correct_entry(meeting, facts, called, actor=actor, now=now)

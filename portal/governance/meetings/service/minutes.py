@@ -35,7 +35,7 @@ from portal.models import (
 from portal.models.members.people import is_notified
 from portal.platform import audit, mail
 from portal.platform.locks import lock
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 NOT_HELD = Sentence(N_("Say who came to the meeting first."))
 NOT_THERE = Sentence(N_("The minutes are approved by those who were there."))
@@ -64,7 +64,7 @@ def write(item: AgendaItem, text: str, *, version: int | None, actor: Actor, now
     """Write what the minutes say of an item."""
     require_held(item.meeting)
     lock(item)
-    unchanged(item, version, theirs={"minutes_text": item.minutes_text})
+    require_version(item, version, theirs={"minutes_text": item.minutes_text})
     item.minutes_text = text
     audit.record(MeetingAction.MINUTES_WRITTEN, item, actor=actor, now=now)
 

@@ -30,20 +30,12 @@ from portal.models import (
     GovernanceAudience,
     ThoughtOutcome,
 )
-from portal.platform.auth import current_actor
+from portal.platform.auth.who import current_actor
 from portal.platform.language import in_order, localized_text
-from portal.web.forms import (
-    DayField,
-    Edited,
-    Form,
-    OneLanguage,
-    Prose,
-    ReasonInBothLanguages,
-    Trimmed,
-    WholeField,
-    WordField,
-    choices,
-)
+from portal.web.forms.fields import DayField, OneLanguage, Prose, Trimmed, WholeField
+from portal.web.forms.form import Edited, Form
+from portal.web.forms.reasons import ReasonInBothLanguages
+from portal.web.forms.words import WordField, choices
 
 #: So many options a choice has at most.
 MOST_OPTIONS = 12

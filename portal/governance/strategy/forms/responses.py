@@ -12,7 +12,8 @@ from portal.core.wording import Bilingual
 from portal.governance.strategy.service.responses import Given, field_of, kept_answers
 from portal.models import ConsultationQuestion, ConsultationQuestionKind, ConsultationResponse
 from portal.platform.language import localized_text
-from portal.web.forms import EditedVersion, Form, Prose
+from portal.web.forms.fields import Prose
+from portal.web.forms.form import EditedVersion, Form
 
 #: What each number of a rating says, whatever is asked: how good something is, or how important.
 RATINGS = ((5, _("5, highest")), (4, "4"), (3, "3"), (2, "2"), (1, _("1, lowest")))

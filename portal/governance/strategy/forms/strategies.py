@@ -38,21 +38,11 @@ from portal.models import (
     StrategyAim,
 )
 from portal.platform import cluster
-from portal.platform.auth import current_actor, request_time
+from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import localized_text
-from portal.web.forms import (
-    BlankForm,
-    DayField,
-    Edited,
-    Form,
-    MarkedText,
-    OneLanguage,
-    Prose,
-    Trimmed,
-    WholeField,
-    WordField,
-    choices,
-)
+from portal.web.forms.fields import DayField, MarkedText, OneLanguage, Prose, Trimmed, WholeField
+from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.words import WordField, choices
 
 YEAR = [
     InputRequired(_("Write a year, such as 2027.")),

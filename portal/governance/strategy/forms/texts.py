@@ -11,8 +11,8 @@ from wtforms.validators import Length
 from portal.core.amounts import read_number
 from portal.models import GovernanceAudience
 from portal.platform import language
-from portal.web.forms import Form, MarkedText, OneLanguage, Trimmed
-from portal.web.forms.fields import TOO_MANY
+from portal.web.forms.fields import TOO_MANY, MarkedText, OneLanguage, Trimmed
+from portal.web.forms.form import Form
 
 LINE = Length(max=200, message=_("Write at most 200 characters."))
 TEXT = Length(max=20_000, message=_("Write at most 20,000 characters."))

@@ -29,7 +29,7 @@ from portal.models import (
 from portal.platform import audit, jobs
 from portal.platform.audit import About
 from portal.platform.locks import lock
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 TELL = "consultations.tell"
 UNANSWERED = Sentence(
@@ -98,7 +98,7 @@ def edit_consultation(
     """Change a consultation; one that is open can last longer and ask more people."""
     lock(consultation)
     kept = {name: getattr(consultation, name) for name in asdict(terms)}
-    unchanged(consultation, version, theirs=kept)
+    require_version(consultation, version, theirs=kept)
     if consultation.state is ConsultationState.ANSWERED:
         raise Refused(TOLD_ALREADY)
     opened = consultation.state is ConsultationState.PUBLISHED and rules.has_opened(
@@ -142,7 +142,7 @@ def edit_question(
     now: datetime,
 ) -> None:
     """Ask it otherwise."""
-    unchanged(question, version, theirs={"label_en": question.label_en})
+    require_version(question, version, theirs={"label_en": question.label_en})
     require_draft(question.consultation)
     require_one_satisfaction(question.consultation, terms, but=question)
     change(question, terms)

@@ -26,10 +26,10 @@ from portal.models import (
 from portal.models.members.people import is_asked
 from portal.platform import audit, mail
 from portal.platform.audit import About
-from portal.platform.auth import actor_of
+from portal.platform.auth.who import actor_of
 from portal.platform.database import insert
 from portal.platform.organisations import BINDING, people_to_notify
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 INVITE = "consultations.invite"
 
@@ -85,7 +85,7 @@ def answer(
     What was sent can be changed until the last day is over, and counts as it then stands.
     """
     lock_response(response)
-    unchanged(response, version, theirs=kept_answers(response))
+    require_version(response, version, theirs=kept_answers(response))
     require_open(response, now=now)
     write_answers(response, given)
     response.named, response.author_id, response.saved_at = given.named, actor.id, now

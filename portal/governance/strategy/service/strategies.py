@@ -34,7 +34,7 @@ from portal.models import (
 from portal.platform import audit, cluster, language, mail
 from portal.platform.audit import About
 from portal.platform.locks import lock
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 IN_USE = Sentence(N_("Thoughts from a consultation went into this. Let them go elsewhere first."))
 WRITTEN_ALREADY = Sentence(N_("There is a review of this year already. Change that one."))
@@ -146,7 +146,7 @@ def edit(
 ) -> None:
     """Change a part of a version that nobody adopted yet."""
     require_unfrozen(of)
-    unchanged(row, version, theirs={name: getattr(row, name) for name in asdict(terms)})
+    require_version(row, version, theirs={name: getattr(row, name) for name in asdict(terms)})
     change(row, terms)
     audit.record(StrategyAuditAction.EDITED, of, actor=actor, now=now)
 
@@ -375,7 +375,7 @@ def edit_review(
 ) -> None:
     """Change what was said of a year, or of which year it was."""
     names = ("year", "text_en", "text_nb")
-    unchanged(review, version, theirs={name: getattr(review, name) for name in names})
+    require_version(review, version, theirs={name: getattr(review, name) for name in names})
     if year != review.year:
         require_one_review(year)
     review.year, review.text_en, review.text_nb = year, text_en, text_nb

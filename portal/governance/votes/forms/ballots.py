@@ -14,21 +14,18 @@ from portal.governance.votes.queries import ballots as queries
 from portal.governance.votes.service.ballots import BallotTerms
 from portal.models import Ballot, BallotKind, BallotMajority, Resolution
 from portal.platform.language import says
-from portal.web.forms import (
-    BlankForm,
+from portal.web.forms.fields import (
     DayField,
-    Edited,
-    Form,
     MarkedText,
     NewKey,
     OneLanguage,
     Prose,
     Trimmed,
     WholeField,
-    WordField,
-    ZonedField,
-    choices,
 )
+from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.times import ZonedField
+from portal.web.forms.words import WordField, choices
 
 LINE = Length(max=160, message=_("Write at most 160 characters."))
 TEXT = Length(max=8000, message=_("Write at most 8,000 characters."))

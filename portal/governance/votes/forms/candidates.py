@@ -5,7 +5,9 @@ from wtforms import EmailField
 from wtforms.validators import Email, InputRequired, Length
 
 from portal.core.addresses import email_address
-from portal.web.forms import BlankForm, OrganisationField, Prose
+from portal.web.forms.fields import Prose
+from portal.web.forms.form import BlankForm
+from portal.web.forms.organisations import OrganisationField
 
 
 class CandidateForm(BlankForm):

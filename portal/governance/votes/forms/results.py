@@ -12,7 +12,9 @@ from portal.governance.votes.forms.ballots import as_id
 from portal.governance.votes.presentation import name_option
 from portal.governance.votes.service.results import Counts, read_elected
 from portal.models import Ballot
-from portal.web.forms import Form, Label, Prose, TickField, WholeField
+from portal.web.forms.fields import Label, Prose, WholeField
+from portal.web.forms.form import Form
+from portal.web.forms.ticks import TickField
 
 NUMBER = (
     InputRequired(_("Write a number.")),

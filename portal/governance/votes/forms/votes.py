@@ -13,8 +13,9 @@ from portal.governance.votes.forms.ballots import as_id
 from portal.governance.votes.presentation import name_option
 from portal.governance.votes.queries import deputies as queries
 from portal.governance.votes.queries.electorate import VotingRight
-from portal.platform.auth import request_time
-from portal.web.forms import Form, TickField
+from portal.platform.auth.who import request_time
+from portal.web.forms.form import Form
+from portal.web.forms.ticks import TickField
 
 
 class CastForm(Form):

@@ -19,7 +19,7 @@ from portal.models import (
     Person,
     PersonState,
 )
-from portal.platform.auth import in_force
+from portal.platform.auth.roles import in_force
 from portal.platform.organisations import BINDING, people_of
 
 

@@ -22,7 +22,7 @@ from portal.models import (
     Person,
 )
 from portal.models.members.people import is_asked, is_notified
-from portal.platform.auth import in_force
+from portal.platform.auth.roles import in_force
 from portal.platform.organisations import BINDING
 
 #: So many organisations are written to in one transaction.

@@ -34,7 +34,7 @@ from portal.models import (
 from portal.platform import audit, jobs, language, mail
 from portal.platform.audit import About
 from portal.platform.database import allow_seconds
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 NO_ASSEMBLY = Sentence(N_("There is no members’ assembly yet. Begin it among the bodies first."))
 ENDS_FIRST = Sentence(N_("Choose an end after the beginning."))
@@ -91,7 +91,7 @@ def edit(
 ) -> None:
     """Change a draft."""
     require_draft(ballot, actor=actor)
-    unchanged(ballot, version, theirs={name: getattr(ballot, name) for name in asdict(terms)})
+    require_version(ballot, version, theirs={name: getattr(ballot, name) for name in asdict(terms)})
     require_sensible_times(terms)
     if terms.replaces_id != ballot.replaces_id:
         require_replaceable(terms.replaces_id, ballot.body, actor=actor)

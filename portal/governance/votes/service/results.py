@@ -35,7 +35,7 @@ from portal.models import (
     SeatRole,
 )
 from portal.platform import audit, cluster, jobs, language
-from portal.platform.agreeing import still_counts
+from portal.platform.approvals import still_counts
 from portal.platform.audit import About
 from portal.platform.language import localized_text
 

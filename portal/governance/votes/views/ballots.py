@@ -22,7 +22,7 @@ from portal.governance.votes.service import candidates as candidates_service
 from portal.models import Ballot, BallotOption
 from portal.platform.language import translate_sentence
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 def redirect_to_ballot(ballot: Ballot) -> ResponseReturnValue:

@@ -15,7 +15,7 @@ from portal.governance.votes.service import deputies
 from portal.governance.votes.service import votes as service
 from portal.platform.auth.who import lacks_factor
 from portal.web.access import allows, current_actor, request_time
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 def redirect_to_ballot(right: VotingRight) -> ResponseReturnValue:

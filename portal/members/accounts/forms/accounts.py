@@ -23,9 +23,10 @@ from portal.members.accounts.service import accounts
 from portal.members.accounts.service.accounts import WRONG_PASSWORD
 from portal.models import Person
 from portal.platform import language, passwords
-from portal.platform.auth import current_actor
+from portal.platform.auth.who import current_actor
 from portal.platform.language import NAMES, say
-from portal.web.forms import BlankForm, Edited, Form, zone_choices
+from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.times import zone_choices
 
 #: What a browser keeps, signed, of what an issuer or an invitation said of an unknown visitor.
 INTRODUCED = "introduced"
@@ -58,7 +59,7 @@ class SignUpForm(Form):
         super().read()
         if self.accepted:
             throttling.count_letter("sign-up", self.email.data)
-            self.password_hash = passwords.hashed(self.password.data)
+            self.password_hash = passwords.hash_password(self.password.data)
 
     def account(self, *, after: str) -> accounts.Account:
         """Return what the service opens, for somebody who was heading for a page."""
@@ -175,7 +176,7 @@ class ResetForm(Form):
         super().read()
         if self.accepted:
             throttling.forget_letter("forgotten")
-            self.password_hash = passwords.hashed(self.password.data)
+            self.password_hash = passwords.hash_password(self.password.data)
 
 
 def own_zone_choices() -> list[SelectChoice]:
@@ -251,4 +252,4 @@ class PasswordForm(BlankForm):
         """Hash the new password."""
         super().read()
         if self.accepted:
-            self.new_hash = passwords.hashed(self.password.data)
+            self.new_hash = passwords.hash_password(self.password.data)

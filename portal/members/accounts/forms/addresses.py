@@ -6,8 +6,8 @@ from portal.members.accounts.forms import throttling
 from portal.members.accounts.forms.fields import email_field
 from portal.models import AddressClaim
 from portal.platform import limits, throttle
-from portal.platform.auth import current_actor
-from portal.web.forms import Form
+from portal.platform.auth.who import current_actor
+from portal.web.forms.form import Form
 
 [BY_ONE] = limits.ADD_ADDRESS.allowed
 

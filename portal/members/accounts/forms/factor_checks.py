@@ -13,7 +13,7 @@ from portal.members.accounts.rules import factors as factors_rules
 from portal.members.accounts.service.factor_proofs import USED, Shown
 from portal.models import FactorKind, Person, PersonState
 from portal.platform import demo, passwords
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 
 WRONG_CODE = Sentence(N_("This code is not right. Look at the newest one and try again."))
 WRONG_ON_PAPER = Sentence(

@@ -15,10 +15,11 @@ from portal.members.accounts.service import factor_proofs
 from portal.members.accounts.service.accounts import WRONG_PASSWORD
 from portal.members.accounts.service.factor_proofs import Shown
 from portal.models import LoginSession
-from portal.platform import auth
-from portal.platform.auth import current_actor, request_time
+from portal.platform.auth.sessions import half_session
+from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import say
-from portal.web.forms import Form, OneTimeCode
+from portal.web.forms.fields import OneTimeCode
+from portal.web.forms.form import Form
 
 TYPED = {"autocomplete": "one-time-code", "maxlength": 40, "spellcheck": "false"}
 #: What no page needs more of: a code, or the answer of a device.
@@ -70,7 +71,7 @@ class SecondForm(ProofForm):
     def about(cls, *_subjects: object) -> "SecondForm":
         """Find the session that waits in this browser, and what its person has."""
         form = cls()
-        form.half = auth.half_session(now=request_time())
+        form.half = half_session(now=request_time())
         if form.half is not None:
             form.factors = factors_queries.factors(form.half.person_id)
         return form

@@ -7,9 +7,10 @@ from wtforms.validators import InputRequired, NumberRange
 from portal.members.accounts.forms import throttling
 from portal.members.accounts.forms.fields import text_field
 from portal.models import Cluster, LoginSession
-from portal.platform import auth
-from portal.platform.auth import request_time
-from portal.web.forms import BlankForm, Form, WholeField
+from portal.platform.auth.sessions import half_session
+from portal.platform.auth.who import request_time
+from portal.web.forms.fields import WholeField
+from portal.web.forms.form import BlankForm, Form
 
 
 class LostForm(Form):
@@ -27,7 +28,7 @@ class LostForm(Form):
     def about(cls, *_subjects: object) -> "LostForm":
         """Find the session that waits in this browser."""
         form = cls()
-        form.half = auth.half_session(now=request_time())
+        form.half = half_session(now=request_time())
         return form
 
     def read(self) -> None:

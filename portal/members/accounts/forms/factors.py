@@ -14,9 +14,10 @@ from portal.members.accounts.queries import factors
 from portal.members.accounts.service.factor_proofs import Shown
 from portal.models import AuthenticatorApp
 from portal.platform import passwords
-from portal.platform.auth import current_actor, request_time
+from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import say
-from portal.web.forms import BlankForm, Form, OneTimeCode, Trimmed
+from portal.web.forms.fields import OneTimeCode, Trimmed
+from portal.web.forms.form import BlankForm, Form
 
 
 def passkey_name() -> Trimmed:
@@ -105,7 +106,9 @@ class CodesForm(BlankForm):
         super().read()
         if self.accepted:
             self.sheet = one_time_codes.sheet()
-            self.hashes = [passwords.hashed(one_time_codes.tidy(code)) for code in self.sheet]
+            self.hashes = [
+                passwords.hash_password(one_time_codes.tidy(code)) for code in self.sheet
+            ]
 
 
 class TryForm(BlankForm):

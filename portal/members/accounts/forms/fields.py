@@ -11,7 +11,7 @@ from portal.core.addresses import email_address
 from portal.members.accounts.rules import passwords
 from portal.platform import cluster
 from portal.platform.language import say
-from portal.web.forms import Label, Prose, Trimmed, Validator
+from portal.web.forms.fields import Label, Prose, Trimmed, Validator
 
 LONGEST_NAME, LONGEST_TEXT = 120, 2000
 #: We greet people by name, so strangers could have us send others an address to click on.

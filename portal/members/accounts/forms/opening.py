@@ -10,7 +10,7 @@ from flask import session
 
 from portal.models import Person
 from portal.platform import tokens
-from portal.platform.auth import find_actor
+from portal.platform.auth.who import find_actor
 
 MARK = "opened"
 

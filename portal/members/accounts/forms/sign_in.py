@@ -14,9 +14,9 @@ from portal.members.accounts.forms.fields import CURRENT, email_field
 from portal.members.accounts.service import sessions
 from portal.models import EmailAddress, Person, PersonState
 from portal.platform import demo, passwords
-from portal.platform.auth import current_actor, request_time
+from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import say
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 class ActForForm(Form):
@@ -76,7 +76,7 @@ class SignInForm(Form):
     def prove(self, person_id: UUID, password_hash: str) -> None:
         """Remember which hash the password fitted, and make a better one if that is outdated."""
         outdated = passwords.is_outdated(password_hash)
-        new_hash = passwords.hashed(self.password.data) if outdated else None
+        new_hash = passwords.hash_password(self.password.data) if outdated else None
         self.proof = sessions.Proof(
             person_id=person_id,
             password_hash=password_hash,

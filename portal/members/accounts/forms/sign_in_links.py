@@ -16,8 +16,8 @@ from portal.members.accounts.forms.fields import email_field
 from portal.members.accounts.issuers import Attempt, IssuerClaims
 from portal.members.accounts.rules import sign_in_links
 from portal.platform import limits, throttle, tokens
-from portal.platform.auth import request_time
-from portal.web.forms import Form
+from portal.platform.auth.who import request_time
+from portal.web.forms.form import Form
 
 #: What a browser keeps, signed: that it asked for links, and which attempt it makes.
 ASKED, ATTEMPT = "link", "issuer"

@@ -8,7 +8,9 @@ from wtforms.validators import InputRequired
 
 from portal.members.accounts.forms import throttling
 from portal.models import StaffRole
-from portal.web.forms import BlankForm, Form, InvitationForm, WordField
+from portal.web.forms.form import BlankForm, Form
+from portal.web.forms.newcomers import InvitationForm
+from portal.web.forms.words import WordField
 
 #: What each role is for: who gives one reads it.
 DUTIES = {

@@ -16,7 +16,7 @@ from portal.extensions import db
 from portal.members.accounts.service.sessions import prefix_of
 from portal.models import EmailAddress, Person
 from portal.platform import limits, throttle, tokens
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 
 [ACCOUNT] = limits.SIGN_IN.allowed
 [NETWORK] = limits.SIGN_IN_FROM.allowed

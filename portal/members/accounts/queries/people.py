@@ -24,7 +24,7 @@ from portal.models import (
     StaffGrant,
     Throttle,
 )
-from portal.platform import auth
+from portal.platform.auth.who import IDLE
 from portal.platform.names import are_called
 from portal.platform.paging import Order, PageOfRows, page
 
@@ -45,7 +45,7 @@ def live_sessions(person_id: UUID, *, now: datetime, actor: Actor) -> Sequence[L
         LoginSession.ended_at.is_(None),
         LoginSession.proved_at.is_not(None),
         LoginSession.expires_at > now,
-        LoginSession.seen_at > now - auth.IDLE,
+        LoginSession.seen_at > now - IDLE,
     )
     return db.session.scalars(rows.order_by(LoginSession.seen_at.desc()).limit(50)).all()
 

@@ -26,8 +26,9 @@ from portal.models import (
     SignInLink,
     TokenPurpose,
 )
-from portal.platform import audit, auth, jobs, mail, signals, tokens
-from portal.platform.versions import unchanged
+from portal.platform import audit, jobs, mail, signals, tokens
+from portal.platform.auth.sessions import end_sessions
+from portal.platform.versions import require_version
 
 #: How long somebody who was added by others may take to choose a first password.
 FIRST_VALID = timedelta(days=14)
@@ -296,7 +297,7 @@ def reset_password(
         use_up(person.id, TokenPurpose.VERIFY, now=now)
     end_letters(person.id, now=now)
     signals.send(signals.ADDRESS_PROVEN, person, now=now)
-    auth.end_sessions(person.id, now=now, reason="password")
+    end_sessions(person.id, now=now, reason="password")
     person.browsers_from = now
     mail.queue(accounts.password_changed(person))
     audit.record(MemberAction.RESET_DONE, person, actor=himself(person), now=now)
@@ -312,7 +313,7 @@ def change_password(old_hash: str | None, new_hash: str, *, actor: Actor, now: d
         raise Mistake("current", WRONG_PASSWORD)
     person.password_hash = new_hash
     end_letters(person.id, now=now)
-    auth.end_sessions(person.id, now=now, reason="password", but=actor.session_id)
+    end_sessions(person.id, now=now, reason="password", but=actor.session_id)
     person.browsers_from = now
     mail.queue(accounts.password_changed(person))
     audit.record(MemberAction.PASSWORD_CHANGED, person, actor=actor, now=now)
@@ -331,7 +332,7 @@ class Profile:
 def change_profile(profile: Profile, version: int | None, *, actor: Actor, now: datetime) -> None:
     """Change how somebody is called, reached and spoken to."""
     person = db.session.get_one(Person, actor.id)
-    unchanged(
+    require_version(
         person,
         version,
         theirs={name: getattr(person, name) for name in ("name", "phone", "language", "zone")},

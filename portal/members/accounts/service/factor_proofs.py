@@ -29,8 +29,9 @@ from portal.models import (
     RecoveryCode,
     SignInWay,
 )
-from portal.platform import audit, auth, mail
+from portal.platform import audit, mail
 from portal.platform.audit import About
+from portal.platform.auth.sessions import rotate_token
 from portal.platform.database import separate_transaction
 
 USED = Sentence(N_("This code was used already. Wait for the next one."))
@@ -146,7 +147,7 @@ def confirm(shown: Shown, *, actor: Actor, now: datetime) -> str:
     consume_proof(shown, now=now)
     session = present(db.session.get(LoginSession, actor.session_id))
     session.proved_at = now
-    token = auth.rotated(session)
+    token = rotate_token(session)
     told = About(details={"factor": shown.kind.value if shown.kind else "password"})
     audit.record(SecondFactorAction.CONFIRMED, session.person, actor=actor, now=now, about=told)
     return token

@@ -26,9 +26,10 @@ from portal.models import (
     RemovalState,
     StaffRole,
 )
-from portal.platform import audit, auth, mail
-from portal.platform.agreeing import still_counts
+from portal.platform import audit, mail
+from portal.platform.approvals import still_counts
 from portal.platform.audit import About
+from portal.platform.auth.sessions import end_sessions
 
 ASKED_ALREADY = Sentence(
     N_("You have asked already. We write to you as soon as one of us has looked at it.")
@@ -101,7 +102,7 @@ def clear(person: Person, *, now: datetime) -> None:
     for kind in (Passkey, AuthenticatorApp, RecoveryCode):
         db.session.execute(delete(kind).where(kind.person_id == person.id))
     keep_in_step(person, now=now)
-    auth.end_sessions(person.id, now=now, reason="factors")
+    end_sessions(person.id, now=now, reason="factors")
     person.browsers_from = now
 
 

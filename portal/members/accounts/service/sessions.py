@@ -27,8 +27,9 @@ from portal.models import (
     SignInWay,
     TokenPurpose,
 )
-from portal.platform import audit, auth, mail
+from portal.platform import audit, mail
 from portal.platform.audit import About
+from portal.platform.auth.sessions import complete_session, end_sessions, open_session, rotate_token
 from portal.platform.database import separate_transaction
 
 CLOSED = Sentence(N_("This account is closed. Write to us if you think that is a mistake."))
@@ -99,7 +100,7 @@ def enter(
         end(db.session.get(LoginSession, replacing.session_id), now=now, reason="replaced")
     half = person.factor_since is not None and way is not SignInWay.PASSKEY
     before = whereabouts(person)
-    token = auth.open_session(
+    token = open_session(
         person,
         browser=visitor.browser,
         address=prefix_of(visitor.address),
@@ -120,8 +121,8 @@ def give_factor(
 ) -> Entered:
     """Take the second factor of somebody who showed the first; the session gets another token."""
     person, before = session.person, whereabouts(session.person)
-    auth.make_whole(session, person, factor=factor, now=now)
-    token = auth.rotated(session)
+    complete_session(session, person, factor=factor, now=now)
+    token = rotate_token(session)
     welcome(person, before, way=session.way, visitor=visitor, now=now, factor=factor)
     return Entered(person=person, token=token)
 
@@ -220,7 +221,7 @@ def end_other_sessions(person: Person, *, actor: Actor, now: datetime) -> int:
 
     Return how many there were.
     """
-    ended = auth.end_sessions(person.id, now=now, reason="ended", but=actor.session_id)
+    ended = end_sessions(person.id, now=now, reason="ended", but=actor.session_id)
     person.browsers_from = now
     audit.record(MemberAction.SESSIONS_ENDED, person, actor=actor, now=now)
     return ended

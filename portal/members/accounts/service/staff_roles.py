@@ -15,8 +15,10 @@ from portal.members.accounts.workflow import PERSON
 from portal.members.audit_actions import MemberAction
 from portal.models import PORTAL, Actor, LoginSession, Person, PersonState, StaffGrant, StaffRole
 from portal.models.members.people import is_notified
-from portal.platform import audit, auth, mail, signals
+from portal.platform import audit, mail, signals
 from portal.platform.audit import About
+from portal.platform.auth.roles import in_force
+from portal.platform.auth.sessions import ABSOLUTE_FOR_STAFF, end_sessions
 from portal.platform.newcomers import Invited, find_or_make, lead_to
 
 LAST = Sentence(
@@ -39,7 +41,7 @@ def give_grant(person: Person, role: StaffRole, *, actor: Actor, now: datetime) 
     granted_by = None if actor is PORTAL else actor.id
     row = StaffGrant(person_id=person.id, role=role, starts_at=now, granted_by_id=granted_by)
     db.session.add(row)
-    limit = now + auth.ABSOLUTE_FOR_STAFF
+    limit = now + ABSOLUTE_FOR_STAFF
     longer = update(LoginSession).where(
         LoginSession.person_id == person.id, LoginSession.expires_at > limit
     )
@@ -129,7 +131,7 @@ def block(person: Person, *, actor: Actor, now: datetime) -> None:
     if db.session.scalar(grants):
         guard_last(person, StaffRole.ADMINISTRATOR)
     step = PERSON.make("block", person, actor=actor, now=now)
-    auth.end_sessions(person.id, now=now, reason="blocked")
+    end_sessions(person.id, now=now, reason="blocked")
     signals.send(PERSON_BLOCKED, person, now=now)
     audit.record(MemberAction.BLOCKED, person, actor=actor, now=now, about=About(step=step))
 
@@ -164,7 +166,7 @@ def people_who_work_on(role: StaffRole, *, now: datetime) -> list[Person]:
     holders = (
         select(Person)
         .join(StaffGrant, StaffGrant.person_id == Person.id)
-        .where(*auth.in_force(StaffGrant, now=now), *is_notified())
+        .where(*in_force(StaffGrant, now=now), *is_notified())
         .distinct()
     )
     found = list(db.session.scalars(holders.where(StaffGrant.role == role)))

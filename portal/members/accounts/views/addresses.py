@@ -15,7 +15,7 @@ from portal.members.accounts.views.onward import next_path
 from portal.members.blueprint import bp
 from portal.models import Actor, AddressClaim, EmailAddress, Person
 from portal.web.access import allows, current_actor, request_time, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.get("/account/addresses")

@@ -14,7 +14,7 @@ from portal.members.blueprint import bp
 from portal.models import Cluster, FactorRemoval
 from portal.platform import audit
 from portal.web.access import allows, current_actor, request_time, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.get("/admin/lost-factors")

@@ -21,7 +21,7 @@ from portal.members.blueprint import bp
 from portal.models import Passkey, Person
 from portal.platform import cluster
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.get("/account/security")

@@ -12,7 +12,7 @@ from portal.members.accounts.service import factor_proofs
 from portal.members.accounts.views.onward import next_path
 from portal.members.accounts.views.second_step import refuse_twin
 from portal.members.blueprint import bp
-from portal.platform import auth
+from portal.platform.auth.sessions import replace_in_browser
 from portal.web import error_pages
 from portal.web.access import current_actor, request_time, signed_in
 from portal.web.authentication import Stale
@@ -30,7 +30,7 @@ def prove(form: ConfirmForm) -> ResponseReturnValue:
     if form.shown.twin:
         return refuse_twin(form.shown)
     actor = current_actor()
-    auth.replace_in_browser(factor_proofs.confirm(form.shown, actor=actor, now=request_time()))
+    replace_in_browser(factor_proofs.confirm(form.shown, actor=actor, now=request_time()))
     carried = unpack_form(form.carried.data, actor.session_id)
     if carried is None:
         return redirect(next_path() or url_for(".security"))

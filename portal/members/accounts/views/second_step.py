@@ -12,16 +12,16 @@ from portal.members.accounts.service import factor_proofs, factor_removals, pass
 from portal.members.accounts.views.onward import next_path, url_with_next
 from portal.members.accounts.views.sign_in import current_visitor, go_in
 from portal.members.blueprint import bp
-from portal.platform import auth
+from portal.platform.auth.sessions import half_session
 from portal.web.access import everyone, find_actor_if_known, request_time
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.get("/sign-in/passkey/challenge")
 @everyone
 def passkey_challenge() -> ResponseReturnValue:
     """Tell the browser what to have signed; at the second step, by which passkeys."""
-    half = auth.half_session(now=request_time())
+    half = half_session(now=request_time())
     held = factors.factors(half.person_id).passkeys if half else ()
     return passkey_ceremonies.request_options(held, now=request_time())
 
@@ -71,7 +71,7 @@ def refuse_twin(shown: factor_proofs.Shown) -> ResponseReturnValue:
 @everyone(form=Form)
 def leave_second_step(form: Form) -> ResponseReturnValue:
     """Go back to the beginning; where somebody was heading stays known."""
-    half = auth.half_session(now=request_time())
+    half = half_session(now=request_time())
     if half is not None:
         sessions.give_up(half, now=request_time())
     session.clear()

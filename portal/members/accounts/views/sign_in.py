@@ -16,10 +16,11 @@ from portal.members.accounts.service import sessions
 from portal.members.accounts.views.onward import next_path, url_with_next
 from portal.members.blueprint import bp
 from portal.models import Person
-from portal.platform import auth
+from portal.platform.auth.sessions import store_half_session, store_in_browser
+from portal.platform.auth.who import forget_rights
 from portal.platform.language import COOKIE
 from portal.web.access import current_actor, everyone, find_actor_if_known, request_time, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 from portal.web.referrer import came_from
 
 #: Where something stands in the way of going on: each returns a page to see first, or nothing.
@@ -51,9 +52,9 @@ def current_visitor(person_id: UUID) -> sessions.Visitor:
 def go_in(entered: sessions.Entered) -> BaseResponse:
     """Give the browser its session; one that is half leads to where the second factor is asked."""
     if entered.half:
-        auth.keep_half(entered.token)
+        store_half_session(entered.token)
         return redirect(url_with_next(".second_step"))
-    auth.keep_in_browser(entered.token)
+    store_in_browser(entered.token)
     return redirect_after_sign_in(entered)
 
 
@@ -97,7 +98,7 @@ def sign_out(form: Form) -> ResponseReturnValue:
     """End this browser's session, and let it forget what it kept of our pages."""
     sessions.sign_out(actor=current_actor(), now=request_time())
     session.clear()
-    auth.forget_rights()
+    forget_rights()
     response = make_response(redirect(url_for("site.home")))
     response.headers["Clear-Site-Data"] = '"cache", "storage"'
     return response

@@ -40,7 +40,7 @@ from portal.web.access import (
     sees,
     signed_in,
 )
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.route("/sign-in/link", methods=["GET", "POST"])

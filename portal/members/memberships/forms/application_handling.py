@@ -13,8 +13,10 @@ from portal.members.accounts.forms.fields import text_field
 from portal.members.memberships.queries import applications
 from portal.members.organisations.queries.organisations import today
 from portal.models import MembershipApplication
-from portal.platform.auth import request_time
-from portal.web.forms import BlankForm, DayField, Edited, Form, ReasonInBothLanguages
+from portal.platform.auth.who import request_time
+from portal.web.forms.fields import DayField
+from portal.web.forms.form import BlankForm, Edited, Form
+from portal.web.forms.reasons import ReasonInBothLanguages
 
 #: What is offered when somebody puts an application off.
 A_WHILE = timedelta(days=30)

@@ -19,10 +19,10 @@ from portal.members.memberships.rules import applications as applications_rules
 from portal.members.memberships.service.applications import Draft
 from portal.members.organisations.queries.organisations import today
 from portal.models import MembershipApplication, MembershipTier, SizeClass
-from portal.platform.auth import current_actor, request_time
+from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import says
 from portal.platform.money import amount
-from portal.web.forms import BlankForm, Edited, Form
+from portal.web.forms.form import BlankForm, Edited, Form
 
 WHY = 2000
 ADDRESS = Email(_("Write a whole e-mail address, such as name@example.org."), allow_smtputf8=False)

@@ -13,9 +13,11 @@ from portal.members.memberships.queries import benefits
 from portal.members.memberships.service.benefits import Promise, Use
 from portal.members.organisations.queries import organisations
 from portal.models import Benefit, BenefitYear, Membership, MembershipTier
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 from portal.platform.language import says
-from portal.web.forms import Form, WholeField, WordField, choices
+from portal.web.forms.fields import WholeField
+from portal.web.forms.form import Form
+from portal.web.forms.words import WordField, choices
 
 WRITE_NUMBER = _("Write a number.")
 

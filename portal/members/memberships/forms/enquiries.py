@@ -7,7 +7,7 @@ from portal.members.accounts.forms import throttling
 from portal.members.accounts.forms.fields import email_field, line_field, name_field, text_field
 from portal.members.memberships.service import enquiries
 from portal.platform import language
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 class EnquiryForm(Form):

@@ -14,18 +14,11 @@ from portal.members.memberships.service import tiers as tiers_service
 from portal.members.memberships.service.memberships import BY_HAND
 from portal.members.organisations.queries import organisations
 from portal.models import EndReason, Membership, MembershipTier, MembershipYear, Organisation
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 from portal.platform.language import says
-from portal.web.forms import (
-    DayField,
-    EditedVersion,
-    Form,
-    Label,
-    Validator,
-    WholeField,
-    WordField,
-    choices,
-)
+from portal.web.forms.fields import DayField, Label, Validator, WholeField
+from portal.web.forms.form import EditedVersion, Form
+from portal.web.forms.words import WordField, choices
 
 
 def day_field(label: Label, *validators: Validator, **more: Any) -> DayField:

@@ -16,10 +16,11 @@ from portal.members.memberships.rules import periods
 from portal.members.memberships.service.tier_requests import RequestedTier
 from portal.members.organisations.queries import organisations
 from portal.models import Membership, MembershipTier, TierRequestTakes
-from portal.platform.auth import current_actor, request_time
+from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import day, says
 from portal.platform.money import amount
-from portal.web.forms import BlankForm, Form, WordField
+from portal.web.forms.form import BlankForm, Form
+from portal.web.forms.words import WordField
 
 
 class ResignForm(BlankForm):

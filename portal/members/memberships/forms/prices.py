@@ -11,8 +11,10 @@ from portal.members.memberships.queries.prices import default_promise, terms
 from portal.members.memberships.service.prices import PriceTerms, PromiseTerms
 from portal.members.organisations.queries.organisations import today
 from portal.models import PriceBand, TierPrice, VatCode
-from portal.platform.auth import current_actor, request_time
-from portal.web.forms import DayField, Edited, Form, WholeField, WordField, choices
+from portal.platform.auth.who import current_actor, request_time
+from portal.web.forms.fields import DayField, WholeField
+from portal.web.forms.form import Edited, Form
+from portal.web.forms.words import WordField, choices
 from portal.web.money import Kroner
 
 AFTER = _("The price holds until the day before. Leave it empty while it is not known.")

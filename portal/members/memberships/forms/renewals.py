@@ -13,9 +13,9 @@ from portal.members.memberships.queries.renewals import SOON
 from portal.members.organisations.queries import organisations
 from portal.models import MembershipTier
 from portal.platform import cluster
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 from portal.platform.language import says
-from portal.web.forms import Edited, Form
+from portal.web.forms.form import Edited, Form
 
 
 class StartForm(Edited, Form):

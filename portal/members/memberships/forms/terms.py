@@ -22,9 +22,12 @@ from portal.models import (
     TierRequestTakes,
     VotesCounted,
 )
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 from portal.platform.language import says
-from portal.web.forms import BlankForm, Form, ReasonInBothLanguages, WholeField, WordField, choices
+from portal.web.forms.fields import WholeField
+from portal.web.forms.form import BlankForm, Form
+from portal.web.forms.reasons import ReasonInBothLanguages
+from portal.web.forms.words import WordField, choices
 
 WRITE_NUMBER = _("Write a number.")
 

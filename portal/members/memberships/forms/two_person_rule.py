@@ -10,7 +10,7 @@ from wtforms.widgets import CheckboxInput, ListWidget
 from portal.members.memberships.queries import two_person_rule
 from portal.members.memberships.service.two_person_rule import ByTwo
 from portal.platform.language import says
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 class ByTwoForm(Form):

@@ -29,7 +29,7 @@ from portal.models import (
     StaffRole,
 )
 from portal.models.base import is_one_of
-from portal.platform import auth
+from portal.platform.auth.roles import in_force
 from portal.platform.paging import select_count
 
 #: Nobody needs to know of a longer queue how long it is.
@@ -139,11 +139,11 @@ def own(*, actor: Actor) -> Sequence[Any]:
 
 def handlers(*, now: datetime) -> Sequence[Person]:
     """Return who looks after membership now: they may be given an application."""
-    in_force = select(StaffGrant.person_id).where(
-        *auth.in_force(StaffGrant, now=now),
+    granted = select(StaffGrant.person_id).where(
+        *in_force(StaffGrant, now=now),
         StaffGrant.role.in_((StaffRole.MEMBERSHIP, StaffRole.ADMINISTRATOR)),
     )
-    rows = select(Person).where(Person.state == PersonState.ACTIVE, Person.id.in_(in_force))
+    rows = select(Person).where(Person.state == PersonState.ACTIVE, Person.id.in_(granted))
     return db.session.scalars(rows.order_by(Person.name, Person.id)).all()
 
 

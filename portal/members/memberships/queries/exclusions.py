@@ -23,7 +23,7 @@ from portal.models import (
     StaffRole,
 )
 from portal.models.members.people import is_notified
-from portal.platform import auth
+from portal.platform.auth.roles import in_force
 
 #: Who hears what becomes of their organisation's membership.
 HEAR = (AffiliationRole.ADMINISTRATOR, AffiliationRole.REPRESENTATIVE)
@@ -79,7 +79,7 @@ def people_to_notify(
             Affiliation.role.in_(HEAR),
             *is_notified(),
             *conditions,
-            *auth.in_force(Affiliation, now=now),
+            *in_force(Affiliation, now=now),
         )
         .order_by(Person.id)
     )
@@ -97,7 +97,7 @@ def membership_staff(*, now: datetime) -> Sequence[Person]:
         .where(
             StaffGrant.role == StaffRole.MEMBERSHIP,
             *is_notified(),
-            *auth.in_force(StaffGrant, now=now),
+            *in_force(StaffGrant, now=now),
         )
         .order_by(Person.id)
     )

@@ -19,7 +19,7 @@ from portal.models import (
     MembershipTier,
     Organisation,
 )
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 
 
 def tiers() -> Sequence[MembershipTier]:

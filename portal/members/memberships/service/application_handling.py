@@ -34,9 +34,9 @@ from portal.models import (
     Person,
 )
 from portal.platform import audit, mail
-from portal.platform.agreeing import still_counts
+from portal.platform.approvals import still_counts
 from portal.platform.audit import About
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 #: No membership is begun, and nothing put off, further ahead than this.
 FURTHEST = timedelta(days=366)
@@ -265,7 +265,7 @@ def decline(
     lock_for_staff(row, actor=actor)
     step = JOINING.make("decline", row, actor=actor, now=now)
     if version is not None:
-        unchanged(row, version, theirs={})
+        require_version(row, version, theirs={})
     row.answer_by = row.deferred_until = None
     row.decided_at, row.decided_by_id, row.reason = now, actor.id, reason
     row.save_reason(by_language)

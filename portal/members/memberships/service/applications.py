@@ -38,7 +38,7 @@ from portal.models import (
 )
 from portal.platform import audit, mail
 from portal.platform.counters import following
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 #: The version of the form that is asked today; answers of older ones stay as they were given.
 FORM_VERSION = 1
@@ -116,7 +116,7 @@ def write(
         raise NotAllowed
     if row.state is not JoiningState.DRAFT:
         raise Refused(NOT_A_DRAFT)
-    unchanged(row, version, theirs=stored_draft(row))
+    require_version(row, version, theirs=stored_draft(row))
     if draft.tier.id != row.tier_id and not draft.tier.open_to_apply:
         raise Mistake("tier", applications_rules.NOT_OFFERED)
     row.tier, row.form_version = draft.tier, FORM_VERSION

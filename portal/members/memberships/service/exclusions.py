@@ -16,7 +16,7 @@ from portal.members.memberships.workflow import EXCLUSION
 from portal.members.organisations.queries import organisations
 from portal.models import Actor, EndReason, Exclusion, ExclusionState, Membership
 from portal.platform import audit, mail
-from portal.platform.agreeing import still_counts
+from portal.platform.approvals import still_counts
 from portal.platform.audit import About
 
 PROPOSED_ALREADY = Sentence(N_("It was proposed already to exclude this member."))

@@ -33,7 +33,7 @@ from portal.models import (
 )
 from portal.platform import audit, cluster, counters
 from portal.platform.audit import About
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 NUMBERS = "membership"
 MEMBER_ALREADY = Sentence(N_("This organisation is a member already. Renew its membership."))
@@ -224,7 +224,7 @@ def end_membership(
     require_membership_staff(actor=actor)
     lock_membership(membership, now=now)
     if version is not None:  # a colleague may have ended it for another day
-        unchanged(membership, version, theirs={})
+        require_version(membership, version, theirs={})
     membership.ends_on, membership.end_reason = ends_on, reason
     membership.end_note, membership.notice_given_on = note, None
     record(MemberAction.MEMBERSHIP_ENDED, membership, note=note, actor=actor, now=now)
@@ -307,7 +307,7 @@ def change_invoices(
     if not changes_invoices(actor, membership):
         raise NotAllowed
     lock_membership(membership, now=now)
-    unchanged(membership, version, theirs={name: getattr(membership, name) for name in told})
+    require_version(membership, version, theirs={name: getattr(membership, name) for name in told})
     write_invoices(membership, told, actor=actor, now=now)
 
 

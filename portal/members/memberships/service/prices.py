@@ -16,7 +16,7 @@ from portal.members.organisations.queries.organisations import today
 from portal.models import PORTAL, Actor, JoiningTerms, MembershipTier, PriceBand, TierPrice, VatCode
 from portal.platform import audit
 from portal.platform.audit import About
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 BEGUN = Sentence(N_("This price has begun, and stays. Add the next instead."))
 USED = Sentence(N_("Members have a period for this price already, so it stays."))
@@ -127,7 +127,7 @@ def keep_promise(
         row = JoiningTerms(created_at=now)
         db.session.add(row)
     else:
-        unchanged(row, version, theirs={name: getattr(row, name) for name in asdict(terms)})
+        require_version(row, version, theirs={name: getattr(row, name) for name in asdict(terms)})
     for name, value in asdict(terms).items():
         setattr(row, name, value)
     audit.record(MembershipApplicationAction.PROMISED, row, actor=actor, now=now)

@@ -37,8 +37,9 @@ from portal.models import (
     RenewalState,
     RenewalVerdict,
 )
-from portal.platform import audit, auth, mail
+from portal.platform import audit, mail
 from portal.platform.audit import About
+from portal.platform.auth.who import actor_of
 from portal.platform.mail import Letter
 
 #: So many members are renewed at once: whoever saves something meanwhile waits a moment for them.
@@ -90,7 +91,7 @@ def next_lines(run: RenewalRun) -> Sequence[RenewalLine]:
 def starting_actor(run: RenewalRun, *, now: datetime) -> Actor:
     """Return who started the run, with the rights that they have now: blocked, with none."""
     person = db.session.get_one(Person, run.confirmed_by_id)
-    actor = auth.actor_of(person, now=now)
+    actor = actor_of(person, now=now)
     return actor if person.state is PersonState.ACTIVE else replace(actor, staff=frozenset())
 
 

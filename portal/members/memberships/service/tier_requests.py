@@ -28,7 +28,7 @@ from portal.members.organisations.rules import memberships as memberships_rules
 from portal.members.organisations.service import seats
 from portal.models import Actor, Membership, MembershipTier, Person, TierRequest, TierRequestTakes
 from portal.platform import audit, mail
-from portal.platform.agreeing import still_counts
+from portal.platform.approvals import still_counts
 from portal.platform.audit import About
 
 ASKED_ALREADY = Sentence(

@@ -31,7 +31,7 @@ from portal.platform import audit
 from portal.platform.language import says
 from portal.web import exports
 from portal.web.access import allows, current_actor, request_time, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 def asked_filter() -> ApplicationFilter:

@@ -12,7 +12,7 @@ from portal.members.memberships.queries import tiers
 from portal.members.memberships.service import benefits as benefits_service
 from portal.models import Benefit, BenefitUse, Membership, MembershipTier
 from portal.web.access import allows, current_actor, request_time
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.get("/admin/tiers/<uuid:id>/benefits")

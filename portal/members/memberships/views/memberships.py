@@ -21,7 +21,7 @@ from portal.members.organisations import policy as organisations_policy
 from portal.members.organisations.queries import organisations
 from portal.models import Membership, MembershipTier, Organisation
 from portal.web.access import allows, current_actor, request_time, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.route("/admin/tiers/new", methods=["GET", "POST"])

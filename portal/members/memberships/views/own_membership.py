@@ -26,7 +26,7 @@ from portal.members.organisations.rules import memberships
 from portal.models import Membership, MembershipStatus, TierRequest
 from portal.platform import cluster
 from portal.web.access import allows, current_actor, request_time, sees
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 def redirect_to_membership(membership: Membership) -> ResponseReturnValue:

@@ -15,7 +15,7 @@ from portal.members.memberships.service import prices as prices_service
 from portal.members.organisations.queries.organisations import today
 from portal.models import MembershipTier, TierPrice
 from portal.web.access import allows, current_actor, request_time, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.route("/admin/tiers/<uuid:id>/prices", methods=["GET", "POST"])

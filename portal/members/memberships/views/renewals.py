@@ -24,7 +24,7 @@ from portal.models import (
 from portal.platform.language import says
 from portal.web import exports
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 WORKING = (RenewalState.GATHERING, RenewalState.RUNNING)
 

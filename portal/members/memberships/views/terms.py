@@ -19,7 +19,7 @@ from portal.members.memberships.service import terms as terms_service
 from portal.members.memberships.views.own_membership import redirect_to_membership
 from portal.models import Exclusion, ExclusionState, Membership
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.route("/admin/membership/terms", methods=["GET", "POST"])

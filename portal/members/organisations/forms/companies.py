@@ -11,7 +11,7 @@ from portal.members.organisations.rules.organisations import norwegian_number
 from portal.registers import companies, sources
 from portal.registers.client import NotRegistered, RegisterUnavailable
 from portal.registers.companies import RegisteredCompany
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 #: So many letters of a name are needed before it is worth asking.
 SHORTEST = 3

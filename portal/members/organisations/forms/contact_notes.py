@@ -9,17 +9,10 @@ from wtforms.validators import DataRequired, InputRequired, Length
 from portal.members.organisations.queries.organisations import today
 from portal.members.organisations.service.contact_notes import TalkWords
 from portal.models import ContactKind, Organisation
-from portal.platform.auth import request_time
-from portal.web.forms import (
-    DayField,
-    Edited,
-    Form,
-    NewKey,
-    Prose,
-    Trimmed,
-    WordField,
-    choices,
-)
+from portal.platform.auth.who import request_time
+from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed
+from portal.web.forms.form import Edited, Form
+from portal.web.forms.words import WordField, choices
 
 
 class TalkFields(Form):

@@ -5,7 +5,7 @@ from wtforms.validators import InputRequired
 
 from portal.members.accounts.forms.fields import line_field
 from portal.members.organisations.rules import domains
-from portal.web.forms import BlankForm
+from portal.web.forms.form import BlankForm
 
 
 class DomainForm(BlankForm):

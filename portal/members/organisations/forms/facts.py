@@ -15,7 +15,9 @@ from portal.members.organisations.service import organisations as organisations_
 from portal.models import OrganisationKind, Service, SizeClass, Tag
 from portal.platform import language
 from portal.platform.language import NAMES
-from portal.web.forms import MarkedText, PictureField, WordField, choices
+from portal.web.forms.fields import MarkedText
+from portal.web.forms.uploads import PictureField
+from portal.web.forms.words import WordField, choices
 
 
 class FactsFields:

@@ -10,8 +10,8 @@ from portal.members.organisations.forms.organisations import NumberForm
 from portal.members.organisations.rules import organisations
 from portal.members.organisations.service import identity_proposals
 from portal.models import Organisation
-from portal.platform.auth import current_actor
-from portal.web.forms import BlankForm
+from portal.platform.auth.who import current_actor
+from portal.web.forms.form import BlankForm
 
 
 class IdentityForm(NumberForm):

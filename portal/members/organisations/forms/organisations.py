@@ -19,10 +19,11 @@ from portal.members.organisations.rules import organisations as organisations_ru
 from portal.members.organisations.service import organisations as organisations_service
 from portal.models import NumberKind, Organisation, SizeClass
 from portal.platform import language
-from portal.platform.auth import current_actor
+from portal.platform.auth.who import current_actor
 from portal.platform.language import say
 from portal.registers.companies import without_legal_form
-from portal.web.forms import Edited, Form, WordField, choices
+from portal.web.forms.form import Edited, Form
+from portal.web.forms.words import WordField, choices
 
 NEIGHBOURS = ("NO", "SE", "DK", "FI", "IS")
 

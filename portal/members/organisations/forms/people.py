@@ -10,9 +10,10 @@ from portal.members.accounts.forms.fields import email_field, text_field
 from portal.members.organisations.service import invitations
 from portal.models import AffiliationRole, Invitation, Organisation
 from portal.platform import language
-from portal.platform.auth import current_actor
+from portal.platform.auth.who import current_actor
 from portal.platform.language import NAMES
-from portal.web.forms import BlankForm, Form, WordField, choices
+from portal.web.forms.form import BlankForm, Form
+from portal.web.forms.words import WordField, choices
 
 ROLES = (AffiliationRole.MEMBER, AffiliationRole.REPRESENTATIVE, AffiliationRole.ADMINISTRATOR)
 EXPLAINED = _(

@@ -9,8 +9,9 @@ from wtforms.validators import InputRequired
 from portal.members.organisations.queries import people_visibility
 from portal.models import Field, Reach
 from portal.models.members.visibility import DEFAULTS
-from portal.platform.auth import current_actor
-from portal.web.forms import Form, WordField, choices
+from portal.platform.auth.who import current_actor
+from portal.web.forms.form import Form
+from portal.web.forms.words import WordField, choices
 
 
 def reach_field(field: Field, **more: Any) -> SelectField:

@@ -13,8 +13,8 @@ from portal.core.addresses import email_address
 from portal.members.accounts.forms import throttling
 from portal.members.organisations.queries import successions
 from portal.models import Succession
-from portal.platform.auth import current_actor
-from portal.web.forms import Form
+from portal.platform.auth.who import current_actor
+from portal.web.forms.form import Form
 
 
 class SuccessorForm(Form):

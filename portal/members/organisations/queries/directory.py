@@ -14,7 +14,7 @@ from portal.members.organisations.queries.organisations import (
 )
 from portal.models import Actor, Organisation
 from portal.models.members.membership import shown_to_all
-from portal.platform.auth import request_time
+from portal.platform.auth.who import request_time
 
 
 def public_member(slug: str, *, actor: Actor | None) -> Organisation:

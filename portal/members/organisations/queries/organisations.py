@@ -29,7 +29,7 @@ from portal.models import (
     Tag,
     organisation_tag,
 )
-from portal.models.members.visibility import counted_as, shown
+from portal.models.members.visibility import counted_as, visible_column
 from portal.platform import cluster, tokens
 from portal.platform.cluster import counting_days as counting_days
 from portal.platform.cluster import today as today
@@ -93,8 +93,12 @@ def active_people(organisation_id: UUID, *, actor: Actor) -> Sequence[Any]:
             Affiliation.starts_at,
             Person.id.label("person_id"),
             Person.name,
-            case((mine, Person.email), else_=shown(Field.EMAIL, viewer=viewer)).label("email"),
-            case((mine, Person.phone), else_=shown(Field.PHONE, viewer=viewer)).label("phone"),
+            case((mine, Person.email), else_=visible_column(Field.EMAIL, viewer=viewer)).label(
+                "email"
+            ),
+            case((mine, Person.phone), else_=visible_column(Field.PHONE, viewer=viewer)).label(
+                "phone"
+            ),
         )
         .order_by(Person.name, Affiliation.id)
         .limit(200)

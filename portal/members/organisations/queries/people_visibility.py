@@ -23,8 +23,8 @@ from portal.models import (
     Viewer,
 )
 from portal.models.members.membership import shown_to_all
-from portal.models.members.visibility import seen
-from portal.platform.auth import request_time
+from portal.models.members.visibility import may_see_detail
+from portal.platform.auth.who import request_time
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -62,7 +62,7 @@ def person_page(id: UUID, *, viewer: Viewer, actor: Actor | None, now: datetime)
     )
     person, choice = present(db.session.execute(found).first())
     chosen = {field: getattr(choice, field.value, None) for field in Field}
-    sees = {field: seen(field, chosen[field], viewer=viewer) for field in Field}
+    sees = {field: may_see_detail(field, chosen[field], viewer=viewer) for field in Field}
     return Page(
         id=id,
         name=present(person.name if sees[Field.NAME] else None),

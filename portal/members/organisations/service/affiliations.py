@@ -27,8 +27,9 @@ from portal.models import (
     SuccessionCause,
 )
 from portal.models.members.people import is_notified
-from portal.platform import audit, auth, mail, signals
+from portal.platform import audit, mail, signals
 from portal.platform.audit import About
+from portal.platform.auth.who import actor_of
 from portal.platform.organisations import people_to_notify
 
 LAST = Sentence(
@@ -145,7 +146,7 @@ def revoke_invitations(
         Invitation.state == InvitationState.PENDING,
     )
     for invitation in db.session.scalars(waiting.order_by(Invitation.id)).all():
-        inviter = auth.actor_of(invitation.invited_by, now=now)
+        inviter = actor_of(invitation.invited_by, now=now)
         if not organisations_policy.manages_invitation(inviter, invitation):
             INVITATION.make("lapse", invitation, actor=actor, now=now)
             invitation.answered_at = now

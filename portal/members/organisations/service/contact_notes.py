@@ -15,7 +15,7 @@ from portal.members.organisations.queries.organisations import today
 from portal.models import Actor, ContactKind, ContactNote, Organisation
 from portal.platform import audit
 from portal.platform.audit import About
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 TO_COME = Sentence(N_("Note a talk when it was held."))
 #: Who belongs to the organisation reads its timeline, so these lines stand in none of it.
@@ -55,7 +55,7 @@ def correct_note(
     """Write a note anew."""
     if not policy.corrects_note(actor, note):
         raise NotAllowed
-    unchanged(note, version, theirs={name: getattr(note, name) for name in asdict(words)})
+    require_version(note, version, theirs={name: getattr(note, name) for name in asdict(words)})
     require_past(words, now=now)
     for name, value in asdict(words).items():
         setattr(note, name, value)

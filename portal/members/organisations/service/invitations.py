@@ -25,8 +25,9 @@ from portal.models import (
     Person,
     PersonState,
 )
-from portal.platform import audit, auth, mail, tokens
+from portal.platform import audit, mail, tokens
 from portal.platform.audit import About
+from portal.platform.auth.who import actor_of
 
 VALID = timedelta(days=14)
 
@@ -162,7 +163,7 @@ def accept_invitation(row: Invitation, *, actor: Actor, now: datetime) -> Affili
 def sender_may_invite(row: Invitation, *, now: datetime) -> bool:
     """Tell whether whoever sent an invitation may still let people in."""
     inviter = row.invited_by
-    still = policy.manages_invitation(auth.actor_of(inviter, now=now), row)
+    still = policy.manages_invitation(actor_of(inviter, now=now), row)
     return still and inviter.state is PersonState.ACTIVE
 
 

@@ -29,7 +29,7 @@ from portal.models import (
 from portal.platform import audit, files, mail
 from portal.platform.audit import About
 from portal.platform.files import Upload
-from portal.platform.versions import unchanged
+from portal.platform.versions import require_version
 
 CONFIRM_FIRST = Sentence(
     N_("Confirm your e-mail address first: we sent you a message with a button for it.")
@@ -190,7 +190,7 @@ def edit_organisation(
 
     Another name of a confirmed organisation is for staff to check: its people only propose it.
     """
-    unchanged(row, version, theirs=stored_facts(row))
+    require_version(row, version, theirs=stored_facts(row))
     told = asdict(facts) | asdict(shown)
     told["place"] = organisations_rules.town_of(facts.place, row.country)
     if proposes_names(row, facts, actor=actor):

@@ -10,7 +10,7 @@ from portal.members.organisations.queries import company_records as queries
 from portal.members.organisations.service import company_records as service
 from portal.models import CompanyRecord
 from portal.web.access import allows, current_actor, request_time
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.get("/organisations/<slug>/register")

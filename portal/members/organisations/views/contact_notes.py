@@ -13,7 +13,7 @@ from portal.members.organisations.queries.organisations import own_organisation
 from portal.members.organisations.service import contact_notes as service
 from portal.models import ContactNote, Organisation
 from portal.web.access import allows, current_actor, request_time
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 def url_to_talks(organisation: Organisation) -> str:

@@ -15,7 +15,7 @@ from portal.members.organisations.service import domains as domains_service
 from portal.members.organisations.service import join_requests
 from portal.models import Organisation, OrganisationDomain
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.route("/organisations/<slug>/domains", methods=["GET", "POST"])

@@ -14,7 +14,7 @@ from portal.members.organisations.service import identity_proposals as identity_
 from portal.members.organisations.workflow import PROPOSAL
 from portal.models import Organisation, OrganisationProposal
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.route("/organisations/<slug>/name-and-number", methods=["GET", "POST"])

@@ -38,7 +38,7 @@ from portal.platform.paging import PageOfRows
 from portal.web import panels
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.arrivals import lead_on
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 from portal.web.panels import Panel
 
 
@@ -192,7 +192,7 @@ def organisation_permissions(organisation: Organisation, *, actor: Actor) -> dic
 def panels_beside(organisation: Organisation, *, is_member: bool, now: datetime) -> Sequence[Panel]:
     """Return what this room shows of a member, and others of any organisation."""
     actor, shown = current_actor(), [*(OF_MEMBER if is_member else ()), *panels.OWN_ORGANISATION]
-    return panels.ranked(show(organisation, actor=actor, now=now) for show in shown)
+    return panels.sort_panels(show(organisation, actor=actor, now=now) for show in shown)
 
 
 @bp.route("/organisations/<slug>/edit", methods=["GET", "POST"])

@@ -20,7 +20,7 @@ from portal.members.organisations.queries import organisations, seats
 from portal.members.organisations.service import affiliations, invitations, join_requests
 from portal.models import Affiliation, Invitation, InvitationState, JoinRequest, Organisation
 from portal.web.access import allows, current_actor, find_actor_if_known, request_time, sees
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.get("/organisations/<slug>/people")

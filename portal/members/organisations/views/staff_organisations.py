@@ -18,7 +18,7 @@ from portal.models import Organisation, Person
 from portal.platform import cluster, language
 from portal.web import exports
 from portal.web.access import allows, current_actor, request_time, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.get("/admin/organisations")

@@ -13,7 +13,7 @@ from portal.members.organisations.service import handovers
 from portal.models import Organisation, Person, Succession, SuccessionState
 from portal.platform import language
 from portal.web.access import allows, current_actor, request_time
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.route("/organisations/<slug>/successors/<uuid:id>", methods=["GET", "POST"])

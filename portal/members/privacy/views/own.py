@@ -11,7 +11,7 @@ from portal.members.privacy.forms import AcceptForm, AskForm
 from portal.members.privacy.queries import requests
 from portal.models import PageRevision, Person, PrivacyRequest
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 
 @bp.get("/account/privacy")

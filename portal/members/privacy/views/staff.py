@@ -15,7 +15,7 @@ from portal.members.privacy.workflow import CLEARING, REQUEST
 from portal.models import Actor, PageRevision, PrivacyRequest, RetentionRun, RunState
 from portal.platform import audit, personal_data
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
-from portal.web.forms import Form
+from portal.web.forms.form import Form
 
 STEPS = ("check", "extend", "refuse", "finish")
 

@@ -12,7 +12,7 @@ from portal.models import (
     Registration,
     TicketType,
 )
-from portal.platform.auth import actor_of
+from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 
 

@@ -6,7 +6,7 @@ from portal.core import clock
 from portal.events.service.registrations import Attendee, Booking, register
 from portal.extensions import db
 from portal.models import Event, Person
-from portal.platform.auth import actor_of
+from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 from tests.support.statements import recorded_statements
 

@@ -16,7 +16,8 @@ from portal.models import (
     DelegateState,
     OutgoingMail,
 )
-from portal.platform import auth, throttle, tokens
+from portal.platform import throttle, tokens
+from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 from tests.feature.events.registering.conftest import NOW, named
 
@@ -175,7 +176,7 @@ def test_two_forms_at_once_do_not_register_one_address_twice(app, make, session,
     for number in range(2):
         with app.test_request_context(), transaction():
             person = db.session.get(type(boss), ids[0])
-            actor = auth.actor_of(person, now=NOW)
+            actor = actor_of(person, now=NOW)
             anna = registrations.Attendee(name="Anna", email=" ANNA@x.no ", ticket_id=ids[1])
             wanted = registrations.Booking(
                 organisation_id=actor.organisation_ids[0],

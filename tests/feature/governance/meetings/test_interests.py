@@ -16,7 +16,8 @@ from portal.models import (
     Resolution,
     StoredFile,
 )
-from portal.platform import auth, jobs
+from portal.platform import jobs
+from portal.platform.auth.who import actor_of
 from tests.factories.base import days
 
 PDF = b"%PDF-1.7 terms of the loan"
@@ -95,7 +96,7 @@ def test_the_minutes_name_who_stepped_out_under_that_item_alone(
     assert "Stepped out" not in second
     with app.test_request_context():
         meeting = db.session.get_one(BodyMeeting, held.id)
-        actor = auth.actor_of(db.session.get_one(Person, kari.id), now=days(0))
+        actor = actor_of(db.session.get_one(Person, kari.id), now=days(0))
         printed = documents.contents(meeting, readable_minutes(meeting, actor=actor))["items"]
     assert [item["stepped_out"] for item in printed] == ["Stepped out: Per Dahl, Eva Moe", ""]
 

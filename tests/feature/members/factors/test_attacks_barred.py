@@ -7,7 +7,7 @@ from werkzeug.routing.converters import NumberConverter
 
 from portal.extensions import db
 from portal.models import Cluster, Person
-from portal.platform import auth
+from portal.platform.auth.who import actor_of
 from tests.architecture.test_fresh import EVEN_BARRED
 from tests.feature.members.conftest import path_in
 from tests.feature.members.factors.conftest import NOON
@@ -91,10 +91,10 @@ def test_what_has_no_session_gives_the_role_no_more_than_a_session(app, session,
     id = barred.id
     with app.test_request_context():
         somebody = db.session.get(Person, id)
-        actor = auth.actor_of(somebody, now=NOON)
+        actor = actor_of(somebody, now=NOON)
         assert (actor.staff, actor.standings, actor.barred) == (frozenset(), (), True)
         somebody.factor_since = NOON
-        actor = auth.actor_of(somebody, now=NOON)
+        actor = actor_of(somebody, now=NOON)
         assert len(actor.staff) == 4
         assert len(actor.standings) == 1
         db.session.rollback()

@@ -24,7 +24,7 @@ EVERY = 1_000
 def renew(first: date, last: date, code: str | None, *, dry_run: bool, actor: Actor) -> None:
     """Begin a run, say what it would do, and do it: what is cut short here, the worker finishes."""
     try:
-        run_id = begun(first, last, code, actor=actor)
+        run_id = begin_run(first, last, code, actor=actor)
         total = preview(run_id)
         with transaction():
             run = renewals_queries.run(run_id, actor=actor)
@@ -40,7 +40,7 @@ def renew(first: date, last: date, code: str | None, *, dry_run: bool, actor: Ac
         work(run_id, total)
 
 
-def begun(first: date, last: date, code: str | None, *, actor: Actor) -> UUID:
+def begin_run(first: date, last: date, code: str | None, *, actor: Actor) -> UUID:
     """Begin a run and look up its members; return its key."""
     with transaction():
         tier = None

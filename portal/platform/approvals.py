@@ -11,7 +11,7 @@ from uuid import UUID
 
 from portal.extensions import db
 from portal.models import Actor, Person, PersonState
-from portal.platform import auth
+from portal.platform.auth.who import actor_of
 
 T = TypeVar("T")
 
@@ -23,4 +23,4 @@ def still_counts(
     person = db.session.get(Person, first_id) if first_id else None
     if person is None or person.state is not PersonState.ACTIVE:
         return False
-    return may(auth.actor_of(person, now=now), subject)
+    return may(actor_of(person, now=now), subject)
