@@ -29,7 +29,7 @@ def as_browsers_write(url: str) -> str:
     host = ascii_host(parts.hostname or "")
     host = f"[{host}]" if ":" in host else host
     port = "" if parts.port in (None, USUAL_PORTS.get(parts.scheme)) else f":{parts.port}"
-    return urlunsplit(parts._replace(netloc=f"{host}{port}"))
+    return urlunsplit((parts.scheme, f"{host}{port}", parts.path, parts.query, parts.fragment))
 
 
 def has_host(url: str) -> bool:
@@ -59,7 +59,7 @@ def without_password(url: str) -> str:
     except ValueError:
         return url.partition(":")[0] + ":…"
     shown = f"{parts.username}:…@{parts.netloc.rpartition('@')[2]}"
-    return urlunsplit(parts._replace(netloc=shown))
+    return urlunsplit((parts.scheme, shown, parts.path, parts.query, parts.fragment))
 
 
 def reachable(host: str) -> str:

@@ -10,7 +10,7 @@ import zipfile
 import zlib
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime, time
 from io import BytesIO, StringIO
 from itertools import islice
@@ -135,7 +135,8 @@ class Formula(NamedTuple):
     column: int
 
 
-class ReadSheet(NamedTuple):
+@dataclass(frozen=True)
+class ReadSheet:
     """A sheet, whether some of its rows are hidden, and its formulas without results.
 
     `others` are the titles of the other sheets of its workbook that hold lists.
@@ -341,7 +342,7 @@ def read_workbook(content: bytes, title: str) -> ReadSheet:
     if found.hides_rows:
         raise Refused(HIDDEN)
     others = [each.title for each in sheets if each is not found and list_score(each.rows)[0] > 1]
-    return found._replace(title=found.title if others else "", others=others)
+    return replace(found, title=found.title if others else "", others=others)
 
 
 def read_sheets(content: bytes) -> Iterator[ReadSheet]:

@@ -8,20 +8,20 @@ from flask_babel import lazy_gettext as _
 
 from portal.platform import language
 from portal.platform.money import parse_amount
-from portal.web.forms.fields import Trimmed
+from portal.web.forms.fields import DisplayValue, Trimmed
 
 #: No price of ours has more figures.
 MOST_ORE = 100_000_000
 
 
-class Kroner(Trimmed):
+class Kroner(DisplayValue, Trimmed):
     """An amount in kroner, kept in øre; 0 is an amount too."""
 
     data: Any
     least, most = 0, MOST_ORE
     unreadable = _("Write an amount in kroner, such as 4500 or 4500,50.")
 
-    def _value(self) -> str:
+    def display_value(self) -> str:
         """Show the amount as people write it."""
         if self.raw_data:
             return str(self.raw_data[0])

@@ -1,6 +1,6 @@
 """What staff fill in about an event."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from datetime import datetime
 from typing import Any, Self
@@ -176,8 +176,6 @@ ON_THE_PAGE = (
 class EventForm(TimeAndPlaceForm, PictureFields):
     """What an event is, when and where, and on what terms people take part."""
 
-    _fields: dict[str, Any]
-
     title_en = Trimmed(_("Title in English"), validators=[TITLE, LINE])
     title_nb = Trimmed(_("Title in Norwegian"), validators=[LINE])
     standfirst_en = Prose(
@@ -246,11 +244,11 @@ class EventForm(TimeAndPlaceForm, PictureFields):
         description=_("Those who wait are then offered places only when you do it by hand."),
     )
 
-    def process(self, formdata: Any = None, obj: Any = None, **given: Any) -> None:
-        """Put the questions in the order of the page, whichever part of the form they are from."""
-        in_order = {name: self._fields[name] for name in ON_THE_PAGE if name in self._fields}
-        self._fields = in_order | self._fields
-        super().process(formdata, obj, **given)
+    def __iter__(self) -> Iterator[Field]:
+        """Yield the questions in the order of the page, whichever part of the form has them."""
+        fields = {field.short_name: field for field in super().__iter__()}
+        in_order = {name: fields[name] for name in ON_THE_PAGE if name in fields}
+        return iter((in_order | fields).values())
 
     def offer_choices(self, contact: Any, chosen: Any = ()) -> None:
         """Offer the team as contacts, whoever is the contact now, and the kinds of membership."""

@@ -149,8 +149,8 @@ class PeopleForm(Form):
 
     def field(self, row: int, name: str) -> Field | None:
         """Return what is asked about one person under a name, if it is asked."""
-        found: Field | None = self._fields.get(f"people-{row}-{name}")
-        return found
+        key = f"people-{row}-{name}"
+        return self[key] if key in self else None  # noqa: SIM401 - a form has no `get`
 
     def answer(self, row: int, name: str) -> str:
         """Return what was answered about one person."""

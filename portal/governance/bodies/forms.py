@@ -28,7 +28,15 @@ from portal.models import (
 from portal.platform import cluster, language
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.newcomers import Invited
-from portal.web.forms.fields import DayField, MarkedText, OneLanguage, Prose, Trimmed, WholeField
+from portal.web.forms.fields import (
+    DayField,
+    DisplayValue,
+    MarkedText,
+    OneLanguage,
+    Prose,
+    Trimmed,
+    WholeField,
+)
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.newcomers import ADDRESS, InvitationFields
 from portal.web.forms.organisations import OrganisationField
@@ -245,7 +253,7 @@ class AppointForm(SuccessorForm):
         )
 
 
-class ShownRules(HiddenField):  # type: ignore[misc]  # WTForms has no type hints
+class ShownRules(DisplayValue, HiddenField):  # type: ignore[misc]  # WTForms has no type hints
     """Carries the version of the rules that the page shows; `version` is the one that came back."""
 
     standing: PageRevision | None = None
@@ -258,7 +266,8 @@ class ShownRules(HiddenField):  # type: ignore[misc]  # WTForms has no type hint
         except ValueError:
             return None
 
-    def _value(self) -> str:
+    def display_value(self) -> str:
+        """Name the version that stands now, whichever was sent."""
         return str(self.standing.id) if self.standing else ""
 
 

@@ -41,10 +41,10 @@ def headings() -> list[str]:
 def export_rows(*, actor: Actor) -> Iterator[list[Any]]:
     """Return a row for each person in each organisation, with the organisation's membership."""
     names = names_of_tiers()
-    for row in db.session.execute(select_export(actor=actor)):
-        told = dict(row._mapping) | {"language": NAMES.get(row.speaks or "", "")}
-        told["tier"] = names.get(row.code or "", "")
-        told["last_on"] = row.to_on and day_before(row.to_on)
+    for row in db.session.execute(select_export(actor=actor)).mappings():
+        told = dict(row) | {"language": NAMES.get(row["speaks"] or "", "")}
+        told["tier"] = names.get(row["code"] or "", "")
+        told["last_on"] = row["to_on"] and day_before(row["to_on"])
         yield [cell_text(told.get(field.key)) for field in EVERY_FIELD]
 
 

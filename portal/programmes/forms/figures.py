@@ -20,7 +20,7 @@ from portal.programmes.queries.figure_sheets import AskedFigure, FigureSheet
 from portal.programmes.rules.answers import NOT_A_NUMBER, NOT_AN_AMOUNT
 from portal.programmes.rules.figure_values import guess_meant, is_counted_whole, read_figure
 from portal.programmes.service.figure_answers import GivenAnswer, GivenFigure
-from portal.web.forms.fields import Prose, Trimmed
+from portal.web.forms.fields import DisplayValue, Prose, Trimmed
 from portal.web.forms.form import BlankForm, EditedVersion, Form
 from portal.web.forms.words import WordField, choices
 
@@ -45,7 +45,7 @@ GONE = frozenset({CompanyFate.SOLD, CompanyFate.UNREACHABLE})
 HANDED_OVER = "5 per 1 day"
 
 
-class FigureField(Trimmed):
+class FigureField(DisplayValue, Trimmed):
     """A figure as people type it, kept in hundredths. Empty is no answer, and not 0.
 
     `meant` is what was probably meant instead, while that is asked.
@@ -58,7 +58,7 @@ class FigureField(Trimmed):
         super().__init__(**asked)
         self.unit, self.whole = unit, whole
 
-    def _value(self) -> str:
+    def display_value(self) -> str:
         """Show what was typed, else the figure with the reader's separators."""
         return str(self.raw_data[0]) if self.raw_data else write_number(self.data)
 

@@ -20,6 +20,7 @@ from portal.platform import language
 from portal.platform.language import says
 from portal.programmes.rules import answer_values
 from portal.programmes.rules.answers import MOST_ROWS
+from portal.web.forms.fields import DisplayValue
 from portal.web.forms.uploads import UploadField
 
 #: From so many options on, one is chosen from a list that opens.
@@ -62,17 +63,17 @@ def long(_question: Question, asked: dict[str, Any]) -> Any:
     return TextAreaField(**asked)
 
 
-class NumberField(StringField):  # type: ignore[misc]  # WTForms has no type hints
+class NumberField(DisplayValue, StringField):  # type: ignore[misc]  # WTForms has no type hints
     """A number or an amount of money, typed as people type it and kept in plain figures."""
 
     def __init__(self, question: Question, **asked: Any) -> None:
         super().__init__(**asked)
         self.question = question
 
-    def _value(self) -> str:
+    def display_value(self) -> str:
         """Show what was typed, else the number with the reader's separators."""
         if self.raw_data or self.data is None:
-            return str(super()._value())
+            return "" if self.data is None else str(self.data)
         return write_number(self.question, self.data)
 
 

@@ -6,8 +6,9 @@ from uuid import UUID
 
 from flask_babel import LazyString, gettext
 from flask_babel import lazy_gettext as _
+from markupsafe import Markup
 from uuid_utils.compat import uuid7
-from wtforms import HiddenField, IntegerField, StringField, TextAreaField
+from wtforms import Field, HiddenField, IntegerField, StringField, TextAreaField
 from wtforms.fields import DateField
 from wtforms.validators import ValidationError
 
@@ -21,6 +22,19 @@ Label = LazyString | str
 Validator = Callable[..., None]
 #: What a database calls a whole number ends here.
 TOO_MANY = 2**31
+
+
+class DisplayValue(Field):  # type: ignore[misc]  # WTForms has no type hints
+    """A field that says itself what stands in its box. It comes first among the base classes."""
+
+    def display_value(self) -> str:
+        """Return what stands in the box."""
+        raise NotImplementedError
+
+    def __call__(self, **attributes: Any) -> Markup:
+        """Render the box."""
+        box: Markup = super().__call__(**{"value": self.display_value()} | attributes)
+        return box
 
 
 class WholeField(IntegerField):  # type: ignore[misc]  # WTForms has no type hints
@@ -65,9 +79,6 @@ class NewKey(HiddenField):  # type: ignore[misc]  # WTForms has no type hints
             self.data = UUID(valuelist[0])
         except (ValueError, IndexError):
             self.data = uuid7()
-
-    def _value(self) -> str:
-        return str(self.data)
 
 
 class OneTimeCode(Trimmed):

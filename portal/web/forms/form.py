@@ -19,7 +19,7 @@ from portal.core.errors import Clash, Mistake, TooOften
 from portal.core.legible import legible, without_controls
 from portal.platform import language
 from portal.platform.language import OtherLanguage, translate_sentence
-from portal.web.forms.fields import WholeField
+from portal.web.forms.fields import DisplayValue, WholeField
 
 
 @cache
@@ -174,12 +174,12 @@ class BlankForm(Form):
         return cls()
 
 
-class EditedVersion(WholeField):
+class EditedVersion(DisplayValue, WholeField):
     """The version that was on the screen when somebody began to edit; pair it with `Edited`."""
 
     widget = HiddenInput()
 
-    def _value(self) -> str:
+    def display_value(self) -> str:
         """Show the version that is on the screen now, not the one that was sent before a clash."""
         return "" if self.data is None else str(self.data)
 

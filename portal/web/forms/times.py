@@ -12,6 +12,7 @@ from wtforms.fields import DateTimeLocalField, SelectChoice, TimeField
 
 from portal.core.dates import is_meant
 from portal.platform import language
+from portal.web.forms.fields import DisplayValue
 from portal.web.forms.form import Form
 
 #: Zones that are named after a town, which people know.
@@ -45,7 +46,7 @@ class ClockField(TimeField):  # type: ignore[misc]  # WTForms has no type hints
             raise ValueError(_("Write a time, such as 13:00.")) from wrong
 
 
-class ZonedField(DateTimeLocalField):  # type: ignore[misc]  # WTForms has no type hints
+class ZonedField(DisplayValue, DateTimeLocalField):  # type: ignore[misc]  # WTForms has no type hints
     """A moment typed as the clock shows it in a zone; kept as the moment it is.
 
     `zone` returns the IANA name. An hour that the clock skips in spring is refused; of an hour
@@ -58,7 +59,8 @@ class ZonedField(DateTimeLocalField):  # type: ignore[misc]  # WTForms has no ty
 
     data: datetime | None
 
-    def _value(self) -> str:
+    def display_value(self) -> str:
+        """Show what was typed, else the moment in the zone."""
         if self.raw_data:
             return " ".join(self.raw_data)
         return self.as_typed(self.data) if self.data else ""

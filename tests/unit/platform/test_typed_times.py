@@ -36,7 +36,7 @@ def read(zone, typed, kept=None):
 @settings(derandomize=True, max_examples=150, deadline=None)
 @given(moments, some.sampled_from(ZONES))
 def test_what_is_kept_comes_back_the_same(kept, zone):
-    shown = read(zone, None, kept)._value()
+    shown = read(zone, None, kept).display_value()
     assert read(zone, shown, kept).data == kept
 
 
@@ -50,7 +50,7 @@ def test_what_is_typed_is_shown_again_as_it_was_typed(moment, zone):
         assert there.utcoffset() != there.replace(fold=1).utcoffset()
         assert field.process_errors
     else:
-        assert read(zone, None, field.data)._value() == typed
+        assert read(zone, None, field.data).display_value() == typed
 
 
 @pytest.mark.parametrize(

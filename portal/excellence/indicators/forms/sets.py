@@ -23,7 +23,7 @@ from portal.excellence.indicators.sheets import (
 from portal.models import Indicator, IndicatorUnit
 from portal.platform.indicators import CALCULATIONS
 from portal.platform.language import NAMES, number, say, translate
-from portal.web.forms.fields import DayField, Prose, Trimmed, WholeField
+from portal.web.forms.fields import DayField, DisplayValue, Prose, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.uploads import UploadField
 
@@ -112,12 +112,12 @@ class SetForm(Form):
         )  # fmt: skip
 
 
-class HundredthsField(Trimmed):
+class HundredthsField(DisplayValue, Trimmed):
     """A number as people type it, kept in hundredths."""
 
     data: Any
 
-    def _value(self) -> str:
+    def display_value(self) -> str:
         """Show what was typed, else the number."""
         if self.raw_data:
             return str(self.raw_data[0])

@@ -11,7 +11,7 @@ from wtforms.validators import Length
 from portal.core.amounts import read_number
 from portal.models import GovernanceAudience
 from portal.platform import language
-from portal.web.forms.fields import TOO_MANY, MarkedText, OneLanguage, Trimmed
+from portal.web.forms.fields import TOO_MANY, DisplayValue, MarkedText, OneLanguage, Trimmed
 from portal.web.forms.form import Form
 
 LINE = Length(max=200, message=_("Write at most 200 characters."))
@@ -44,13 +44,13 @@ class TextsForm(Form):
         }
 
 
-class Hundredths(Trimmed):
+class Hundredths(DisplayValue, Trimmed):
     """A figure with at most two decimals, kept in hundredths; `percent` when a “%” was typed."""
 
     data: Any
     percent = False
 
-    def _value(self) -> str:
+    def display_value(self) -> str:
         """Show what was typed, else the figure with the reader's separators."""
         if self.raw_data:
             return str(self.raw_data[0])

@@ -122,12 +122,13 @@ def own_rights(ballot: Ballot, *, actor: Actor) -> Sequence[VotingRight]:
     own = select(Organisation.id).where(
         or_(Organisation.id.in_(actor.organisation_ids), Organisation.id.in_(naming))
     )
-    return [make_right(ballot, row) for row in db.session.execute(select_rights(ballot, own))]
+    rows = db.session.execute(select_rights(ballot, own)).mappings()
+    return [make_right(ballot, row) for row in rows]
 
 
 def make_right(ballot: Ballot, row: Any) -> VotingRight:
     """Return what a row of `select_rights` says."""
-    told = dict(row._mapping)
+    told = dict(row)
     told |= {name: told[name] or "" for name in ("voted_by", "deputy_name")}
     return VotingRight(ballot=ballot, **told)
 

@@ -6,12 +6,14 @@ from wtforms import HiddenField
 
 from portal.members.accounts.queries.standing_texts import standing_texts
 from portal.members.accounts.service.accounts import is_hex
+from portal.web.forms.fields import DisplayValue
 
 
-class TextsField(HiddenField):  # type: ignore[misc]  # WTForms has no type hints
+class TextsField(DisplayValue, HiddenField):  # type: ignore[misc]  # WTForms has no type hints
     """Carries the versions that stand when the page is drawn; `shown` are those that came back."""
 
-    def _value(self) -> str:
+    def display_value(self) -> str:
+        """Name the versions that stand now, whichever were sent."""
         return " ".join(sorted(id.hex for id in standing_texts()))
 
     @property
