@@ -134,9 +134,9 @@ def test_every_test_named_is_there(file):
 
 
 def test_the_map_holds_every_package():
-    told = {place.rstrip("/") for place in first_cells(section("README.md", "Where things are"))}
-    packages = {f"portal/{path.parent.name}" for path in ROOT.glob("portal/*/__init__.py")}
-    assert packages <= told
+    cells = first_cells(section("README.md", "Where things are"))
+    named = {package for cell in cells for package in cell.split("`, `")}
+    assert named == {path.parent.name for path in ROOT.glob("portal/*/__init__.py")}
 
 
 def test_the_readme_leads_to_every_page():
