@@ -68,15 +68,15 @@ def _is_usable(uv: str | None) -> bool:
 
 def _create(uv: str | None) -> None:
     if uv:
-        made = run(uv, "venv", "-q", "--clear", "--python", sys.executable, VENV)
+        status = run(uv, "venv", "-q", "--clear", "--python", sys.executable, VENV)
     elif importlib.util.find_spec("venv") and importlib.util.find_spec("ensurepip"):
-        made = run(sys.executable, "-m", "venv", "--clear", VENV)
+        status = run(sys.executable, "-m", "venv", "--clear", VENV)
     else:
         raise CannotGoOn(
             "This Python has no venv module: on Debian or Ubuntu run"
             " `apt-get install python3-venv` as root, then try again."
         )
-    if made != 0:
+    if status != 0:
         raise CannotGoOn(f"{VENV} could not be made; the lines above say why.")
 
 

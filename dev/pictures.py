@@ -31,13 +31,13 @@ def demo() -> Iterator[str]:
     with socket.socket() as listener:
         listener.bind(("127.0.0.1", 0))
         port = listener.getsockname()[1]
-    kept = {name: value for name, value in os.environ.items() if name not in OTHERWISE}
+    inherited = {name: value for name, value in os.environ.items() if name not in OTHERWISE}
     with tempfile.TemporaryDirectory(prefix="portal-pictures-") as folder:
-        given = {"PORT": str(port), "INSTANCE_DIR": folder, "DEMO_PASSWORD": PASSWORD}
+        variables = {"PORT": str(port), "INSTANCE_DIR": folder, "DEMO_PASSWORD": PASSWORD}
         process = subprocess.Popen(
             [sys.executable, "-m", "portal.cli", "run"],
             cwd=ROOT,
-            env=kept | given | {"LOG_LEVEL": "warning"},
+            env=inherited | variables | {"LOG_LEVEL": "warning"},
             stdout=subprocess.DEVNULL,
         )
         try:

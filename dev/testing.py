@@ -69,8 +69,8 @@ def _from_playwright() -> Path | None:
 
 def _playwright_place() -> Path | None:
     line = [str(PYTHON), "-c", PLAYWRIGHT]
-    said = subprocess.run(line, capture_output=True, text=True, check=False).stdout.strip()
-    return Path(said) if said else None
+    output = subprocess.run(line, capture_output=True, text=True, check=False).stdout.strip()
+    return Path(output) if output else None
 
 
 def _starts(browser: Path) -> bool:

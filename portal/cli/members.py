@@ -219,14 +219,14 @@ def somebody(by: str | None) -> Actor:
 
 def write(id: UUID) -> None:
     """Write the list part by part, and say how far it has come."""
-    more, said = True, 0
+    more, reported = True, 0
     while more:
         with transaction():
             more = batches.write_batch(id, now=clock.now())
             row = db.session.get_one(MemberImport, id)
             handled, total = row.handled, rules.rows_to_write(row)
-        if handled - said >= 500 or (not more and handled):
-            said = handled
+        if handled - reported >= 500 or (not more and handled):
+            reported = handled
             click.echo(f"{handled} of {total} rows written")
 
 

@@ -67,14 +67,14 @@ def preview(run_id: UUID) -> int:
 
 def work(run_id: UUID, total: int) -> None:
     """Renew lot by lot, and say how far it has come."""
-    more, said = True, 0
+    more, reported = True, 0
     while more:
         with transaction():
             more = renewal_runs.renew_lot(run_id, now=clock.now())
             run = db.session.get_one(RenewalRun, run_id)
             handled, tallies = run.handled, run.tallies
-        if handled - said >= EVERY or (not more and handled > said):
-            said = handled
+        if handled - reported >= EVERY or (not more and handled > reported):
+            reported = handled
             click.echo(f"{handled} of {total} members")
     for outcome in RenewalOutcome:
         click.echo(f"{translate(outcome.label)}: {tallies.get(outcome.value, 0)}")

@@ -83,10 +83,10 @@ def end(children: dict[str, subprocess.Popen[bytes]], received: list[float]) -> 
     """Let all finish what they are at; a second signal, or too long a wait, ends them at once."""
     for child in children.values():
         child.terminate()
-    asked = time.monotonic()
+    signalled_at = time.monotonic()
     while any(child.poll() is None for child in children.values()):
-        again = received and received[-1] - asked > REPEATED
-        if again or time.monotonic() - asked > PATIENCE:
+        again = received and received[-1] - signalled_at > REPEATED
+        if again or time.monotonic() - signalled_at > PATIENCE:
             break
         time.sleep(0.05)
     for child in children.values():

@@ -8,8 +8,8 @@ from typing import Self
 
 from portal.config.addresses import is_local, is_loopback, reachable
 from portal.config.environment import DEMO_PASSWORD, Environment
+from portal.config.instance_folder import make_private
 from portal.config.issuers import Issuer, read_issuers
-from portal.config.kept import make_private
 from portal.config.places import INSTALLED, ROOT, default_instance
 from portal.config.problem import SettingError
 
@@ -63,35 +63,35 @@ class Settings:
         cls, environ: Mapping[str, str] = os.environ, instance: Path | None = None
     ) -> Self:
         """Read the settings, and make the instance folder and its secret key where missing."""
-        given = Environment(environ)
-        folder = instance or given.folder("INSTANCE_DIR", default_instance())
-        host = given.text("LISTEN_ON", "127.0.0.1")
-        port = given.number("PORT", 8000, least=1, most=65535)
-        base_url = given.public_url("PUBLIC_URL", f"http://{reachable(host)}:{port}")
-        proxies = given.number("TRUSTED_PROXIES", 0, most=10)
-        development = given.switch("DEVELOPMENT", default=False)
+        variables = Environment(environ)
+        folder = instance or variables.folder("INSTANCE_DIR", default_instance())
+        host = variables.text("LISTEN_ON", "127.0.0.1")
+        port = variables.number("PORT", 8000, least=1, most=65535)
+        base_url = variables.public_url("PUBLIC_URL", f"http://{reachable(host)}:{port}")
+        proxies = variables.number("TRUSTED_PROXIES", 0, most=10)
+        development = variables.switch("DEVELOPMENT", default=False)
         make_private(folder)
         return cls(
-            secret_key=given.secret_key("SECRET_KEY", folder),
+            secret_key=variables.secret_key("SECRET_KEY", folder),
             instance=folder,
-            database_url=given.database_url("DATABASE_URL", folder / "portal.db"),
-            mail_url=given.mail_url("MAIL_URL"),
-            files_url=given.files_url("FILES_URL"),
-            s3_endpoint=given.web_address("S3_ENDPOINT"),
+            database_url=variables.database_url("DATABASE_URL", folder / "portal.db"),
+            mail_url=variables.mail_url("MAIL_URL"),
+            files_url=variables.files_url("FILES_URL"),
+            s3_endpoint=variables.web_address("S3_ENDPOINT"),
             base_url=base_url,
             host=host,
             port=port,
-            workers=given.number("WORKERS", 1, least=1, most=64),
-            threads=given.number("THREADS", 4, least=1, most=256),
+            workers=variables.number("WORKERS", 1, least=1, most=64),
+            threads=variables.number("THREADS", 4, least=1, most=256),
             trusted_proxies=proxies,
-            hsts_seconds=given.number("HSTS_SECONDS", _hsts(base_url), most=63_072_000),
-            log_level=given.choice("LOG_LEVEL", LOG_LEVELS, default="info"),
-            demo=given.demo("DEMO", local=is_local(host, base_url, proxies=proxies)),
-            demo_password=given.demo_password("DEMO_PASSWORD"),
-            issuers=read_issuers(given, development=development),
-            companies_url=given.web_address("COMPANIES_URL", COMPANIES),
-            accounts_url=given.web_address("ACCOUNTS_URL", ACCOUNTS),
-            rates_url=given.web_address("RATES_URL", RATES),
+            hsts_seconds=variables.number("HSTS_SECONDS", _hsts(base_url), most=63_072_000),
+            log_level=variables.choice("LOG_LEVEL", LOG_LEVELS, default="info"),
+            demo=variables.demo("DEMO", local=is_local(host, base_url, proxies=proxies)),
+            demo_password=variables.demo_password("DEMO_PASSWORD"),
+            issuers=read_issuers(variables, development=development),
+            companies_url=variables.web_address("COMPANIES_URL", COMPANIES),
+            accounts_url=variables.web_address("ACCOUNTS_URL", ACCOUNTS),
+            rates_url=variables.web_address("RATES_URL", RATES),
             development=development,
         )
 

@@ -6,7 +6,7 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 from portal.config.addresses import as_browsers_write, has_host, names_database, without_password
-from portal.config.kept import kept_secret
+from portal.config.instance_folder import read_or_create_secret
 from portal.config.problem import SettingError
 
 DEMO_PASSWORD = "winter-ferry-42"  # noqa: S105 - printed at start, and good for the demo alone
@@ -25,86 +25,86 @@ class Environment:
 
     def folder(self, name: str, default: Path) -> Path:
         """Read a folder, which need not be there yet."""
-        given = self.text(name)
-        return Path(given).expanduser().resolve() if given else default
+        value = self.text(name)
+        return Path(value).expanduser().resolve() if value else default
 
     def number(self, name: str, default: int, *, least: int = 0, most: int) -> int:
         """Read a whole number within bounds."""
-        given = self.text(name)
-        if not given:
+        value = self.text(name)
+        if not value:
             return default
-        if given.isascii() and given.isdigit() and least <= int(given) <= most:
-            return int(given)
-        raise SettingError(f"{name} is “{given}”: write a whole number from {least} to {most}.")
+        if value.isascii() and value.isdigit() and least <= int(value) <= most:
+            return int(value)
+        raise SettingError(f"{name} is “{value}”: write a whole number from {least} to {most}.")
 
     def switch(self, name: str, *, default: bool) -> bool:
         """Read yes or no."""
-        given = self.text(name).lower()
-        if given and given not in YES + NO:
-            raise SettingError(f"{name} is “{given}”: write 1 for yes or 0 for no.")
-        return given in YES if given else default
+        value = self.text(name).lower()
+        if value and value not in YES + NO:
+            raise SettingError(f"{name} is “{value}”: write 1 for yes or 0 for no.")
+        return value in YES if value else default
 
     def choice(self, name: str, choices: tuple[str, ...], *, default: str) -> str:
         """Read one word out of a few."""
-        given = self.text(name, default).lower()
-        if given not in choices:
+        value = self.text(name, default).lower()
+        if value not in choices:
             listed = ", ".join(choices[:-1])
-            raise SettingError(f"{name} is “{given}”: write {listed} or {choices[-1]}.")
-        return given
+            raise SettingError(f"{name} is “{value}”: write {listed} or {choices[-1]}.")
+        return value
 
     def secret_key(self, name: str, folder: Path) -> str:
         """Read the secret key, or the one that the portal keeps in its folder."""
-        given = self.text(name)
-        if not given:
-            return kept_secret(folder / "secret_key")
-        if len(given) < 32:
+        value = self.text(name)
+        if not value:
+            return read_or_create_secret(folder / "secret_key")
+        if len(value) < 32:
             raise SettingError(
-                f"{name} has only {len(given)} characters: write at least 32 random ones, or"
+                f"{name} has only {len(value)} characters: write at least 32 random ones, or"
                 " leave it out and the portal makes its own."
             )
-        return given
+        return value
 
     def database_url(self, name: str, default: Path) -> str:
         """Read which database it is: the embedded one unless another is given."""
-        given = self.text(name)
-        if not given:
+        value = self.text(name)
+        if not value:
             return f"sqlite:///{default}"
-        scheme, _, rest = given.partition(":")
-        if scheme in ("postgres", "postgresql", "postgresql+psycopg") and names_database(given):
+        scheme, _, rest = value.partition(":")
+        if scheme in ("postgres", "postgresql", "postgresql+psycopg") and names_database(value):
             return f"postgresql+psycopg:{rest}"
         if scheme == "sqlite" and rest.startswith("///") and len(rest) > len("///"):
-            return given
+            return value
         raise SettingError(
-            f"{name} is “{without_password(given)}”: write"
+            f"{name} is “{without_password(value)}”: write"
             " postgresql://user:password@host:5432/database or sqlite:////folder/file.db."
         )
 
     def mail_url(self, name: str) -> str:
         """Read where mail goes."""
-        given = self.text(name, "file:")
-        if given == "file:" or (given.startswith(("smtp://", "smtps://")) and has_host(given)):
-            return given
+        value = self.text(name, "file:")
+        if value == "file:" or (value.startswith(("smtp://", "smtps://")) and has_host(value)):
+            return value
         raise SettingError(
-            f"{name} is “{without_password(given)}”: write smtp://user:password@host:587,"
+            f"{name} is “{without_password(value)}”: write smtp://user:password@host:587,"
             " smtps://user:password@host:465, or file: to keep e-mails as files."
         )
 
     def files_url(self, name: str) -> str:
         """Read where files are kept."""
-        given = self.text(name)
-        if given.startswith("s3://"):
-            if urlsplit(given).netloc:
-                return given.rstrip("/")
-        elif "://" not in given:
-            return str(Path(given).expanduser().resolve()) if given else ""
-        raise SettingError(f"{name} is “{given}”: write a folder, or s3://bucket/prefix.")
+        value = self.text(name)
+        if value.startswith("s3://"):
+            if urlsplit(value).netloc:
+                return value.rstrip("/")
+        elif "://" not in value:
+            return str(Path(value).expanduser().resolve()) if value else ""
+        raise SettingError(f"{name} is “{value}”: write a folder, or s3://bucket/prefix.")
 
     def web_address(self, name: str, default: str = "") -> str:
         """Read an address of the web."""
-        given = self.text(name, default)
-        if given and not (given.startswith(("http://", "https://")) and has_host(given)):
-            raise SettingError(f"{name} is “{given}”: write an address like https://example.org.")
-        return given.rstrip("/")
+        value = self.text(name, default)
+        if value and not (value.startswith(("http://", "https://")) and has_host(value)):
+            raise SettingError(f"{name} is “{value}”: write an address like https://example.org.")
+        return value.rstrip("/")
 
     def public_url(self, name: str, default: str) -> str:
         """Read under which address people reach the portal, which has no path."""
@@ -134,9 +134,9 @@ class Environment:
 
     def demo_password(self, name: str) -> str:
         """Read the password of the people in the demo."""
-        given = self.text(name, DEMO_PASSWORD)
-        if len(given) < 12:
+        value = self.text(name, DEMO_PASSWORD)
+        if len(value) < 12:
             raise SettingError(
-                f"{name} has only {len(given)} characters: write at least 12, as everybody must."
+                f"{name} has only {len(value)} characters: write at least 12, as everybody must."
             )
-        return given
+        return value

@@ -27,13 +27,13 @@ class Issuer:
         return is_loopback(urlsplit(self.url).hostname or "")
 
 
-def read_issuers(given: Environment, *, development: bool) -> tuple[Issuer, ...]:
+def read_issuers(variables: Environment, *, development: bool) -> tuple[Issuer, ...]:
     """Read the issuers that OIDC_ISSUERS names, such as “entra google”."""
-    keys = given.text("OIDC_ISSUERS").lower().replace(",", " ").split()
-    return tuple(_issuer(given, key, development=development) for key in dict.fromkeys(keys))
+    keys = variables.text("OIDC_ISSUERS").lower().replace(",", " ").split()
+    return tuple(_issuer(variables, key, development=development) for key in dict.fromkeys(keys))
 
 
-def _issuer(given: Environment, key: str, *, development: bool) -> Issuer:
+def _issuer(variables: Environment, key: str, *, development: bool) -> Issuer:
     if not (key.isascii() and key.isalnum()):
         raise SettingError(
             f"OIDC_ISSUERS names “{key}”: write short names of letters and digits, with spaces"
@@ -42,10 +42,10 @@ def _issuer(given: Environment, key: str, *, development: bool) -> Issuer:
     prefix = f"OIDC_{key.upper()}"
     issuer = Issuer(
         key=key,
-        name=_require_setting(given, f"{prefix}_NAME"),
-        url=_require_setting(given, f"{prefix}_URL"),
-        client_id=_require_setting(given, f"{prefix}_CLIENT_ID"),
-        client_secret=given.text(f"{prefix}_CLIENT_SECRET"),
+        name=_require_setting(variables, f"{prefix}_NAME"),
+        url=_require_setting(variables, f"{prefix}_URL"),
+        client_id=_require_setting(variables, f"{prefix}_CLIENT_ID"),
+        client_secret=variables.text(f"{prefix}_CLIENT_SECRET"),
     )
     secure = issuer.url.startswith("https://")
     near = development and issuer.url.startswith("http://") and issuer.is_here
@@ -57,8 +57,8 @@ def _issuer(given: Environment, key: str, *, development: bool) -> Issuer:
     return issuer
 
 
-def _require_setting(given: Environment, name: str) -> str:
-    text = given.text(name)
+def _require_setting(variables: Environment, name: str) -> str:
+    text = variables.text(name)
     if not text:
         raise SettingError(f"{name} is missing: OIDC_ISSUERS names it.")
     return text

@@ -85,8 +85,8 @@ def limit_times(connection: Connection) -> None:
     settings = dict(POSTGRESQL_SETTINGS)
     if connection.get_execution_options().get("patient"):
         settings |= {name: 0 for name in settings if name.endswith("_timeout")}
-    said = "; ".join(f"SET LOCAL {name} = {value}" for name, value in settings.items())
-    connection.exec_driver_sql(said)
+    sql = "; ".join(f"SET LOCAL {name} = {value}" for name, value in settings.items())
+    connection.exec_driver_sql(sql)
 
 
 def count_statement(

@@ -26,8 +26,8 @@ def write_pdf(layout: str, title: str, content: Mapping[str, Any], *, at: dateti
     import typst  # noqa: PLC0415 - heavy, and only where documents are written
 
     file = ROOT / "templates" / "documents" / f"{layout}.typ"
-    told = {"title": title, "language": language.current(), "content": json.dumps(content)}
-    how: dict[str, Any] = {"root": str(file.parent), "sys_inputs": told}
+    inputs = {"title": title, "language": language.current(), "content": json.dumps(content)}
+    how: dict[str, Any] = {"root": str(file.parent), "sys_inputs": inputs}
     how["ignore_system_fonts"] = True
     how["timestamp"] = int(at.timestamp())
     try:

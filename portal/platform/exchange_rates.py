@@ -82,10 +82,10 @@ def store_rate(
     currency: str, quoted_on: date, rate: Decimal, *, source: str = BANK, now: datetime
 ) -> None:
     """Keep what one unit of a currency costs; a rate that was put right replaces the wrong one."""
-    told = {"millionths": round(rate.scaleb(6)), "source": source, "asked_at": now}
-    row = insert(ExchangeRate).values(currency=currency, quoted_on=quoted_on, **told)
+    values = {"millionths": round(rate.scaleb(6)), "source": source, "asked_at": now}
+    row = insert(ExchangeRate).values(currency=currency, quoted_on=quoted_on, **values)
     keys = [ExchangeRate.currency, ExchangeRate.quoted_on]
-    db.session.execute(row.on_conflict_do_update(index_elements=keys, set_=told))
+    db.session.execute(row.on_conflict_do_update(index_elements=keys, set_=values))
 
 
 def write_rate(rate: Decimal) -> str:

@@ -219,8 +219,8 @@ def office_type_of(content: bytes) -> str:
 def safe_name(name: str, ending: str) -> str:
     """Keep what is harmless of a file's name, with the ending that its content deserves."""
     stem = Path(name.replace("\\", "/")).name.rpartition(".")[0] or "file"
-    kept = "".join(c if c.isalnum() or c in " -_." else "_" for c in stem).strip(" ._") or "file"
-    return kept[:80] + ending
+    harmless = "".join(c if c.isalnum() or c in " -_." else "_" for c in stem).strip(" ._")
+    return (harmless or "file")[:80] + ending
 
 
 def store_bytes(upload: Upload, *, folder: str = "uploads") -> Upload:

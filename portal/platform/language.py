@@ -82,18 +82,18 @@ def read_preference() -> str:
     chosen = request.cookies.get(COOKIE)
     if chosen in LANGUAGES:
         return str(chosen)
-    asked = requested_language(request.environ.get("HTTP_ACCEPT_LANGUAGE", ""))
-    if asked:
-        return asked
+    from_header = requested_language(request.environ.get("HTTP_ACCEPT_LANGUAGE", ""))
+    if from_header:
+        return from_header
     cluster = g.get("cluster")
     return cluster.language if cluster else LANGUAGES[0]
 
 
 @lru_cache(maxsize=1024)
-def requested_language(wishes: str) -> str | None:
+def requested_language(header: str) -> str | None:
     """Return which of our languages an Accept-Language header asks for, if it asks for any."""
-    asked = parse_accept_header(wishes, LanguageAccept).best_match(list(ASKED))
-    return ASKED.get(asked or "")
+    best = parse_accept_header(header, LanguageAccept).best_match(list(ASKED))
+    return ASKED.get(best or "")
 
 
 def current() -> str:
@@ -172,10 +172,10 @@ class OtherLanguage(str):
     @classmethod
     def make(cls, text: str, language: str, html: Markup | None = None) -> "OtherLanguage":
         """Return a text with its language, or with the HTML that says where it changes."""
-        made = cls(text)
-        made.language = language
-        made.html = html or Markup('<span lang="{}">{}</span>').format(language, text)
-        return made
+        instance = cls(text)
+        instance.language = language
+        instance.html = html or Markup('<span lang="{}">{}</span>').format(language, text)
+        return instance
 
     def __html__(self) -> str:
         """Return the text for a page; browsers and screen readers then read it as what it is."""
@@ -218,8 +218,8 @@ def quote(quotation: Quotation | str) -> str:
     text = localized_text(quotation) if isinstance(quotation, Quotation) else quotation
     if not isinstance(text, OtherLanguage):
         return text
-    said = written_in(text)
-    return OtherLanguage.make(f"{text} ({said})", current(), text.html + f" ({said})")
+    marked_text = written_in(text)
+    return OtherLanguage.make(f"{text} ({marked_text})", current(), text.html + f" ({marked_text})")
 
 
 def localized_text(row: Any, field: str = "") -> str:
@@ -288,14 +288,14 @@ def day(value: date) -> str:
 
 def moment(value: datetime, zone_name: str | None = None) -> str:
     """Write a moment: Tuesday 1 December 2026 at 12:00. In a zone that is given, it is named."""
-    said = _moment(value, current(), zone_name or zone())
-    return name_clock(said, zone_name, value) if zone_name else said
+    text = _moment(value, current(), zone_name or zone())
+    return name_clock(text, zone_name, value) if zone_name else text
 
 
 def short(value: datetime, zone_name: str | None = None) -> str:
     """Write a moment briefly, for tables and timelines: 1 Dec 2026, 12:00."""
-    said = _short(value, current(), zone_name or zone())
-    return name_clock(said, zone_name, value) if zone_name else said
+    text = _short(value, current(), zone_name or zone())
+    return name_clock(text, zone_name, value) if zone_name else text
 
 
 def deadline(value: datetime) -> str:
@@ -312,22 +312,22 @@ def period(first: datetime, last: datetime, zone_name: str, *, brief: bool = Fal
     return name_clock(translate(FROM_TO, first=begins, last=ends), zone_name, first, last)
 
 
-def name_clock(said: str, zone_name: str, *moments: datetime) -> str:
+def name_clock(text: str, zone_name: str, *moments: datetime) -> str:
     """Say whose clock a time is of, and what the reader's own shows then if that is another."""
     if "/" in zone_name:
-        said = translate(CLOCK, time=said, place=town(zone_name))
+        text = translate(CLOCK, time=text, place=town(zone_name))
     else:
-        said = f"{said} {zone_name}"  # UTC is no town's
+        text = f"{text} {zone_name}"  # UTC is no town's
     if zone_name == reader_zone():
-        return said
+        return text
     there, own = ZoneInfo(zone_name), ZoneInfo(reader_zone())
     if moments[0].astimezone(there).utcoffset() == moments[0].astimezone(own).utcoffset():
-        return said
+        return text
     days = {day_of(each, name) for each in moments for name in (zone_name, reader_zone())}
     weekday = "EEEE " if len(days) > 1 else ""
     times = [_time(each, current(), reader_zone(), weekday=weekday) for each in moments]
     time = times[0] if len(times) == 1 else translate(FROM_TO, first=times[0], last=times[1])
-    return translate(OWN_CLOCK, said=said, time=time, place=town(reader_zone()))
+    return translate(OWN_CLOCK, said=text, time=time, place=town(reader_zone()))
 
 
 def day_of(value: datetime, zone_name: str) -> date:
@@ -382,9 +382,9 @@ def span(length: timedelta) -> str:
 @lru_cache(maxsize=4096)
 def _span(length: timedelta, language: str) -> str:
     threshold = 1.5 if length >= timedelta(hours=1) else 1
-    said = format_timedelta(length, threshold=threshold, locale=LOCALES[language])
+    text = format_timedelta(length, threshold=threshold, locale=LOCALES[language])
     # CLDR counts Norwegian days as “døgn”, which people say of nights and not of deadlines.
-    return said.replace("1 døgn", "1 dag") if said == "1 døgn" else said.replace("døgn", "dager")
+    return text.replace("1 døgn", "1 dag") if text == "1 døgn" else text.replace("døgn", "dager")
 
 
 def number(value: float | Decimal) -> str:
@@ -405,10 +405,10 @@ def money(hundredths: int, currency: str) -> str:
 @lru_cache(maxsize=4096)
 def _money(hundredths: int, currency: str, language: str) -> str:
     pattern = "#,##0" if hundredths % 100 == 0 else "#,##0.00"
-    told = format_decimal(Decimal(hundredths) / 100, format=pattern, locale=LOCALES[language])
+    figures = format_decimal(Decimal(hundredths) / 100, format=pattern, locale=LOCALES[language])
     if currency == "NOK":
-        return translate(N_("NOK %(amount)s"), amount=told)
-    return f"{currency} {told}"
+        return translate(N_("NOK %(amount)s"), amount=figures)
+    return f"{currency} {figures}"
 
 
 #: How each kind of value is written in a gap; a moment is a day too, so that it comes first.

@@ -94,7 +94,7 @@ def queue(*letters: Letter) -> None:
             row = render_letter(letter, sender)
         db.session.add(row)
         how = {"secret": letter.secret, "urgent": letter.urgent}
-        arguments = {"mail": str(row.id)} | {name: True for name, said in how.items() if said}
+        arguments = {"mail": str(row.id)} | {name: True for name, is_set in how.items() if is_set}
         wanted[letter.urgent].append((SEND, arguments, f"{SEND}:{row.id}"))
     for urgent, letters_of_kind in wanted.items():
         jobs.enqueue_all(letters_of_kind, urgent=urgent)

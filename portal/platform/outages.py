@@ -68,13 +68,13 @@ def recent() -> Sequence[str]:
 
 def explain(error: Exception) -> Mapping[str, str]:
     """Say for the log what happened and, in one line, what whoever runs the portal can do."""
-    told = {"reason": type(error).__name__}
+    details = {"reason": type(error).__name__}
     if not is_outage(error):
-        return told
+        return details
     code = code_of(error) if isinstance(error, DBAPIError) else None
     advice = NO_SPACE if code in FULL else NOT_WRITABLE if code in READ_ONLY else GONE
     record(advice)
-    return told | {"advice": advice}
+    return details | {"advice": advice}
 
 
 def is_unsure(error: Exception) -> bool:

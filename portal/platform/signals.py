@@ -62,7 +62,7 @@ class GivenHelp:
 class HelpReceiver(Protocol):
     """What a room does when an organisation was given something."""
 
-    def __call__(self, given: GivenHelp, *, actor: Actor, now: datetime) -> None:
+    def __call__(self, delivery: GivenHelp, *, actor: Actor, now: datetime) -> None:
         """Do it, in the transaction of the sender."""
 
 

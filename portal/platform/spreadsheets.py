@@ -210,7 +210,7 @@ def is_misnamed(content: bytes, name: str) -> bool:
 
 def number_rows(raw: Iterable[Sequence[Any]]) -> Iterator[tuple[int, Sequence[str]]]:
     """Number the rows and keep those that hold anything, without empty cells at their ends."""
-    kept = 0
+    count = 0
     for number, row in enumerate(raw, start=1):
         cells = [cell_text(cell) for cell in row]
         while cells and not cells[-1]:
@@ -219,8 +219,8 @@ def number_rows(raw: Iterable[Sequence[Any]]) -> Iterator[tuple[int, Sequence[st
             continue
         if len(cells) > MOST_COLUMNS:
             raise Refused(TOO_WIDE)
-        kept += 1
-        if kept > MOST_ROWS + 1:
+        count += 1
+        if count > MOST_ROWS + 1:
             raise Refused(TOO_MANY)
         yield number, cells
 
@@ -241,8 +241,8 @@ def drop_empty_columns(rows: Rows, count_known: CountKnown) -> Rows:
     filled = Counter(at for _number, cells in rows for at, cell in enumerate(cells) if cell)
     known = {at for _number, cells in rows[:LOOKED_AT] for at, cell in enumerate(cells)
              if count_known([cell])}  # fmt: skip
-    kept = [at for at in sorted(filled) if filled[at] > 1 or at in known] or sorted(filled)
-    return [(n, [cells[at] for at in kept if at < len(cells)]) for n, cells in rows]
+    positions = [at for at in sorted(filled) if filled[at] > 1 or at in known] or sorted(filled)
+    return [(n, [cells[at] for at in positions if at < len(cells)]) for n, cells in rows]
 
 
 def cell_text(cell: Any) -> str:
@@ -396,7 +396,7 @@ def sheet_rows(sheet: Any, merged: Merged) -> Iterator[Sequence[Any]]:
 
     sheet.reset_dimensions()
     above = dict[int, tuple[int, Any]]()
-    kept, gap = 0, None  # rows that are left out, perhaps a million, are all the same one
+    count, gap = 0, None  # rows that are left out, perhaps a million, are all the same one
     every = sheet.iter_rows(max_row=LAST_ROW, max_col=MOST_COLUMNS + 1)
     for number, cells in enumerate(every, start=1):
         if cells is gap:
@@ -405,8 +405,8 @@ def sheet_rows(sheet: Any, merged: Merged) -> Iterator[Sequence[Any]]:
         row = [None if cell is EMPTY_CELL else shown_value(cell) for cell in cells]
         empty = row.count(None) == len(row)
         gap = cells if empty else gap
-        kept += not empty
-        if kept > MOST_ROWS + 1:
+        count += not empty
+        if count > MOST_ROWS + 1:
             raise Refused(TOO_MANY)
         above |= {column: (last, row[column]) for column, last in merged.get(number, ())}
         yield () if empty else fill_merged(row, number, above)

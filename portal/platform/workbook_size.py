@@ -28,21 +28,21 @@ def check_part(part: IO[bytes]) -> None:
     No workbook defines names. What is not XML is for its reader to refuse.
     """
     names: list[str] = []
-    held = turns = 0
+    elements = turns = 0
 
     def begin(name: str, _attributes: object) -> None:
-        nonlocal held
+        nonlocal elements
         names.append(name.rpartition(":")[2])
-        held += 1
-        if held > MOST_AT_ONCE or len(names) > DEEPEST or turns > MOST_IN_TURN:
+        elements += 1
+        if elements > MOST_AT_ONCE or len(names) > DEEPEST or turns > MOST_IN_TURN:
             raise TooLarge
 
     def end(_name: str) -> None:
-        nonlocal held, turns
+        nonlocal elements, turns
         if names.pop() == READ_ONE_BY_ONE.get(names[0] if names else ""):
-            held, turns = 0, turns + 1
+            elements, turns = 0, turns + 1
 
-    def define(*_given: object) -> None:
+    def define(*_args: object) -> None:
         raise TooLarge
 
     parser = expat.ParserCreate()

@@ -138,9 +138,9 @@ def open_session() -> "Session":
 
     from portal.registers.sample import SampleRegisters  # noqa: PLC0415 - as above
 
-    made = requests.Session()
-    made.mount(SAMPLE, SampleRegisters())
-    return made
+    session = requests.Session()
+    session.mount(SAMPLE, SampleRegisters())
+    return session
 
 
 def check_status(answer: "Response") -> None:
@@ -157,13 +157,13 @@ def check_status(answer: "Response") -> None:
         raise RegisterUnavailable(f"status {status}")
 
 
-def seconds_to_wait(asked: str) -> float:
+def seconds_to_wait(retry_after: str) -> float:
     """Return for how long a register wants to be left alone, which it says in seconds or by day."""
     try:
-        if asked.isascii() and asked.isdigit():
-            seconds = float(asked)
+        if retry_after.isascii() and retry_after.isdigit():
+            seconds = float(retry_after)
         else:
-            seconds = (parsedate_to_datetime(asked) - clock.now()).total_seconds()
+            seconds = (parsedate_to_datetime(retry_after) - clock.now()).total_seconds()
     except (TypeError, ValueError):
         return PATIENCE
     return min(max(seconds, 0.0), LONGEST)

@@ -215,5 +215,5 @@ def readable_word(word: str, *, first: bool) -> str:
 
 def without_legal_form(words: str) -> str:
     """Leave out what every company has in its name, or the register finds them all."""
-    kept = [word for word in words.split() if word.upper().strip(".") not in FORMS]
-    return " ".join(kept or words.split())
+    name_words = [word for word in words.split() if word.upper().strip(".") not in FORMS]
+    return " ".join(name_words or words.split())

@@ -22,7 +22,7 @@ FIGURES = ("turnover", "operating_result", "result", "equity", "assets")
 class SampleRegisters(BaseAdapter):
     """Answers as the registers do, about invented companies."""
 
-    def send(self, request: PreparedRequest, **_given: Any) -> Response:  # type: ignore[override]
+    def send(self, request: PreparedRequest, **_kwargs: Any) -> Response:  # type: ignore[override]
         """Answer a question."""
         parts = urlsplit(request.url or "")
         path, question = str(parts.path).strip("/"), parse_qs(str(parts.query))

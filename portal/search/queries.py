@@ -3,7 +3,6 @@
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime
 from typing import Any, NamedTuple
 from uuid import UUID
 
@@ -95,11 +94,9 @@ def search(
     most: int,
     language: str,
     actor: Actor | None,
-    now: datetime,
 ) -> list[Group]:
     """Return what a visitor finds, by kind; the best of each kind first."""
     wanted: dict[str, Select[*tuple[Any, ...]]] = {}
-    values: dict[str, Any] = {}
     of_staff = (OF_STAFF,) if actor and actor.is_staff_of_any else ()
     for source in in_order():
         languages = (*source.languages, *of_staff)
@@ -107,8 +104,7 @@ def search(
         visible = source.visible(actor) if stems and kind in (None, source.kind) else None
         if visible is not None:
             wanted[source.kind] = best_documents(source, stems, visible, most=most + 1)
-            values |= source.given(now=now)
-    rows = read_best(list(wanted.values()), values)
+    rows = read_best(list(wanted.values()))
     groups = []
     for source in in_order():
         found = once_each(rows.get(source.kind, ()), language=language)
@@ -118,16 +114,14 @@ def search(
     return groups
 
 
-def read_best(
-    wanted: Sequence[Select[*tuple[Any, ...]]], values: Mapping[str, Any]
-) -> Mapping[str, Sequence[Any]]:
+def read_best(wanted: Sequence[Select[*tuple[Any, ...]]]) -> Mapping[str, Sequence[Any]]:
     """Return the best documents of each kind.
 
     What has a word in its title comes first, then the newest.
     """
     found: defaultdict[str, list[Any]] = defaultdict(list)
     if wanted:
-        rows = db.session.execute(union_all(*wanted), values).all()
+        rows = db.session.execute(union_all(*wanted)).all()
         for row in sorted(rows, key=lambda row: (row.in_title, row.number), reverse=True):
             found[row.kind].append(row)
     return found

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import datetime
 from typing import Any, Protocol
 from uuid import UUID
 
@@ -34,23 +33,11 @@ class Document:
     for_staff: Sequence[str] = ()
 
 
-class Given(Protocol):
-    """The values of the parameters that a source's statement has."""
-
-    def __call__(self, *, now: datetime) -> Mapping[str, Any]:
-        """Return the values of this moment."""
-
-
-class Whereabouts(Protocol):
+class AddressOf(Protocol):
     """Where a visitor finds a row, if not everybody finds it at the same address."""
 
     def __call__(self, address: str, subject_id: UUID, *, actor: Actor | None) -> str:
         """Return the path for this visitor."""
-
-
-def nothing_given(*, now: datetime) -> Mapping[str, Any]:
-    """Return no values: most statements have no parameters."""
-    return {}
 
 
 def same_for_all(address: str, subject_id: UUID, *, actor: Actor | None) -> str:
@@ -64,10 +51,9 @@ class Source:
 
     `documents` makes the documents of the rows with these ids; a row that it leaves out is not
     found. `visible` selects the rows whose page a visitor may open, through `visible_to`; None
-    hides all. `given` returns the values of its parameters, if it has any. `follows` names the
-    columns by which rows of other tables change a document: a column of `model` that holds the
-    other row's id, or, as text, the name of an attribute of the other row that holds ours. What is
-    `named` is found by the beginnings of the words in its title too.
+    hides all. `follows` names the columns by which rows of other tables change a document: a column
+    of `model` that holds the other row's id, or, as text, the name of an attribute of the other row
+    that holds ours. What is `named` is found by the beginnings of the words in its title too.
     """
 
     kind: str
@@ -79,8 +65,7 @@ class Source:
     follows: Mapping[type, Any] = field(default_factory=dict)
     languages: tuple[str, ...] = ("en", "nb")
     named: bool = False
-    given: Given = nothing_given
-    address: Whereabouts = same_for_all
+    address: AddressOf = same_for_all
 
 
 SOURCES: dict[str, Source] = {}

@@ -27,11 +27,11 @@ def in_both_languages(
     """
     for language in LANGUAGES[:2]:
         if named := getattr(row, f"{title}_{language}"):
-            told = [plain(getattr(row, f"{text}_{language}")) for text in texts]
+            paragraphs = [plain(getattr(row, f"{text}_{language}")) for text in texts]
             yield Document(
                 subject_id=row.id,
                 language=language,
                 title=named,
-                text=join_texts(*told, more),
+                text=join_texts(*paragraphs, more),
                 address=address,
             )

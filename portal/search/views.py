@@ -11,7 +11,7 @@ from portal.search import menu, queries, suggestions
 from portal.search.highlight import highlight
 from portal.search.queries import Question, Result
 from portal.search.sources import SOURCES
-from portal.web.access import everyone, find_actor_if_known, request_time
+from portal.web.access import everyone, find_actor_if_known
 
 bp = Blueprint("search", __name__)
 
@@ -32,7 +32,6 @@ def results() -> ResponseReturnValue:
         most=OF_ONE if source else OF_EACH,
         language=spoken,
         actor=actor,
-        now=request_time(),
     )
     in_menu = () if source else menu.find_entries(question, language=spoken, actor=actor)
     return render_template(

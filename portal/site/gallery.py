@@ -146,7 +146,7 @@ MONTHS = [
 
 def timeline(*, now: datetime) -> PageOfRows:
     """Return what might have happened."""
-    told = [
+    samples = [
         (1, N_("Offered a place"), "Ingrid Solberg", "", ""),
         (9, N_("Began the assessment"), "Ingrid Solberg", "", "Complete. Three readers asked."),
         (12, N_("Sent the application"), "Kari Lie", "Nordlys Graphics", ""),
@@ -156,6 +156,6 @@ def timeline(*, now: datetime) -> PageOfRows:
         TimelineEntry(
             at=now - timedelta(days=days), label=label, who=who, on_behalf=behalf, note=note
         )
-        for days, label, who, behalf, note in told
+        for days, label, who, behalf, note in samples
     ]
     return PageOfRows(entries, next="on", previous=None)

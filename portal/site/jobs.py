@@ -34,12 +34,12 @@ def ask_rates() -> None:
         if currency in known:
             continue
         try:
-            told = missing_rates(bank, currency)
+            rates = missing_rates(bank, currency)
         except (NotRegistered, RegisterUnavailable) as error:
             log.warning("no rate for %s: %s", currency, error)
             continue
         with transaction():
-            for rate in told:
+            for rate in rates:
                 exchange_rates.store_rate(currency, rate.on, rate.rate, now=clock.now())
 
 

@@ -28,9 +28,9 @@ def tidy_code(typed: str) -> str:
     return "-".join(letters[at : at + GROUP] for at in range(0, len(letters), GROUP))
 
 
-def nothing_new(kept: Mapping[str, str], written: Mapping[str, str]) -> Sentence | None:
+def nothing_new(stored: Mapping[str, str], written: Mapping[str, str]) -> Sentence | None:
     """Return why a text need not be published again."""
-    return UNCHANGED if dict(kept) == dict(written) else None
+    return UNCHANGED if dict(stored) == dict(written) else None
 
 
 def own_path(address: str) -> str:
@@ -47,14 +47,14 @@ def own_path(address: str) -> str:
     return f"{parts.path}?{parts.query}" if parts.query else parts.path
 
 
-def came_from_us(asked: Mapping[str, str], hosts: frozenset[str]) -> bool:
+def came_from_us(headers: Mapping[str, str], hosts: frozenset[str]) -> bool:
     """Tell whether a request was sent by a page of ours, by what browsers say of its origin.
 
     `asked` are the headers of the request; `hosts` are the names under which we can be reached.
     """
-    if site := asked.get("Sec-Fetch-Site"):
+    if site := headers.get("Sec-Fetch-Site"):
         return site == "same-origin"
-    origin = asked.get("Origin") or asked.get("Referer") or ""
+    origin = headers.get("Origin") or headers.get("Referer") or ""
     try:
         return urlsplit(origin).netloc in hosts
     except ValueError:

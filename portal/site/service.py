@@ -167,12 +167,12 @@ def change_cluster(
     logo: files.Upload | None = None,
 ) -> None:
     """Give the cluster another name, place, sender, language, zone or logo."""
-    kept = {name: getattr(cluster, name) for name in asdict(details)}
-    require_version(cluster, version, theirs=kept)
+    before = {name: getattr(cluster, name) for name in asdict(details)}
+    require_version(cluster, version, theirs=before)
     for name, value in asdict(details).items():
         setattr(cluster, name, value)
     save_logo(cluster, logo, actor=actor)
-    changed = [name for name, value in asdict(details).items() if kept[name] != value]
+    changed = [name for name, value in asdict(details).items() if before[name] != value]
     about = About(details={"changed": changed + ["logo"] * bool(logo)}, internal=True)
     audit.record(SiteAction.CLUSTER_CHANGED, cluster, actor=actor, now=now, about=about)
     forget()
@@ -181,8 +181,8 @@ def change_cluster(
 def save_logo(cluster: Cluster, logo: files.Upload | None, *, actor: Actor) -> None:
     """Give the cluster a logo, if there is a new one."""
     if logo:
-        kept = files.keep(logo, owner_type="cluster", owner_id=cluster.id, actor=actor)
-        cluster.logo_id = kept.id
+        file = files.keep(logo, owner_type="cluster", owner_id=cluster.id, actor=actor)
+        cluster.logo_id = file.id
 
 
 def edit_page(
@@ -193,10 +193,10 @@ def edit_page(
     Raises Clash when somebody published meanwhile, Mistake when nothing is new. The text that the
     portal came with may be published as it is: so an editor says that it is right.
     """
-    kept = {name: getattr(page.revision, name) for name in words}
-    require_version(page, version, theirs=kept)
+    before = {name: getattr(page.revision, name) for name in words}
+    require_version(page, version, theirs=before)
     first = page.revision.number == 1 and page.revision.edited_by_id is None
-    if (reason := rules.nothing_new(kept, words)) and not first:
+    if (reason := rules.nothing_new(before, words)) and not first:
         raise Mistake("title_en", reason)
     number = page.revision.number + 1
     revision = add_revision(page.key, number, words, actor=actor, now=now)

@@ -208,8 +208,8 @@ def explain_status(error: HTTPException) -> ResponseReturnValue:
 
 def refuse_stranger() -> ResponseReturnValue:
     """Have somebody sign in who sent a form; what they wrote waits for them."""
-    kept = unsent_forms.save_form(now=request_time())
-    return explain(KEPT if kept else BY_STATUS[401], 401)
+    is_saved = unsent_forms.save_form(now=request_time())
+    return explain(KEPT if is_saved else BY_STATUS[401], 401)
 
 
 def explain_token(_error: CSRFError) -> ResponseReturnValue:

@@ -20,8 +20,8 @@ class LimitedRequest(Request):
     read; the parts of a form with files are counted while they are read.
     """
 
-    def __init__(self, *given: Any, **more: Any) -> None:
-        super().__init__(*given, **more)
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         if self.content_length is not None:  # and what ends sooner was cut off on its way
             self.environ.pop("wsgi.input_terminated", None)
         if "CONTENT_TYPE" not in self.environ or self.mimetype != FILES:
@@ -30,5 +30,5 @@ class LimitedRequest(Request):
     @cached_property
     def args(self) -> MultiDict[str, str]:
         """What was chosen in the address, which people type and paste like any other text."""
-        given = super().args.items(multi=True)
-        return ImmutableMultiDict((name, legible(text).strip()) for name, text in given)
+        pairs = super().args.items(multi=True)
+        return ImmutableMultiDict((name, legible(text).strip()) for name, text in pairs)

@@ -52,8 +52,8 @@ def init_app(app: Flask) -> None:
 
     @app.before_request
     def begin() -> None:
-        given = request.headers.get("X-Request-ID", "")
-        g.request_id = given if GIVEN_ID.match(given) else uuid7().hex
+        header = request.headers.get("X-Request-ID", "")
+        g.request_id = header if GIVEN_ID.match(header) else uuid7().hex
         g.started = time.perf_counter()
         statements.set(0)
 

@@ -56,13 +56,13 @@ class Statics(WhiteNoise):  # type: ignore[misc]  # no type hints
 def for_ever(start_response: Start) -> Start:
     """Let what is served be kept for ever: another content would have another name."""
 
-    def started(status: str, headers: list[tuple[str, str]], *rest: Any) -> Any:
+    def start_cached(status: str, headers: list[tuple[str, str]], *rest: Any) -> Any:
         if status[:3] in {"200", "304"}:
             headers = [pair for pair in headers if pair[0].lower() != "cache-control"]
             headers.append(("Cache-Control", FOR_EVER))
         return start_response(status, headers, *rest)
 
-    return started
+    return start_cached
 
 
 def init_app(app: Flask) -> None:

@@ -48,7 +48,7 @@ def wrap_view(
     """
 
     @wraps(page)
-    def opened(**address: Any) -> Response:
+    def guarded_view(**address: Any) -> Response:
         visit = Visit(page, enter, address, again=again)
         try:
             response = visit.read(form)
@@ -59,11 +59,11 @@ def wrap_view(
         touch()
         return response
 
-    opened.__guard__ = guard  # type: ignore[attr-defined]  # read by guard_of
-    opened.__fresh__ = fresh  # type: ignore[attr-defined]  # read by the table of such pages
-    opened.__even_barred__ = even_barred  # type: ignore[attr-defined]  # as above
-    opened.__form__ = form  # type: ignore[attr-defined]  # read by tests of every form
-    return opened
+    guarded_view.__guard__ = guard  # type: ignore[attr-defined]  # read by guard_of
+    guarded_view.__fresh__ = fresh  # type: ignore[attr-defined]  # read by the table of such pages
+    guarded_view.__even_barred__ = even_barred  # type: ignore[attr-defined]  # as above
+    guarded_view.__form__ = form  # type: ignore[attr-defined]  # read by tests of every form
+    return guarded_view
 
 
 class Visit:
@@ -155,5 +155,5 @@ class Visit:
 
     def answer(self, subjects: tuple[Any, ...]) -> Response:
         """Ask the page."""
-        given = subjects if self.form is None else (*subjects, self.form)
-        return make_response(self.page(*given))
+        arguments = subjects if self.form is None else (*subjects, self.form)
+        return make_response(self.page(*arguments))

@@ -205,14 +205,14 @@ def _digest(content: IO[bytes]) -> str:
 
 def _read_manifest(text: bytes) -> Manifest:
     try:
-        said: dict[str, Any] = json.loads(text)
-        if said.get("format") != FORMAT:
+        manifest: dict[str, Any] = json.loads(text)
+        if manifest.get("format") != FORMAT:
             raise Problem("The backup was made by a newer portal: update this one first.")
         tables, files = (
-            {name: Part(**part) for name, part in said.pop(kind).items()}
+            {name: Part(**part) for name, part in manifest.pop(kind).items()}
             for kind in ("tables", "files")
         )
-        return Manifest(**said, tables=tables, files=files)
+        return Manifest(**manifest, tables=tables, files=files)
     except (ValueError, KeyError, TypeError) as error:
         raise Problem("The manifest of the backup cannot be read.") from error
 

@@ -80,8 +80,8 @@ class Consultation(Row):
             return select(cls)
         allowed = [cls.audience == GovernanceAudience.EVERYBODY]
         if actor:
-            asked = select(ConsultationResponse.consultation_id).where(is_own(actor))
-            allowed.append(cls.id.in_(asked))
+            answered_ids = select(ConsultationResponse.consultation_id).where(is_own(actor))
+            allowed.append(cls.id.in_(answered_ids))
             if actor.is_staff_of_any or actor.is_of_member or actor.seats:
                 allowed.append(cls.audience == GovernanceAudience.MEMBERS)
         return select(cls).where(cls.state != ConsultationState.DRAFT, or_(*allowed))

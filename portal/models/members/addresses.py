@@ -110,8 +110,8 @@ def insert_first_address(_mapper: Mapper[Person], connection: Connection, person
 @event.listens_for(Person, "after_update")
 def sync_primary_address(_mapper: Mapper[Person], connection: Connection, person: Person) -> None:
     """Let the primary address follow the person."""
-    kept: Any = inspect(person).attrs
-    if not (kept.email.history.has_changes() or kept.verified_at.history.has_changes()):
+    attributes: Any = inspect(person).attrs
+    if not (attributes.email.history.has_changes() or attributes.verified_at.history.has_changes()):
         return
     mine = update(EmailAddress).where(
         EmailAddress.person_id == person.id, EmailAddress.is_primary.is_(True)

@@ -144,8 +144,8 @@ def is_demo() -> bool:
 def lacks_factor(actor: Actor) -> bool:
     """Tell whether somebody has no second factor, for what asks for one whatever their role."""
     served = cluster.profile()
-    asked = served is not None and served.factors_from is not None and not served.demo
-    return asked and actor.factor_since is None
+    required = served is not None and served.factors_from is not None and not served.demo
+    return required and actor.factor_since is None
 
 
 def rights(person_id: UUID, *, now: datetime) -> tuple[tuple[Standing, ...], frozenset[StaffRole]]:

@@ -70,8 +70,8 @@ class NewKey(HiddenField):  # type: ignore[misc]  # WTForms has no type hints
 
     data: UUID
 
-    def __init__(self, **given: Any) -> None:
-        super().__init__(default=uuid7, **given)
+    def __init__(self, **kwargs: Any) -> None:
+        super().__init__(default=uuid7, **kwargs)
 
     def process_formdata(self, valuelist: Sequence[str]) -> None:
         """Take the key that came with the form; what is none becomes a fresh one."""
@@ -106,10 +106,10 @@ class MarkedText(Prose):
         Only a text that is not too long is looked through.
         """
         if not self.errors and count_levels(self.data or "") > MOST_LEVELS:
-            said = gettext(
+            message = gettext(
                 "At most %(most)s lists or quotations may stand in each other.", most=MOST_LEVELS
             )
-            raise ValidationError(said)
+            raise ValidationError(message)
 
 
 class OneLanguage:

@@ -32,10 +32,10 @@ class ShortSelect(Select):  # type: ignore[misc]  # WTForms has no type hints
     """Writes a plain option in one go: of countries and time zones there are hundreds."""
 
     @classmethod
-    def render_option(cls, choice: Any, **given: object) -> Any:
+    def render_option(cls, choice: Any, **kwargs: object) -> Any:
         """Write one option."""
-        if given or choice.render_kw or choice.selected or isinstance(choice.value, bool):
-            return super().render_option(choice, **given)
+        if kwargs or choice.render_kw or choice.selected or isinstance(choice.value, bool):
+            return super().render_option(choice, **kwargs)
         value, label = escape(choice.value), escape(choice.label or choice.value)
         return Markup(f'<option value="{value}">{label}</option>')  # noqa: S704 - both escaped
 
@@ -109,11 +109,11 @@ class Form(FlaskForm):  # type: ignore[misc]  # Flask-WTF has no type hints
             files = MultiDict((name, file) for name, file in sent if name in wanted)
             return CombinedMultiDict((files, typed))
 
-    def __init__(self, formdata: Any = SENT, **given: Any) -> None:
-        super().__init__(formdata=formdata, **given)
+    def __init__(self, formdata: Any = SENT, **kwargs: Any) -> None:
+        super().__init__(formdata=formdata, **kwargs)
 
     @classmethod
-    def about(cls, *subject: Any, **_given: Any) -> Self:
+    def about(cls, *subject: Any, **_kwargs: Any) -> Self:
         """Make the form for what the page is about, if anything, filled in with what is kept."""
         return cls(obj=subject[0] if subject else None)
 
@@ -169,7 +169,7 @@ class BlankForm(Form):
     """A form that begins empty, whatever it is about."""
 
     @classmethod
-    def about(cls, *_subject: object, **_given: object) -> Self:
+    def about(cls, *_subject: object, **_kwargs: object) -> Self:
         """Begin with nothing."""
         return cls()
 

@@ -32,9 +32,9 @@ class OrganisationField(Trimmed):
             return
         self.found = find_organisation(self.data)
         if self.found is None:
-            said = gettext("We know no organisation “%(typed)s”. Check the number or the name.",
+            message = gettext("We know no organisation “%(typed)s”. Check the number or the name.",
                      typed=self.data[:SHOWN])  # fmt: skip
             if names := similar_names(self.data):
                 ask = gettext("Did you mean one of these: %(names)s?", names=", ".join(names))
-                said = f"{said} {ask}"
-            raise ValidationError(str(said))
+                message = f"{message} {ask}"
+            raise ValidationError(str(message))

@@ -26,9 +26,9 @@ class ReasonInBothLanguages(Form):
         validators=[Length(max=4000, message=_("Write at most %(max)d characters."))],
     )  # fmt: skip
 
-    def __init__(self, *given: Any, **named: Any) -> None:
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
         """Name the language of the first of the two: it is that of the page."""
-        super().__init__(*given, **named)
+        super().__init__(*args, **kwargs)
         label = self[self.reason_field].label
         label.text = gettext("%(question)s (in English)", question=label.text)
 

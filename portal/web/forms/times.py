@@ -71,9 +71,9 @@ class ZonedField(DisplayValue, DateTimeLocalField):  # type: ignore[misc]  # WTF
 
     def process_formdata(self, valuelist: Sequence[str]) -> None:
         """Put the moment in its zone; one that came back as it was shown stays what it was."""
-        kept = self.object_data
-        if kept and valuelist and valuelist[0] == self.as_typed(kept):
-            self.data = kept
+        stored = self.object_data
+        if stored and valuelist and valuelist[0] == self.as_typed(stored):
+            self.data = stored
             return
         try:
             super().process_formdata(valuelist)
@@ -100,16 +100,16 @@ class ZonedForm(Form):
 
     zone = SelectField(_("Time zone"), choices=zone_choices)
 
-    def process(self, formdata: Any = None, obj: Any = None, **given: Any) -> None:
+    def process(self, formdata: Any = None, obj: Any = None, **kwargs: Any) -> None:
         """Find the zone before any time is read."""
         sent = self.meta.wrap_formdata(self, formdata) or {}
         zone = self.find_zone(sent, obj)
         for field in self:
             if isinstance(field, ZonedField):
                 field.zone = lambda: zone
-        super().process(formdata, obj, **given)
+        super().process(formdata, obj, **kwargs)
 
-    def find_zone(self, sent: Mapping[str, str], kept: Any) -> str:
+    def find_zone(self, sent: Mapping[str, str], stored: Any) -> str:
         """Return the zone whose clock the times are of."""
         chosen = sent.get("zone")
-        return chosen if chosen in zones() else getattr(kept, "zone", None) or language.zone()
+        return chosen if chosen in zones() else getattr(stored, "zone", None) or language.zone()

@@ -30,9 +30,9 @@ class UploadField(FileField):  # type: ignore[misc]  # WTForms has no type hints
     accept = files.ACCEPTED
     upload: files.Upload | None = None
 
-    def __init__(self, *given: Any, **more: Any) -> None:
-        render_kw = {"accept": self.accept} | (more.pop("render_kw", None) or {})
-        super().__init__(*given, render_kw=render_kw, **more)
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        render_kw = {"accept": self.accept} | (kwargs.pop("render_kw", None) or {})
+        super().__init__(*args, render_kw=render_kw, **kwargs)
 
     def pre_validate(self, form: Form) -> None:
         """Look at the content, before anything is written."""

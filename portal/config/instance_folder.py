@@ -23,7 +23,7 @@ def make_private(folder: Path) -> None:
         )
 
 
-def kept_secret(file: Path) -> str:
+def read_or_create_secret(file: Path) -> str:
     """Return the key in a file, made at first need; two that start at once get the same."""
     draft = file.with_name(f"{file.name}.{secrets.token_hex(4)}")
     try:
@@ -31,7 +31,7 @@ def kept_secret(file: Path) -> str:
             draft.touch(mode=0o600)
             draft.write_text(secrets.token_hex(32), encoding="ascii")
             _link_unless_there(draft, file)
-        kept = file.read_text(encoding="ascii").strip()
+        secret = file.read_text(encoding="ascii").strip()
     except OSError as error:
         raise SettingError(
             f"The secret key in {file} cannot be read or made ({error.strerror}): let the portal"
@@ -39,9 +39,9 @@ def kept_secret(file: Path) -> str:
         ) from error
     finally:
         draft.unlink(missing_ok=True)
-    if len(kept) < 32:
+    if len(secret) < 32:
         raise SettingError(f"The secret key in {file} is too short: delete the file.")
-    return kept
+    return secret
 
 
 def _link_unless_there(draft: Path, file: Path) -> None:
