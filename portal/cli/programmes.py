@@ -3,7 +3,7 @@
 import click
 from flask.cli import with_appcontext
 
-from portal.programmes.queries.cohorts import miscounted
+from portal.programmes.queries.cohorts import miscounts
 
 
 @click.group()
@@ -15,7 +15,7 @@ def programmes() -> None:
 @with_appcontext
 def audit() -> None:
     """Count the places of every cohort afresh; fail when a cohort holds another number."""
-    wrong = miscounted()
+    wrong = miscounts()
     for found in wrong:
         click.echo(
             f"The cohort {found.cohort_id} holds {found.held} places, but its open offers and its"

@@ -32,10 +32,10 @@ __all__ = ["init_app", "jobs"]
 
 def init_app(app: Flask) -> None:
     """Register the pages, panels, jobs and audit actions of the programmes."""
-    for deeds in (
+    for actions in (
         ProgrammeAction, ApplicationAction, ReviewAction, CohortAction, MentorAction, FigureAction,
     ):  # fmt: skip
-        audit.learn(deeds)
+        audit.learn(actions)
     audit.name_subjects(Application, lambda row: Bilingual.of(row.call, "title"))
     audit.name_subjects(Offer, lambda row: Bilingual.of(row.application.call, "title"))
     audit.name_subjects(Participation, lambda row: Bilingual.of(row.cohort, "name"))

@@ -1,11 +1,11 @@
-"""What is done in the programmes' room, as the audit keeps it and a timeline tells it."""
+"""The audit actions of the programmes, with their labels in timelines."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction
 
 
 class ProgrammeAction(AuditAction):
-    """The deeds of programmes, calls and cohorts."""
+    """Actions on programmes, calls and cohorts."""
 
     PROGRAMME_MADE = "programme.made", N_("Programme made")
     PROGRAMME_EDITED = "programme.edited", N_("Programme edited")
@@ -50,7 +50,7 @@ class ProgrammeAction(AuditAction):
 
 
 class ApplicationAction(AuditAction):
-    """The deeds of an application, from the first word to the answered offer."""
+    """Actions on an application, from the draft to the answered offer."""
 
     BEGUN = "application.begun", N_("Application begun")
     ANSWERED = "application.answered", N_("Answer saved")
@@ -105,7 +105,7 @@ class ApplicationAction(AuditAction):
 
 
 class ReviewAction(AuditAction):
-    """The deeds of reviewers, and of those who choose them."""
+    """Actions of reviewers, and of the staff who manage them."""
 
     INVITED = "reviewer.invited", N_("Reviewer invited")
     ACCEPTED = "reviewer.accepted", N_("Reviewer said yes")
@@ -124,7 +124,7 @@ class ReviewAction(AuditAction):
 
 
 class CohortAction(AuditAction):
-    """The deeds of a company in its cohort."""
+    """Actions of a company in its cohort."""
 
     JOINED = "participation.joined", N_("Joined the cohort")
     SIGNED = "participation.signed", N_("Agreement signed")
@@ -166,7 +166,7 @@ class CohortAction(AuditAction):
 
 
 class MentorAction(AuditAction):
-    """The deeds of mentors, of the companies that they help, and of those who match them."""
+    """Actions on mentors, mentorings and mentor sessions."""
 
     INVITED = "mentor.invited", N_("Mentor invited")
     ACCEPTED = "mentor.accepted", N_("Mentor said yes")
@@ -190,7 +190,7 @@ class MentorAction(AuditAction):
 
 
 class FigureAction(AuditAction):
-    """The deeds about figures: what is asked, and what companies tell."""
+    """Actions on figures: the dictionary, requests and answers."""
 
     MADE = "figure.made", N_("Figure added to the dictionary")
     EDITED = "figure.edited", N_("Figure of the dictionary edited")

@@ -23,8 +23,8 @@ def init_app() -> None:
 
 def own_entries(person_id: UUID, *, base: str, now: datetime) -> Iterable[CalendarEntry]:
     """Return the hours of a mentor, and those that somebody has booked for a company."""
-    found = queries.sessions_in_calendar(person_id, now=now)
-    return [session_entry(session, base=base) for session in found]
+    sessions = queries.sessions_in_calendar(person_id, now=now)
+    return [session_entry(session, base=base) for session in sessions]
 
 
 def entries_of_cohorts(person_id: UUID, *, base: str, now: datetime) -> Iterable[CalendarEntry]:

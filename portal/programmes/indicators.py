@@ -1,4 +1,4 @@
-"""What the label asks about activities: all that the cluster offered its members in a year."""
+"""The label's indicator of activities: all that the cluster offered its members in a year."""
 
 from sqlalchemy import func, select
 
@@ -70,5 +70,5 @@ CALCULATIONS = (
 
 
 def init_app() -> None:
-    """Offer them to the label."""
+    """Register the calculations for the label's indicators."""
     register(*CALCULATIONS)

@@ -1,4 +1,4 @@
-"""What the portal does by itself with programmes when a date demands it."""
+"""Background jobs of the programmes."""
 
 import logging
 from collections.abc import Callable, Iterable
@@ -53,7 +53,7 @@ def remind_of_corrections() -> None:
 
 @jobs.job("applications.lapse", every=timedelta(minutes=1))
 def lapse_drafts() -> None:
-    """Let drafts lapse whose call is over, when what was sent in time has been dealt with."""
+    """Let drafts lapse whose deadline and grace period have passed."""
     now = clock.now()
     with transaction(writing=False):
         due = application_queries.drafts_to_lapse(now=now)
@@ -157,15 +157,15 @@ def look_figures_up() -> None:
 
 
 def find(model: type[T], id: UUID) -> T:
-    """Return a row to the portal itself, which needs nobody's leave."""
+    """Return a row without a permission check, for jobs."""
     return present(db.session.get(model, id))
 
 
-def for_each(ids: Iterable[UUID], deed: Callable[[UUID], object]) -> None:
-    """Do a deed to each row in a transaction of its own: one that has moved on stops no other."""
+def for_each(ids: Iterable[UUID], action: Callable[[UUID], object]) -> None:
+    """Run an action on each row in its own transaction; a refusal skips only that row."""
     for id in ids:
         try:
             with transaction():
-                deed(id)
+                action(id)
         except (Missing, Refused) as refusal:
             log.info("left alone", extra={"row": str(id), "reason": type(refusal).__name__})

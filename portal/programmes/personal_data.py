@@ -1,4 +1,4 @@
-"""What this room keeps about people."""
+"""The personal data that the programmes store."""
 
 from sqlalchemy import and_, func
 
@@ -28,7 +28,7 @@ PUBLIC_MONEY = N_(
 
 
 CALL_TITLE = func.coalesce(func.nullif(Call.title_en, ""), Call.title_nb)
-HOLDINGS = (
+CATEGORIES = (
     DataCategory(
         key="applications",
         label=N_("Applications to programmes that they lead"),
@@ -144,5 +144,5 @@ HOLDINGS = (
 
 
 def init_app() -> None:
-    """Say what is kept, why, and what a copy tells of it."""
-    register(*HOLDINGS)
+    """Register the categories of personal data for export and erasure."""
+    register(*CATEGORIES)

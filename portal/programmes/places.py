@@ -29,7 +29,7 @@ def take(cohort_id: UUID) -> None:
 
 
 def give_back(cohort_id: UUID) -> None:
-    """Let one place go. Once for each departure: the caller has just made the move that ends it."""
+    """Free one place. Call it once for each departure, after the move that ends it."""
     one_less = update(Cohort).where(Cohort.id == cohort_id, Cohort.held > 0)
     db.session.execute(one_less.values(held=Cohort.held - 1))
 

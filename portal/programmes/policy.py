@@ -177,9 +177,9 @@ def reviews(actor: Actor, review: Review) -> bool:
     return actor.id == review.reviewer.person_id
 
 
-def reviews_file(actor: Actor, found: tuple[Review, Question, StoredFile]) -> bool:
+def reviews_file(actor: Actor, review_file: tuple[Review, Question, StoredFile]) -> bool:
     """The reviewer to whom the application was given."""
-    return reviews(actor, found[0])
+    return reviews(actor, review_file[0])
 
 
 def assigns(actor: Actor, review: Review) -> bool:
@@ -217,7 +217,7 @@ def guides(actor: Actor, participation: Participation) -> bool:
     return runs_programmes(actor) and not actor.belongs_to(participation.organisation_id)
 
 
-def settles_start(actor: Actor, part: PartOfCompany) -> bool:
+def checks_start(actor: Actor, part: PartOfCompany) -> bool:
     """The programme team, except for an organisation of their own."""
     return guides(actor, part.participation)
 
@@ -237,7 +237,7 @@ def signs(actor: Actor, participation: Participation) -> bool:
     return actor.represents(participation.organisation_id)
 
 
-def settles(actor: Actor, aid: AidOfPlace) -> bool:
+def adjusts_aid(actor: Actor, aid: AidOfPlace) -> bool:
     """The programme team, except for an organisation of their own."""
     return guides(actor, aid.participation)
 
@@ -272,7 +272,7 @@ def is_mentor(actor: Actor, mentor: Mentor) -> bool:
     return actor.id == mentor.person_id
 
 
-def keeps_hours(actor: Actor, mentor: Mentor) -> bool:
+def manages_hours(actor: Actor, mentor: Mentor) -> bool:
     """The mentor themselves, and the programme team."""
     return is_mentor(actor, mentor) or runs_programmes(actor)
 
@@ -304,7 +304,7 @@ def holds(actor: Actor, session: MentorSession) -> bool:
 
 def hosts(actor: Actor, session: MentorSession) -> bool:
     """The mentor whose time it is, and the programme team."""
-    return keeps_hours(actor, session.mentor)
+    return manages_hours(actor, session.mentor)
 
 
 def comes(actor: Actor, session: MentorSession) -> bool:
@@ -338,7 +338,7 @@ def reads_staff_notes(actor: Actor, session: MentorSession) -> bool:
     return holds(actor, session) or (runs_programmes(actor) and not comes(actor, session))
 
 
-def settles_hour(actor: Actor, session: MentorSession) -> bool:
+def resolves_dispute(actor: Actor, session: MentorSession) -> bool:
     """The programme team, except those who were to meet themselves."""
     return runs_programmes(actor) and not meets(actor, session)
 
@@ -348,7 +348,7 @@ def checks_figures(actor: Actor, figures: CompanyFigures) -> bool:
     return runs_programmes(actor) and not actor.belongs_to(figures.organisation_id)
 
 
-def tells_figures(actor: Actor, _figures: CompanyFigures) -> bool:
+def reports_figures(actor: Actor, _figures: CompanyFigures) -> bool:
     """Whoever has the link that the company got: the portal acts for them."""
     return actor is PORTAL
 

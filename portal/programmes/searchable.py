@@ -1,4 +1,4 @@
-"""What of the programmes can be found: the programmes, and the calls for their places."""
+"""Search sources: programmes and calls."""
 
 from collections.abc import Iterator, Sequence
 from uuid import UUID
@@ -15,7 +15,7 @@ TEXTS = ("summary", "text")
 
 
 def init_app() -> None:
-    """Let our rows be found."""
+    """Register the search sources."""
     for source in (PROGRAMMES, CALLS):
         declare(source)
 

@@ -1,4 +1,4 @@
-"""The lives of calls, applications, decisions, offers, cohorts, milestones and mentors' hours."""
+"""State machines of calls, applications, decisions, offers, cohorts, milestones and sessions."""
 
 from portal.core.wording import N_
 from portal.core.workflow import Move, Workflow
@@ -174,7 +174,7 @@ COHORT: Workflow[Cohort, Actor] = Workflow(
 
 PARTICIPATION: Workflow[Participation, Actor] = Workflow(
     Move(name="begin", label=N_("Begin"), sources=(P.ONBOARDING,), target=P.ACTIVE,
-         may=policy.guides, unless=cohort_rules.unsigned),
+         may=policy.guides, unless=cohort_rules.without_signature),
     Move(name="not_begun", label=N_("It has not begun"), sources=(P.ACTIVE,), target=P.ONBOARDING,
          may=policy.guides),
     Move(name="pause", label=N_("Pause"), sources=(P.ACTIVE,), target=P.PAUSED,
@@ -182,7 +182,7 @@ PARTICIPATION: Workflow[Participation, Actor] = Workflow(
     Move(name="resume", label=N_("Go on"), sources=(P.PAUSED,), target=P.ACTIVE,
          may=policy.guides),
     Move(name="graduate", label=N_("Graduate"), sources=(P.ACTIVE,), target=P.GRADUATED,
-         may=policy.guides, unless=cohort_rules.unsettled),
+         may=policy.guides, unless=cohort_rules.milestones_still_open),
     Move(name="finish", label=N_("Finish without graduating"), sources=(P.ACTIVE, P.PAUSED),
          target=P.FINISHED, may=policy.guides),
     Move(name="leave", label=N_("Leave the cohort"), target=P.LEFT_EARLY, may=policy.leaves,
@@ -220,23 +220,23 @@ REPORT: Workflow[FunderReport, Actor] = Workflow(
 
 MENTOR_SESSION: Workflow[MentorSession, Actor] = Workflow(
     Move(name="book", label=N_("Book this time"), sources=(H.FREE,), target=H.BOOKED,
-         may=policy.comes, unless=session_rules.begun),
+         may=policy.comes, unless=session_rules.already_begun),
     Move(name="remove", label=N_("Take back"), sources=(H.FREE,), target=H.CANCELLED,
          may=policy.portal_or_hosts),
     Move(name="cancel", label=N_("Cancel this time"), sources=(H.BOOKED,), target=H.CANCELLED,
-         may=policy.portal_or_arranges, unless=session_rules.begun),
+         may=policy.portal_or_arranges, unless=session_rules.already_begun),
     Move(name="hold", label=N_("It took place"), sources=(H.BOOKED, H.HELD, H.MISSED),
          target=H.HELD, may=policy.meets, unless=session_rules.not_reported),
     Move(name="miss", label=N_("It did not take place"), sources=(H.BOOKED, H.HELD, H.MISSED),
          target=H.MISSED, may=policy.meets, unless=session_rules.not_reported),
     Move(name="count", label=N_("It took place"), sources=(H.HELD, H.MISSED), target=H.HELD,
-         may=policy.settles_hour, unless=session_rules.not_disputed),
+         may=policy.resolves_dispute, unless=session_rules.not_disputed),
     Move(name="discount", label=N_("It did not take place"), sources=(H.HELD, H.MISSED),
-         target=H.MISSED, may=policy.settles_hour, unless=session_rules.not_disputed),
+         target=H.MISSED, may=policy.resolves_dispute, unless=session_rules.not_disputed),
 )  # fmt: skip
 
 FIGURES: Workflow[FigureRequest, Actor] = Workflow(
-    Move(name="answer", label=N_("Send the figures"), target=Q.ANSWERED, may=policy.tells_figures,
+    Move(name="answer", label=N_("Send the figures"), target=Q.ANSWERED, may=policy.reports_figures,
          sources=(Q.OPEN, Q.ANSWERED, Q.RETURNED, Q.ACCEPTED, Q.WAIVED),
          unless=figure_rules.not_reportable),
     Move(name="accept", label=N_("Accept the figures"), sources=(Q.ANSWERED,), target=Q.ACCEPTED,

@@ -20,7 +20,7 @@ from portal.models import (
 from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 from portal.programmes.service import answers, applications
-from portal.programmes.service.answers import Given
+from portal.programmes.service.answers import AnswerInput
 from tests.journeys import team
 from tests.journeys.team import COHORT, TITLE
 
@@ -72,7 +72,7 @@ def apply(app, email):
         company = db.session.get(Organisation, actor.acting.organisation_id)
         draft = applications.begin(call, company, actor=actor, now=now)
         given = [
-            Given(key=question.key, value=WRITTEN[question.kind.value], version=0)
+            AnswerInput(key=question.key, value=WRITTEN[question.kind.value], version=0)
             for question in db.session.scalars(select(Question))
         ]
         answers.answer(draft, given, actor=actor, now=now)

@@ -23,7 +23,7 @@ from portal.platform.database import begin
 from portal.programmes import places
 from portal.programmes.queries import cohort_endings
 from portal.programmes.queries.applications import application_with_call
-from portal.programmes.queries.cohorts import miscounted
+from portal.programmes.queries.cohorts import miscounts
 from portal.programmes.service import offers
 from tests.support.browser import Browser
 from tests.support.databases import patient_portal
@@ -138,7 +138,7 @@ def promotions(make, call, agreement):
 def counted(session, app):
     open_ones = select(func.count(Offer.id)).where(Offer.state == OfferState.OPEN)
     with app.app_context():
-        wrong = miscounted()
+        wrong = miscounts()
     return session.scalar(select(Cohort.held)), session.scalar(open_ones), bool(wrong)
 
 
@@ -201,4 +201,4 @@ def test_nobody_accepts_into_a_cohort_that_ends_at_the_same_moment(
     state = session.scalar(select(Cohort.state))
     assert (joined, state) in {(1, CohortState.RUNNING), (0, CohortState.COMPLETED)}
     with app.app_context():
-        assert not miscounted()
+        assert not miscounts()

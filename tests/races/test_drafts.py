@@ -12,7 +12,7 @@ from portal.models import Answer, Application, ApplicationRevision, Call, Organi
 from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 from portal.programmes.service import answers, applications
-from portal.programmes.service.answers import AnswersClash, Given
+from portal.programmes.service.answers import AnswerInput, AnswersClash
 from tests.support.databases import patient_portal
 from tests.support.processes import PROCESSES
 
@@ -27,7 +27,7 @@ def begin(who: Person, _application: Application | None) -> None:
 
 
 def save(who: Person, application: Application | None) -> None:
-    given = [Given(key="short", value=f"By {who.name}", version=0)]
+    given = [AnswerInput(key="short", value=f"By {who.name}", version=0)]
     answers.answer(application, given, actor=actor(who), now=clock.now())
 
 

@@ -78,19 +78,19 @@ def answer(demo: Demo, call: str, page: tuple[str, Entry, list[str]], *, now: da
     answers.answer(row, given, actor=actor, now=now)
 
 
-def read_answer(demo: Demo, form: str, entry: Entry, *, key: str) -> answers.Given:
+def read_answer(demo: Demo, form: str, entry: Entry, *, key: str) -> answers.AnswerInput:
     """Return an answer of the demo as the service takes it."""
     theirs, kind, codes = demo.questions[form][key]
     value: Any = entry["answers"][key]
     if kind is QuestionKind.FILE:
-        return answers.Given(key=theirs, upload=demo.uploads[f"deck:{entry['organisation']}"])
+        return answers.AnswerInput(key=theirs, upload=demo.uploads[f"deck:{entry['organisation']}"])
     if kind is QuestionKind.DATE:
         value = demo.calendar.day(int(value.removeprefix("@"))).isoformat()
     elif kind is QuestionKind.MULTIPLE:
         value = [codes[code] for code in value]
     elif kind is QuestionKind.SINGLE:
         value = codes[value]
-    return answers.Given(key=theirs, value=value)
+    return answers.AnswerInput(key=theirs, value=value)
 
 
 def write(demo: Demo, call: str, written: tuple[Entry, Entry], *, now: datetime) -> None:

@@ -155,10 +155,10 @@ def add_section(
     return questions.add_section(form, **titles, actor=actor, now=now)
 
 
-def asked_by(script: Entry, earlier: Mapping[str, Any]) -> questions.Asked:
+def asked_by(script: Entry, earlier: Mapping[str, Any]) -> questions.QuestionWords:
     """Return what one question asks, perhaps only of those who said yes to an earlier one."""
     options, source = script.get("options", ()), script.get("if_yes")
-    return questions.Asked(
+    return questions.QuestionWords(
         label_en=script["label_en"],
         label_nb=script["label_nb"],
         help_en=script.get("help_en", ""),
@@ -181,7 +181,7 @@ def revise(demo: Demo, entry: Entry, *, now: datetime) -> None:
     form = questions.draft_form(call, actor=actor, now=now)
     key = demo.questions[entry["form"]][entry["revised"]["question"]][0]
     row: Question = one(Question, form_version_id=form.id, key=key)
-    words = questions.Asked(
+    words = questions.QuestionWords(
         label_en=row.label_en,
         label_nb=row.label_nb,
         help_en=entry["revised"]["help_en"],

@@ -108,7 +108,7 @@ def review(demo: Demo, entry: Entry, number: int, *, now: datetime) -> None:
     db.session.flush()
     values, feedback = entry["reviews"][number]
     scores = {
-        criterion.id: reviews.ScoreGiven(value=value, comment=feedback if value in {1, 5} else "")
+        criterion.id: reviews.ScoreInput(value=value, comment=feedback if value in {1, 5} else "")
         for criterion, value in zip(row.stage.criteria, values, strict=True)
     }
     opinion = reviews.Opinion(scores=scores, feedback=feedback)

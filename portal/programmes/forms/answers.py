@@ -25,7 +25,7 @@ from portal.programmes.queries.answers import (
 )
 from portal.programmes.rules import answer_values
 from portal.programmes.rules import answers as rules
-from portal.programmes.service.answers import Given
+from portal.programmes.service.answers import AnswerInput
 from portal.web.forms.form import EditedVersion, Form
 
 
@@ -35,7 +35,7 @@ def name_of(key: str) -> str:
 
 
 def fingerprint(value: Any) -> str:
-    """Return a short text that tells whether an answer stands as it was shown."""
+    """Return a short hash of an answer, to detect whether it was edited."""
     return sha256(repr(value).encode()).hexdigest()[:12]
 
 
@@ -60,16 +60,16 @@ class AnswersForm(Form):
             field = self[self.field_of(question.key)]
             if question.kind is QuestionKind.FILE or field.errors:
                 continue
-            if reason := self.wrong(question, self.read_value(question)):
+            if reason := self.answer_error(question, self.read_value(question)):
                 field.errors = [say(reason)]
                 self.accepted = False
 
-    def wrong(self, question: Question, value: Any) -> Any:
+    def answer_error(self, question: Question, value: Any) -> Any:
         """Return what keeps an answer from being saved, if anything."""
-        return rules.malformed(question, value)
+        return rules.format_error(question, value)
 
     def refuse(self, refusal: Mistake | Clash) -> None:
-        """Take in a refusal by the question that it is about."""
+        """Attach a refusal to the field of its question."""
         if isinstance(refusal, Mistake) and self.field_of(refusal.field) in self:
             refusal = Mistake(self.field_of(refusal.field), refusal.reason)
         super().refuse(refusal)
@@ -78,11 +78,11 @@ class AnswersForm(Form):
         """Put what others answered beside what was typed, and take note of its version."""
         self.theirs = {}
         for question in self.questions:
-            kept = clash.theirs.get(question.key)
-            if isinstance(kept, Answer):
+            saved = clash.theirs.get(question.key)
+            if isinstance(saved, Answer):
                 name = self.field_of(question.key)
-                self.theirs[name] = self[name].theirs = self.readable(question, kept.value)
-                self.take_version(question, kept)
+                self.theirs[name] = self[name].theirs = self.readable(question, saved.value)
+                self.take_version(question, saved)
 
     def readable(self, question: Question, value: Any) -> Any:
         """Return an answer as the form shows it beside another: a file by its name."""
@@ -95,8 +95,8 @@ class AnswersForm(Form):
             return write_number(question, value)
         return value
 
-    def take_version(self, question: Question, kept: Answer) -> None:
-        """Note which version is on the screen now, so that sending again means to replace it."""
+    def take_version(self, question: Question, saved: Answer) -> None:
+        """Adopt the stored version, so that sending again overwrites it."""
 
 
 def was_shown(question: Question) -> bool:
@@ -114,7 +114,7 @@ class PageForm(AnswersForm):
     saved: ClassVar[Mapping[str, Any]] = {}
 
     @cached_property
-    def asked(self) -> Container[str]:
+    def applicable_keys(self) -> Container[str]:
         """The questions that are asked with the answers that were typed, by their keys."""
         typed = {each.key: self.read_value(each) for each in self.questions if each.kind != "file"}
         return rules.frozen_answers(self.whole, {**self.saved, **typed})
@@ -126,30 +126,32 @@ class SectionForm(PageForm):
     @classmethod
     def about(cls, current: QuestionnaireSection) -> Self:
         """Make the form for a section of an application, with the answers so far."""
-        shown = set(current.questions)
-        questions = [each for each in current.section.questions if each in shown or was_shown(each)]
+        visible = set(current.questions)
+        questions = [
+            each for each in current.section.questions if each in visible or was_shown(each)
+        ]
         answers = current.questionnaire.answers
         uploads = any(question.kind is QuestionKind.FILE for question in questions)
-        kept = files_in(questions, current.questionnaire.values) if uploads else {}
-        fields = fields_of(questions, answers, kept)
+        files = files_in(questions, current.questionnaire.values) if uploads else {}
+        fields = fields_of(questions, answers, files)
         whole = {"whole": current.questionnaire.questions, "saved": current.questionnaire.values}
-        parts = {"questions": questions, "files": kept, **whole, **fields}
-        made: Self = type(cls.__name__, (cls,), parts)(data=kept_values(questions, answers))
-        return made
+        parts = {"questions": questions, "files": files, **whole, **fields}
+        form: Self = type(cls.__name__, (cls,), parts)(data=initial_values(questions, answers))
+        return form
 
-    def wrong(self, question: Question, value: Any) -> Any:
-        """Tell also of too many words, while there is time to shorten; not of what is not asked."""
-        if question.key not in self.asked:
+    def answer_error(self, question: Question, value: Any) -> Any:
+        """Also check the word limit; skip questions that do not apply."""
+        if question.key not in self.applicable_keys:
             return None
-        return rules.malformed(question, value) or rules.too_wordy(question, value)
+        return rules.format_error(question, value) or rules.too_wordy(question, value)
 
-    def given(self) -> Sequence[Given]:
-        """Return the answers as they were given; a file that stays as it is is not among them."""
-        found = (self.given_to(question) for question in self.questions)
-        return [each for each in found if each is not None]
+    def inputs(self) -> Sequence[AnswerInput]:
+        """Return the submitted answers, without unchanged files."""
+        entries = (self.input_for(question) for question in self.questions)
+        return [each for each in entries if each is not None]
 
-    def given_to(self, question: Question) -> Given | None:
-        """Return the answer that was given to one question, if one was."""
+    def input_for(self, question: Question) -> AnswerInput | None:
+        """Return the submitted answer to one question, if any."""
         name = name_of(question.key)
         version = self[f"{name}_version"].data or 0
         if question.kind is QuestionKind.FILE:
@@ -157,22 +159,22 @@ class SectionForm(PageForm):
             removed = f"{name}_remove" in self and self[f"{name}_remove"].data
             if not (chosen or removed):
                 return None
-            return Given(key=question.key, upload=chosen, version=version)
+            return AnswerInput(key=question.key, upload=chosen, version=version)
         value = self.read_value(question)
-        if question.key not in self.asked and rules.malformed(question, value):
+        if question.key not in self.applicable_keys and rules.format_error(question, value):
             return None
         touched = self[f"{name}_seen"].data != fingerprint(value)
-        return Given(key=question.key, value=value, version=version, touched=touched)
+        return AnswerInput(key=question.key, value=value, version=version, touched=touched)
 
-    def take_version(self, question: Question, kept: Answer) -> None:
+    def take_version(self, question: Question, saved: Answer) -> None:
         """Note the version that is shown beside what was typed."""
-        self[f"{name_of(question.key)}_version"].data = kept.version
+        self[f"{name_of(question.key)}_version"].data = saved.version
 
 
 def fields_of(
     questions: Iterable[Question],
     answers: Mapping[str, Answer],
-    kept: Mapping[str, StoredFile],
+    files: Mapping[str, StoredFile],
 ) -> dict[str, Any]:
     """Return the fields of a section: the questions, and which answers were on the screen."""
     fields: dict[str, Any] = {}
@@ -183,21 +185,21 @@ def fields_of(
         if question.kind is not QuestionKind.FILE:
             seen = fingerprint(as_read(question, answer.value) if answer else None)
             fields[f"{name}_seen"] = HiddenField(default=seen)
-        elif answer and answer.value in kept:
-            label = gettext("Remove %(name)s", name=kept[answer.value].name)
+        elif answer and answer.value in files:
+            label = gettext("Remove %(name)s", name=files[answer.value].name)
             fields[f"{name}_remove"] = BooleanField(label)
     return fields
 
 
 def as_read(question: Question, value: Any) -> Any:
-    """Return a kept answer as it is read again from the page that shows it."""
+    """Return a stored answer as it would be parsed from its own field."""
     if question.kind is QuestionKind.ROWS:
         value = answer_values.cells(question, value or ())
     return answer_values.read(question, value)
 
 
-def kept_values(questions: Iterable[Question], answers: Mapping[str, Answer]) -> dict[str, Any]:
-    """Return what the boxes hold when the page is opened."""
+def initial_values(questions: Iterable[Question], answers: Mapping[str, Answer]) -> dict[str, Any]:
+    """Return the initial data of the fields."""
     return {
         name_of(question.key): answers[question.key].value
         for question in questions
@@ -206,31 +208,31 @@ def kept_values(questions: Iterable[Question], answers: Mapping[str, Answer]) ->
 
 
 class AnswerForm(AnswersForm):
-    """One answer that saves itself while somebody writes: the script sends it as `value`."""
+    """One autosaved answer: the script sends it as `value`."""
 
     version = EditedVersion(validators=[Optional()])
 
     @classmethod
-    def about(cls, asked: ApplicationQuestion) -> Self:
+    def about(cls, subject: ApplicationQuestion) -> Self:
         """Make the form for one question."""
-        question = asked.question
+        question = subject.question
         fields = {"questions": [question], "value": field_for(question)}
-        made: Self = type(cls.__name__, (cls,), fields)()
-        return made
+        form: Self = type(cls.__name__, (cls,), fields)()
+        return form
 
     def field_of(self, key: str) -> str:
-        """Return the one name that the script knows."""
+        """Return the field name that the autosave script uses."""
         return "value"
 
-    def given(self) -> Given:
-        """Return the answer as it was given."""
+    def answer_input(self) -> AnswerInput:
+        """Return the submitted answer."""
         [question] = self.questions
         value = self.read_value(question)
-        return Given(key=question.key, value=value, version=self.version.data or 0)
+        return AnswerInput(key=question.key, value=value, version=self.version.data or 0)
 
-    def take_version(self, question: Question, kept: Answer) -> None:
-        """Remember what the script has to know of the answer that somebody else saved."""
-        self.version.data = kept.version
+    def take_version(self, question: Question, saved: Answer) -> None:
+        """Adopt the stored version, to return it to the script."""
+        self.version.data = saved.version
 
     def refusal(self) -> tuple[dict[str, Any], int]:
         """Tell the script why nothing was saved: a clash with both texts, or a mistake."""

@@ -1,4 +1,4 @@
-"""What applicants are asked beside the questions: for whom, whether it is true, why they go."""
+"""Forms to begin, send and withdraw an application."""
 
 from typing import Self
 from uuid import UUID
@@ -41,7 +41,7 @@ class ForOrganisationForm(Form):
     found_id: UUID
 
     def read(self) -> None:
-        """Keep which organisation was found."""
+        """Store the id of the organisation that was found."""
         super().read()
         if self.organisation.found:
             self.found_id = self.organisation.found.id

@@ -1,4 +1,4 @@
-"""What staff press to share applications out, and to give or score one by hand."""
+"""Forms to assign reviews, and to enter an agreed score."""
 
 from typing import Any, Self
 
@@ -28,13 +28,13 @@ class GiveForm(BlankForm):
     )  # fmt: skip
 
     @classmethod
-    def about(cls, *subjects: Any, **_given: object) -> Self:
+    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
         """Offer those who read in the stage that the application has reached."""
         form, application = cls(), subjects[0]
-        named = [
+        reviewers = [
             SelectChoice(row.id, row.person.name) for row in queries.free_reviewers(application)
         ]
-        form.reviewer_id.choices = [SelectChoice("", _("Choose a reviewer")), *named]
+        form.reviewer_id.choices = [SelectChoice("", _("Choose a reviewer")), *reviewers]
         return form
 
 

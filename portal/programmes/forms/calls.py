@@ -85,7 +85,7 @@ class CallForm(ZonedForm):
 
 
 class EditCallForm(Edited, CallForm):
-    """The same about a call that there is."""
+    """Edit a call."""
 
 
 class NewCallForm(CallForm):
@@ -107,8 +107,8 @@ class NewCallForm(CallForm):
         form = cls(zone=language.zone(), offer_days=14, contact_id=actor.id, like=like)
         form.contact_id.choices = team_choices()
         earlier = queries.earlier_calls(cohort, actor=actor)
-        named = [SelectChoice(call.id, title_of(call, beside=cohort)) for call in earlier]
-        form.like.choices = [SelectChoice("", _("None: write a new one")), *named]
+        call_choices = [SelectChoice(call.id, title_of(call, beside=cohort)) for call in earlier]
+        form.like.choices = [SelectChoice("", _("None: write a new one")), *call_choices]
         return form
 
     def model(self) -> Call | None:
@@ -159,7 +159,7 @@ class CriterionForm(Form):
 
 
 class NewCriterionForm(CriterionForm):
-    """A term more."""
+    """Add a term."""
 
     @classmethod
     def about(cls, *_subjects: object) -> Self:
@@ -168,7 +168,7 @@ class NewCriterionForm(CriterionForm):
 
 
 class EditCriterionForm(Edited, CriterionForm):
-    """The same about a term that there is."""
+    """Edit a term."""
 
 
 class CancelCallForm(ReasonInBothLanguages):

@@ -12,7 +12,7 @@ from wtforms.validators import DataRequired, InputRequired, Length
 
 from portal.models import ParticipationState
 from portal.programmes.queries.cohort_endings import CohortEnding
-from portal.programmes.service.cohort_endings import Settlement
+from portal.programmes.service.cohort_endings import ClosingPlan
 from portal.web.forms.fields import Prose
 from portal.web.forms.form import BlankForm
 from portal.web.forms.reasons import ReasonInBothLanguages
@@ -29,7 +29,7 @@ EXCUSED = SelectChoice("excused", _("We do without them"))
 
 
 class EndCohortForm(ReasonInBothLanguages):
-    """What becomes of each company, and what everybody else reads whose hopes end."""
+    """What becomes of each company, and the reason that companies and applicants read."""
 
     seen = HiddenField()
     reason = Prose(
@@ -85,9 +85,9 @@ class EndCohortForm(ReasonInBothLanguages):
         ids = [company.id for company in self.ending.parts.companies if company.owes_figures]
         return [id for id in ids if self[f"figures_{id.hex}"].data == answer.value]
 
-    def settlement(self) -> Settlement:
+    def closing_plan(self) -> ClosingPlan:
         """Return what was decided."""
-        return Settlement(
+        return ClosingPlan(
             reason=self.reason.data or "",
             graduates=self.those_who(GRADUATES),
             finishers=self.those_who(FINISHES),

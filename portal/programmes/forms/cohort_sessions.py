@@ -66,7 +66,7 @@ class PlanSessionForm(SessionFields):
 
 
 class EditSessionForm(Edited, SessionFields):
-    """The same about a session that there is."""
+    """Edit a session."""
 
 
 class AttendanceForm(Form):
@@ -81,13 +81,13 @@ class AttendanceForm(Form):
     def about(cls, session: CohortSession) -> Self:
         """Offer the companies that were in the cohort that day."""
         form = cls()
-        found = queries.companies_then(session)
-        form.came.choices = [SelectChoice(id, name) for id, name, _came in found]
+        companies = queries.companies_then(session)
+        form.came.choices = [SelectChoice(id, name) for id, name, _came in companies]
         if not form.is_submitted():
-            form.came.data = [id for id, _name, came in found if came is not False]
+            form.came.data = [id for id, _name, came in companies if came is not False]
             form.edited_version.data = session.version
         return form
 
-    def chosen(self) -> set[UUID]:
+    def attendee_ids(self) -> set[UUID]:
         """Return which companies are ticked."""
         return set(self.came.data or ())

@@ -14,7 +14,7 @@ from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import localized_text
 from portal.programmes.forms.applications import ForOrganisationForm
 from portal.programmes.queries.cohorts import is_untouched
-from portal.programmes.queries.milestones import given_with
+from portal.programmes.queries.milestones import planned_together
 from portal.programmes.queries.organisations import people_of
 from portal.programmes.queries.programmes import programmes
 from portal.programmes.service.milestones import MilestoneWords
@@ -43,7 +43,7 @@ class AdmitForm(ReasonInBothLanguages, ForOrganisationForm):
     )
 
     @classmethod
-    def about(cls, *subjects: Any, **_given: object) -> Self:
+    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
         """Propose today, and ask for the day only where the cohort has begun before."""
         cohort, today = subjects[0], request_time().date()
         form = cls(data={"joined_on": today})
@@ -55,14 +55,14 @@ class AdmitForm(ReasonInBothLanguages, ForOrganisationForm):
 def people_choices(participation: Participation, present: Person | None) -> list[SelectChoice]:
     """Return the people of a company as choices; one who has left stays while chosen."""
     ours = people_of(participation.organisation_id, now=request_time())
-    named = [SelectChoice(str(person.id), person.name) for person in ours]
+    people = [SelectChoice(str(person.id), person.name) for person in ours]
     if present is not None and present.id not in {person.id for person in ours}:
-        named.append(SelectChoice(str(present.id), present.name))
-    return named
+        people.append(SelectChoice(str(present.id), present.name))
+    return people
 
 
 def as_choice(value: object) -> str:
-    """Read an id as the choice that it is; nobody is a choice too."""
+    """Coerce an id to a choice value; None becomes the empty string."""
     return "" if value is None else str(value)
 
 
@@ -99,14 +99,14 @@ class NextStepForm(Form):
     def about(cls, participation: Participation) -> Self:
         """Offer the programmes, and none."""
         form = cls(obj=participation)
-        found = programmes(current_actor())
+        all_programmes = programmes(current_actor())
         form.next_programme_id.choices = [
             SelectChoice("", _("Nowhere yet")),
-            *(SelectChoice(str(each.id), localized_text(each, "name")) for each in found),
+            *(SelectChoice(str(each.id), localized_text(each, "name")) for each in all_programmes),
         ]
         return form
 
-    def chosen(self) -> UUID | None:
+    def programme_id(self) -> UUID | None:
         """Return which programme was chosen, if any."""
         return UUID(self.next_programme_id.data) if self.next_programme_id.data else None
 
@@ -139,7 +139,7 @@ class EndForm(TerminationForm):
     )
 
     @classmethod
-    def about(cls, *subjects: Any, **_given: object) -> Self:
+    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
         """Offer the waiting list to a company that keeps its place there, and to undo a mistake."""
         form, application = cls(), subjects[0].application
         if not is_untouched(subjects[0]):
@@ -205,7 +205,7 @@ class MilestoneForm(MilestoneFields):
 
 
 class EditMilestoneForm(Edited, MilestoneFields):
-    """The same about a milestone that there is."""
+    """Edit a milestone."""
 
     @classmethod
     def about(cls, milestone: Milestone) -> Self:
@@ -265,10 +265,10 @@ class DropForm(ReasonInBothLanguages, BlankForm):
     together = BooleanField()
 
     @classmethod
-    def about(cls, *subjects: Any, **_given: object) -> Self:
+    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
         """Offer to drop what came at the same time, such as the same for a whole cohort."""
         form = cls()
-        if number := len(given_with(subjects[0])):
+        if number := len(planned_together(subjects[0])):
             form.together.label.text = gettext(
                 "Drop the others, too, that were given at the same time and that nobody has"
                 " touched: %(number)s",

@@ -34,7 +34,7 @@ class ExtensionForm(ReasonInBothLanguages, ZonedForm):
         """Take times from the clock of the call."""
         return cls(obj=subject.call if isinstance(subject, Application) else subject)
 
-    def given(self) -> dict[str, Any]:
+    def arguments(self) -> dict[str, Any]:
         """Return until when there is more time, and why."""
         return {
             "until": self.until.data,

@@ -101,9 +101,9 @@ class ExpenseForm(BlankForm):
     other_year = BooleanField(_("It was paid in another year, and belongs to this line"))
 
     @classmethod
-    def about(cls, *subjects: Any, **given: object) -> Self:
+    def about(cls, *subjects: Any, **kwargs: object) -> Self:
         """Begin with nothing, and remember the year that the line is for."""
-        form = super().about(*subjects, **given)
+        form = super().about(*subjects, **kwargs)
         form.year = subjects[0].year
         return form
 

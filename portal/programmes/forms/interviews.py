@@ -12,7 +12,7 @@ from portal.platform import language
 from portal.platform.auth.who import request_time
 from portal.programmes.forms.programmes import as_id
 from portal.programmes.queries import interviews as queries
-from portal.programmes.service.interviews import MOST_AT_ONCE, Offered
+from portal.programmes.service.interviews import MOST_AT_ONCE, InterviewSeries
 from portal.web.forms.fields import Trimmed, WholeField
 from portal.web.forms.form import BlankForm
 from portal.web.forms.times import ZonedField, ZonedForm
@@ -45,13 +45,15 @@ class OfferTimesForm(ZonedForm):
     )
 
     @classmethod
-    def about(cls, *subjects: CallStage, **_given: object) -> Self:
+    def about(cls, *subjects: CallStage, **_kwargs: object) -> Self:
         """Begin with half an hour each, on the clock of the call."""
         return cls(obj=subjects[0].call, minutes=30, number=1)
 
-    def offered(self) -> Offered:
+    def series(self) -> InterviewSeries:
         """Return what is offered."""
-        return Offered(**{name: self[name].data for name in Offered.__dataclass_fields__})
+        return InterviewSeries(
+            **{name: self[name].data for name in InterviewSeries.__dataclass_fields__}
+        )
 
 
 class TakeTimeForm(BlankForm):
@@ -64,7 +66,7 @@ class TakeTimeForm(BlankForm):
     )
 
     @classmethod
-    def about(cls, *subjects: Any, **_given: object) -> Self:
+    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
         """Offer what is free, on the clock of the call."""
         form = cls()
         application: Application = subjects[0]

@@ -32,9 +32,9 @@ class HoursField(MinutesField):
 
 def count_in(unit: int, typed: str) -> str:
     """Return a length of time in minutes or hours, without its own unit. Others stay as typed."""
-    found = WITH_UNIT.fullmatch(typed.strip())
-    number = read_number(found["number"], decimals=2) if found else None
-    if found is None or number is None:
+    match = WITH_UNIT.fullmatch(typed.strip())
+    number = read_number(match["number"], decimals=2) if match else None
+    if match is None or number is None:
         return typed
-    minutes = Decimal(number) * (1 if found["minutes"] else HOUR)
+    minutes = Decimal(number) * (1 if match["minutes"] else HOUR)
     return f"{(minutes / unit).normalize():f}"

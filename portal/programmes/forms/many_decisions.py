@@ -48,7 +48,7 @@ class DecideTogetherForm(ReasonInBothLanguages):
         _("About which applications?"),
         coerce=as_id,
         validators=[InputRequired(_("Tick at least one application."))],
-        validate_choice=False,  # the deed says what became of those that are not there any more
+        validate_choice=False,  # the service reports applications that are gone
     )
     outcome = RadioField(
         _("Decision"),
@@ -74,11 +74,11 @@ class DecideTogetherForm(ReasonInBothLanguages):
         actor = current_actor()
         places, below = read_places(request.args.get("places", "")), is_below(request.args)
         cut = results.cut_after(stage, places, actor=actor) if places else NO_CUT
-        found = queries.undecided(stage, actor=actor)
-        offered = found[: queries.MOST]
+        undecided = queries.undecided_applications(stage, actor=actor)
+        offered = undecided[: queries.MOST]
         ticked = [row.id for row in offered if places and is_ticked(row, cut, below=below)]
         form = cls(data={"applications": ticked})
-        form.places, form.below, form.more = places, below, len(found) > len(offered)
+        form.places, form.below, form.more = places, below, len(undecided) > len(offered)
         form.applications.choices = [SelectChoice(row.id, label_of(row, cut)) for row in offered]
         if tied := [row.applicant_name for row in offered if row.id in cut.tied]:
             form.tied = list_names(tied)
@@ -96,14 +96,14 @@ class DecideTogetherForm(ReasonInBothLanguages):
             self.accepted = False
 
     def require_known_gaps(self, field: Prose) -> None:
-        """Refuse a word in square brackets that nothing takes the place of."""
+        """Refuse an unknown placeholder in square brackets."""
         if reason := unknown_gap(field.data or ""):
             raise ValidationError(say(reason))
 
     validate_feedback = validate_reason_again = require_known_gaps
 
     def words(self) -> DecisionWords:
-        """Return what was decided, with its gaps."""
+        """Return the decision, with its placeholders unfilled."""
         return DecisionWords(
             outcome=self.outcome.data,
             feedback=self.feedback.data or self.reason_again.data or "",
@@ -128,10 +128,10 @@ def label_of(row: Any, cut: Cut) -> str:
     """Name an application with its score, and say that it is tied at the line."""
     if row.score is None:
         return str(row.applicant_name)
-    named = {"applicant": row.applicant_name, "score": round(row.score)}
+    values = {"applicant": row.applicant_name, "score": round(row.score)}
     if row.id in cut.tied:
-        return str(gettext("%(applicant)s (%(score)s, tied at the line)", **named))
-    return f"{row.applicant_name} ({named['score']})"
+        return str(gettext("%(applicant)s (%(score)s, tied at the line)", **values))
+    return f"{row.applicant_name} ({values['score']})"
 
 
 class ApproveTogetherForm(Form):
@@ -156,7 +156,7 @@ class ApproveTogetherForm(Form):
         ]
         return form
 
-    def seen(self) -> dict[UUID, int]:
+    def seen_versions(self) -> dict[UUID, int]:
         """Return which decisions were ticked, and in which version."""
         pairs = (text.split(":") for text in self.decisions.data or ())
         return {UUID(id): int(version) for id, version in pairs}

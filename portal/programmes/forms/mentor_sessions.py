@@ -22,7 +22,7 @@ from portal.programmes.rules.mentor_sessions import (
     AHEAD,
     OfficeHours,
     agreed_points,
-    is_settled,
+    is_confirmed,
 )
 from portal.programmes.service.mentor_reports import Notes
 from portal.programmes.service.mentor_sessions import Appointment
@@ -75,7 +75,7 @@ class OpenHoursForm(BlankForm):
     place = place_field()
 
     @classmethod
-    def about(cls, *_subjects: object, **_given: object) -> Self:
+    def about(cls, *_subjects: object, **_kwargs: object) -> Self:
         """Begin with three quarters of an hour each."""
         return cls(data={"minutes": 45})
 
@@ -111,7 +111,7 @@ class BookForm(BlankForm):
     only_id: UUID | None = None
 
     @classmethod
-    def about(cls, *_subjects: object, **_given: object) -> Self:
+    def about(cls, *_subjects: object, **_kwargs: object) -> Self:
         """Ask for the company only where there are several."""
         form, ours = cls(), own_participations(current_actor())
         form.participation_id.choices = [SelectChoice(each.id, name_place(each)) for each in ours]
@@ -121,10 +121,10 @@ class BookForm(BlankForm):
         return form
 
     @property
-    def chosen(self) -> UUID:
-        """Return how the company takes part that was chosen, or the only one."""
-        found: UUID = self.only_id or self.participation_id.data
-        return found
+    def chosen_id(self) -> UUID:
+        """The id of the chosen participation, or of the only one."""
+        id: UUID = self.only_id or self.participation_id.data
+        return id
 
 
 def name_place(place: Participation) -> str:
@@ -161,7 +161,7 @@ class PlanSessionForm(AppointmentForm):
     topic = Trimmed(_("What about"), validators=[LINE])
 
     @classmethod
-    def about(cls, *_subjects: object, **_given: object) -> Self:
+    def about(cls, *_subjects: object, **_kwargs: object) -> Self:
         """Begin with an hour."""
         return cls(data={"minutes": 60})
 
@@ -175,7 +175,7 @@ class CancelSessionForm(BlankForm):
     reopen = BooleanField(_("Another company can book this time"))
 
     @classmethod
-    def about(cls, *subjects: Any, **_given: object) -> Self:
+    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
         """Ask the mentor whether the time stays open; what a company gives back does."""
         session: MentorSession = subjects[0]
         form = cls()
@@ -220,12 +220,16 @@ class ReportForm(Form):
     @classmethod
     def about(cls, session: MentorSession) -> Self:
         """Begin with what was written, and leave out what is settled."""
-        said = session.mentor_said
-        data = {"outcome": said and said.value, "minutes": session.minutes, "notes": session.notes}
+        outcome = session.mentor_said
+        data = {
+            "outcome": outcome and outcome.value,
+            "minutes": session.minutes,
+            "notes": session.notes,
+        }
         form = cls(data=data | {"agreed": session.agreed, "staff_notes": session.staff_notes})
-        if is_settled(session):
+        if is_confirmed(session):
             del form.outcome
-            if {said, session.company_said} != {SessionWord.HELD}:
+            if {outcome, session.company_said} != {SessionWord.HELD}:
                 del form.minutes
         if session.planned_at is not None:
             del form.agreed
@@ -241,7 +245,7 @@ class ReportForm(Form):
         chosen = self.outcome.data
         return None if chosen == HELD else SessionSide.of(chosen)
 
-    def written(self) -> Notes:
+    def session_notes(self) -> Notes:
         """Return what was written."""
         return Notes(
             notes=self.notes.data or "",
@@ -251,8 +255,8 @@ class ReportForm(Form):
         )
 
 
-class SettleForm(BlankForm):
-    """Which word counts where a mentor and a company say different things of their time."""
+class DisputeForm(BlankForm):
+    """Which outcome counts when a mentor and a company report different ones."""
 
     counts = RadioField(
         _("What counts?"),
@@ -274,6 +278,6 @@ class PlanAgreedForm(Form):
     )
 
     @classmethod
-    def about(cls, *_subjects: object, **_given: object) -> Self:
+    def about(cls, *_subjects: object, **_kwargs: object) -> Self:
         """Propose four weeks from now."""
         return cls(data={"due_on": today(now=request_time()) + MILESTONE_NEAR * 4})

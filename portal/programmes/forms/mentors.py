@@ -80,11 +80,11 @@ class ProfileForm(Form):
 
 
 class EditProfileForm(Edited, ProfileForm):
-    """The same, for a mentor and staff who may change it at once."""
+    """Edit a mentor's profile."""
 
 
 class AcceptMentorForm(ProfileForm):
-    """The same, from whoever says yes, and that they keep to themselves what they hear."""
+    """The profile of a new mentor, with the promise of confidentiality."""
 
     confidential = BooleanField(
         _("I keep to myself what companies tell me."),
@@ -164,31 +164,31 @@ class MatchForm(TermsFields):
     @classmethod
     def about(cls, participation: Participation) -> Self:
         """Propose three with the reasons, and offer all others by name."""
-        form, found = cls(), candidates(participation, now=request_time())
-        proposed = propose(found)
+        form, matches = cls(), candidates(participation, now=request_time())
+        proposed = propose(matches)
         last = participation.cohort.ends_on
         form.mentor_id.choices = [
             SelectChoice(each.mentor.id, reasons(each, language.day(last))) for each in proposed
         ]
         others = [SelectChoice(str(each.mentor.id), each.mentor.person.name)
-                  for each in found if each not in proposed]  # fmt: skip
+                  for each in matches if each not in proposed]  # fmt: skip
         form.other_id.choices = [SelectChoice("", _("Nobody else")), *others]
         return form
 
     def read(self) -> None:
         """Ask for somebody, if nobody was chosen."""
         super().read()
-        if self.accepted and self.chosen is None:
+        if self.accepted and self.chosen_id is None:
             self.mentor_id.errors = [gettext("Choose a mentor.")]
             self.accepted = False
 
     @property
-    def chosen(self) -> UUID | None:
+    def chosen_id(self) -> UUID | None:
         """Who was chosen: another one, if one was named."""
         if self.other_id.data:
             return UUID(self.other_id.data)
-        found: UUID | None = self.mentor_id.data
-        return found
+        id: UUID | None = self.mentor_id.data
+        return id
 
 
 def reasons(candidate: Candidate, last: str) -> str:
@@ -198,15 +198,17 @@ def reasons(candidate: Candidate, last: str) -> str:
         skills = ", ".join(language.translate(skill.label) for skill in candidate.skills)
         parts.append(gettext("helps with what they look for (%(skills)s)", skills=skills))
     if candidate.trades:
-        known = [language.says(tag, "label") for tag in mentor.trades if tag.id in candidate.trades]
-        parts.append(gettext("knows their trade (%(trades)s)", trades=", ".join(known)))
+        trade_names = [
+            language.says(tag, "label") for tag in mentor.trades if tag.id in candidate.trades
+        ]
+        parts.append(gettext("knows their trade (%(trades)s)", trades=", ".join(trade_names)))
     free = ngettext("%(num)s hour free until %(day)s", "%(num)s hours free until %(day)s",
                     candidate.hours, day=last)  # fmt: skip
     return f"{mentor.person.name}: {'; '.join([*parts, free])}"
 
 
 class ChangeTermsForm(Edited, TermsFields):
-    """The same about a mentor and a company that have agreed."""
+    """Edit the terms of a mentoring."""
 
     @classmethod
     def about(cls, mentoring: Mentoring) -> Self:

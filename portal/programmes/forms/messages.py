@@ -15,21 +15,21 @@ from portal.programmes.rules.messages import LONGEST
 from portal.web.forms.fields import Prose
 from portal.web.forms.form import BlankForm
 
-#: What one person writes to others; each message may go to a dozen people.
+#: The rate limit for each person; one message may go to a dozen people.
 MOST = "30 per 1 hour"
 WRITTEN = InputRequired(_("Write something first."))
 SHORT_ENOUGH = Length(max=LONGEST, message=_("Write at most 5,000 characters."))
 
 
 class SeenForm(BlankForm):
-    """What was on the screen of whoever writes or says something about a conversation."""
+    """Carries the id of the last message that was on the screen."""
 
     seen = HiddenField()
 
     @classmethod
-    def after(cls, conversation: Conversation, **given: object) -> Self:
+    def after(cls, conversation: Conversation, **defaults: object) -> Self:
         """Make an empty form to stand below a conversation."""
-        return cls(None, data={"seen": conversation.seen, **given})
+        return cls(None, data={"seen": conversation.last_id, **defaults})
 
     @property
     def last_seen(self) -> UUID | None:
@@ -46,7 +46,7 @@ class MessageForm(SeenForm):
     is_final = BooleanField(_("My message needs no answer"))
 
     def read(self) -> None:
-        """Count what is written."""
+        """Apply the rate limit."""
         super().read()
         if self.accepted:
             throttle.hit(MOST, "application-message", str(current_actor().id))

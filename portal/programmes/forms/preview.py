@@ -18,10 +18,10 @@ class PreviewForm(PageForm):
         """Make the form for what a call asks, published or not."""
         questions = preview.form.questions if preview.form else []
         fields = {name_of(question.key): field_for(question) for question in questions}
-        made: Self = type(
+        form: Self = type(
             cls.__name__, (cls,), {"questions": questions, "whole": questions, **fields}
         )()
-        return made
+        return form
 
     def read(self) -> None:
         """Say what would keep the answers from being sent; a file is looked at and not kept."""
@@ -30,10 +30,14 @@ class PreviewForm(PageForm):
             field = self[name_of(question.key)]
             if question.kind is not QuestionKind.FILE or field.upload or field.errors:
                 continue
-            if reason := self.wrong(question, None):
+            if reason := self.answer_error(question, None):
                 field.errors = [say(reason)]
                 self.accepted = False
 
-    def wrong(self, question: Question, value: Any) -> Any:
+    def answer_error(self, question: Question, value: Any) -> Any:
         """Say what would keep an answer from being sent, if it is asked."""
-        return rules.lacking(question, value) if question.key in self.asked else None
+        return (
+            rules.submission_error(question, value)
+            if question.key in self.applicable_keys
+            else None
+        )

@@ -77,7 +77,7 @@ class ProgrammeForm(Form):
 
 
 class EditProgrammeForm(Edited, ProgrammeForm):
-    """The same about a programme that there is."""
+    """Edit a programme."""
 
 
 def team_choices() -> list[SelectChoice]:
@@ -135,7 +135,7 @@ class NewCohortForm(CohortForm):
 
 
 class EditCohortForm(Edited, CohortForm):
-    """The same about a cohort that there is."""
+    """Edit a cohort."""
 
 
 class AgreementForm(Form):

@@ -23,20 +23,20 @@ from portal.programmes.rules.answers import MOST_ROWS
 from portal.web.forms.fields import DisplayValue
 from portal.web.forms.uploads import UploadField
 
-#: From so many options on, one is chosen from a list that opens.
+#: From this many options on, a select replaces the radio buttons.
 MANY = 8
-#: So many rows of a table wait to be written in.
+#: How many empty rows a table offers.
 EMPTY_ROWS = 3
 YEAR = re.compile(r"(1[89]|20|21)\d\d", re.ASCII)
 
 
-class Awaited:
+class RequiredToSend:
     """Mark a question that has to be answered before sending; a draft is saved without."""
 
     field_flags: ClassVar[dict[str, bool]] = {"required": True}
 
     def __call__(self, form: object, field: object) -> None:
-        """Let every answer pass: drafts may have holes."""
+        """Accept any answer: drafts may be incomplete."""
 
 
 class DayInput(DateInput):  # type: ignore[misc]  # WTForms has no type hints
@@ -45,29 +45,29 @@ class DayInput(DateInput):  # type: ignore[misc]  # WTForms has no type hints
 
 def field_for(question: Question) -> Any:
     """Return the field that asks a question."""
-    asked = {
+    kwargs = {
         "label": says(question, "label"),
         "description": says(question, "help"),
-        "validators": [Awaited()] if question.required else [Optional()],
+        "validators": [RequiredToSend()] if question.required else [Optional()],
     }
-    return FIELDS[question.kind](question, asked)
+    return FIELDS[question.kind](question, kwargs)
 
 
-def short(_question: Question, asked: dict[str, Any]) -> Any:
+def short(_question: Question, kwargs: dict[str, Any]) -> Any:
     """Ask for a line."""
-    return StringField(**asked)
+    return StringField(**kwargs)
 
 
-def long(_question: Question, asked: dict[str, Any]) -> Any:
+def long(_question: Question, kwargs: dict[str, Any]) -> Any:
     """Ask for a text."""
-    return TextAreaField(**asked)
+    return TextAreaField(**kwargs)
 
 
 class NumberField(DisplayValue, StringField):  # type: ignore[misc]  # WTForms has no type hints
     """A number or an amount of money, typed as people type it and kept in plain figures."""
 
-    def __init__(self, question: Question, **asked: Any) -> None:
-        super().__init__(**asked)
+    def __init__(self, question: Question, **kwargs: Any) -> None:
+        super().__init__(**kwargs)
         self.question = question
 
     def display_value(self) -> str:
@@ -77,79 +77,81 @@ class NumberField(DisplayValue, StringField):  # type: ignore[misc]  # WTForms h
         return write_number(self.question, self.data)
 
 
-def write_number(question: Question, kept: str) -> str:
+def write_number(question: Question, value: str) -> str:
     """Write a kept number with the reader's separators if it is read again as the same.
 
     The English 1,200 may be two numbers, and stays 1200. So does what may be a year.
     """
-    may_be_year = question.kind is QuestionKind.NUMBER and YEAR.fullmatch(kept)
-    if may_be_year or not answer_values.is_number(kept):
-        return kept
-    decimals = "0" * len(kept.partition(".")[2])
+    may_be_year = question.kind is QuestionKind.NUMBER and YEAR.fullmatch(value)
+    if may_be_year or not answer_values.is_number(value):
+        return value
+    decimals = "0" * len(value.partition(".")[2])
     locale = language.LOCALES[language.current()]
-    written = str(format_decimal(Decimal(kept), format=f"#,##0.{decimals}", locale=locale))
-    return written if answer_values.read(question, written) == kept else kept
+    written = str(format_decimal(Decimal(value), format=f"#,##0.{decimals}", locale=locale))
+    return written if answer_values.read(question, written) == value else value
 
 
-def number(question: Question, asked: dict[str, Any]) -> Any:
+def number(question: Question, kwargs: dict[str, Any]) -> Any:
     """Ask for a number."""
-    return NumberField(question, **asked, render_kw={"inputmode": "decimal", "autocomplete": "off"})
+    return NumberField(
+        question, **kwargs, render_kw={"inputmode": "decimal", "autocomplete": "off"}
+    )
 
 
-def day(_question: Question, asked: dict[str, Any]) -> Any:
+def day(_question: Question, kwargs: dict[str, Any]) -> Any:
     """Ask for a day."""
-    return StringField(**asked, widget=DayInput())
+    return StringField(**kwargs, widget=DayInput())
 
 
-def link(_question: Question, asked: dict[str, Any]) -> Any:
+def link(_question: Question, kwargs: dict[str, Any]) -> Any:
     """Ask for the address of a page."""
-    return StringField(**asked, widget=URLInput())
+    return StringField(**kwargs, widget=URLInput())
 
 
-def email(_question: Question, asked: dict[str, Any]) -> Any:
+def email(_question: Question, kwargs: dict[str, Any]) -> Any:
     """Ask for an e-mail address."""
-    return StringField(**asked, widget=EmailInput())
+    return StringField(**kwargs, widget=EmailInput())
 
 
-def phone(_question: Question, asked: dict[str, Any]) -> Any:
+def phone(_question: Question, kwargs: dict[str, Any]) -> Any:
     """Ask for a telephone number."""
-    return StringField(**asked, widget=TelInput())
+    return StringField(**kwargs, widget=TelInput())
 
 
-def single(question: Question, asked: dict[str, Any]) -> Any:
+def single(question: Question, kwargs: dict[str, Any]) -> Any:
     """Ask for one of several; what need not be answered can be unanswered again."""
     chosen = options(question)
     if not question.required or len(chosen) >= MANY:
         ask = _("Choose") if question.required else _("No answer")
         chosen.insert(0, SelectChoice("", ask))
     kind = SelectField if len(chosen) >= MANY else RadioField
-    return kind(**asked, choices=chosen, validate_choice=False)
+    return kind(**kwargs, choices=chosen, validate_choice=False)
 
 
-def multiple(question: Question, asked: dict[str, Any]) -> Any:
+def multiple(question: Question, kwargs: dict[str, Any]) -> Any:
     """Ask for as many of several as apply."""
     boxes = {"widget": ListWidget(prefix_label=False), "option_widget": CheckboxInput()}
-    return SelectMultipleField(**asked, **boxes, choices=options(question), validate_choice=False)
+    return SelectMultipleField(**kwargs, **boxes, choices=options(question), validate_choice=False)
 
 
-def yes_or_no(question: Question, asked: dict[str, Any]) -> Any:
+def yes_or_no(question: Question, kwargs: dict[str, Any]) -> Any:
     """Ask for a yes or a no, neither of which is chosen beforehand."""
     both = [SelectChoice("yes", _("Yes")), SelectChoice("no", _("No"))]
     if not question.required:
         both.append(SelectChoice("", _("No answer")))
-    return RadioField(**asked, choices=both, validate_choice=False)
+    return RadioField(**kwargs, choices=both, validate_choice=False)
 
 
-def upload(_question: Question, asked: dict[str, Any]) -> Any:
+def upload(_question: Question, kwargs: dict[str, Any]) -> Any:
     """Ask for a file, and say which."""
     kinds = gettext("PDF, Word, Excel, PowerPoint or a picture, at most 20 megabytes.")
-    return UploadField(**asked | {"description": f"{asked['description']} {kinds}".strip()})
+    return UploadField(**kwargs | {"description": f"{kwargs['description']} {kinds}".strip()})
 
 
 class RowsInput:
     """A small table to write in, with some empty rows at its end."""
 
-    def __call__(self, field: "RowsField", **_given: object) -> Markup:
+    def __call__(self, field: "RowsField", **_kwargs: object) -> Markup:
         """Write the table; each field says in which row and column it is."""
         return Markup(render_template("programmes/applications/rows.html", field=field))  # noqa: S704
 
@@ -159,8 +161,8 @@ class RowsField(Field):  # type: ignore[misc]  # WTForms has no type hints
 
     widget = RowsInput()
 
-    def __init__(self, question: Question, **asked: Any) -> None:
-        super().__init__(**asked)
+    def __init__(self, question: Question, **kwargs: Any) -> None:
+        super().__init__(**kwargs)
         self.question, self.columns = question, [choice.label for choice in options(question)]
 
     def process_data(self, value: Any) -> None:
@@ -175,18 +177,18 @@ class RowsField(Field):  # type: ignore[misc]  # WTForms has no type hints
     def rows(self) -> list[list[str]]:
         """What was written, row by row, and empty rows as long as there may be more."""
         width = len(self.columns)
-        kept = answer_values.rows(self.question, self.data)
-        texts = answer_values.cells(self.question, kept)
-        empty = max(0, min(EMPTY_ROWS, MOST_ROWS - len(kept)))
+        filled = answer_values.rows(self.question, self.data)
+        texts = answer_values.cells(self.question, filled)
+        empty = max(0, min(EMPTY_ROWS, MOST_ROWS - len(filled)))
         texts += [""] * (width * empty)
         return [texts[at : at + width] for at in range(0, len(texts), width)]
 
 
-def rows(question: Question, asked: dict[str, Any]) -> Any:
+def rows(question: Question, kwargs: dict[str, Any]) -> Any:
     """Ask for rows of a table."""
     more = gettext("Leave out what you do not need. More rows appear when you save.")
-    help = f"{asked['description']} {more}".strip()
-    return RowsField(question, **asked | {"description": help})
+    help = f"{kwargs['description']} {more}".strip()
+    return RowsField(question, **kwargs | {"description": help})
 
 
 FIELDS = {

@@ -14,7 +14,7 @@ from portal.platform.language import say
 from portal.programmes.queries.questions import NewQuestion, earlier_questions
 from portal.programmes.rules.company_facts import facts_for
 from portal.programmes.rules.conditions import Condition, codes_of
-from portal.programmes.service.questions import Asked, condition_of
+from portal.programmes.service.questions import QuestionWords, condition_of
 from portal.web.forms.fields import OneLanguage, Prose, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
@@ -42,7 +42,7 @@ class SectionForm(Form):
 
 
 class NewSectionForm(SectionForm):
-    """A page more."""
+    """Add a page."""
 
     @classmethod
     def about(cls, *_subjects: object) -> Self:
@@ -51,7 +51,7 @@ class NewSectionForm(SectionForm):
 
 
 class EditSectionForm(Edited, SectionForm):
-    """The same about a page that there is."""
+    """Rename a page."""
 
 
 class QuestionForm(Form):
@@ -119,7 +119,7 @@ class QuestionForm(Form):
         "options_nb": (QuestionKind.SINGLE, QuestionKind.MULTIPLE, QuestionKind.ROWS),
     }
 
-    def keep_for(self, kind: QuestionKind) -> None:
+    def adapt_to_kind(self, kind: QuestionKind) -> None:
         """Drop the parts that this kind of answer has no use for."""
         for name, kinds in self.ONLY.items():
             if kind not in kinds:
@@ -145,11 +145,11 @@ class QuestionForm(Form):
         else:
             del self.condition
 
-    def asked(self) -> Asked:
+    def words(self) -> QuestionWords:
         """Return what was written."""
         condition = self["condition"].data if "condition" in self else ""
         key, _colon, code = (condition or "").partition(":")
-        return Asked(
+        return QuestionWords(
             label_en=self.label_en.data or "",
             label_nb=self.label_nb.data or "",
             help_en=self.help_en.data or "",
@@ -172,7 +172,7 @@ class QuestionForm(Form):
 
 
 class NewQuestionForm(QuestionForm):
-    """One thing more to ask."""
+    """Add a question."""
 
     @classmethod
     def about(cls, new: NewQuestion) -> Self:
@@ -180,13 +180,13 @@ class NewQuestionForm(QuestionForm):
         form = cls(
             required=True, currency="NOK", word_limit=200 if new.kind is QuestionKind.LONG else None
         )
-        form.keep_for(new.kind)
+        form.adapt_to_kind(new.kind)
         form.offer_conditions(earlier_questions(new.section))
         return form
 
 
 class EditQuestionForm(Edited, QuestionForm):
-    """The same about a question that there is."""
+    """Edit a question."""
 
     @classmethod
     def about(cls, question: Question) -> Self:
@@ -199,6 +199,6 @@ class EditQuestionForm(Edited, QuestionForm):
             obj=question, data=lines, condition=condition_of(question), currency=question.unit
         )
         form.edited_version.data = form.edited_version.data or question.version
-        form.keep_for(question.kind)
+        form.adapt_to_kind(question.kind)
         form.offer_conditions(earlier_questions(question.section, question))
         return form

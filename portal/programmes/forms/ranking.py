@@ -1,4 +1,4 @@
-"""After how many places staff cut a ranked list, as an address says it."""
+"""Parsing of the `places` argument, at which a ranking is cut."""
 
 #: No cohort has more places than this.
 MOST_PLACES = 10_000

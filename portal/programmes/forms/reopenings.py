@@ -41,7 +41,7 @@ class ReopenForm(ReasonInBothLanguages, ZonedForm):
     )
 
     @classmethod
-    def about(cls, application: Application, **_given: Any) -> Self:
+    def about(cls, application: Application, **_kwargs: Any) -> Self:
         """Offer the pages that the application was sent with."""
         form = cls(obj=application.call)
         pages = sections_of(application)

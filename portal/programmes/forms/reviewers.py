@@ -29,7 +29,7 @@ class AskReviewersForm(Form):
     earlier = TickField(
         _("Who read for this programme before"),
         coerce=as_id,
-        validate_choice=False,  # who is asked already is told apart by the deed
+        validate_choice=False,  # the service skips those who are invited already
     )
     people = Prose(
         _("E-mail addresses"),
@@ -38,16 +38,16 @@ class AskReviewersForm(Form):
         validators=[TEXT],
     )  # fmt: skip
     language = InvitationFields.language
-    known: Sequence[Any] = ()
+    former_reviewers: Sequence[Any] = ()
 
     @classmethod
     def about(cls, stage: CallStage) -> Self:
         """Offer who read for the programme before and is not asked yet."""
         form = cls()
-        form.known = queries.earlier_reviewers(stage)
+        form.former_reviewers = queries.earlier_reviewers(stage)
         form.earlier.choices = [
             SelectChoice(row.id, f"{row.name} ({row.asked_at.year})")
-            for row in form.known
+            for row in form.former_reviewers
             if not row.asked
         ]
         return form
@@ -58,17 +58,17 @@ class AskReviewersForm(Form):
         if not written and not self.earlier.data:
             raise ValidationError(_("Write at least one e-mail address."))
         if wrong := [each for each in written if not is_person(read_person(each))]:
-            said = gettext("We find no e-mail address here: %(lines)s", lines="; ".join(wrong))
-            raise ValidationError(said)
+            message = gettext("We find no e-mail address here: %(lines)s", lines="; ".join(wrong))
+            raise ValidationError(message)
 
-    def invited(self) -> Mapping[str, Sequence[Invited]]:
+    def invitees(self) -> Mapping[str, Sequence[Invited]]:
         """Return whom to ask, by the field that names them."""
         written = [read_person(each) for each in split_people(self.people.data or "")]
         language = self.language.data or "en"
         by_address = {
             email: Invited(email=email, name=name, language=language) for name, email in written
         }
-        ticked = [row for row in self.known if row.id in (self.earlier.data or ())]
+        ticked = [row for row in self.former_reviewers if row.id in (self.earlier.data or ())]
         return {
             "earlier": [Invited(email=row.email) for row in ticked],
             "people": list(by_address.values()),

@@ -29,7 +29,7 @@ from portal.programmes.forms.programmes import as_id
 from portal.programmes.queries.reviews import ties_named, trades
 from portal.programmes.service.conflicts import Tie
 from portal.programmes.service.reviewers import Commitment
-from portal.programmes.service.reviews import Opinion, ScoreGiven, find_missing
+from portal.programmes.service.reviews import Opinion, ScoreInput, find_missing
 from portal.web.forms.fields import Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.words import choices
@@ -93,13 +93,13 @@ class AcceptForm(Form):
         return tuple(line.strip() for line in (self.ties.data or "").splitlines() if line.strip())
 
     def validate_ties(self, _field: Prose) -> None:
-        """Refuse what would not be kept whole."""
-        named = self.companies_named()
-        if len(named) > MOST_TIES:
-            said = gettext("Name at most %(most)s companies. These are %(number)s.",
-                           most=MOST_TIES, number=len(named))  # fmt: skip
-            raise ValidationError(said)
-        if any(len(name) > LONGEST_NAME for name in named):
+        """Refuse too many names, or names that are too long."""
+        names = self.companies_named()
+        if len(names) > MOST_TIES:
+            message = gettext("Name at most %(most)s companies. These are %(number)s.",
+                           most=MOST_TIES, number=len(names))  # fmt: skip
+            raise ValidationError(message)
+        if any(len(name) > LONGEST_NAME for name in names):
             raise ValidationError(gettext("Write each company on a line of its own."))
 
     def commitment(self) -> Commitment:
@@ -152,12 +152,12 @@ class ReviewForm(Edited, Form):
     @classmethod
     def about(cls, review: Review) -> Self:
         """Ask about each thing that is scored, with what was given so far."""
-        given = {score.criterion_id: score for score in review.scores}
+        scores = {score.criterion_id: score for score in review.scores}
         is_in = review.state is ReviewState.SUBMITTED
         fields: dict[str, Any] = {"criteria": review.stage.criteria, "is_in": is_in}
         data: dict[str, Any] = {"note": review.note, "feedback": review.feedback}
         for criterion in review.stage.criteria:
-            name, score = criterion.id.hex, given.get(criterion.id)
+            name, score = criterion.id.hex, scores.get(criterion.id)
             fields |= fields_of(criterion)
             if score:
                 unjudged = "none" if review.submitted_at else None  # a draft may not be that far
@@ -182,7 +182,7 @@ class ReviewForm(Edited, Form):
         scores = {}
         for criterion in self.criteria:
             value = self[f"score_{criterion.id.hex}"].data
-            scores[criterion.id] = ScoreGiven(
+            scores[criterion.id] = ScoreInput(
                 value=int(value) if value and value != "none" else None,
                 comment=self[f"comment_{criterion.id.hex}"].data or "",
             )

@@ -69,7 +69,7 @@ class StageForm(Form):
 
 
 class NewStageForm(StageForm):
-    """A stage more."""
+    """Add a stage."""
 
     @classmethod
     def about(cls, *_subjects: object) -> Self:
@@ -78,7 +78,7 @@ class NewStageForm(StageForm):
 
 
 class EditStageForm(Edited, StageForm):
-    """The same about a stage that there is."""
+    """Edit a stage."""
 
 
 class RubricForm(Form):
@@ -122,7 +122,7 @@ class RubricForm(Form):
 
 
 class NewRubricForm(RubricForm):
-    """One thing more to score."""
+    """Add a scoring criterion."""
 
     @classmethod
     def about(cls, _stage: CallStage) -> Self:
@@ -131,4 +131,4 @@ class NewRubricForm(RubricForm):
 
 
 class EditRubricForm(Edited, RubricForm):
-    """The same about something that is scored already."""
+    """Edit a scoring criterion."""

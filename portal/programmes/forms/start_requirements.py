@@ -55,10 +55,10 @@ class AddRequirementForm(RequirementFields):
 
 
 class EditRequirementForm(Edited, RequirementFields):
-    """The same about what stands on the list."""
+    """Edit a start requirement."""
 
 
-class SettleStartForm(Form):
+class StartItemForm(Form):
     """Whether a company has done what it owes, or begins without it."""
 
     answer = RadioField(

@@ -27,7 +27,7 @@ from portal.web.forms.form import EditedVersion, Form
 from portal.web.forms.words import choices
 from portal.web.money import Kroner
 
-#: So many things a place can bring; nobody has named more.
+#: The most lines that a package can have.
 LINES = 8
 TITLE = Length(max=120, message=_("Write at most 120 characters."))
 SAVED_MEANWHILE = _(
@@ -36,8 +36,8 @@ SAVED_MEANWHILE = _(
 )
 
 
-def filled_in(line: Any, field: Any) -> None:
-    """Ask for a number where the rest of a line is filled in; an empty line has none."""
+def require_quantity(line: Any, field: Any) -> None:
+    """Require a quantity where the rest of a line is filled in."""
     if field.raw_data and field.raw_data[0].strip():
         return
     field.errors = []
@@ -46,8 +46,8 @@ def filled_in(line: Any, field: Any) -> None:
     raise StopValidation
 
 
-def valued(line: Any, field: Any) -> None:
-    """Ask what one is worth: left empty, the company would get aid that counts nowhere."""
+def require_worth(line: Any, field: Any) -> None:
+    """Require a value for each unit, or the aid would go unrecorded."""
     if line.quantity.data and field.data is None and not field.errors:
         raise ValidationError(str(_("Write what one is worth. 0 is an answer, too.")))
 
@@ -58,8 +58,8 @@ class SupportLineForm(Form):
     kind = SelectField(_("What"), choices=choices(SupportKind))
     title_en = Trimmed(_("More about it, in English"), [TITLE])
     title_nb = Trimmed(_("More about it, in Norwegian"), [TITLE])
-    quantity = WholeField(_("How many"), [filled_in, NumberRange(min=0, max=10_000)])
-    worth = Kroner(_("What one is worth, in kroner"), [valued])
+    quantity = WholeField(_("How many"), [require_quantity, NumberRange(min=0, max=10_000)])
+    worth = Kroner(_("What one is worth, in kroner"), [require_worth])
     price = Kroner(_("What the company pays for one"))
     scheme = SelectField(_("Legal basis"))
 
@@ -86,19 +86,19 @@ class PackageForm(Form):
         return form
 
     @property
-    def shown(self) -> int:
+    def open_lines(self) -> int:
         """How many lines stand open: those that were filled in, and one more."""
         filled = [at for at, line in enumerate(self.lines, 1) if line.quantity.data or line.errors]
         return min(max(filled, default=0) + 1, LINES)
 
     def read(self) -> None:
-        """Tell whoever wrote while a colleague saved; sending again then means to replace it."""
+        """Report an edit conflict; sending again overwrites the other version."""
         super().read()
         if self.accepted and self.edited_version.data not in (None, self.latest):
             self.form_errors.append(str(SAVED_MEANWHILE))
             self.edited_version.data, self.accepted = self.latest, False
 
-    def given(self) -> Sequence[SupportLine]:
+    def filled_lines(self) -> Sequence[SupportLine]:
         """Return the lines that were filled in."""
         bases = {each.key: each for each in all_schemes()}
         return [
@@ -122,7 +122,7 @@ class SignForm(AcceptForm):
     )
 
 
-class SettleForm(Form):
+class UnusedAidForm(Form):
     """How much of its aid a company did not use, and why."""
 
     amount = EuroSum(
@@ -133,7 +133,7 @@ class SettleForm(Form):
     @classmethod
     def about(cls, unused: UnusedAid) -> Self:
         """Propose what was not used."""
-        return cls(data={"amount": unused.proposed})
+        return cls(data={"amount": unused.unused_cents})
 
     def cents(self) -> int:
         """Return the amount."""

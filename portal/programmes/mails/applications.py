@@ -20,7 +20,7 @@ def why_contact(call: Call, person: Person) -> Sentence:
     return CONTACT if person.id == call.contact_id else NO_CONTACT
 
 
-def received(application: Application, people: Iterable[Person]) -> Sequence[Letter]:
+def receipt(application: Application, people: Iterable[Person]) -> Sequence[Letter]:
     """Write the receipt: what arrived, when, under which reference, and when an answer comes."""
     paragraphs = (
         N_("The application of %(applicant)s to “%(call)s” arrived on %(sent)s."),
@@ -34,7 +34,7 @@ def received(application: Application, people: Iterable[Person]) -> Sequence[Let
     ]
 
 
-def withdrawn(application: Application, people: Iterable[Person]) -> Sequence[Letter]:
+def withdrawal_receipt(application: Application, people: Iterable[Person]) -> Sequence[Letter]:
     """Confirm that an application is withdrawn."""
     paragraphs = (
         N_("The application of %(applicant)s to “%(call)s” is withdrawn. Nobody decides on it."),
@@ -46,7 +46,7 @@ def withdrawn(application: Application, people: Iterable[Person]) -> Sequence[Le
     ]
 
 
-def left(application: Application, people: Iterable[Person]) -> Sequence[Letter]:
+def withdrawal_notice(application: Application, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell whoever answers for a call that an applicant withdrew."""
     paragraphs = (
         N_("%(applicant)s withdrew its application %(reference)s to “%(call)s”."),
@@ -65,7 +65,7 @@ def left(application: Application, people: Iterable[Person]) -> Sequence[Letter]
     ]
 
 
-def lapsed(application: Application, people: Iterable[Person]) -> Sequence[Letter]:
+def lapse_notice(application: Application, people: Iterable[Person]) -> Sequence[Letter]:
     """Say kindly that a draft was not sent in time."""
     paragraphs = (
         N_("“%(call)s” closed on %(closes)s, and the application of %(applicant)s was not sent."),
@@ -78,16 +78,16 @@ def lapsed(application: Application, people: Iterable[Person]) -> Sequence[Lette
 
 
 def reminder(
-    application: Application, found: Progress, people: Iterable[Person]
+    application: Application, progress: Progress, people: Iterable[Person]
 ) -> Sequence[Letter]:
     """Remind of a draft before its deadline, and say what it still lacks."""
-    open_ones = {"missing": len(found.lacks), "total": found.total}
+    open_ones = {"missing": len(progress.lacks), "total": progress.total}
     still = N_("Of its %(total)s questions, %(missing)s still need you.")
     ready = N_("Every question is answered. A representative of %(applicant)s has to send it.")
     paragraphs = (
         N_("The application of %(applicant)s to “%(call)s” is not sent yet."),
         N_("The call closes on %(closes)s. What comes after that is not taken."),
-        ready if found.ready else still,
+        ready if progress.ready else still,
     )
     subject = N_("“%(call)s” closes on %(closes)s, and your application is not sent")
     return [
@@ -117,7 +117,7 @@ def letter(
 
 
 def sentence_values(application: Application) -> dict[str, object]:
-    """Return what stands in the gaps of these letters."""
+    """Return the placeholder values of these letters."""
     call = application.call
     return {
         "applicant": application.applicant,

@@ -51,11 +51,11 @@ def questions_changed(
            " until %(closes)s."),
     )  # fmt: skip
     subject = N_("The questions of “%(call)s” have changed")
-    asked = Bilingual(
+    labels = Bilingual(
         ", ".join(f"“{each.label_en or each.label_nb}”" for each in questions),
         ", ".join(f"«{each.label_nb or each.label_en}»" for each in questions),
     )
     return [
-        letter(application, person, subject=subject, paragraphs=paragraphs, questions=asked)
+        letter(application, person, subject=subject, paragraphs=paragraphs, questions=labels)
         for person in people
     ]

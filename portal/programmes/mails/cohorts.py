@@ -23,7 +23,7 @@ def why_staff(cohort: Cohort, person: Person) -> str:
     return MANAGER if person.id == cohort.manager_id else NO_MANAGER
 
 
-def named(participation: Participation, person: Person) -> Letter:
+def responsibility_notice(participation: Participation, person: Person) -> Letter:
     """Tell somebody that they are responsible for their company's part in a cohort."""
     paragraphs = (
         N_("You are now responsible for %(company)s’s part in “%(cohort)s”."),
@@ -33,7 +33,7 @@ def named(participation: Participation, person: Person) -> Letter:
     return about_company(participation, person, (subject, paragraphs))
 
 
-def runs(cohort: Cohort, manager: Person) -> Letter:
+def manager_notice(cohort: Cohort, manager: Person) -> Letter:
     """Tell somebody of the team that they run a cohort from now on."""
     values = {"cohort": Bilingual.of(cohort, "name"), "first": cohort.starts_on,
               "last": cohort.ends_on}  # fmt: skip
@@ -63,7 +63,7 @@ def welcome(participation: Participation, people: Iterable[Person]) -> Sequence[
     return [about_company(participation, person, words) for person in people]
 
 
-def graduated(participation: Participation, people: Iterable[Person]) -> Sequence[Letter]:
+def congratulations(participation: Participation, people: Iterable[Person]) -> Sequence[Letter]:
     """Congratulate a company that graduated."""
     paragraphs = (
         N_("%(company)s has graduated from “%(cohort)s”. Congratulations!"),
@@ -73,7 +73,7 @@ def graduated(participation: Participation, people: Iterable[Person]) -> Sequenc
     return [about_company(participation, person, words) for person in people]
 
 
-def ended(participation: Participation, people: Iterable[Person]) -> Sequence[Letter]:
+def termination_notice(participation: Participation, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell a company that its part in a cohort is over, and why."""
     paragraphs = (
         N_("%(company)s’s part in “%(cohort)s” has ended."),
@@ -96,7 +96,7 @@ def taken_out(participation: Participation, people: Iterable[Person]) -> Sequenc
     return [replace(letter, button=None, why=None) for letter in written]
 
 
-def left(participation: Participation, people: Iterable[Person]) -> Sequence[Letter]:
+def departure_notice(participation: Participation, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell whoever runs a cohort that a company has left it."""
     paragraphs = (
         N_("%(company)s has left “%(cohort)s”. Its place is free."),
@@ -110,7 +110,7 @@ def left(participation: Participation, people: Iterable[Person]) -> Sequence[Let
     ]
 
 
-def near(milestone: Milestone, people: Iterable[Person]) -> Sequence[Letter]:
+def milestone_reminder(milestone: Milestone, people: Iterable[Person]) -> Sequence[Letter]:
     """Remind of a milestone before its day."""
     paragraphs = (
         N_("“%(title)s” is due on %(due)s."),
@@ -121,10 +121,10 @@ def near(milestone: Milestone, people: Iterable[Person]) -> Sequence[Letter]:
     return [about_milestone(milestone, person, (subject, paragraphs)) for person in people]
 
 
-def given(milestones: Sequence[Milestone], people: Iterable[Person]) -> Sequence[Letter]:
+def new_milestones(milestones: Sequence[Milestone], people: Iterable[Person]) -> Sequence[Letter]:
     """Tell a company of milestones that it got with others of its cohort."""
     if len(milestones) > 1:
-        return [given_several(milestones, person) for person in people]
+        return [milestone_list(milestones, person) for person in people]
     paragraphs = (
         N_("%(company)s has a new milestone in “%(cohort)s”: “%(title)s”, due on %(due)s."),
         N_("When you have reached it, hand it in and write in a few words what shows it. When you"
@@ -134,7 +134,7 @@ def given(milestones: Sequence[Milestone], people: Iterable[Person]) -> Sequence
     return [about_milestone(milestones[0], person, (subject, paragraphs)) for person in people]
 
 
-def given_several(milestones: Sequence[Milestone], person: Person) -> Letter:
+def milestone_list(milestones: Sequence[Milestone], person: Person) -> Letter:
     """Name all milestones that a company got at once in one letter."""
     paragraphs = (
         N_("%(company)s has new milestones in “%(cohort)s”:"),
@@ -148,7 +148,7 @@ def given_several(milestones: Sequence[Milestone], person: Person) -> Letter:
     return replace(letter, paragraphs=(first, *listed, last))
 
 
-def missed(milestone: Milestone, people: Iterable[Person]) -> Sequence[Letter]:
+def missed_milestone_notice(milestone: Milestone, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell a company that a milestone counts as missed, and what to do about it."""
     paragraphs = (
         N_("“%(title)s” was due on %(due)s and was not handed in, so it counts as missed."),
@@ -172,15 +172,17 @@ def handed_in(milestone: Milestone, people: Iterable[Person]) -> Sequence[Letter
     ]
 
 
-def judged(milestone: Milestone, people: Iterable[Person], *, achieved: bool) -> Sequence[Letter]:
+def milestone_verdict(
+    milestone: Milestone, people: Iterable[Person], *, achieved: bool
+) -> Sequence[Letter]:
     """Tell a company what came of a milestone that it handed in."""
     good = N_("“%(title)s” counts as achieved. Well done.")
     more = N_("We have read “%(title)s” and need more before it counts as achieved.")
-    said = [N_("What we want to tell you: %(note)s")] if milestone.note else []
+    remarks = [N_("What we want to tell you: %(note)s")] if milestone.note else []
     if not achieved:
-        said.append(N_("You have until %(due)s."))
+        remarks.append(N_("You have until %(due)s."))
     subject = N_("Achieved: “%(title)s”") if achieved else N_("We ask for more: “%(title)s”")
-    words = (subject, (good if achieved else more, *said))
+    words = (subject, (good if achieved else more, *remarks))
     return [about_milestone(milestone, person, words) for person in people]
 
 
@@ -230,7 +232,7 @@ def about_milestone(
 
 
 def sentence_values(participation: Participation) -> dict[str, object]:
-    """Return what stands in the gaps of these letters."""
+    """Return the placeholder values of these letters."""
     cohort = participation.cohort
     return {
         "company": participation.organisation.display_name,

@@ -9,7 +9,7 @@ from portal.platform.mail import Letter
 from portal.programmes.mails.applications import OPEN, letter, sentence_values
 
 
-def corrected(
+def correction_receipt(
     application: Application, revision: ApplicationRevision, *, people: Iterable[Person]
 ) -> Sequence[Letter]:
     """Write the receipt of a correction: what counts now, and since when."""
@@ -26,7 +26,7 @@ def corrected(
     ]
 
 
-def unsent(
+def correction_reminder(
     application: Application, people: Iterable[Person], *, changed: int, lacking: int
 ) -> Sequence[Letter]:
     """Remind of a correction that is not sent, and say that what was sent before counts."""
@@ -68,7 +68,7 @@ def taken_in(
     ]
 
 
-def reopened(
+def correction_request(
     application: Application, reopening: Reopening, *, people: Iterable[Person]
 ) -> Sequence[Letter]:
     """Ask an applicant to add what is missing, and say until when."""
@@ -86,14 +86,14 @@ def reopened(
     ]
 
 
-def answered(application: Application, person: Person) -> Letter:
+def correction_notice(application: Application, person: Person) -> Letter:
     """Tell whoever asked for a correction that it came."""
     values = sentence_values(application)
-    said = N_("%(applicant)s corrected the application to “%(call)s” as you had asked.")
+    text = N_("%(applicant)s corrected the application to “%(call)s” as you had asked.")
     return Letter(
         **mail.to(person),
         subject=Sentence(N_("%(applicant)s sent the correction"), values),
-        paragraphs=(Sentence(said, values),),
+        paragraphs=(Sentence(text, values),),
         button=(OPEN, mail.link(f"/programmes/manage/applications/{application.id}")),
         why=Sentence(N_("You get this because you asked for the correction.")),
     )

@@ -49,7 +49,7 @@ ANSWERS = {
 FEEDBACK = N_("What we want to tell you: %(feedback)s")
 
 
-def decided(
+def decision_notice(
     application: Application,
     decision: ApplicationDecision,
     offer: Offer | None,
@@ -73,7 +73,7 @@ def decided(
     ]
 
 
-def promoted(offer: Offer, people: Iterable[Person]) -> Sequence[Letter]:
+def waiting_list_offer(offer: Offer, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell somebody on the waiting list that it is their turn."""
     paragraphs = (
         N_("A place in “%(cohort)s” has become free, and it is %(applicant)s’s turn."),
@@ -94,7 +94,7 @@ def reminder(offer: Offer, people: Iterable[Person]) -> Sequence[Letter]:
     return to_applicant(offer, people, (subject, paragraphs))
 
 
-def lapsed(offer: Offer, people: Iterable[Person]) -> Sequence[Letter]:
+def expiry_notice(offer: Offer, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell the applicant that the offer has ended without an answer."""
     paragraphs = (
         N_("Our offer of a place in “%(cohort)s” ended on %(answer_by)s, and %(applicant)s had not"
@@ -156,7 +156,7 @@ def explain(
     return [letter(application, person, words, values=values) for person in people]
 
 
-def accepted(
+def acceptance_receipt(
     offer: Offer, participation: Participation, people: Iterable[Person]
 ) -> Sequence[Letter]:
     """Confirm that the place is taken, what was signed and what comes next."""
@@ -176,7 +176,7 @@ def accepted(
     ]
 
 
-def released(application: Application, people: Iterable[Person]) -> Sequence[Letter]:
+def release_notice(application: Application, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell somebody on the waiting list that no place became free."""
     paragraphs = (
         N_("%(applicant)s is not on the waiting list for “%(cohort)s” any more: we could not give"
@@ -188,7 +188,7 @@ def released(application: Application, people: Iterable[Person]) -> Sequence[Let
     return [letter(application, person, (subject, paragraphs), values=values) for person in people]
 
 
-def joined(offer: Offer, participation: Participation, person: Person) -> Letter:
+def acceptance_notice(offer: Offer, participation: Participation, person: Person) -> Letter:
     """Tell whoever runs the cohort that a company has joined."""
     values = sentence_values(offer.application, offer)
     return Letter(
@@ -205,12 +205,12 @@ def joined(offer: Offer, participation: Participation, person: Person) -> Letter
     )
 
 
-def declined(offer: Offer, people: Iterable[Person]) -> Sequence[Letter]:
+def decline_notice(offer: Offer, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell whoever answers for a call that a place was turned down."""
-    said = (N_("What they say about it: %(note)s"),) if offer.answer_note else ()
+    note = (N_("What they say about it: %(note)s"),) if offer.answer_note else ()
     paragraphs = (
         N_("%(applicant)s declined the place in “%(cohort)s”. It is free for the next."),
-        *said,
+        *note,
     )
     words = (N_("%(applicant)s declined a place in “%(cohort)s”"), paragraphs)
     return to_team(offer, people, words)
@@ -282,7 +282,7 @@ def letter(
 
 
 def sentence_values(application: Application, offer: Offer | None) -> dict[str, object]:
-    """Return what stands in the gaps of these letters."""
+    """Return the placeholder values of these letters."""
     call, stage = application.call, application.stage
     values: dict[str, object] = {
         "applicant": application.applicant_name,

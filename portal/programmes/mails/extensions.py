@@ -26,7 +26,7 @@ QUESTIONS = N_("If you have questions about it, ask %(contact)s: %(email)s.")
 WHY = N_("You get this because you represent %(applicant)s.")
 
 
-def extended(
+def extension_notice(
     call: Call, extension: DeadlineExtension, people: Iterable[Person]
 ) -> Sequence[Letter]:
     """Tell an organisation until when it can apply, and why it has more time."""
@@ -67,7 +67,7 @@ def taken_back(
 
 
 def sentence_values(call: Call, extension: DeadlineExtension) -> dict[str, object]:
-    """Return what stands in the gaps of these letters."""
+    """Return the placeholder values of these letters."""
     return {
         "applicant": extension.organisation.display_name,
         "call": Bilingual.of(call, "title"),

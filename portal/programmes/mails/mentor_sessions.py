@@ -16,21 +16,21 @@ IN_CALENDAR = N_("The entry for your calendar comes with this e-mail, and follow
                  " moves.")  # fmt: skip
 
 
-def booked(session: MentorSession, people: Iterable[Person]) -> Sequence[Letter]:
+def booking_confirmation(session: MentorSession, people: Iterable[Person]) -> Sequence[Letter]:
     """Confirm a time to both sides."""
     subject = N_("%(mentor)s and %(company)s meet on %(when)s")
     text = N_("%(mentor)s and %(company)s meet on %(when)s, for %(minutes)s minutes.")
     return letters(session, people, (subject, (text, *details(session), IN_CALENDAR)))
 
 
-def moved(session: MentorSession, people: Iterable[Person]) -> Sequence[Letter]:
+def new_time_notice(session: MentorSession, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell both sides that a time has moved."""
     subject = N_("New time: %(mentor)s and %(company)s meet on %(when)s")
     text = N_("%(mentor)s and %(company)s now meet on %(when)s, for %(minutes)s minutes.")
     return letters(session, people, (subject, (text, *details(session), IN_CALENDAR)))
 
 
-def cancelled(session: MentorSession, people: Iterable[Person]) -> Sequence[Letter]:
+def cancellation_notice(session: MentorSession, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell both sides that a time is cancelled."""
     subject = N_("Cancelled: %(mentor)s and %(company)s on %(when)s")
     text = N_("%(mentor)s and %(company)s do not meet on %(when)s.")
@@ -38,36 +38,36 @@ def cancelled(session: MentorSession, people: Iterable[Person]) -> Sequence[Lett
     return letters(session, people, (subject, (text, *why, N_("Your calendar takes it out."))))
 
 
-def reported(
-    session: MentorSession, people: Iterable[Person], said: SessionWord
+def confirmation_request(
+    session: MentorSession, people: Iterable[Person], outcome: SessionWord
 ) -> Sequence[Letter]:
     """Tell the other side what one says became of a time, and ask whether that is right."""
-    if said is SessionWord.HELD:
+    if outcome is SessionWord.HELD:
         subject = N_("Did %(mentor)s and %(company)s meet on %(when)s?")
-        told = N_("The other side says that you met on %(when)s, for %(minutes)s minutes.")
+        claim = N_("The other side says that you met on %(when)s, for %(minutes)s minutes.")
     else:
         subject = N_("Did %(mentor)s and %(company)s not meet on %(when)s?")
-        told = N_("The other side says that you did not meet on %(when)s. Not there: %(absent)s.")
+        claim = N_("The other side says that you did not meet on %(when)s. Not there: %(absent)s.")
     ask = N_("Open the page and say whether that is right. It takes one press.")
     differs = N_("You have said something else. Both stand on the page. Change your answer if you"
                  " agree; otherwise the programme team says what counts.")  # fmt: skip
-    words = (subject, (told, differs if session.is_disputed else ask))
-    return letters(session, people, words, absent=said.absent)
+    words = (subject, (claim, differs if session.is_disputed else ask))
+    return letters(session, people, words, absent=outcome.absent)
 
 
-def settled(session: MentorSession, people: Iterable[Person]) -> Sequence[Letter]:
-    """Tell both sides which of their words counts, and why."""
+def dispute_result(session: MentorSession, people: Iterable[Person]) -> Sequence[Letter]:
+    """Tell both sides which outcome counts, and why."""
     subject = N_("What counts of the time of %(mentor)s and %(company)s on %(when)s")
-    held = N_("You said different things. The programme team counts it as held.")
+    took_place = N_("You said different things. The programme team counts it as held.")
     missed = N_("You said different things. The programme team counts it as not held. Not there:"
                 " %(absent)s.")  # fmt: skip
-    words = (missed if session.absent else held, N_("Why: %(reason)s"))
+    words = (missed if session.absent else took_place, N_("Why: %(reason)s"))
     return letters(session, people, (subject, words))
 
 
 def details(session: MentorSession) -> Sequence[str]:
     """Return the lines about where a time is and what about, where that is known."""
-    return [line for line, said in ((WHERE, session.place), (TOPIC, session.topic)) if said]
+    return [line for line, value in ((WHERE, session.place), (TOPIC, session.topic)) if value]
 
 
 def letters(
@@ -100,7 +100,7 @@ def entry_for(session: MentorSession, person: Person) -> CalendarEntry | None:
 
 
 def sentence_values(session: MentorSession) -> dict[str, object]:
-    """Return what stands in the gaps of these letters."""
+    """Return the placeholder values of these letters."""
     participation = session.participation
     return {
         "mentor": session.mentor.person.name,

@@ -29,7 +29,7 @@ def invitation(mentor: Mentor, link: str) -> Letter:
     )  # fmt: skip
 
 
-def matched(mentoring: Mentoring, people: Iterable[Person]) -> Sequence[Letter]:
+def introduction(mentoring: Mentoring, people: Iterable[Person]) -> Sequence[Letter]:
     """Bring a mentor and a company together: what they are to reach, and how to write."""
     agreed = N_("You have agreed on %(hours)s hours together.")
     goal = (N_("The goal: %(goal)s"),) if mentoring.goal else ()
@@ -46,7 +46,7 @@ def matched(mentoring: Mentoring, people: Iterable[Person]) -> Sequence[Letter]:
     return letters(mentoring, people, to_mentor=to_mentor, to_company=to_company)
 
 
-def finished(
+def end_notice(
     mentoring: Mentoring, people: Iterable[Person], *, cancelled: bool
 ) -> Sequence[Letter]:
     """Tell both sides that a mentor follows a company no longer, and that times are cancelled."""
@@ -74,7 +74,7 @@ def what_follows(mentoring: Mentoring) -> Sequence[str | Link]:
     return (*((looking,) if stopped else ()), (book, mail.link("/mentors")))
 
 
-def away(mentoring: Mentoring, people: Iterable[Person]) -> Sequence[Letter]:
+def absence_notice(mentoring: Mentoring, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell a company that its mentor is away for a while."""
     words = (
         N_("%(mentor)s is away from %(away_from)s to %(away_until)s"),
@@ -93,7 +93,7 @@ def letters(
     to_company: tuple[str, Sequence[str | Link]],
 ) -> Sequence[Letter]:
     """Put letters about a mentor and a company together: to each side in its own words."""
-    values, found = sentence_values(mentoring), []
+    values, result = sentence_values(mentoring), []
     for person in people:
         is_mentor = person.id == mentoring.mentor.person_id
         subject, paragraphs = to_mentor if is_mentor else to_company
@@ -106,12 +106,12 @@ def letters(
             button=(Sentence(N_("Open the page")), mail.link(f"/mentors/companies/{mentoring.id}")),
             why=MENTOR if is_mentor else Sentence(COMPANY, values),
         )
-        found.append(letter)
-    return found
+        result.append(letter)
+    return result
 
 
 def sentence_values(mentoring: Mentoring) -> dict[str, object]:
-    """Return what stands in the gaps of these letters."""
+    """Return the placeholder values of these letters."""
     participation, person = mentoring.participation, mentoring.mentor.person
     contact = participation.responsible or participation.cohort.manager
     return {

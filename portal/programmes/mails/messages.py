@@ -14,28 +14,32 @@ ANSWER = N_("Answer on the page of the application: there, everybody who works o
 TEAM = N_("You get this because you answer for this call, or wrote to %(applicant)s last.")
 
 
-def message(said: ApplicationMessage, people: Iterable[Person], *, writer: str) -> Sequence[Letter]:
+def message(
+    entry: ApplicationMessage, people: Iterable[Person], *, writer: str
+) -> Sequence[Letter]:
     """Bring a message to the other side, word for word."""
-    application = said.application
+    application = entry.application
     values = {
         "writer": writer,
         "applicant": application.applicant_name,
         "call": Bilingual.of(application.call, "title"),
-        "text": said.text,
+        "text": entry.text,
         "about": str(application.id),
     }
-    page = "applications" if said.from_staff else "manage/applications"
-    button = Sentence(N_("Read and answer") if said.settled_at is None else N_("Open the messages"))
+    page = "applications" if entry.from_staff else "manage/applications"
+    button = Sentence(
+        N_("Read and answer") if entry.settled_at is None else N_("Open the messages")
+    )
     paragraphs = [N_("%(writer)s writes:"), N_("“%(text)s”")] + (
-        [] if said.settled_at else [ANSWER]
+        [] if entry.settled_at else [ANSWER]
     )
     return [
         Letter(
             **mail.to(person),
-            subject=Sentence(TO_APPLICANTS if said.from_staff else TO_STAFF, values),
+            subject=Sentence(TO_APPLICANTS if entry.from_staff else TO_STAFF, values),
             paragraphs=tuple(Sentence(text, values) for text in paragraphs),
             button=(button, mail.link(f"/programmes/{page}/{application.id}#messages")),
-            why=Sentence(BELONGING if said.from_staff else TEAM, values),
+            why=Sentence(BELONGING if entry.from_staff else TEAM, values),
         )
         for person in people
     ]

@@ -12,7 +12,7 @@ WHY = Sentence(N_("You get this because the programme team asked you to read app
 
 
 def sentence_values(reviewer: Reviewer) -> dict[str, object]:
-    """Return what stands in the gaps of these letters."""
+    """Return the placeholder values of these letters."""
     stage = reviewer.stage
     due = stage.reviews_due_at
     return {
@@ -78,7 +78,7 @@ def reminder(reviewer: Reviewer, number: int) -> Letter:
     )
 
 
-def declined(reviewer: Reviewer, people: Iterable[Person]) -> Sequence[Letter]:
+def decline_notice(reviewer: Reviewer, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell whoever answers for a call that somebody does not read."""
     values = sentence_values(reviewer)
     unread = N_("What %(name)s was given and did not read waits for somebody else.")

@@ -18,7 +18,7 @@ STAYS = N_("The place stays theirs.")
 STAYS_UNTIL = N_("The place stays theirs until %(until)s.")
 
 
-def postponed(
+def postponement_notice(
     organisation: Organisation,
     cohort: Cohort,
     reason: Sentence,

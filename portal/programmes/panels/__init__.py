@@ -1,1 +1,1 @@
-"""What the programmes show on the pages of others."""
+"""What the programmes add to the desk and other shared pages."""

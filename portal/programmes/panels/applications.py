@@ -34,7 +34,7 @@ NOT_YOURS = N_("For %(applicant)s. A representative answers by %(answer_by)s.")
 
 
 def init_app() -> None:
-    """Put the files of applications under their policy."""
+    """Register who may read the files of applications."""
     files.OWNERS[Application.__tablename__] = queries.may_see
     files.OWNERS[CORRECTION] = queries.is_own
 
@@ -51,8 +51,8 @@ def application_line(row: Any, *, actor: Actor, now: datetime) -> Line | None:
     draft, values = state is S.DRAFT, sentence_values(row)
     if draft and now >= row.closes_at:
         return None
-    late = state in {S.SUBMITTED, S.IN_REVIEW} and promised(row) < now
-    due = None if late or state is S.WAITLISTED else promised(row)
+    late = state in {S.SUBMITTED, S.IN_REVIEW} and decision_deadline(row) < now
+    due = None if late or state is S.WAITLISTED else decision_deadline(row)
     return Line(
         title=Sentence(FINISH if draft else WAITING, values),
         why=Sentence(LATE if late else WHY[state], values),
@@ -90,13 +90,13 @@ def own_offer_line(row: Any, *, mine: bool) -> Line:
     )
 
 
-def promised(row: Any) -> datetime:
+def decision_deadline(row: Any) -> datetime:
     """Return the end of the promised day, where the call is."""
     return datetime.combine(row.decision_on, time(23, 59), ZoneInfo(row.zone))
 
 
 def sentence_values(row: Any) -> dict[str, object]:
-    """Return what stands in the gaps of the lines."""
+    """Return the placeholder values of the lines."""
     return {
         "call": Bilingual.of(row, "title"),
         "applicant": row.applicant_name,

@@ -70,14 +70,14 @@ def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
 def call_lines(row: Any, *, now: datetime) -> Iterator[Line]:
     """Return what one call wants of the team."""
     closed = row.closes_at <= now
-    for number, words, endpoint, given in (
+    for number, words, endpoint, args in (
         (row.received, CHECK, "programmes.call_applications", {"state": "submitted"}),
         (row.undecided, DECIDE, "programmes.call_applications", {"state": "in_review"}),
         (row.to_approve, APPROVE, "programmes.approve_together", {}),
         (row.approved, PUBLISH, "programmes.publish_decisions", {}),
     ):
         if number and row.state is CallState.PUBLISHED:
-            to = (endpoint, {"id": row.id, **given})
+            to = (endpoint, {"id": row.id, **args})
             yield call_line(row, words, number, to=to, waits=closed)
     over = row.cohort_state in {CohortState.COMPLETED, CohortState.CANCELLED}
     over = over or row.ends_on < language.day_of(now, row.zone)
@@ -204,12 +204,12 @@ def contact_line(row: Any, *, actor: Actor, now: datetime) -> Line:
 
 
 def many(number: int) -> object:
-    """Return a number, or that it is a large one."""
+    """Return a count, or “99+” above the limit."""
     return number if number <= queries.MANY else f"{queries.MANY}+"
 
 
 def sentence_values(row: Any) -> dict[str, object]:
-    """Return what stands in the gaps of the lines about a call."""
+    """Return the placeholder values of the lines about a call."""
     return {"call": Bilingual.of(row, "title"), "promised": row.decision_on}
 
 
@@ -227,10 +227,10 @@ def running_cohorts(*, actor: Actor, now: datetime) -> Panel | None:
         return None
     months = last_months(now=now)
     since = datetime.combine(months[0], time(), ZoneInfo(language.zone()))
-    found = queries.running_cohorts(actor, since=since)
-    if not found:
+    rows = queries.running_cohorts(actor, since=since)
+    if not rows:
         return None
-    cohorts = [(cohort, per_month(achieved, months)) for cohort, achieved in found]
+    cohorts = [(cohort, per_month(achieved, months)) for cohort, achieved in rows]
     context = {"cohorts": cohorts}
     return Panel(template="programmes/panels/running_cohorts.html", rank=20, context=context)
 

@@ -55,10 +55,12 @@ def cohorts_of_organisation(
     organisation: Organisation, *, actor: Actor | None, now: datetime
 ) -> Panel | None:
     """Show which cohorts a company is in or has graduated from."""
-    found = queries.public_participations(organisation.id)
-    if not found:
+    cohorts = queries.public_participations(organisation.id)
+    if not cohorts:
         return None
-    return Panel(template="programmes/panels/taken_part.html", rank=40, context={"cohorts": found})
+    return Panel(
+        template="programmes/panels/taken_part.html", rank=40, context={"cohorts": cohorts}
+    )
 
 
 PLACES: tuple[tuple[list[Any], Any], ...] = (

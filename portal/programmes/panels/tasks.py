@@ -88,6 +88,8 @@ def init_app() -> None:
 def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
     """Return what waits for somebody, and what comes next: one statement."""
     selected = {name: select(actor, now=now) for name, (select, _line) in SUBJECTS.items()}
-    rows = read_together({name: found for name, found in selected.items() if found is not None})
+    rows = read_together(
+        {name: statement for name, statement in selected.items() if statement is not None}
+    )
     lines = (SUBJECTS[row.part][1](row, actor=actor, now=now) for row in rows)
     return [line for line in lines if line]

@@ -1,1 +1,1 @@
-"""How the programmes' room puts what it knows into words."""
+"""Formatting of figures and reports."""

@@ -40,7 +40,7 @@ from portal.programmes.rules.funder_reports import (
 
 #: The lists that a funder gets: names, dates, and aid by company.
 FOR_FUNDERS = ("companies", "aid", "money")
-#: What they read of it in totals alone.
+#: The column that funders get only as totals.
 IN_TOTALS = "participation_state"
 #: How columns of names and words share the width that days, numbers and sums leave.
 WIDTHS: Mapping[str, float] = {
@@ -51,9 +51,9 @@ DRAFT = N_("draft")
 
 
 def for_funder(section: ReportSection) -> ReportSection:
-    """Leave out of a list how the place of each company stands.
+    """Remove the participation state from a list.
 
-    A report that was handed over with those numbers in public told it, and stays as it was.
+    Reports that were handed over with those numbers public keep the column.
     """
     if IN_TOTALS not in section.columns or all(number.public for number in section.numbers):
         return section
@@ -101,8 +101,8 @@ def write_workbook(
     ]  # fmt: skip
     book = [[translate(N_("What")), translate(N_("What it means"))]]
     for section in sections:
-        for number, said in disclosed_numbers(section, earlier):
-            cells = cells_of(number) if said == write_number(number) else ("", said, "")
+        for number, text in disclosed_numbers(section, earlier):
+            cells = cells_of(number) if text == write_number(number) else ("", text, "")
             first.append([translate(SECTIONS[section.key]), name_number(number), *cells])
             book.append([name_number(number), explain_number(number)])
     first += [[translate(N_("Method and gaps")), gap] for gap in describe_gaps(report)]
@@ -118,7 +118,7 @@ def write_workbook(
 
 def rows_about(report: FunderReport) -> Sequence[Sequence[Any]]:
     """Return what the first sheet says before the numbers: whose report it is, and of what time."""
-    known = (
+    facts = (
         (N_("Sender"), name_sender()),
         (N_("Programme"), name_programme(report)),
         (N_("First day"), report.from_on),
@@ -127,7 +127,7 @@ def rows_about(report: FunderReport) -> Sequence[Sequence[Any]]:
         (N_("Stands"), describe_draft(report)),
     )
     return [
-        *([translate(N_("Report")), translate(what), "", value] for what, value in known if value),
+        *([translate(N_("Report")), translate(what), "", value] for what, value in facts if value),
         *([translate(N_("Comment")), line] for line in report.comment.splitlines() if line),
     ]
 
@@ -192,8 +192,8 @@ def write_document(
 
 def name_programme(report: FunderReport) -> str:
     """Return what a programme is called; in a report that was handed over, as it was then."""
-    kept = report.content.get("programme")
-    return choose(kept) if kept else str(localized_text(report.programme, "name"))
+    stored = report.content.get("programme")
+    return choose(stored) if stored else str(localized_text(report.programme, "name"))
 
 
 def document_part(
@@ -202,14 +202,14 @@ def document_part(
     """Return a section as the document shows it: its numbers, and the list that funders get."""
     numbers = [
         {
-            "name": name_number(number), "means": explain_number(number), "value": said,
-            "covers": write_coverage(number, exactly=False) if said == write_number(number) else "",
+            "name": name_number(number), "means": explain_number(number), "value": text,
+            "covers": write_coverage(number, exactly=False) if text == write_number(number) else "",
         }
-        for number, said in disclosed_numbers(section, earlier)
+        for number, text in disclosed_numbers(section, earlier)
     ]  # fmt: skip
     part = {"heading": translate(SECTIONS[section.key]), "numbers": numbers}
-    shown = section.key in FOR_FUNDERS and section.rows
-    return part | {"columns": columns_in_document(for_funder(section))} if shown else part
+    has_list = section.key in FOR_FUNDERS and section.rows
+    return part | {"columns": columns_in_document(for_funder(section))} if has_list else part
 
 
 def columns_in_document(section: ReportSection) -> Sequence[Mapping[str, Any]]:

@@ -1,4 +1,4 @@
-"""How a report to a funder is put into words."""
+"""Labels and formatting of funder reports."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date
@@ -152,7 +152,7 @@ WORDS: Mapping[str, Mapping[str, str]] = {
 }
 NO_COMPANIES = N_("No companies yet.")
 UNITS = {"euro": "EUR", "kroner": "NOK", "hours": N_("hours"), "percent": "%"}
-NOT_TOLD = N_("Not told: it would say something about one or two companies.")
+NOT_DISCLOSED = N_("Not told: it would say something about one or two companies.")
 NOT_ENTERED = N_("not entered")
 #: What is missing where nobody entered a sum.
 UNENTERED = {
@@ -177,10 +177,7 @@ def changed_lists(report: FunderReport) -> Sequence[ReportSection]:
 
 
 def head_changes(report: FunderReport) -> str:
-    """Say which report it is whose numbers have changed: they are of its time, not of this one.
-
-    Reports of December 2026 did not keep that.
-    """
+    """Return the heading of the changes, with the period of the earlier report if stored."""
     days = days_of_last(report)
     if not days:
         return translate(N_("What has changed since the last report"))
@@ -189,8 +186,8 @@ def head_changes(report: FunderReport) -> str:
 
 def days_of_last(report: FunderReport) -> Mapping[str, str]:
     """Return the first and the last day of the report whose numbers have changed, if it is kept."""
-    kept = map(date.fromisoformat, report.content.get("compared", ()))
-    return dict(zip(("first", "last"), map(language.day, kept), strict=False))
+    days = map(date.fromisoformat, report.content.get("compared", ()))
+    return dict(zip(("first", "last"), map(language.day, days), strict=False))
 
 
 def name_number(number: ReportNumber | ChangedNumber) -> str:
@@ -241,10 +238,10 @@ def write_coverage(number: ReportNumber, *, exactly: bool = True) -> str:
     """Say how many companies a figure covers, to funders not `exactly` where few are missing."""
     if not (number.asked and number.who):
         return ""
-    asked, counted = number.asked, len(number.who)
+    requested, counted = number.asked, len(number.who)
     if exactly or not is_few_missing(number):
-        return translate(COVERED, counted=counted, asked=asked)
-    return translate(COVERED_AT_LEAST, counted=max(FEWEST, asked - FEWEST + 1), asked=asked)
+        return translate(COVERED, counted=counted, asked=requested)
+    return translate(COVERED_AT_LEAST, counted=max(FEWEST, requested - FEWEST + 1), asked=requested)
 
 
 def write_cell(column: str, value: Any) -> Any:
@@ -276,10 +273,10 @@ def list_rows(section: ReportSection) -> Sequence[Sequence[Any]]:
 def disclosed_numbers(
     section: ReportSection, earlier: Mapping[str, Sequence[Shares]]
 ) -> Sequence[tuple[ReportNumber, str]]:
-    """Return the numbers that a funder reads; in place of some stands why they are not told."""
-    told = disclosed_keys(section.numbers, earlier)
+    """Return each number with its text for funders: the value, or why it is suppressed."""
+    disclosed = disclosed_keys(section.numbers, earlier)
     return [
-        (number, write_number(number) if number.key in told else translate(NOT_TOLD))
+        (number, write_number(number) if number.key in disclosed else translate(NOT_DISCLOSED))
         for number in section.numbers
     ]
 
@@ -330,31 +327,31 @@ def describe_gaps(report: FunderReport) -> Sequence[str]:
     """Say how the numbers came to be, and what is missing in them."""
     values = {n.key: n.value for section in sections_of(report) for n in section.numbers}
     numbers = {key: value or 0 for key, value in values.items()}
-    said = [
+    notes = [
         translate(N_("Every number is worked out from the records of the portal on %(day)s."),
                   day=language.day(report.made_at)),
         translate(N_("Figures are told by the companies, or taken from public registers. Totals are"
                      " told for three companies or more.")),
     ]  # fmt: skip
     if today(now=report.made_at) <= report.to_on:
-        said.append(
+        notes.append(
             translate(N_("The period was not over on that day: it lasts until %(day)s."),
                       day=language.day(report.to_on))
         )  # fmt: skip
     if report.content.get("lists_cleared"):
-        said.append(translate(N_("The lists behind the numbers were cleared after ten years.")))
+        notes.append(translate(N_("The lists behind the numbers were cleared after ten years.")))
     if report.content.get("unjudged"):
-        said.append(
+        notes.append(
             translate(N_("Some milestones are handed in and not judged yet. Until then they count"
                          " as not achieved."))
         )  # fmt: skip
     if numbers.get("answers.asked", 0) > numbers.get("answers.answered", 0):
-        said.append(translate(N_("Some requests for figures have no answer yet.")))
+        notes.append(translate(N_("Some requests for figures have no answer yet.")))
     if numbers.get("hours.by_one"):
-        said.append(translate(N_("Some hours with mentors are not confirmed by both sides yet.")))
+        notes.append(translate(N_("Some hours with mentors are not confirmed by both sides yet.")))
     if unknown := report.content.get("without_aid"):
-        said.append(
+        notes.append(
             translate(N_("Places whose worth nobody has entered: %(count)s. Their aid is missing in"
                          " the total."), count=unknown)
         )  # fmt: skip
-    return [*said, *(translate(UNENTERED[key]) for key in UNENTERED if values.get(key, 0) is None)]
+    return [*notes, *(translate(UNENTERED[key]) for key in UNENTERED if values.get(key, 0) is None)]

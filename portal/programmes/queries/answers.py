@@ -120,9 +120,9 @@ class Questionnaire:
     @cached_property
     def progress(self) -> rules.Progress:
         """How much is answered, and what is missing. What cannot be answered is not demanded."""
-        found = rules.progress(self.questions, self.values)
-        lacks = [lack for lack in found.lacks if self.is_answerable(lack.question)]
-        return replace(found, lacks=lacks)
+        overall = rules.progress(self.questions, self.values)
+        lacks = [lack for lack in overall.lacks if self.is_answerable(lack.question)]
+        return replace(overall, lacks=lacks)
 
     @property
     def form_version_id(self) -> UUID | None:
@@ -131,7 +131,7 @@ class Questionnaire:
 
     @property
     def fingerprint(self) -> str:
-        """A text that is another as soon as one answer is."""
+        """A short hash of the answers to send."""
         return rules.checksum(self.to_send)[:16]
 
 
@@ -178,9 +178,9 @@ def sections_of_version(form_version_id: UUID) -> Sequence[Section]:
     return with_questions(select(Section).where(Section.form_version_id == form_version_id))
 
 
-def with_questions(found: Select[Section]) -> Sequence[Section]:
+def with_questions(statement: Select[Section]) -> Sequence[Section]:
     """Return sections in order, with their questions."""
-    whole = found.options(joinedload(Section.questions), raiseload("*"))
+    whole = statement.options(joinedload(Section.questions), raiseload("*"))
     return db.session.scalars(whole.order_by(Section.position, Section.id)).unique().all()
 
 
@@ -204,15 +204,17 @@ def newest_revision(application: Application) -> ApplicationRevision | None:
     """Return what was sent last, if anything was."""
     if application.reference is None:
         return None
-    found = select(ApplicationRevision).where(ApplicationRevision.application_id == application.id)
-    return db.session.scalar(found.order_by(ApplicationRevision.number.desc()).limit(1))
+    statement = select(ApplicationRevision).where(
+        ApplicationRevision.application_id == application.id
+    )
+    return db.session.scalar(statement.order_by(ApplicationRevision.number.desc()).limit(1))
 
 
 def answers_of(application: Application) -> Mapping[str, Answer]:
     """Return the answers of a draft by their keys, with who edited each."""
-    found = select(Answer).where(Answer.application_id == application.id)
+    statement = select(Answer).where(Answer.application_id == application.id)
     edited_by = joinedload(Answer.edited_by).load_only(Person.name)
-    answers = db.session.scalars(found.options(edited_by, raiseload("*")))
+    answers = db.session.scalars(statement.options(edited_by, raiseload("*")))
     return {answer.key: answer for answer in answers}
 
 
@@ -239,10 +241,10 @@ def has_unsent_correction(row: Any, *, actor: Actor, now: datetime) -> bool:
 
 def questionnaire_section(id: UUID, number: int, *, actor: Actor) -> QuestionnaireSection:
     """Return one section of an application. Raises Missing otherwise."""
-    found = questionnaire(id, actor=actor)
-    if not 1 <= number <= len(found.sections):
+    whole = questionnaire(id, actor=actor)
+    if not 1 <= number <= len(whole.sections):
         raise Missing
-    return QuestionnaireSection(found, found.sections[number - 1], number)
+    return QuestionnaireSection(whole, whole.sections[number - 1], number)
 
 
 def application_question(id: UUID, key: str, *, actor: Actor) -> ApplicationQuestion:
@@ -251,13 +253,13 @@ def application_question(id: UUID, key: str, *, actor: Actor) -> ApplicationQues
     Files and tables do not save themselves while somebody writes: they are sent with their page.
     """
     application = application_with_call(id, actor=actor)
-    found = (
+    statement = (
         select(Question)
         .join(FormVersion, FormVersion.id == Question.form_version_id)
         .where(is_answered_by(application))
         .where(Question.key == key, Question.kind.not_in((QuestionKind.FILE, QuestionKind.ROWS)))
     )
-    question = present(db.session.scalar(found.options(raiseload("*"))))
+    question = present(db.session.scalar(statement.options(raiseload("*"))))
     return ApplicationQuestion(application, question)
 
 
@@ -266,30 +268,30 @@ def files_in(
 ) -> Mapping[str, StoredFile]:
     """Return the files that answers name, by their ids as text."""
     keys = [question.key for question in questions if question.kind is QuestionKind.FILE]
-    ids = {UUID(given[key]) for given in answers for key in keys if given.get(key)}
+    ids = {UUID(values[key]) for values in answers for key in keys if values.get(key)}
     if not ids:
         return {}
-    shown = load_only(StoredFile.name, StoredFile.size, StoredFile.media_type)
-    found = select(StoredFile).where(StoredFile.id.in_(ids)).options(shown)
-    return {str(row.id): row for row in db.session.scalars(found)}
+    columns = load_only(StoredFile.name, StoredFile.size, StoredFile.media_type)
+    statement = select(StoredFile).where(StoredFile.id.in_(ids)).options(columns)
+    return {str(row.id): row for row in db.session.scalars(statement)}
 
 
 def files_of_correction(application: Application) -> Sequence[StoredFile]:
     """Return the files of a correction that is not sent."""
-    found = select(StoredFile).where(
+    statement = select(StoredFile).where(
         StoredFile.owner_type == CORRECTION, StoredFile.owner_id == application.id
     )
-    return db.session.scalars(found).all()
+    return db.session.scalars(statement).all()
 
 
 def helped_recently(application: Application, *, actor: Actor, now: datetime) -> bool:
-    """Tell whether the timeline already says that this person fills in the draft for others."""
+    """Tell whether this person's editing on behalf was audited within the last hour."""
     recent = AuditEvent.at > now - timedelta(hours=1)
-    found = select(AuditEvent.seq).where(
+    statement = select(AuditEvent.seq).where(
         AuditEvent.subject_type == Application.__tablename__,
         AuditEvent.subject_id == application.id,
         AuditEvent.action == ApplicationAction.ANSWERED.value,
         AuditEvent.actor_id == actor.id,
         recent,
     )
-    return db.session.scalar(found.limit(1)) is not None
+    return db.session.scalar(statement.limit(1)) is not None

@@ -58,16 +58,16 @@ def applicant_of(application: Application, *, actor: Actor, now: datetime) -> Ap
         .limit(MOST_EARLIER)
         .subquery()
     )  # fmt: skip
-    asked = and_(CompanyRecord.organisation_id == Organisation.id, CompanyRecord.name != "")
-    found = (
+    has_record = and_(CompanyRecord.organisation_id == Organisation.id, CompanyRecord.name != "")
+    statement = (
         select(CompanyRecord, contacts, earlier)
         .select_from(Organisation)
-        .outerjoin(CompanyRecord, asked)
+        .outerjoin(CompanyRecord, has_record)
         .outerjoin(contacts, true())
         .outerjoin(earlier, true())
         .where(Organisation.id == application.organisation_id)
     )
-    rows = db.session.execute(found).all()
+    rows = db.session.execute(statement).all()
     people = {row.person_id: row for row in rows if row.person_id}.values()
     applications = {row.earlier_id: row for row in rows if row.earlier_id}.values()
     return Applicant(

@@ -34,7 +34,13 @@ from portal.models import (
 from portal.platform.paging import Order, PageOfRows, page
 from portal.programmes.queries.organisations import BINDING, people_to_notify
 from portal.programmes.rules.answers import CORRECTED
-from portal.programmes.rules.applications import BREATH, CORRECTION, LAST_DAY, PAUSE, REMINDERS
+from portal.programmes.rules.applications import (
+    CORRECTION,
+    GRACE_PERIOD,
+    LAST_DAY,
+    PAUSE,
+    REMINDERS,
+)
 
 #: How many applications one run of a job deals with; the next goes on.
 AT_ONCE = 500
@@ -93,8 +99,8 @@ def select_live_applications(actor: Actor, *, now: datetime) -> Select[*tuple[An
         Call.title_en, Call.title_nb, deadline, Call.zone, Call.decision_on, Offer.expires_at,
         correct_by, asked_until,
     )  # fmt: skip
-    found = rows.where(Application.state.in_(unsettled)).order_by(Application.id.desc())
-    return found.limit(20)
+    statement = rows.where(Application.state.in_(unsettled)).order_by(Application.id.desc())
+    return statement.limit(20)
 
 
 def with_open_offer(actor: Actor) -> Select[Application]:
@@ -113,13 +119,13 @@ def with_open_offer(actor: Actor) -> Select[Application]:
 
 def application_with_call(id: UUID, *, actor: Actor) -> Application:
     """Return an application with its call and organisation. Raises Missing otherwise."""
-    found = Application.visible_to(actor).where(Application.id == id)
-    return present(db.session.scalar(found.options(*call_and_organisation(), raiseload("*"))))
+    statement = Application.visible_to(actor).where(Application.id == id)
+    return present(db.session.scalar(statement.options(*call_and_organisation(), raiseload("*"))))
 
 
 def application_with_history(id: UUID, *, actor: Actor) -> Application:
     """Return an application with what was sent, decided and offered. Raises Missing otherwise."""
-    found = Application.visible_to(actor).where(Application.id == id)
+    statement = Application.visible_to(actor).where(Application.id == id)
     decisions = joinedload(Application.decisions)  # seldom more than one or two
     history = (
         joinedload(Application.revisions).defer(ApplicationRevision.answers),
@@ -128,12 +134,12 @@ def application_with_history(id: UUID, *, actor: Actor) -> Application:
         decisions.joinedload(ApplicationDecision.prepared_by).load_only(Person.name),
         decisions.joinedload(ApplicationDecision.approved_by).load_only(Person.name),
     )
-    whole = found.options(*call_and_organisation(), *history)
+    whole = statement.options(*call_and_organisation(), *history)
     return present(db.session.scalars(whole).unique().one_or_none())
 
 
 def call_and_organisation() -> Sequence[ORMOption]:
-    """Return how an application is loaded together with what every page and letter tells of it."""
+    """Return the loader options for what pages and mails show of an application."""
     call = joinedload(Application.call)
     return (
         call.joinedload(Call.contact).load_only(Person.name, Person.email, Person.language),
@@ -147,21 +153,21 @@ def call_and_organisation() -> Sequence[ORMOption]:
 
 
 def live_application(call: Call, organisation_id: UUID) -> Application | None:
-    """Return what an organisation already has going with a call, if anything."""
-    found = select(Application).where(
+    """Return an organisation's live application to a call, if any."""
+    statement = select(Application).where(
         Application.call_id == call.id,
         Application.organisation_id == organisation_id,
         Application.state.in_(LIVE_STATES),
     )
-    return db.session.scalar(found)
+    return db.session.scalar(statement)
 
 
 def drafts_of(call: Call) -> Sequence[Application]:
-    """Return the drafts that answer a call, whoever they belong to: for whoever tells them."""
-    found = select(Application).where(
+    """Return all drafts of a call, without a permission check."""
+    statement = select(Application).where(
         Application.call_id == call.id, Application.state == ApplicationState.DRAFT
     )
-    return db.session.scalars(found.order_by(Application.id)).all()
+    return db.session.scalars(statement.order_by(Application.id)).all()
 
 
 def applicants_to_notify(
@@ -181,35 +187,35 @@ def may_see(id: UUID, *, actor: Actor | None) -> bool:
     """Tell whether a visitor may see an application, and so the files in it."""
     if actor is None:
         return False
-    found = Application.visible_to(actor).where(Application.id == id)
-    return db.session.scalar(found.with_only_columns(Application.id)) is not None
+    statement = Application.visible_to(actor).where(Application.id == id)
+    return db.session.scalar(statement.with_only_columns(Application.id)) is not None
 
 
 def is_own(id: UUID, *, actor: Actor | None) -> bool:
     """Tell whether an application is of an organisation of this person's."""
     if actor is None:
         return False
-    found = select(Application.id).where(Application.id == id)
-    own = found.where(Application.organisation_id.in_(actor.organisation_ids))
+    statement = select(Application.id).where(Application.id == id)
+    own = statement.where(Application.organisation_id.in_(actor.organisation_ids))
     return db.session.scalar(own) is not None
 
 
 def any_application(id: UUID) -> Application:
-    """Return an application to the portal itself, which needs nobody's leave."""
-    found = select(Application).where(Application.id == id)
-    return present(db.session.scalar(found.options(*call_and_organisation())))
+    """Return an application without a permission check, for jobs."""
+    statement = select(Application).where(Application.id == id)
+    return present(db.session.scalar(statement.options(*call_and_organisation())))
 
 
 def drafts_to_lapse(*, now: datetime) -> Sequence[UUID]:
-    """Return the drafts whose call is over, whoever they belong to: for the portal alone."""
-    closed = or_(deadline <= now - BREATH, Call.state != CallState.PUBLISHED)
-    found = select(Application.id).join(Application.call).outerjoin(Application.extension)
-    found = found.where(Application.state == ApplicationState.DRAFT, closed)
-    return db.session.scalars(found.order_by(Application.id).limit(AT_ONCE)).all()
+    """Return the drafts whose call is over, whoever they belong to, for jobs."""
+    closed = or_(deadline <= now - GRACE_PERIOD, Call.state != CallState.PUBLISHED)
+    statement = select(Application.id).join(Application.call).outerjoin(Application.extension)
+    statement = statement.where(Application.state == ApplicationState.DRAFT, closed)
+    return db.session.scalars(statement.order_by(Application.id).limit(AT_ONCE)).all()
 
 
 def drafts_to_remind(*, now: datetime) -> Sequence[UUID]:
-    """Return the drafts that may have a reminder due: for the portal alone."""
+    """Return the drafts that may have a reminder due, for jobs."""
     nearest, farthest = REMINDERS[0], REMINDERS[-1]
     sent = select(Reminder.rule).where(Reminder.subject_id == Application.id)
     last_day = deadline <= now + nearest[1]
@@ -217,7 +223,7 @@ def drafts_to_remind(*, now: datetime) -> Sequence[UUID]:
         and_(last_day, ~sent.where(Reminder.rule == nearest[0]).exists()),
         and_(~last_day, ~sent.where(Reminder.rule == farthest[0]).exists()),
     )
-    found = (
+    statement = (
         select(Application.id)
         .join(Application.call)
         .outerjoin(Application.extension)
@@ -225,17 +231,17 @@ def drafts_to_remind(*, now: datetime) -> Sequence[UUID]:
         .where(Call.opens_at <= now, deadline > now)
         .where(deadline <= now + farthest[1], unsent)
     )
-    return db.session.scalars(found.order_by(Application.id).limit(AT_ONCE)).all()
+    return db.session.scalars(statement.order_by(Application.id).limit(AT_ONCE)).all()
 
 
 def corrections_to_remind(*, now: datetime) -> Sequence[UUID]:
-    """Return what was sent and may have changes that are not: for the portal alone."""
+    """Return what was sent and may have changes that are not, for jobs."""
     answers = select(Answer.id).where(Answer.application_id == Application.id)
     reminded = select(Reminder.id).where(
         Reminder.subject_id == Application.id, Reminder.rule == CORRECTION
     )
     ends = correction_ends
-    found = (
+    statement = (
         select(Application.id)
         .join(Application.call)
         .outerjoin(Application.extension)
@@ -243,4 +249,4 @@ def corrections_to_remind(*, now: datetime) -> Sequence[UUID]:
         .where(is_being_corrected, ends > now, ends <= now + LAST_DAY, ~reminded.exists())
         .where(or_(ends <= now + PAUSE, ~answers.where(Answer.edited_at > now - PAUSE).exists()))
     )
-    return db.session.scalars(found.order_by(Application.id).limit(AT_ONCE)).all()
+    return db.session.scalars(statement.order_by(Application.id).limit(AT_ONCE)).all()

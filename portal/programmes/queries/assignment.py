@@ -1,4 +1,4 @@
-"""What a plan of who reads what is made from."""
+"""The input of the reviewer assignment: reviewers, needs and ties."""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
@@ -34,17 +34,17 @@ from portal.models import (
 )
 from portal.programmes.rules.assignment import Need, Reader
 
-#: Stands for the kind of a conflict that is written down already.
-TOLD = "told"
+#: Marks a tie that is already stored as a conflict.
+RECORDED = "told"
 #: So many applications are planned for at once; the next plan goes on.
 MOST = 2000
-#: So many letters of a company's name tell it from most others.
-TELLING = 4
+#: The shortest prefix by which two company names count as alike.
+SHORTEST_PREFIX = 4
 
 
 @dataclass(frozen=True)
-class TieFound:
-    """What ties a reviewer to an applicant. Without a kind it is written down already."""
+class DetectedTie:
+    """A tie between a reviewer and an applicant. No kind means that it is already stored."""
 
     application_id: UUID
     reviewer_id: UUID
@@ -58,19 +58,20 @@ class Pool:
 
     readers: Sequence[Reader]
     needs: Sequence[Need]
-    ties: Sequence[TieFound]
+    ties: Sequence[DetectedTie]
 
 
 def pool(stage: CallStage) -> Pool:
-    """Return what a plan is made from."""
-    given = select(Review.application_id, Review.reviewer_id, Review.state).where(
+    """Return the input of the assignment for a stage."""
+    statement = select(Review.application_id, Review.reviewer_id, Review.state).where(
         Review.stage_id == stage.id
     )
     reviews = [
-        (application, reviewer, state) for application, reviewer, state in db.session.execute(given)
+        (application, reviewer, state)
+        for application, reviewer, state in db.session.execute(statement)
     ]
     counted = [row for row in reviews if row[2] is not ReviewState.VOID]
-    ties = ties_found(stage)
+    ties = detect_ties(stage)
     barred: dict[UUID, set[UUID]] = defaultdict(set)
     for application_id, reviewer_id in [
         *((application, reviewer) for application, reviewer, _state in reviews),
@@ -84,19 +85,19 @@ def pool(stage: CallStage) -> Pool:
     )
 
 
-def readers(stage: CallStage, given: Mapping[UUID, int]) -> Sequence[Reader]:
+def readers(stage: CallStage, review_counts: Mapping[UUID, int]) -> Sequence[Reader]:
     """Return those who read in a stage, with what they offered and have."""
-    found = select(Reviewer).where(
+    statement = select(Reviewer).where(
         Reviewer.stage_id == stage.id, Reviewer.state == ReviewerState.READY
     )
-    whole = found.options(selectinload(Reviewer.trades), joinedload(Reviewer.person))
+    whole = statement.options(selectinload(Reviewer.trades), joinedload(Reviewer.person))
     rows = db.session.scalars(whole.order_by(Reviewer.id))
     return [
         Reader(
             id=row.id,
             name=row.person.name,
             offered=row.capacity,
-            given=given[row.id],
+            assigned=review_counts[row.id],
             trades=frozenset(tag.id for tag in row.trades),
         )
         for row in rows
@@ -107,10 +108,10 @@ def needs(
     stage: CallStage, reviewed: Mapping[UUID, int], barred: Mapping[UUID, set[UUID]]
 ) -> Sequence[Need]:
     """Return the applications of a stage that lack reviews, the oldest first."""
-    found = select(Application.id, Application.organisation_id).where(
+    statement = select(Application.id, Application.organisation_id).where(
         Application.stage_id == stage.id, Application.state == ApplicationState.IN_REVIEW
     )
-    rows = db.session.execute(found.order_by(Application.id)).all()
+    rows = db.session.execute(statement.order_by(Application.id)).all()
     lacking = [row for row in rows if reviewed[row.id] < stage.reviews_wanted][:MOST]
     trades = trades_of({row.organisation_id for row in lacking})
     return [
@@ -128,8 +129,8 @@ def needs(
 def trades_of(organisation_ids: Collection[UUID]) -> Mapping[UUID, set[UUID]]:
     """Return the trades of organisations."""
     tags: dict[UUID, set[UUID]] = defaultdict(set)
-    found = select(organisation_tag.c.organisation_id, organisation_tag.c.tag_id)
-    among = found.where(organisation_tag.c.organisation_id.in_(organisation_ids))
+    statement = select(organisation_tag.c.organisation_id, organisation_tag.c.tag_id)
+    among = statement.where(organisation_tag.c.organisation_id.in_(organisation_ids))
     for organisation_id, tag_id in db.session.execute(among):
         tags[organisation_id].add(tag_id)
     return tags
@@ -138,7 +139,9 @@ def trades_of(organisation_ids: Collection[UUID]) -> Mapping[UUID, set[UUID]]:
 def select_barred_pairs(stage: CallStage) -> Select[UUID, UUID, UUID, str]:
     """Select who may not read which application: for a conflict, or until staff have judged it."""
     return (
-        select(ConflictOfInterest.application_id, Reviewer.id, Reviewer.person_id, literal(TOLD))
+        select(
+            ConflictOfInterest.application_id, Reviewer.id, Reviewer.person_id, literal(RECORDED)
+        )
         .join(Reviewer, Reviewer.person_id == ConflictOfInterest.person_id)
         .join(ConflictOfInterest.application)
         .where(Reviewer.stage_id == stage.id, Application.stage_id == stage.id)
@@ -161,7 +164,7 @@ def select_ties(stage: CallStage) -> CompoundSelect[*tuple[Any, ...]]:
         EmailAddress.person_id == Reviewer.person_id,
         EmailAddress.domain == OrganisationDomain.domain,
     )
-    named = and_(
+    is_declared = and_(
         ReviewerTie.person_id == Reviewer.person_id,
         ReviewerTie.organisation_id == Application.organisation_id,
     )
@@ -175,7 +178,7 @@ def select_ties(stage: CallStage) -> CompoundSelect[*tuple[Any, ...]]:
     competes = Reviewer.id.in_(select_competitors(stage))
     return union_all(
         pairs(stage, ConflictKind.COMPETITOR.value).where(competes),
-        pairs(stage, other).join(ReviewerTie, named),
+        pairs(stage, other).join(ReviewerTie, is_declared),
         pairs(stage, mentors)
         .join(Mentor, Mentor.person_id == Reviewer.person_id)
         .join(Mentoring, Mentoring.mentor_id == Mentor.id)
@@ -187,20 +190,20 @@ def select_ties(stage: CallStage) -> CompoundSelect[*tuple[Any, ...]]:
     )
 
 
-def ties_found(stage: CallStage) -> Sequence[TieFound]:
+def detect_ties(stage: CallStage) -> Sequence[DetectedTie]:
     """Find what ties reviewers to applicants, each pair once."""
     ties: dict[tuple[UUID, UUID], tuple[UUID, str]] = {}
-    named: dict[UUID, list[str]] = defaultdict(list)
+    tie_names: dict[UUID, list[str]] = defaultdict(list)
     for application_id, reviewer_id, person_id, kind in db.session.execute(select_ties(stage)):
         if application_id is None:
-            named[reviewer_id].append(kind)
+            tie_names[reviewer_id].append(kind)
         else:
             ties[application_id, reviewer_id] = person_id, kind
-    alike = alike_ties(stage, named)
+    alike = alike_ties(stage, tie_names)
     return [
         *(tie for tie in alike if (tie.application_id, tie.reviewer_id) not in ties),
         *(
-            TieFound(*pair, person_id, None if kind == TOLD else ConflictKind.of(kind))
+            DetectedTie(*pair, person_id, None if kind == RECORDED else ConflictKind.of(kind))
             for pair, (person_id, kind) in ties.items()
         ),
     ]
@@ -217,40 +220,40 @@ def select_unknown_ties(stage: CallStage) -> Select[*tuple[Any, ...]]:
 
 def unknown_ties(stage: CallStage) -> Mapping[UUID, Sequence[str]]:
     """Return the companies that each reader of a stage named and we did not find."""
-    named: dict[UUID, list[str]] = defaultdict(list)
-    found = select_unknown_ties(stage).order_by(ReviewerTie.id)
-    for _none, reviewer_id, _person, name in db.session.execute(found):
-        named[reviewer_id].append(name)
-    return named
+    tie_names: dict[UUID, list[str]] = defaultdict(list)
+    statement = select_unknown_ties(stage).order_by(ReviewerTie.id)
+    for _none, reviewer_id, _person, name in db.session.execute(statement):
+        tie_names[reviewer_id].append(name)
+    return tie_names
 
 
-def alike_ties(stage: CallStage, named: Mapping[UUID, Sequence[str]]) -> Sequence[TieFound]:
+def alike_ties(stage: CallStage, tie_names: Mapping[UUID, Sequence[str]]) -> Sequence[DetectedTie]:
     """Return the applicants that are called much like what a reader named, for staff to judge.
 
     It may be written in another way, or before the company was here.
     """
-    if not named:
+    if not tie_names:
         return []
-    found = pairs(stage, ConflictKind.OTHER.value).where(Reviewer.id.in_(named))
+    statement = pairs(stage, ConflictKind.OTHER.value).where(Reviewer.id.in_(tie_names))
     return [
-        TieFound(application_id, reviewer_id, person_id, ConflictKind.OTHER)
+        DetectedTie(application_id, reviewer_id, person_id, ConflictKind.OTHER)
         for application_id, reviewer_id, person_id, _kind, applicant in db.session.execute(
-            found.add_columns(Application.applicant_name)
+            statement.add_columns(Application.applicant_name)
         )
-        if any(is_alike(name, applicant) for name in named[reviewer_id])
+        if any(is_alike(name, applicant) for name in tie_names[reviewer_id])
     ]
 
 
 def is_alike(name: str, other: str) -> bool:
     """Tell whether one name begins with the other, unless that is too short to say much."""
     short, long = sorted((organisation_key(name), organisation_key(other)), key=len)
-    return short == long or (len(short) >= TELLING and long.startswith(short))
+    return short == long or (len(short) >= SHORTEST_PREFIX and long.startswith(short))
 
 
-def tie_between(reviewer: Reviewer, application: Application) -> TieFound | None:
+def tie_between(reviewer: Reviewer, application: Application) -> DetectedTie | None:
     """Return what ties a reviewer to an applicant, if anything does that staff did not clear."""
     pair = application.id, reviewer.id
-    ties = ties_found(reviewer.stage)
+    ties = detect_ties(reviewer.stage)
     return next((tie for tie in ties if (tie.application_id, tie.reviewer_id) == pair), None)
 
 
@@ -272,22 +275,22 @@ def select_competitors(stage: CallStage) -> CompoundSelect[UUID]:
 
 
 def pairs(stage: CallStage, kind: str) -> Select[UUID, UUID, UUID, str]:
-    """Select every application of a stage with every reviewer about whom nothing is told."""
-    told = select(ConflictOfInterest.id).where(
+    """Select each pair of application and reviewer in a stage that has no stored conflict."""
+    recorded = select(ConflictOfInterest.id).where(
         ConflictOfInterest.application_id == Application.id,
         ConflictOfInterest.person_id == Reviewer.person_id,
     )
     return (
         select(Application.id, Reviewer.id, Reviewer.person_id, literal(kind))
         .join(Reviewer, Reviewer.stage_id == Application.stage_id)
-        .where(Application.stage_id == stage.id, ~told.exists())
+        .where(Application.stage_id == stage.id, ~recorded.exists())
     )
 
 
 def newest_revisions(application_ids: Collection[UUID]) -> Mapping[UUID, UUID]:
     """Return what was sent last of each application."""
-    found = select(ApplicationRevision.application_id, ApplicationRevision.id).where(
+    statement = select(ApplicationRevision.application_id, ApplicationRevision.id).where(
         ApplicationRevision.application_id.in_(application_ids)
     )
-    rows = db.session.execute(found.order_by(ApplicationRevision.number))
+    rows = db.session.execute(statement.order_by(ApplicationRevision.number))
     return {application_id: id for application_id, id in rows}

@@ -34,7 +34,7 @@ from portal.platform.paging import Order, PageOfRows, make_mark, page, select_co
 OfOrganisation = aliased(Application)
 #: Nothing was sent in these states.
 UNSENT = (ApplicationState.DRAFT, ApplicationState.LAPSED)
-#: How many are counted; beyond, a list is long.
+#: Counting stops here; longer lists show “more than”.
 COUNTED = 1000
 REFERENCE = "APP-"
 SORTS = {
@@ -53,13 +53,13 @@ class ApplicationFilter:
     sort: str = "-sent"
 
     @classmethod
-    def from_address(cls, given: Mapping[str, str]) -> "ApplicationFilter":
-        """Read a filter from an address; what is none of ours is left out."""
+    def from_address(cls, args: Mapping[str, str]) -> "ApplicationFilter":
+        """Read a filter from query arguments, ignoring unknown values."""
         states = {state.value: state for state in ApplicationState}
-        sort = given.get("sort", "")
+        sort = args.get("sort", "")
         return cls(
-            state=states.get(given.get("state", "")),
-            begins=" ".join(given.get("q", "").split())[:100].strip(),
+            state=states.get(args.get("state", "")),
+            begins=" ".join(args.get("q", "").split())[:100].strip(),
             sort=sort if sort.removeprefix("-") in {"sent", "name"} else "-sent",
         ).with_indexed_sort()
 
@@ -72,8 +72,8 @@ class ApplicationFilter:
         """Sort by what the index finds: a search by what was searched, the unsent by name."""
         if self.by_reference:
             return replace(self, sort="reference")
-        named = self.sort.endswith("name")
-        if (self.begins or self.state in UNSENT) and not named:
+        by_name = self.sort.endswith("name")
+        if (self.begins or self.state in UNSENT) and not by_name:
             return replace(self, sort="name")
         return self
 
@@ -84,28 +84,32 @@ class ApplicationFilter:
         return Order(column, Application.id, descending=self.sort.startswith("-"))
 
     def to_address(self) -> dict[str, str]:
-        """Return the filter as parts of an address."""
+        """Return the filter as query arguments."""
         state = self.state.value if self.state else ""
-        asked = {"state": state, "q": self.begins, "sort": self.sort}
-        return {name: value for name, value in asked.items() if value and value != "-sent"}
+        args = {"state": state, "q": self.begins, "sort": self.sort}
+        return {name: value for name, value in args.items() if value and value != "-sent"}
 
 
-def filtered(call: Call, chosen: ApplicationFilter, *, actor: Actor) -> Select[Application]:
+def select_applications(
+    call: Call, filters: ApplicationFilter, *, actor: Actor
+) -> Select[Application]:
     """Select the applications to a call that pass a filter."""
-    found = Application.visible_to(actor).where(Application.call_id == call.id)
-    if chosen.state is not None:
-        found = found.where(Application.state == chosen.state)
-    if chosen.state not in UNSENT:
-        found = found.where(Application.submitted_at.is_not(None))
-    if chosen.by_reference:
-        start = chosen.begins.upper()
-        found = found.where(Application.reference >= start, Application.reference < start + LAST)
-    elif chosen.begins:
-        key = Application.organisation_id
-        found = found.where(
-            are_called(chosen.begins, key, found_in="organisation", is_of=is_of_organisations)
+    statement = Application.visible_to(actor).where(Application.call_id == call.id)
+    if filters.state is not None:
+        statement = statement.where(Application.state == filters.state)
+    if filters.state not in UNSENT:
+        statement = statement.where(Application.submitted_at.is_not(None))
+    if filters.by_reference:
+        start = filters.begins.upper()
+        statement = statement.where(
+            Application.reference >= start, Application.reference < start + LAST
         )
-    return found
+    elif filters.begins:
+        key = Application.organisation_id
+        statement = statement.where(
+            are_called(filters.begins, key, found_in="organisation", is_of=is_of_organisations)
+        )
+    return statement
 
 
 def is_of_organisations(ids: Select[UUID]) -> ColumnElement[bool]:
@@ -119,11 +123,11 @@ def is_of_organisations(ids: Select[UUID]) -> ColumnElement[bool]:
 
 
 def applications(
-    found: Select[Application], chosen: ApplicationFilter, *, mark: str | None, actor: Actor
+    statement: Select[Application], filters: ApplicationFilter, *, mark: str | None, actor: Actor
 ) -> PageOfRows:
     """Return one page of the applications that pass a filter, with the decisions being prepared."""
     rows = (
-        found.outerjoin(ApplicationDecision, is_pending_decision(actor))
+        statement.outerjoin(ApplicationDecision, is_pending_decision(actor))
         .with_only_columns(
             Application.id, Application.applicant_name, Application.applicant_key,
             Application.reference, Application.state, Application.submitted_at,
@@ -131,19 +135,19 @@ def applications(
             ApplicationDecision.state.label("decision"),
         )
     )  # fmt: skip
-    return page(rows, chosen.order, mark)
+    return page(rows, filters.order, mark)
 
 
 def next_application(
-    application: Application, chosen: ApplicationFilter, *, actor: Actor
+    application: Application, filters: ApplicationFilter, *, actor: Actor
 ) -> UUID | None:
     """Return which application comes after one in the list, of those that this person assesses."""
     outside = actor.is_outside(Application.organisation_id)
-    rows = filtered(application.call, chosen, actor=actor).where(outside)
-    mark = make_mark(application, chosen.order, back=False)
+    rows = select_applications(application.call, filters, actor=actor).where(outside)
+    mark = make_mark(application, filters.order, back=False)
     columns = (Application.id, *SORTS.values())
-    found = page(rows.with_only_columns(*columns), chosen.order, mark, size=1).rows
-    return found[0].id if found else None
+    following = page(rows.with_only_columns(*columns), filters.order, mark, size=1).rows
+    return following[0].id if following else None
 
 
 def is_pending_decision(actor: Actor) -> ColumnElement[bool]:
@@ -155,13 +159,13 @@ def is_pending_decision(actor: Actor) -> ColumnElement[bool]:
     )
 
 
-def count(found: Select[Application]) -> int:
-    """Return how many there are, or one more than we count."""
-    return db.session.scalar(select_count(found, up_to=COUNTED + 1)) or 0
+def count(statement: Select[Application]) -> int:
+    """Count the rows, up to `COUNTED` + 1."""
+    return db.session.scalar(select_count(statement, up_to=COUNTED + 1)) or 0
 
 
 def applications_for_file(
-    call: Call, chosen: ApplicationFilter, *, most: int, actor: Actor
+    call: Call, filters: ApplicationFilter, *, most: int, actor: Actor
 ) -> Sequence[Row[*tuple[Any, ...]]]:
     """Return all that pass a filter with the answers as they were sent, in the list's order."""
     newest = (
@@ -173,10 +177,10 @@ def applications_for_file(
     sent = and_(
         ApplicationRevision.application_id == Application.id, ApplicationRevision.number == newest
     )
-    order = chosen.order
+    order = filters.order
     columns = (order.column, order.key)
     rows = (
-        filtered(call, chosen, actor=actor)
+        select_applications(call, filters, actor=actor)
         .join(Application.organisation)
         .outerjoin(ApplicationRevision, sent)
         .outerjoin(ApplicationDecision, is_pending_decision(actor))
@@ -194,7 +198,7 @@ def applications_for_file(
 
 def questions_ever_asked(call: Call) -> Sequence[Question]:
     """Return every question that any published version of a call's form asked, in order."""
-    found = (
+    statement = (
         select(Question)
         .join(Question.section)
         .join(Section.form)
@@ -202,14 +206,16 @@ def questions_ever_asked(call: Call) -> Sequence[Question]:
         .options(joinedload(Question.section).load_only(Section.form_version_id), raiseload("*"))
         .order_by(FormVersion.number.desc(), Section.position, Question.position, Question.id)
     )
-    return db.session.scalars(found).all()
+    return db.session.scalars(statement).all()
 
 
 def checks_of(call: Call, *, actor: Actor) -> Mapping[tuple[UUID, UUID], bool]:
     """Return the ticks of a call's checklists, but for applications of one's own organisation."""
     seen = Application.visible_to(actor).with_only_columns(Application.id)
     seen = seen.where(actor.is_outside(Application.organisation_id))
-    found = select(
+    statement = select(
         EligibilityCheck.application_id, EligibilityCheck.criterion_id, EligibilityCheck.met
     ).where(EligibilityCheck.application_id.in_(seen.where(Application.call_id == call.id)))
-    return {(row.application_id, row.criterion_id): row.met for row in db.session.execute(found)}
+    return {
+        (row.application_id, row.criterion_id): row.met for row in db.session.execute(statement)
+    }

@@ -39,47 +39,47 @@ def call_at(slug: str, *, actor: Actor | None) -> Call:
     return one_call(Call.visible_to(actor).where(Call.slug == slug))
 
 
-def one_call(found: Select[Call]) -> Call:
+def one_call(statement: Select[Call]) -> Call:
     """Return a call with what every page tells of it. Raises Missing when there is none."""
     whole = (joinedload(Call.programme), joinedload(Call.cohort), joinedload(Call.contact))
-    return present(db.session.scalar(found.options(*whole)))
+    return present(db.session.scalar(statement.options(*whole)))
 
 
 def criterion(id: UUID, *, actor: Actor) -> Criterion:
     """Return one term of a call that this person may see. Raises Missing otherwise."""
     seen = Call.visible_to(actor).with_only_columns(Call.id)
-    found = select(Criterion).where(Criterion.id == id, Criterion.call_id.in_(seen))
-    return present(db.session.scalar(found.options(joinedload(Criterion.call))))
+    statement = select(Criterion).where(Criterion.id == id, Criterion.call_id.in_(seen))
+    return present(db.session.scalar(statement.options(joinedload(Criterion.call))))
 
 
 def criteria(call: Call) -> Sequence[Criterion]:
     """Return the terms of a call in order."""
-    found = select(Criterion).where(Criterion.call_id == call.id)
-    return db.session.scalars(found.order_by(Criterion.position, Criterion.id)).all()
+    statement = select(Criterion).where(Criterion.call_id == call.id)
+    return db.session.scalars(statement.order_by(Criterion.position, Criterion.id)).all()
 
 
 def calls(actor: Actor, *, state: CallState | None, mark: str | None) -> PageOfRows:
     """Return one page of the calls that this person may see, the latest deadline first."""
-    found = Call.visible_to(actor).options(joinedload(Call.programme))
+    statement = Call.visible_to(actor).options(joinedload(Call.programme))
     if state is not None:
-        found = found.where(Call.state == state)
-    return page(found, Order(Call.closes_at, Call.id, descending=True), mark)
+        statement = statement.where(Call.state == state)
+    return page(statement, Order(Call.closes_at, Call.id, descending=True), mark)
 
 
 def earlier_calls(cohort: Cohort, *, actor: Actor) -> Sequence[Call]:
     """Return the calls that a new one may begin with, those of the same programme first."""
     titles = Load(Call).load_only(Call.id, Call.programme_id, Call.title_en, Call.title_nb)
-    found = Call.visible_to(actor).options(titles, joinedload(Call.programme), raiseload("*"))
+    statement = Call.visible_to(actor).options(titles, joinedload(Call.programme), raiseload("*"))
     others = Call.programme_id != cohort.programme_id
     return db.session.scalars(
-        found.order_by(others, Call.closes_at.desc(), Call.id).limit(100)
+        statement.order_by(others, Call.closes_at.desc(), Call.id).limit(100)
     ).all()
 
 
 def states_of_applications(call: Call) -> frozenset[ApplicationState]:
     """Return the states that applications to a call are in: at most as many as there are states."""
-    found = select(Application.state).where(Application.call_id == call.id).distinct()
-    return frozenset(db.session.scalars(found))
+    statement = select(Application.state).where(Application.call_id == call.id).distinct()
+    return frozenset(db.session.scalars(statement))
 
 
 def is_answered(call: Call) -> bool:
@@ -101,18 +101,20 @@ def has_pending_decisions(call: Call) -> bool:
 
 def lock_applications_to_call_off(call: Call) -> Sequence[Application]:
     """Return the applications that end when their call is cancelled, locked in order of id."""
-    found = select(Application).where(
+    statement = select(Application).where(
         Application.call_id == call.id, Application.state.in_(CALLS_OFF)
     )
-    return db.session.scalars(found.order_by(Application.id).with_for_update(of=Application)).all()
+    return db.session.scalars(
+        statement.order_by(Application.id).with_for_update(of=Application)
+    ).all()
 
 
 def own_application(call: Call, organisation_id: UUID, *, actor: Actor) -> Application | None:
-    """Return what an organisation has going with a call, if anything."""
-    found = Application.visible_to(actor).where(
+    """Return an organisation's live application to a call, if any."""
+    statement = Application.visible_to(actor).where(
         Application.call_id == call.id,
         Application.organisation_id == organisation_id,
         Application.state.in_(LIVE_STATES),
     )
     only = load_only(Application.id, Application.state, Application.reference)
-    return db.session.scalar(found.options(only, raiseload("*")))
+    return db.session.scalar(statement.options(only, raiseload("*")))

@@ -79,14 +79,14 @@ class OpenParts:
         """Tell whether somebody waits for an answer, or for a place."""
         return bool(self.promised) or any(call.undecided for call in self.calls)
 
-    def are_settled(self, *, now: datetime) -> bool:
-        """Tell whether the cohort can end without a word: a call that closed ends with it."""
+    def is_empty(self, *, now: datetime) -> bool:
+        """Tell whether nothing is open; a call that has closed just ends with the cohort."""
         still_open = any(call.closes_at > now for call in self.calls)
         return not (self.companies or self.has_applicants or still_open)
 
     @property
     def fingerprint(self) -> str:
-        """A text that is another as soon as somebody joins, leaves or is offered a place."""
+        """A short hash of the states of the companies, applications and calls."""
         parts = [*self.companies, *self.promised, *self.calls]
         states = sorted(f"{part.id}:{part.state.value}" for part in parts)
         return sha256(" ".join(states).encode()).hexdigest()[:16]
@@ -133,30 +133,30 @@ def companies(cohort: Cohort) -> Sequence[Row[*tuple[Any, ...]]]:
     others = theirs.where(Milestone.state.not_in((MilestoneState.ACHIEVED, MilestoneState.DROPPED)))
     figures = exists().where(FigureRequest.participation_id == Participation.id)
     owes = figures.where(is_one_of(FigureRequest.state, UNANSWERED))
-    told = figures.where(FigureRequest.state == FigureRequestState.ANSWERED)
+    answered = figures.where(FigureRequest.state == FigureRequestState.ANSWERED)
     booked = exists().where(
         MentorSession.participation_id == Participation.id,
         MentorSession.state == SessionState.BOOKED,
         MentorSession.starts_at > request_time(),
     )
-    found = (
+    statement = (
         select(
             Participation.id, Participation.state, Participation.organisation_id,
             Organisation.display_name, unsettled.label("unsettled"),
             unread.label("unread"), owes.label("owes_figures"), booked.label("has_booked"),
-            told.label("unread_figures"),
+            answered.label("unread_figures"),
             and_(achieved, ~others).label("achieved_all"),
         )
         .join(Participation.organisation)
         .where(Participation.cohort_id == cohort.id, Participation.state.in_(PRESENT))
         .order_by(Organisation.name_key, Participation.id)
     )  # fmt: skip
-    return db.session.execute(found).all()
+    return db.session.execute(statement).all()
 
 
 def promised_applications(cohort: Cohort) -> Sequence[Row[*tuple[Any, ...]]]:
     """Return who has an open offer and who waits for one, the next first."""
-    found = (
+    statement = (
         select(
             Application.id, Application.state, Application.organisation_id,
             Application.applicant_name, Application.waiting_rank,
@@ -165,13 +165,13 @@ def promised_applications(cohort: Cohort) -> Sequence[Row[*tuple[Any, ...]]]:
         .where(Call.cohort_id == cohort.id, Application.state.in_(PROMISED))
         .order_by(Application.waiting_rank, Application.applicant_key, Application.id)
     )  # fmt: skip
-    return db.session.execute(found).all()
+    return db.session.execute(statement).all()
 
 
 def open_calls(cohort: Cohort) -> Sequence[Row[*tuple[Any, ...]]]:
     """Return the calls that are not over, and whether applications to each have no answer."""
     undecided = exists().where(Application.call_id == Call.id, Application.state.in_(UNDECIDED))
-    found = (
+    statement = (
         select(
             Call.id, Call.state, Call.title_en, Call.title_nb, Call.closes_at, Call.zone,
             undecided.label("undecided"),
@@ -179,7 +179,7 @@ def open_calls(cohort: Cohort) -> Sequence[Row[*tuple[Any, ...]]]:
         .where(Call.cohort_id == cohort.id, Call.state.in_(GOING_ON))
         .order_by(Call.closes_at, Call.id)
     )  # fmt: skip
-    return db.session.execute(found).all()
+    return db.session.execute(statement).all()
 
 
 @dataclass(frozen=True)
@@ -217,9 +217,9 @@ def lock_parts(cohort: Cohort) -> LockedParts:
     return locked
 
 
-def lock_rows(kind: type[T], found: Select[T]) -> Sequence[T]:
+def lock_rows(kind: type[T], statement: Select[T]) -> Sequence[T]:
     """Lock rows, always in order of id, and read afresh what they say."""
-    fresh = found.order_by(kind.id).with_for_update(of=kind)
+    fresh = statement.order_by(kind.id).with_for_update(of=kind)
     return db.session.scalars(fresh.execution_options(populate_existing=True)).all()
 
 
@@ -231,13 +231,13 @@ def mentorings_ended_with(cohort: Cohort, ending: AuditEvent) -> Sequence[Mentor
         AuditEvent.at == ending.at,
         AuditEvent.actor_id == ending.actor_id,
     )
-    found = (
+    statement = (
         select(Mentoring)
         .join(Mentoring.participation)
         .where(Participation.cohort_id == cohort.id, Participation.state.in_(PRESENT))
         .where(Mentoring.id.in_(ended), Mentoring.ended_on.is_not(None))
     )
-    return db.session.scalars(found.order_by(Mentoring.id)).all()
+    return db.session.scalars(statement.order_by(Mentoring.id)).all()
 
 
 def lock_owed_figures(participation: Participation) -> Sequence[FigureRequest]:
@@ -251,28 +251,28 @@ def lock_owed_figures(participation: Participation) -> Sequence[FigureRequest]:
 
 def last_ending(cohort: Cohort) -> AuditEvent | None:
     """Return the line of the audit that says who ended a cohort, when, and what it was before."""
-    found = select(AuditEvent).where(
+    statement = select(AuditEvent).where(
         AuditEvent.subject_type == Cohort.__tablename__,
         AuditEvent.subject_id == cohort.id,
         AuditEvent.action == ProgrammeAction.COHORT_MOVED.value,
         AuditEvent.after == cohort.state.value,
     )
-    return db.session.scalar(found.order_by(AuditEvent.seq.desc()).limit(1))
+    return db.session.scalar(statement.order_by(AuditEvent.seq.desc()).limit(1))
 
 
 def last_departure(participation: Participation) -> AuditEvent | None:
     """Return the line of the audit that says how a company's part in its cohort ended, if so."""
-    found = select(AuditEvent).where(
+    statement = select(AuditEvent).where(
         AuditEvent.subject_type == Participation.__tablename__,
         AuditEvent.subject_id == participation.id,
         AuditEvent.action.in_([action.value for action in DEPARTURES]),
         AuditEvent.after == participation.state.value,
     )
-    return db.session.scalar(found.order_by(AuditEvent.seq.desc()).limit(1))
+    return db.session.scalar(statement.order_by(AuditEvent.seq.desc()).limit(1))
 
 
 def ended_with(cohort: Cohort, ending: AuditEvent | None) -> Sequence[AuditEvent]:
-    """Return the lines of the audit about all that ended with a cohort, in the same deed."""
+    """Return the audit events of all that ended together with a cohort."""
     if ending is None:
         return []
     calls = select(Call.id).where(Call.cohort_id == cohort.id)
@@ -293,10 +293,10 @@ def ended_with(cohort: Cohort, ending: AuditEvent | None) -> Sequence[AuditEvent
             for kind, ids in subjects
         )
     )
-    found = select(AuditEvent).where(
+    statement = select(AuditEvent).where(
         of_these,
         AuditEvent.at == ending.at,
         AuditEvent.actor_id == ending.actor_id,
         AuditEvent.after.is_not(None),
     )
-    return db.session.scalars(found.order_by(AuditEvent.seq)).all()
+    return db.session.scalars(statement.order_by(AuditEvent.seq)).all()

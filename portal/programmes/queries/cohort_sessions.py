@@ -22,32 +22,34 @@ from portal.models import (
 )
 from portal.platform.cluster import today
 from portal.programmes.queries.cohort_companies import MOST
-from portal.programmes.queries.mentor_sessions import KEPT
+from portal.programmes.queries.mentor_sessions import LOOK_BACK
 from portal.programmes.rules.cohorts import PRESENT
 
 
 def cohort_session(id: UUID, *, actor: Actor) -> CohortSession:
     """Return a session with its cohort. Raises Missing otherwise."""
-    found = CohortSession.visible_to(actor).where(CohortSession.id == id)
+    statement = CohortSession.visible_to(actor).where(CohortSession.id == id)
     cohort = joinedload(CohortSession.cohort)
-    whole = found.options(cohort.joinedload(Cohort.programme), cohort.joinedload(Cohort.manager))
+    whole = statement.options(
+        cohort.joinedload(Cohort.programme), cohort.joinedload(Cohort.manager)
+    )
     return present(db.session.scalar(whole))
 
 
 def same_session(cohort: Cohort, **words: Any) -> CohortSession | None:
-    """Return a session of a cohort that is planned just so, if there is one."""
-    found = select(CohortSession).filter_by(cohort_id=cohort.id, cancelled_at=None, **words)
-    return db.session.scalar(found.limit(1))
+    """Return a session of the cohort with exactly these values, if any."""
+    statement = select(CohortSession).filter_by(cohort_id=cohort.id, cancelled_at=None, **words)
+    return db.session.scalar(statement.limit(1))
 
 
 def coming_sessions(cohort: Cohort, *, now: datetime) -> Sequence[CohortSession]:
     """Return the next sessions of a cohort, for whoever may see the cohort."""
-    found = select(CohortSession).where(
+    statement = select(CohortSession).where(
         CohortSession.cohort_id == cohort.id,
         CohortSession.cancelled_at.is_(None),
         CohortSession.starts_at > now - timedelta(hours=12),
     )
-    in_order = found.order_by(CohortSession.starts_at, CohortSession.id)
+    in_order = statement.order_by(CohortSession.starts_at, CohortSession.id)
     return db.session.scalars(in_order.limit(10)).all()
 
 
@@ -58,44 +60,44 @@ def sessions_of_company(participation: Participation, *, now: datetime) -> Seque
 
 def sessions_to_cancel(cohort: Cohort, *, now: datetime) -> Sequence[CohortSession]:
     """Return every session that does not take place when a cohort ends now."""
-    found = select(CohortSession).where(
+    statement = select(CohortSession).where(
         CohortSession.cohort_id == cohort.id,
         CohortSession.cancelled_at.is_(None),
         CohortSession.starts_at > now,
     )
-    return db.session.scalars(found.order_by(CohortSession.starts_at, CohortSession.id)).all()
+    return db.session.scalars(statement.order_by(CohortSession.starts_at, CohortSession.id)).all()
 
 
 def open_sessions(cohort: Cohort, *, now: datetime) -> Sequence[CohortSession]:
     """Return the sessions to come, and those that were held and of which nobody said who came."""
-    found = select(CohortSession).where(
+    statement = select(CohortSession).where(
         CohortSession.cohort_id == cohort.id,
         CohortSession.cancelled_at.is_(None),
         or_(CohortSession.starts_at > now, CohortSession.attendance_at.is_(None)),
     )
-    return db.session.scalars(found.order_by(CohortSession.starts_at, CohortSession.id)).all()
+    return db.session.scalars(statement.order_by(CohortSession.starts_at, CohortSession.id)).all()
 
 
 def sessions_cancelled_at(
     cohort: Cohort, moment: datetime, *, now: datetime
 ) -> Sequence[CohortSession]:
     """Return the sessions still to come that were cancelled with their cohort at a moment."""
-    found = select(CohortSession).where(
+    statement = select(CohortSession).where(
         CohortSession.cohort_id == cohort.id,
         CohortSession.cancelled_at == moment,
         CohortSession.starts_at > now,
     )
-    return db.session.scalars(found.order_by(CohortSession.starts_at, CohortSession.id)).all()
+    return db.session.scalars(statement.order_by(CohortSession.starts_at, CohortSession.id)).all()
 
 
 def held_sessions(cohort: Cohort, *, now: datetime) -> Sequence[CohortSession]:
     """Return the latest sessions that were held, to say who came."""
-    found = select(CohortSession).where(
+    statement = select(CohortSession).where(
         CohortSession.cohort_id == cohort.id,
         CohortSession.cancelled_at.is_(None),
         CohortSession.starts_at <= now,
     )
-    latest = found.order_by(CohortSession.starts_at.desc(), CohortSession.id)
+    latest = statement.order_by(CohortSession.starts_at.desc(), CohortSession.id)
     return db.session.scalars(latest.limit(5)).all()
 
 
@@ -132,13 +134,13 @@ def sessions_in_calendar(person_id: UUID, *, now: datetime) -> Sequence[CohortSe
         Participation.responsible_id == person_id,
         Participation.state.in_(PRESENT),
     )
-    found = (
+    statement = (
         select(CohortSession)
         .join(CohortSession.cohort)
-        .where(CohortSession.starts_at > now - KEPT)
+        .where(CohortSession.starts_at > now - LOOK_BACK)
         .where(or_(Cohort.manager_id == person_id, looks_after))
     )
-    in_order = found.order_by(CohortSession.starts_at, CohortSession.id)
+    in_order = statement.order_by(CohortSession.starts_at, CohortSession.id)
     return db.session.scalars(in_order.limit(200)).all()
 
 
@@ -149,7 +151,7 @@ def companies_then(session: CohortSession) -> Sequence[tuple[UUID, str, bool | N
     """
     day = today(now=session.starts_at)
     theirs = Attendance.participation_id == Participation.id
-    found = (
+    statement = (
         select(Participation.id, Organisation.display_name, Attendance.came)
         .join(Participation.organisation)
         .outerjoin(Attendance, theirs & (Attendance.session_id == session.id))
@@ -164,10 +166,10 @@ def companies_then(session: CohortSession) -> Sequence[tuple[UUID, str, bool | N
         .order_by(Organisation.name_key, Participation.id)
         .limit(MOST * 2)
     )
-    return [(id, name, came) for id, name, came in db.session.execute(found)]
+    return [(id, name, came) for id, name, came in db.session.execute(statement)]
 
 
 def attendances(session: CohortSession) -> dict[UUID, Attendance]:
-    """Return what is kept of who came, by company."""
-    found = select(Attendance).where(Attendance.session_id == session.id)
-    return {row.participation_id: row for row in db.session.scalars(found)}
+    """Return the stored attendance of a session, by participation."""
+    statement = select(Attendance).where(Attendance.session_id == session.id)
+    return {row.participation_id: row for row in db.session.scalars(statement)}

@@ -47,8 +47,8 @@ def cohort(id: UUID, *, actor: Actor) -> Cohort:
     mine = Participation.visible_to(actor).where(Participation.cohort_id == Cohort.id)
     seen = mine.with_only_columns(Participation.id).exists()
     staff = Cohort.visible_to(actor).where(Cohort.id == id)
-    found = staff if sees_all(actor) else staff.where(seen)
-    whole = found.options(joinedload(Cohort.programme), joinedload(Cohort.manager))
+    statement = staff if sees_all(actor) else staff.where(seen)
+    whole = statement.options(joinedload(Cohort.programme), joinedload(Cohort.manager))
     return present(db.session.scalar(whole))
 
 
@@ -74,8 +74,8 @@ def companies(cohort: Cohort, *, mark: str | None, actor: Actor) -> PageOfRows:
 
 
 def other_companies(cohort: Cohort, *, actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
-    """Return the names of the other companies in a cohort that are no secret to this person."""
-    found = (
+    """Return the names of the other companies in a cohort that this person may see."""
+    statement = (
         Organisation.visible_to(actor)
         .join(Participation, Participation.organisation_id == Organisation.id)
         .where(Participation.cohort_id == cohort.id, Participation.state.in_(IN_A_PLACE))
@@ -84,24 +84,24 @@ def other_companies(cohort: Cohort, *, actor: Actor) -> Sequence[Row[*tuple[Any,
         .order_by(Organisation.name_key, Organisation.id)
         .limit(100)
     )
-    return db.session.execute(found).all()
+    return db.session.execute(statement).all()
 
 
 def milestones_of(ids: Sequence[UUID], *, actor: Actor) -> Mapping[UUID, Sequence[Milestone]]:
     """Return the milestones of these companies, by company."""
     milestones = Milestone.visible_to(actor).where(Milestone.participation_id.in_(ids))
     in_order = milestones.order_by(Milestone.due_on, Milestone.id).limit(1000)
-    found: dict[UUID, list[Milestone]] = {id: [] for id in ids}
+    by_company: dict[UUID, list[Milestone]] = {id: [] for id in ids}
     for milestone in db.session.scalars(in_order):
-        found[milestone.participation_id].append(milestone)
-    return found
+        by_company[milestone.participation_id].append(milestone)
+    return by_company
 
 
 def waiting_applications(cohort: Cohort, *, actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
     """Return who was offered a place and who waits for one, the next first: one statement."""
     states = (ApplicationState.OFFERED, ApplicationState.WAITLISTED)
     is_open = and_(Offer.application_id == Application.id, Offer.state == OfferState.OPEN)
-    found = (
+    statement = (
         Application.visible_to(actor)
         .join(Application.call)
         .outerjoin(Offer, is_open)
@@ -113,23 +113,23 @@ def waiting_applications(cohort: Cohort, *, actor: Actor) -> Sequence[Row[*tuple
         .order_by(Application.waiting_rank, Application.submitted_at, Application.id)
         .limit(200)
     )  # fmt: skip
-    return db.session.execute(found).all()
+    return db.session.execute(statement).all()
 
 
 def participation(id: UUID, *, actor: Actor) -> Participation:
     """Return how a company takes part, with its cohort. Raises Missing otherwise."""
-    found = Participation.visible_to(actor).where(Participation.id == id)
-    return present(db.session.scalar(found.options(*with_cohort_and_company())))
+    statement = Participation.visible_to(actor).where(Participation.id == id)
+    return present(db.session.scalar(statement.options(*with_cohort_and_company())))
 
 
 def why_it_joined(participation: Participation) -> str:
     """Return why a company was taken in without an application; its row says why it ended."""
-    found = select(AuditEvent.note).where(
+    statement = select(AuditEvent.note).where(
         AuditEvent.subject_type == Participation.__tablename__,
         AuditEvent.subject_id == participation.id,
         AuditEvent.action == CohortAction.JOINED.value,
     )
-    return db.session.scalar(found.order_by(AuditEvent.seq).limit(1)) or ""
+    return db.session.scalar(statement.order_by(AuditEvent.seq).limit(1)) or ""
 
 
 def people_to_sign(participation: Participation, *, now: datetime) -> Sequence[Person]:
@@ -171,9 +171,9 @@ def participation_to_move(id: UUID, move: str, *, actor: Actor) -> Participation
 
 def milestones(participation: Participation, *, actor: Actor) -> Sequence[Milestone]:
     """Return a company's milestones in order of their days, with their owners."""
-    found = Milestone.visible_to(actor).where(Milestone.participation_id == participation.id)
+    statement = Milestone.visible_to(actor).where(Milestone.participation_id == participation.id)
     owner = joinedload(Milestone.owner).load_only(Person.name)
-    order = found.order_by(Milestone.due_on, Milestone.id)
+    order = statement.order_by(Milestone.due_on, Milestone.id)
     return db.session.scalars(order.options(owner, raiseload("*")).limit(200)).all()
 
 
@@ -187,14 +187,14 @@ def company_to_notify(participation: Participation, *, now: datetime) -> Sequenc
 
 def lock_cohort(id: UUID) -> Cohort:
     """Return a cohort, locked: whoever changes its waiting list goes through here."""
-    found = select(Cohort).where(Cohort.id == id).with_for_update()
-    return present(db.session.scalar(found.execution_options(populate_existing=True)))
+    statement = select(Cohort).where(Cohort.id == id).with_for_update()
+    return present(db.session.scalar(statement.execution_options(populate_existing=True)))
 
 
 def lock_participation(application: Application) -> Participation | None:
     """Return how the applicant takes part, if it does, locked."""
-    found = select(Participation).where(Participation.application_id == application.id)
-    return db.session.scalar(found.with_for_update().execution_options(populate_existing=True))
+    statement = select(Participation).where(Participation.application_id == application.id)
+    return db.session.scalar(statement.with_for_update().execution_options(populate_existing=True))
 
 
 def lock_waiting_applications(cohort_id: UUID, organisation_id: UUID) -> Sequence[Application]:
@@ -203,35 +203,35 @@ def lock_waiting_applications(cohort_id: UUID, organisation_id: UUID) -> Sequenc
     The one that is next stands first. There may be one for each call.
     """
     calls = select(Call.id).where(Call.cohort_id == cohort_id)
-    found = select(Application).where(
+    statement = select(Application).where(
         Application.call_id.in_(calls),
         Application.organisation_id == organisation_id,
         Application.state == ApplicationState.WAITLISTED,
     )
-    in_order = found.order_by(Application.waiting_rank).with_for_update(of=Application)
+    in_order = statement.order_by(Application.waiting_rank).with_for_update(of=Application)
     return db.session.scalars(in_order.execution_options(populate_existing=True)).all()
 
 
 def lock_applications_that_waited(participation: Participation) -> Sequence[Application]:
     """Return the applications that keep a company's places on the waiting list, locked."""
     calls = select(Call.id).where(Call.cohort_id == participation.cohort_id)
-    found = select(Application).where(
+    statement = select(Application).where(
         Application.call_id.in_(calls),
         Application.organisation_id == participation.organisation_id,
         Application.state.in_((ApplicationState.ACCEPTED, ApplicationState.PLACED_OTHERWISE)),
         Application.waiting_rank.is_not(None),
     )
-    in_order = found.order_by(Application.waiting_rank).with_for_update(of=Application)
+    in_order = statement.order_by(Application.waiting_rank).with_for_update(of=Application)
     return db.session.scalars(in_order.execution_options(populate_existing=True)).all()
 
 
 def earlier_place(application: Application) -> Participation | None:
     """Return the place that an applicant had before in the cohort for which it applies."""
-    found = select(Participation).where(
+    statement = select(Participation).where(
         Participation.cohort_id == application.call.cohort_id,
         Participation.organisation_id == application.organisation_id,
     )
-    return db.session.scalar(found)
+    return db.session.scalar(statement)
 
 
 def is_untouched(participation: Participation) -> bool:
@@ -250,31 +250,31 @@ def is_untouched(participation: Participation) -> bool:
 
 def has_left(cohort_id: UUID, organisation_id: UUID) -> bool:
     """Tell whether a company left a cohort before its end."""
-    found = exists().where(
+    statement = exists().where(
         Participation.cohort_id == cohort_id,
         Participation.organisation_id == organisation_id,
         Participation.state.in_(LEFT),
     )
-    return bool(db.session.scalar(select(found)))
+    return bool(db.session.scalar(select(statement)))
 
 
 def takes_part_already(cohort_id: UUID, organisation_id: UUID) -> bool:
     """Tell whether a company is in a cohort or was."""
-    found = exists().where(
+    statement = exists().where(
         Participation.cohort_id == cohort_id, Participation.organisation_id == organisation_id
     )
-    return bool(db.session.scalar(select(found)))
+    return bool(db.session.scalar(select(statement)))
 
 
 def asked_at_the_end(cohort: Cohort) -> Sequence[Participation]:
     """Return the companies that take part still and were asked for their figures of the end."""
-    asked = exists().where(
+    has_request = exists().where(
         FigureRequest.participation_id == Participation.id, FigureRequest.moment == FigureMoment.END
     )
-    found = select(Participation).where(
-        Participation.cohort_id == cohort.id, Participation.state.in_(PRESENT), asked
+    statement = select(Participation).where(
+        Participation.cohort_id == cohort.id, Participation.state.in_(PRESENT), has_request
     )
-    return db.session.scalars(found.order_by(Participation.id)).all()
+    return db.session.scalars(statement.order_by(Participation.id)).all()
 
 
 def nothing_to_sign(cohort: Cohort) -> Sequence[Participation]:
@@ -288,25 +288,25 @@ def nothing_to_sign(cohort: Cohort) -> Sequence[Participation]:
     entered = exists().where(
         AidEntry.about_type == Participation.__tablename__, AidEntry.about_id == Participation.id
     )
-    found = select(Participation).where(
+    statement = select(Participation).where(
         Participation.cohort_id == cohort.id,
         Participation.state.in_(PRESENT),
         Participation.agreement_id.is_(None),
         ~signed,
         ~entered,
     )
-    return db.session.scalars(found).all()
+    return db.session.scalars(statement).all()
 
 
 def unsigned_places(cohort: Cohort) -> Sequence[Participation]:
     """Return the companies that came without an offer and have not signed their agreement."""
-    found = select(Participation).where(
+    statement = select(Participation).where(
         Participation.cohort_id == cohort.id,
         Participation.state.in_(PRESENT),
         Participation.agreement_id.is_not(None),
         Participation.signed_at.is_(None),
     )
-    whole = found.options(
+    whole = statement.options(
         joinedload(Participation.agreement), joinedload(Participation.organisation)
     )
     return db.session.scalars(whole.order_by(Participation.id)).all()
@@ -332,8 +332,8 @@ class Miscount:
     counted: int
 
 
-def miscounted() -> Sequence[Miscount]:
-    """Count every cohort's places afresh and return those that do not add up: none, always."""
+def miscounts() -> Sequence[Miscount]:
+    """Recount the held places of every cohort, and return mismatches. Normally empty."""
     offers = (
         select(func.count(Offer.id))
         .where(Offer.cohort_id == Cohort.id, Offer.state == OfferState.OPEN)
@@ -347,5 +347,5 @@ def miscounted() -> Sequence[Miscount]:
         .scalar_subquery()
     )
     counted = (offers + companies).label("counted")
-    found = select(Cohort.id, Cohort.held, counted).where(Cohort.held != counted)
-    return [Miscount(*row) for row in db.session.execute(found.order_by(Cohort.id))]
+    statement = select(Cohort.id, Cohort.held, counted).where(Cohort.held != counted)
+    return [Miscount(*row) for row in db.session.execute(statement.order_by(Cohort.id))]

@@ -62,7 +62,7 @@ def checklist(application: Application) -> Checklist:
         EligibilityCheck.criterion_id == Criterion.id,
         EligibilityCheck.application_id == application.id,
     )
-    found = (
+    statement = (
         select(Criterion, EligibilityCheck)
         .outerjoin(EligibilityCheck, of_application)
         .where(Criterion.call_id == application.call_id)
@@ -70,13 +70,13 @@ def checklist(application: Application) -> Checklist:
         .options(raiseload("*"))
         .execution_options(populate_existing=True)
     )
-    return Checklist([ChecklistItem(*row) for row in db.session.execute(found)])
+    return Checklist([ChecklistItem(*row) for row in db.session.execute(statement)])
 
 
 def decision(id: UUID, *, actor: Actor) -> ApplicationDecision:
     """Return a decision with its application. Raises Missing otherwise."""
-    found = ApplicationDecision.visible_to(actor).where(ApplicationDecision.id == id)
-    return present(db.session.scalar(found.options(*with_application_and_people())))
+    statement = ApplicationDecision.visible_to(actor).where(ApplicationDecision.id == id)
+    return present(db.session.scalar(statement.options(*with_application_and_people())))
 
 
 def with_application_and_people() -> Sequence[ORMOption]:
@@ -94,11 +94,11 @@ def with_application_and_people() -> Sequence[ORMOption]:
 
 def lock_pending_decision(application: Application) -> ApplicationDecision | None:
     """Return the decision that is being prepared, if one is, locked."""
-    found = select(ApplicationDecision).where(
+    statement = select(ApplicationDecision).where(
         ApplicationDecision.application_id == application.id,
         ApplicationDecision.state.in_(PENDING_DECISIONS),
     )
-    return db.session.scalar(found.with_for_update().execution_options(populate_existing=True))
+    return db.session.scalar(statement.with_for_update().execution_options(populate_existing=True))
 
 
 @dataclass(frozen=True)
@@ -124,7 +124,7 @@ class ApprovedDecisions:
 
     @property
     def fingerprint(self) -> str:
-        """A text that is another as soon as one decision is."""
+        """A short hash of the decisions and their versions."""
         versions = sorted(f"{each.id}:{each.version}" for each in self.decisions)
         return sha256(" ".join(versions).encode()).hexdigest()[:16]
 
@@ -132,8 +132,8 @@ class ApprovedDecisions:
 def approved_decisions(id: UUID, *, actor: Actor) -> ApprovedDecisions:
     """Return a call with its approved decisions that this person may publish."""
     whole = (joinedload(Call.programme), joinedload(Call.cohort), joinedload(Call.contact))
-    found = Call.visible_to(actor).where(Call.id == id)
-    call = present(db.session.scalar(found.options(*whole)))
+    statement = Call.visible_to(actor).where(Call.id == id)
+    call = present(db.session.scalar(statement.options(*whole)))
     decisions = decisions_about(call, DecisionState.APPROVED, actor=actor).limit(500)
     return ApprovedDecisions(call, db.session.scalars(decisions).all())
 
@@ -147,17 +147,17 @@ def decisions_about(
         Application.call_id == call.id,
         actor.is_outside(Application.organisation_id),
     )
-    found = ApplicationDecision.visible_to(actor).where(
+    statement = ApplicationDecision.visible_to(actor).where(
         ApplicationDecision.state == state, judged.correlate(ApplicationDecision).exists()
     )
-    whole = found.options(*with_application_and_people())
+    whole = statement.options(*with_application_and_people())
     return whole.order_by(ApplicationDecision.application_id)
 
 
 def lock_applications(ids: Sequence[UUID]) -> None:
     """Lock applications, always in order of id, and read afresh what they say."""
-    found = select(Application).where(Application.id.in_(ids)).order_by(Application.id)
-    fresh = found.with_for_update(of=Application).execution_options(populate_existing=True)
+    statement = select(Application).where(Application.id.in_(ids)).order_by(Application.id)
+    fresh = statement.with_for_update(of=Application).execution_options(populate_existing=True)
     db.session.scalars(fresh).all()
 
 
@@ -173,9 +173,9 @@ def count_pending(call: Call, *, actor: Actor) -> Mapping[DecisionState, int]:
         .where(Application.call_id == call.id, actor.is_outside(Application.organisation_id))
         .exists()
     )
-    found = (
+    statement = (
         select(ApplicationDecision.state, func.count())
         .where(ApplicationDecision.state.in_(PENDING_DECISIONS), of_this_call)
         .group_by(ApplicationDecision.state)
     )
-    return {state: number for state, number in db.session.execute(found)}
+    return {state: number for state, number in db.session.execute(statement)}

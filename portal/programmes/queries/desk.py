@@ -1,4 +1,4 @@
-"""What the desks of staff ask: which calls need whom, which offers end, how a cohort does."""
+"""Queries for the desk: calls with tasks, ending offers and running cohorts."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -38,7 +38,7 @@ from portal.programmes.queries.programmes import select_programme_team
 
 #: Beyond this many we only say that there are many.
 MANY = 99
-#: So many places in cohorts stand beside a desk, and so many cohorts beside that of who runs them.
+#: How many participations a company's desk shows, and how many cohorts a manager's.
 MOST_PLACES, MOST_COHORTS = 4, 6
 
 
@@ -60,7 +60,7 @@ def calls_with_tasks(actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
         .exists()
     )
     promised = select_promised_places().scalar_subquery()
-    found = (
+    statement = (
         Call.visible_to(actor)
         .join(Call.cohort)
         .where(Call.state.in_([CallState.PUBLISHED, CallState.DECIDED]))
@@ -78,7 +78,7 @@ def calls_with_tasks(actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
         .order_by(Call.closes_at.desc(), Call.id)
         .limit(20)
     )  # fmt: skip
-    return db.session.execute(found).all()
+    return db.session.execute(statement).all()
 
 
 def applications_in(state: ApplicationState, *, actor: Actor) -> Select[UUID]:
@@ -105,9 +105,9 @@ def pending_decisions(actor: Actor) -> Select[UUID]:
     )
 
 
-def count(found: Select[UUID]) -> ScalarSelect[int]:
-    """Count what is found for a call, up to many."""
-    return select_count(found.correlate(Call), up_to=MANY + 1).scalar_subquery()
+def count(statement: Select[UUID]) -> ScalarSelect[int]:
+    """Return a subquery that counts the rows for a call, up to `MANY` + 1."""
+    return select_count(statement.correlate(Call), up_to=MANY + 1).scalar_subquery()
 
 
 def select_ending_offers(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]] | None:
@@ -186,13 +186,13 @@ def running_cohorts(
 
     Behind each stands when its milestones were achieved, from a moment on.
     """
-    found = select_running_cohorts(actor).subquery()
+    running = select_running_cohorts(actor).subquery()
     achieved = and_(Milestone.participation_id == Participation.id, Milestone.assessed_at >= since)
     with_milestones = (
-        select(found, Milestone.assessed_at)
-        .outerjoin(Participation, Participation.cohort_id == found.c.id)
+        select(running, Milestone.assessed_at)
+        .outerjoin(Participation, Participation.cohort_id == running.c.id)
         .outerjoin(Milestone, achieved)
-        .order_by(found.c.is_of_others, found.c.starts_on.desc(), found.c.id)
+        .order_by(running.c.is_of_others, running.c.starts_on.desc(), running.c.id)
         .limit(2000 * MOST_COHORTS)
     )
     by_cohort: dict[UUID, list[Row[*tuple[Any, ...]]]] = defaultdict(list)
@@ -229,11 +229,12 @@ def own_participations(actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
 
     `to_settle` says that one has not begun, and that its programme asks for something first.
     """
-    asked = exists().where(StartRequirement.programme_id == Cohort.programme_id)
+    is_new = Participation.state == ParticipationState.ONBOARDING
+    has_requirements = exists().where(StartRequirement.programme_id == Cohort.programme_id)
     milestones = select(func.count()).where(Milestone.participation_id == Participation.id)
     total = milestones.where(Milestone.state != MilestoneState.DROPPED)
     done = milestones.where(Milestone.state == MilestoneState.ACHIEVED)
-    found = (
+    statement = (
         Participation.visible_to(actor)
         .where(Participation.organisation_id.in_(actor.organisation_ids))
         .join(Participation.cohort)
@@ -245,9 +246,9 @@ def own_participations(actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
             total.correlate(Participation).scalar_subquery().label("total"),
             done.correlate(Participation).scalar_subquery().label("done"),
             Organisation.display_name,
-            ((Participation.state == ParticipationState.ONBOARDING) & asked).label("to_settle"),
+            (is_new & has_requirements).label("to_settle"),
         )
         .order_by(Participation.organisation_id != actor.acting_id, Cohort.starts_on.desc())
         .limit(MOST_PLACES)
     )  # fmt: skip
-    return db.session.execute(found).all()
+    return db.session.execute(statement).all()

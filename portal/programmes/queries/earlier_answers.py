@@ -16,7 +16,7 @@ MOST = 10
 
 def sent_answers(application: Application) -> Sequence[SentAnswers]:
     """Return what the applicant sent to other calls, the newest first."""
-    found = (
+    statement = (
         select(ApplicationRevision, Call.programme_id)
         .join(Application, Application.id == ApplicationRevision.application_id)
         .join(Application.call)
@@ -24,7 +24,7 @@ def sent_answers(application: Application) -> Sequence[SentAnswers]:
         .where(Application.id != application.id)
         .order_by(ApplicationRevision.submitted_at.desc(), ApplicationRevision.id.desc())
     )
-    rows = db.session.execute(found.limit(MOST)).all()
+    rows = db.session.execute(statement.limit(MOST)).all()
     questions = defaultdict[UUID, list[Question]](list)
     versions = {revision.form_version_id for revision, _programme_id in rows}
     for each in db.session.scalars(select(Question).where(Question.form_version_id.in_(versions))):

@@ -24,11 +24,11 @@ from portal.programmes.rules.calls import not_open
 
 def closes_at(call: Call, organisation_ids: Collection[UUID]) -> datetime:
     """Return until when one of these organisations can answer a call."""
-    found = select(DeadlineExtension.until).where(
+    statement = select(DeadlineExtension.until).where(
         DeadlineExtension.call_id == call.id,
         DeadlineExtension.organisation_id.in_(organisation_ids),
     )
-    extended: list[datetime] = list(db.session.scalars(found))
+    extended: list[datetime] = list(db.session.scalars(statement))
     return max([call.closes_at, *extended])
 
 
@@ -43,24 +43,24 @@ def select_extensions(call: Call) -> Select[DeadlineExtension]:
 def extensions_of(call: Call) -> Sequence[DeadlineExtension]:
     """Return who has more time than others to answer a call, the longest first."""
     name = joinedload(DeadlineExtension.organisation).load_only(Organisation.display_name)
-    found = select_extensions(call).options(name)
-    newest = found.order_by(DeadlineExtension.until.desc(), DeadlineExtension.id)
+    statement = select_extensions(call).options(name)
+    newest = statement.order_by(DeadlineExtension.until.desc(), DeadlineExtension.id)
     return db.session.scalars(newest.limit(200)).all()
 
 
 def extension(id: UUID, *, actor: Actor) -> DeadlineExtension:
     """Return one extension for a call that this person may see. Raises Missing otherwise."""
     seen = Call.visible_to(actor).with_only_columns(Call.id)
-    found = select(DeadlineExtension).where(
+    statement = select(DeadlineExtension).where(
         DeadlineExtension.id == id, DeadlineExtension.call_id.in_(seen)
     )
     around = joinedload(DeadlineExtension.call), joinedload(DeadlineExtension.organisation)
-    return present(db.session.scalar(found.options(*around)))
+    return present(db.session.scalar(statement.options(*around)))
 
 
 def sent_since(call: Call) -> Collection[UUID]:
     """Return which organisations sent something after they were given more time for a call."""
-    found = (
+    statement = (
         select(DeadlineExtension.organisation_id)
         .join(
             Application,
@@ -73,15 +73,15 @@ def sent_since(call: Call) -> Collection[UUID]:
         .where(DeadlineExtension.call_id == call.id)
         .where(ApplicationRevision.submitted_at >= DeadlineExtension.created_at)
     )
-    return db.session.scalars(found.distinct()).all()
+    return db.session.scalars(statement.distinct()).all()
 
 
 def last_extension(call: Call, *, now: datetime) -> datetime | None:
     """Return until when the last organisation can still answer a call, if one has more time."""
-    found = select(DeadlineExtension.until).where(
+    statement = select(DeadlineExtension.until).where(
         DeadlineExtension.call_id == call.id, DeadlineExtension.until > now
     )
-    return db.session.scalar(found.order_by(DeadlineExtension.until.desc()).limit(1))
+    return db.session.scalar(statement.order_by(DeadlineExtension.until.desc()).limit(1))
 
 
 def not_open_to_anybody(call: Call, *, now: datetime) -> Sentence | None:
@@ -94,26 +94,26 @@ def not_open_to_anybody(call: Call, *, now: datetime) -> Sentence | None:
 
 def lock_extension(call: Call, organisation_id: UUID) -> DeadlineExtension | None:
     """Return the extension that an organisation has already, locked."""
-    found = select(DeadlineExtension).where(
+    statement = select(DeadlineExtension).where(
         DeadlineExtension.call_id == call.id, DeadlineExtension.organisation_id == organisation_id
     )
-    return db.session.scalar(found.with_for_update().execution_options(populate_existing=True))
+    return db.session.scalar(statement.with_for_update().execution_options(populate_existing=True))
 
 
 def lapsed_application(call: Call, organisation_id: UUID) -> Application | None:
     """Return the draft that an organisation did not send in time, if it has one."""
-    found = select(Application).where(
+    statement = select(Application).where(
         Application.call_id == call.id,
         Application.organisation_id == organisation_id,
         Application.state == ApplicationState.LAPSED,
     )
-    return db.session.scalar(found.order_by(Application.id.desc()).limit(1))
+    return db.session.scalar(statement.order_by(Application.id.desc()).limit(1))
 
 
 def earlier_application(call: Call, organisation_id: UUID) -> Application | None:
     """Return the last application of an organisation to a call, whatever became of it."""
-    found = select(Application).where(
+    statement = select(Application).where(
         Application.call_id == call.id, Application.organisation_id == organisation_id
     )
     only = load_only(Application.id, Application.reference)
-    return db.session.scalar(found.options(only).order_by(Application.id.desc()).limit(1))
+    return db.session.scalar(statement.options(only).order_by(Application.id.desc()).limit(1))

@@ -27,19 +27,19 @@ from portal.programmes.rules.funder_reports import ReportSection, Shares, disclo
 
 def any_report(id: UUID) -> FunderReport:
     """Return a report to the worker, locked. Raises Missing when there is none."""
-    found = select(FunderReport).where(FunderReport.id == id).with_for_update()
-    return present(db.session.scalar(found))
+    statement = select(FunderReport).where(FunderReport.id == id).with_for_update()
+    return present(db.session.scalar(statement))
 
 
 def report(id: UUID, *, actor: Actor) -> FunderReport:
     """Return a report with its programme. Raises Missing otherwise."""
-    found = FunderReport.visible_to(actor).where(FunderReport.id == id)
-    return present(db.session.scalar(found.options(joinedload(FunderReport.programme))))
+    statement = FunderReport.visible_to(actor).where(FunderReport.id == id)
+    return present(db.session.scalar(statement.options(joinedload(FunderReport.programme))))
 
 
 def reports(programme: Programme, *, actor: Actor) -> Sequence[FunderReport]:
     """Return the reports on a programme without their content, the latest time first."""
-    found = FunderReport.visible_to(actor).where(FunderReport.programme_id == programme.id)
+    statement = FunderReport.visible_to(actor).where(FunderReport.programme_id == programme.id)
     short = load_only(
         FunderReport.from_on,
         FunderReport.to_on,
@@ -47,35 +47,35 @@ def reports(programme: Programme, *, actor: Actor) -> Sequence[FunderReport]:
         FunderReport.made_at,
         FunderReport.handed_over_at,
     )
-    latest = found.order_by(FunderReport.to_on.desc(), FunderReport.id.desc())
+    latest = statement.order_by(FunderReport.to_on.desc(), FunderReport.id.desc())
     return db.session.scalars(latest.options(short).limit(100)).all()
 
 
 def last_handed_over(report: FunderReport) -> FunderReport | None:
     """Return the report that was handed over last before this one, if any was."""
-    found = select(FunderReport).where(
+    statement = select(FunderReport).where(
         FunderReport.programme_id == report.programme_id,
         FunderReport.state == ReportState.HANDED_OVER,
         FunderReport.id != report.id,
     )
-    return db.session.scalar(found.order_by(FunderReport.handed_over_at.desc()).limit(1))
+    return db.session.scalar(statement.order_by(FunderReport.handed_over_at.desc()).limit(1))
 
 
 def disclosed_before(report: FunderReport) -> Mapping[str, Sequence[Shares]]:
     """Return what funders had read of each number before this report, in all others."""
-    found = select(FunderReport.content).where(
+    statement = select(FunderReport.content).where(
         FunderReport.state == ReportState.HANDED_OVER, FunderReport.id != report.id
     )
     if report.handed_over_at:
-        found = found.where(FunderReport.handed_over_at < report.handed_over_at)
-    told: dict[str, list[Shares]] = defaultdict(list)
-    for content in db.session.scalars(found.order_by(FunderReport.handed_over_at)):
+        statement = statement.where(FunderReport.handed_over_at < report.handed_over_at)
+    disclosed: dict[str, list[Shares]] = defaultdict(list)
+    for content in db.session.scalars(statement.order_by(FunderReport.handed_over_at)):
         for section in map(ReportSection.of, content["sections"]):
-            keys = disclosed_keys(section.numbers, told)
+            keys = disclosed_keys(section.numbers, disclosed)
             for number in section.numbers:
                 if number.who and number.key in keys:
-                    told[number.key].append(number.who)
-    return told
+                    disclosed[number.key].append(number.who)
+    return disclosed
 
 
 def closed_records(*, actor: Actor) -> Collection[str]:
@@ -95,7 +95,7 @@ def budget(programme: Programme) -> Sequence[Row[*tuple[Any, ...]]]:
         .where(Expense.line_id == BudgetLine.id)
         .scalar_subquery()
     )
-    found = (
+    statement = (
         select(
             BudgetLine.id, BudgetLine.year, BudgetLine.title, BudgetLine.amount,
             spent.label("spent"),
@@ -104,26 +104,28 @@ def budget(programme: Programme) -> Sequence[Row[*tuple[Any, ...]]]:
         .order_by(BudgetLine.year.desc(), BudgetLine.title, BudgetLine.id)
         .limit(200)
     )  # fmt: skip
-    return db.session.execute(found).all()
+    return db.session.execute(statement).all()
 
 
 def budget_line(id: UUID, *, actor: Actor) -> BudgetLine:
     """Return a line of a budget with its programme. Raises Missing otherwise."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return present(None)
-    found = select(BudgetLine).where(BudgetLine.id == id)
-    return present(db.session.scalar(found.options(joinedload(BudgetLine.programme))))
+    statement = select(BudgetLine).where(BudgetLine.id == id)
+    return present(db.session.scalar(statement.options(joinedload(BudgetLine.programme))))
 
 
 def is_paid(line: BudgetLine, text: str, spent_on: date, *, amount: int) -> bool:
-    """Tell whether just that was entered on a line."""
-    found = select(Expense.id).filter_by(
+    """Tell whether an identical expense is already entered on a line."""
+    statement = select(Expense.id).filter_by(
         line_id=line.id, text=text, spent_on=spent_on, amount=amount
     )
-    return db.session.scalar(found.limit(1)) is not None
+    return db.session.scalar(statement.limit(1)) is not None
 
 
 def expenses(line: BudgetLine) -> Sequence[Expense]:
     """Return what was paid from a line, the latest first."""
-    found = select(Expense).where(Expense.line_id == line.id)
-    return db.session.scalars(found.order_by(Expense.spent_on.desc(), Expense.id).limit(500)).all()
+    statement = select(Expense).where(Expense.line_id == line.id)
+    return db.session.scalars(
+        statement.order_by(Expense.spent_on.desc(), Expense.id).limit(500)
+    ).all()

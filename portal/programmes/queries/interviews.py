@@ -1,4 +1,4 @@
-"""What is looked up of the times for talks."""
+"""Queries for interview times."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -17,39 +17,41 @@ MOST = 500
 
 def times(stage: CallStage, *, actor: Actor) -> Sequence[InterviewTime]:
     """Return the times of a stage in order, with who has taken them."""
-    found = InterviewTime.visible_to(actor).where(InterviewTime.stage_id == stage.id)
-    whole = found.options(joinedload(InterviewTime.application))
+    statement = InterviewTime.visible_to(actor).where(InterviewTime.stage_id == stage.id)
+    whole = statement.options(joinedload(InterviewTime.application))
     return db.session.scalars(whole.order_by(InterviewTime.starts_at).limit(MOST)).all()
 
 
 def time(id: UUID, *, actor: Actor) -> InterviewTime:
     """Return one time with its stage. Raises Missing otherwise."""
-    found = InterviewTime.visible_to(actor).where(InterviewTime.id == id)
+    statement = InterviewTime.visible_to(actor).where(InterviewTime.id == id)
     stage = joinedload(InterviewTime.stage).joinedload(CallStage.call).joinedload(Call.contact)
-    return present(db.session.scalar(found.options(stage)))
+    return present(db.session.scalar(statement.options(stage)))
 
 
 def free_times(application: Application, *, now: datetime) -> Sequence[InterviewTime]:
     """Return the times that an applicant can still take."""
-    found = select(InterviewTime).where(
+    statement = select(InterviewTime).where(
         InterviewTime.stage_id == application.stage_id,
         InterviewTime.application_id.is_(None),
         InterviewTime.starts_at > now,
     )
-    return db.session.scalars(found.order_by(InterviewTime.starts_at).limit(MOST)).all()
+    return db.session.scalars(statement.order_by(InterviewTime.starts_at).limit(MOST)).all()
 
 
 def taken_time(application: Application) -> InterviewTime | None:
     """Return the time that an applicant took in the stage that it has reached."""
-    found = select(InterviewTime).where(
+    statement = select(InterviewTime).where(
         InterviewTime.application_id == application.id,
         InterviewTime.stage_id == application.stage_id,
     )
-    return db.session.scalar(found)
+    return db.session.scalar(statement)
 
 
 def lock_time(id: UUID, *, stage_id: UUID | None) -> InterviewTime:
     """Return a time of a stage, locked and read afresh. Raises Missing otherwise."""
-    found = select(InterviewTime).where(InterviewTime.id == id, InterviewTime.stage_id == stage_id)
-    fresh = found.with_for_update().execution_options(populate_existing=True)
+    statement = select(InterviewTime).where(
+        InterviewTime.id == id, InterviewTime.stage_id == stage_id
+    )
+    fresh = statement.with_for_update().execution_options(populate_existing=True)
     return present(db.session.scalar(fresh))

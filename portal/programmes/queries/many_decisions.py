@@ -31,14 +31,14 @@ from portal.programmes.queries.results import in_stage
 MOST = 200
 
 
-def undecided(
+def undecided_applications(
     stage: CallStage, *, among: Collection[UUID] | None = None, actor: Actor
 ) -> Sequence[Row[*tuple[Any, ...]]]:
     """Return the applications in a stage for which nothing is prepared, the best first.
 
     `among` leaves only some. One more than `MOST` says that there are others.
     """
-    found = (
+    statement = (
         in_stage(stage, actor=actor)
         .outerjoin(ApplicationDecision, is_pending_decision(actor))
         .where(Application.stage_id == stage.id, ApplicationDecision.id.is_(None))
@@ -46,32 +46,34 @@ def undecided(
         .with_only_columns(Application.id, Application.applicant_name, StageResult.score)
         .order_by(StageResult.score.is_(None), StageResult.score.desc(), Application.id)
     )
-    some = found.limit(MOST + 1) if among is None else found.where(Application.id.in_(among))
+    some = (
+        statement.limit(MOST + 1) if among is None else statement.where(Application.id.in_(among))
+    )
     return db.session.execute(some).all()
 
 
 def applications(ids: Collection[UUID], *, actor: Actor) -> Sequence[Application]:
     """Return applications that somebody may see, in order of id, with what letters tell."""
-    found = Application.visible_to(actor).where(Application.id.in_(ids))
-    whole = found.options(joinedload(Application.call), joinedload(Application.stage))
+    statement = Application.visible_to(actor).where(Application.id.in_(ids))
+    whole = statement.options(joinedload(Application.call), joinedload(Application.stage))
     return db.session.scalars(whole.order_by(Application.id)).all()
 
 
 def feedback_of(stage: CallStage, ids: Collection[UUID]) -> Mapping[UUID, str]:
     """Return what the reviewers of a stage wrote for applicants."""
-    found = select(Review.application_id, Review.feedback).where(
+    statement = select(Review.application_id, Review.feedback).where(
         Review.stage_id == stage.id, Review.state == ReviewState.SUBMITTED, Review.feedback != ""
     )
-    written: dict[UUID, list[str]] = defaultdict(list)
-    among = found.where(Review.application_id.in_(ids)).order_by(Review.id)
+    by_application: dict[UUID, list[str]] = defaultdict(list)
+    among = statement.where(Review.application_id.in_(ids)).order_by(Review.id)
     for application_id, feedback in db.session.execute(among):
-        written[application_id].append(feedback.strip())
-    return {id: "\n\n".join(texts) for id, texts in written.items()}
+        by_application[application_id].append(feedback.strip())
+    return {id: "\n\n".join(texts) for id, texts in by_application.items()}
 
 
 @dataclass(frozen=True, kw_only=True)
 class DraftedDecisions:
-    """A call with the decisions that wait for somebody's second word, and how each one stands.
+    """A call with the decisions that await approval, and their applications' scores.
 
     `own` are those that the reader prepared, which somebody else has to approve.
     """
@@ -86,10 +88,10 @@ def drafted_decisions(id: UUID, *, actor: Actor) -> DraftedDecisions:
     """Return a call with what others prepared and this person may approve."""
     whole = (joinedload(Call.programme), joinedload(Call.cohort), joinedload(Call.contact))
     call = present(db.session.scalar(Call.visible_to(actor).where(Call.id == id).options(*whole)))
-    found = decisions_about(call, DecisionState.DRAFT, actor=actor)
-    by_others = found.where(ApplicationDecision.prepared_by_id != actor.id)
+    statement = decisions_about(call, DecisionState.DRAFT, actor=actor)
+    by_others = statement.where(ApplicationDecision.prepared_by_id != actor.id)
     decisions = db.session.scalars(by_others.limit(MOST)).all()
-    own = found.where(ApplicationDecision.prepared_by_id == actor.id).with_only_columns(
+    own = statement.where(ApplicationDecision.prepared_by_id == actor.id).with_only_columns(
         func.count(), maintain_column_froms=True
     )
     return DraftedDecisions(
@@ -102,10 +104,10 @@ def drafted_decisions(id: UUID, *, actor: Actor) -> DraftedDecisions:
 
 def scores_of(decisions: Sequence[ApplicationDecision]) -> Mapping[UUID, float]:
     """Return how the applications stand in the stage that they have reached."""
-    found = (
+    statement = (
         select(StageResult.application_id, StageResult.score)
         .join(StageResult.application)
         .where(StageResult.stage_id == Application.stage_id, StageResult.score.is_not(None))
         .where(StageResult.application_id.in_([each.application_id for each in decisions]))
     )
-    return {id: score for id, score in db.session.execute(found) if score is not None}
+    return {id: score for id, score in db.session.execute(statement) if score is not None}

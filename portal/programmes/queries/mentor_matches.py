@@ -14,9 +14,9 @@ def candidates(participation: Participation, *, now: datetime) -> Sequence[Candi
     organisation, busy = participation.organisation, loads(now=now)
     trades, first = {tag.id for tag in organisation.tags}, today(now=now)
     last = participation.cohort.ends_on
-    found = []
+    matches = []
     for mentor in mentors_for(participation, now=now):
         free = mentor.hours_a_month - busy[mentor.id].agreed
         hours = 0 if mentor.is_away(first) else hours_that_fit(free, first=first, last=last)
-        found.append(candidate(mentor, trades, organisation.sought, hours=hours))
-    return found
+        matches.append(candidate(mentor, trades, organisation.sought, hours=hours))
+    return matches

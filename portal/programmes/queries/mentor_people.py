@@ -25,8 +25,8 @@ def people_of_company(session: MentorSession, *, now: datetime) -> Sequence[Pers
     if participation is None:
         return []
     looks_after = or_(Person.id == participation.responsible_id, Person.id == session.booked_by_id)
-    found = people_to_notify(participation.organisation_id, looks_after, now=now)
-    return found or company_to_notify(participation, now=now)
+    people = people_to_notify(participation.organisation_id, looks_after, now=now)
+    return people or company_to_notify(participation, now=now)
 
 
 def people_of_session(session: MentorSession, *, now: datetime) -> Sequence[Person]:

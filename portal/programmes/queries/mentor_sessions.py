@@ -1,4 +1,4 @@
-"""What is looked up of hours with mentors: one, a mentor's week, what is free, what is taken."""
+"""Queries for mentor sessions."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -29,10 +29,10 @@ from portal.programmes.rules.cohorts import PRESENT
 
 #: So many fit on a page; nobody has more in a few weeks.
 MOST = 200
-#: The longest time that there is: what begins earlier is over.
+#: No session is longer; this bounds the search for overlaps.
 LONGEST = timedelta(days=1)
 #: How far ahead a desk looks, and how long desks and calendars keep what is over.
-COMING, KEPT = timedelta(days=14), timedelta(days=60)
+COMING, LOOK_BACK = timedelta(days=14), timedelta(days=60)
 TAKES_TIME = MentorSession.state != SessionState.CANCELLED
 #: Both the sessions that were held and those that were not: somebody has said so.
 REPORTED = (SessionState.HELD, SessionState.MISSED)
@@ -57,8 +57,8 @@ def with_both_sides() -> Sequence[ORMOption]:
 
 def session(id: UUID, *, actor: Actor) -> MentorSession:
     """Return an hour with a mentor. Raises Missing otherwise."""
-    found = MentorSession.visible_to(actor).where(MentorSession.id == id)
-    return present(db.session.scalar(found.options(*with_both_sides())))
+    statement = MentorSession.visible_to(actor).where(MentorSession.id == id)
+    return present(db.session.scalar(statement.options(*with_both_sides())))
 
 
 def session_to_book(id: UUID, *, actor: Actor) -> MentorSession:
@@ -73,15 +73,15 @@ def session_to_book(id: UUID, *, actor: Actor) -> MentorSession:
         MentorSession.mentor_id.in_(mentors),
         MentorSession.starts_at > request_time(),
     )
-    found = select(MentorSession).where(
+    statement = select(MentorSession).where(
         MentorSession.id == id, or_(MentorSession.id.in_(visible), taken)
     )
-    return present(db.session.scalar(found.options(*with_both_sides())))
+    return present(db.session.scalar(statement.options(*with_both_sides())))
 
 
 @dataclass(frozen=True)
-class Said:
-    """An hour with a mentor, and what somebody says became of it."""
+class SessionOutcome:
+    """A mentor session with the outcome that the URL names."""
 
     session: MentorSession
     outcome: str
@@ -92,15 +92,15 @@ class Said:
         return self.session.participation
 
 
-def session_with_outcome(id: UUID, outcome: str, *, actor: Actor) -> Said:
-    """Return an hour with what its address says became of it. Raises Missing otherwise."""
-    return Said(session(id, actor=actor), outcome)
+def session_with_outcome(id: UUID, outcome: str, *, actor: Actor) -> SessionOutcome:
+    """Return a session with the outcome that the URL names. Raises Missing otherwise."""
+    return SessionOutcome(session(id, actor=actor), outcome)
 
 
 def sessions_of(*conditions: ColumnElement[bool]) -> Select[MentorSession]:
     """Select sessions with both sides, in order of time."""
-    found = select(MentorSession).where(*conditions).options(*with_both_sides())
-    return found.order_by(MentorSession.starts_at, MentorSession.id).limit(MOST)
+    statement = select(MentorSession).where(*conditions).options(*with_both_sides())
+    return statement.order_by(MentorSession.starts_at, MentorSession.id).limit(MOST)
 
 
 def coming_sessions(
@@ -108,52 +108,52 @@ def coming_sessions(
 ) -> Sequence[MentorSession]:
     """Return what a mentor has booked and open, from what goes on now: the free ones as well."""
     open_states = (SessionState.FREE, SessionState.BOOKED)
-    found = sessions_of(
+    statement = sessions_of(
         MentorSession.mentor_id == mentor.id,
         MentorSession.state.in_(open_states),
         MentorSession.starts_at > now,
     )
-    return db.session.scalars(found.limit(most)).all()
+    return db.session.scalars(statement.limit(most)).all()
 
 
 def booked_sessions(participation: Participation, *, now: datetime) -> Sequence[MentorSession]:
     """Return what a company has booked and is still to come."""
-    found = sessions_of(
+    statement = sessions_of(
         MentorSession.participation_id == participation.id,
         MentorSession.state == SessionState.BOOKED,
         MentorSession.starts_at > now,
     )
-    return db.session.scalars(found).all()
+    return db.session.scalars(statement).all()
 
 
 def sessions_to_report(mentor: Mentor, *, now: datetime) -> Sequence[MentorSession]:
     """Return the times of which a mentor has not said what became of them, the oldest first."""
-    found = sessions_of(
+    statement = sessions_of(
         MentorSession.mentor_id == mentor.id,
         MentorSession.starts_at <= now,
         MentorSession.state.in_((SessionState.BOOKED, *REPORTED)),
         MentorSession.mentor_confirmed_at.is_(None),
         MentorSession.mentor_said.is_(None),
     )
-    return db.session.scalars(found).all()
+    return db.session.scalars(statement).all()
 
 
-def free_and_unsettled(
+def free_and_unconfirmed(
     mentor: Mentor, *, now: datetime
 ) -> tuple[Sequence[MentorSession], Sequence[MentorSession]]:
     """Return the times that companies can book, and those that not both sides have confirmed."""
-    unsaid = or_(
+    unconfirmed = or_(
         MentorSession.mentor_confirmed_at.is_(None), MentorSession.company_confirmed_at.is_(None)
     )
-    over = MentorSession.starts_at.between(now - KEPT, now) & unsaid
-    found = select(MentorSession).where(
+    over = MentorSession.starts_at.between(now - LOOK_BACK, now) & unconfirmed
+    statement = select(MentorSession).where(
         MentorSession.mentor_id == mentor.id,
         or_(
             (MentorSession.state == SessionState.FREE) & (MentorSession.starts_at > now),
             MentorSession.state.in_((SessionState.BOOKED, *REPORTED)) & over,
         ),
     )
-    whole = found.options(*with_both_sides()).order_by(MentorSession.starts_at)
+    whole = statement.options(*with_both_sides()).order_by(MentorSession.starts_at)
     rows = db.session.scalars(whole.limit(MOST)).all()
     free = [row for row in rows if row.state is SessionState.FREE]
     return free, [row for row in rows if row.state is not SessionState.FREE]
@@ -161,7 +161,7 @@ def free_and_unsettled(
 
 def last_agreed(mentor: Mentor, *, now: datetime) -> Mapping[UUID | None, str]:
     """Return what a mentor agreed on last with each company."""
-    found = (
+    statement = (
         select(MentorSession.participation_id, MentorSession.agreed)
         .where(MentorSession.mentor_id == mentor.id, MentorSession.state == SessionState.HELD)
         .where(MentorSession.agreed != "", MentorSession.starts_at <= now)
@@ -169,45 +169,45 @@ def last_agreed(mentor: Mentor, *, now: datetime) -> Mapping[UUID | None, str]:
         .limit(MOST)
     )
     agreed: dict[UUID | None, str] = {}
-    for participation_id, text in db.session.execute(found):
+    for participation_id, text in db.session.execute(statement):
         agreed.setdefault(participation_id, text)
     return agreed
 
 
 def free_sessions(mentor: Mentor, *, now: datetime) -> Sequence[MentorSession]:
     """Return the times that companies can book with a mentor."""
-    found = select(MentorSession).where(
+    statement = select(MentorSession).where(
         MentorSession.mentor_id == mentor.id,
         MentorSession.state == SessionState.FREE,
         MentorSession.starts_at > now,
     )
-    return db.session.scalars(found.order_by(MentorSession.starts_at).limit(MOST)).all()
+    return db.session.scalars(statement.order_by(MentorSession.starts_at).limit(MOST)).all()
 
 
 def next_free(*, now: datetime) -> Mapping[UUID, datetime]:
     """Return when each mentor can be booked next."""
-    found = (
+    statement = (
         select(MentorSession.mentor_id, func.min(MentorSession.starts_at))
         .where(MentorSession.state == SessionState.FREE, MentorSession.starts_at > now)
         .group_by(MentorSession.mentor_id)
     )
-    return {mentor_id: starts_at for mentor_id, starts_at in db.session.execute(found)}
+    return {mentor_id: starts_at for mentor_id, starts_at in db.session.execute(statement)}
 
 
 def sessions_together(mentoring: Mentoring) -> Sequence[MentorSession]:
     """Return the times of a mentor with a company, the newest first."""
-    found = select(MentorSession).where(
+    statement = select(MentorSession).where(
         MentorSession.mentor_id == mentoring.mentor_id,
         MentorSession.participation_id == mentoring.participation_id,
     )
-    return db.session.scalars(found.order_by(MentorSession.starts_at.desc()).limit(MOST)).all()
+    return db.session.scalars(statement.order_by(MentorSession.starts_at.desc()).limit(MOST)).all()
 
 
 def taken_by_mentor(
     mentor: Mentor, first: datetime, last: datetime, *, but: MentorSession | None = None
 ) -> Sequence[MentorSession]:
     """Return the times of a mentor that lie between two moments, the free ones as well."""
-    return taken(MentorSession.mentor_id == mentor.id, first, last, but=but)
+    return sessions_between(MentorSession.mentor_id == mentor.id, first, last, but=but)
 
 
 def taken_by_company(
@@ -215,30 +215,30 @@ def taken_by_company(
 ) -> Sequence[MentorSession]:
     """Return the times that a company has booked between two moments, with whichever mentor."""
     theirs = select(Participation.id).where(Participation.organisation_id == organisation_id)
-    return taken(MentorSession.participation_id.in_(theirs), first, last, but=but)
+    return sessions_between(MentorSession.participation_id.in_(theirs), first, last, but=but)
 
 
-def taken(
+def sessions_between(
     whose: ColumnElement[bool], first: datetime, last: datetime, *, but: MentorSession | None
 ) -> Sequence[MentorSession]:
     """Return somebody's times that may lie between two moments."""
-    found = select(MentorSession).where(
+    statement = select(MentorSession).where(
         whose, TAKES_TIME, MentorSession.starts_at > first - LONGEST, MentorSession.starts_at < last
     )
-    rows = db.session.scalars(found).all()
+    rows = db.session.scalars(statement).all()
     return [row for row in rows if but is None or row.id != but.id]
 
 
 def own_participations(actor: Actor) -> Sequence[Participation]:
     """Return where somebody's companies take part now, that for which they act first."""
-    found = (
+    statement = (
         select(Participation)
         .where(Participation.organisation_id.in_(actor.organisation_ids))
         .where(Participation.state.in_(PRESENT))
         .options(joinedload(Participation.organisation), joinedload(Participation.cohort))
         .order_by(Participation.organisation_id != actor.acting_id, Participation.joined_on.desc())
     )
-    return db.session.scalars(found.limit(20)).all()
+    return db.session.scalars(statement.limit(20)).all()
 
 
 def select_sessions_on_desk(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]]:
@@ -250,15 +250,15 @@ def select_sessions_on_desk(actor: Actor, *, now: datetime) -> Select[*tuple[Any
         MentorSession.starts_at > now,
         MentorSession.starts_at < now + COMING,
     )
-    unsaid = or_(
+    unconfirmed = or_(
         is_mentor & MentorSession.mentor_confirmed_at.is_(None),
         is_company & MentorSession.company_confirmed_at.is_(None),
     )
     over = and_(
         MentorSession.state.in_((SessionState.BOOKED, *REPORTED)),
         MentorSession.starts_at <= now,
-        MentorSession.starts_at > now - KEPT,
-        unsaid,
+        MentorSession.starts_at > now - LOOK_BACK,
+        unconfirmed,
         ~DISPUTED,
     )
     return (
@@ -288,13 +288,13 @@ def sessions_in_calendar(person_id: UUID, *, now: datetime) -> Sequence[MentorSe
     looks_after = or_(
         MentorSession.booked_by_id == person_id, Participation.responsible_id == person_id
     )
-    found = (
+    statement = (
         select(MentorSession)
         .join(MentorSession.mentor)
         .join(MentorSession.participation)
         .where(
             MentorSession.state.in_((SessionState.BOOKED, SessionState.CANCELLED, *REPORTED)),
-            MentorSession.starts_at > now - KEPT,
+            MentorSession.starts_at > now - LOOK_BACK,
             or_(
                 Mentor.person_id == person_id,
                 looks_after & Participation.organisation_id.in_(belongs),
@@ -304,4 +304,4 @@ def sessions_in_calendar(person_id: UUID, *, now: datetime) -> Sequence[MentorSe
         .order_by(MentorSession.starts_at, MentorSession.id)
         .limit(MOST)
     )
-    return db.session.scalars(found).all()
+    return db.session.scalars(statement).all()

@@ -41,14 +41,14 @@ def with_both_sides() -> Sequence[ORMOption]:
 
 def mentoring(id: UUID, *, actor: Actor) -> Mentoring:
     """Return a mentor with a company. Raises Missing otherwise."""
-    found = Mentoring.visible_to(actor).where(Mentoring.id == id)
-    return present(db.session.scalar(found.options(*with_both_sides())))
+    statement = Mentoring.visible_to(actor).where(Mentoring.id == id)
+    return present(db.session.scalar(statement.options(*with_both_sides())))
 
 
 def mentorings_of_company(participation: Participation, *, actor: Actor) -> Sequence[Mentoring]:
     """Return the mentors of a company, the present ones first."""
-    found = Mentoring.visible_to(actor).where(Mentoring.participation_id == participation.id)
-    whole = found.options(joinedload(Mentoring.mentor).joinedload(Mentor.person))
+    statement = Mentoring.visible_to(actor).where(Mentoring.participation_id == participation.id)
+    whole = statement.options(joinedload(Mentoring.mentor).joinedload(Mentor.person))
     order = whole.order_by(Mentoring.ended_on.is_not(None), Mentoring.began_on.desc(), Mentoring.id)
     return db.session.scalars(order.limit(MOST)).all()
 
@@ -58,8 +58,8 @@ def mentorings_of_mentor(mentor: Mentor) -> Sequence[Mentoring]:
 
     Only the mentor and the programme team read this: companies learn nothing of one another.
     """
-    found = open_mentorings(Mentoring.mentor_id == mentor.id, Participation.left_on.is_(None))
-    return sorted(found, key=lambda each: (each.began_on, each.id))
+    mentorings = open_mentorings(Mentoring.mentor_id == mentor.id, Participation.left_on.is_(None))
+    return sorted(mentorings, key=lambda each: (each.began_on, each.id))
 
 
 def own_mentorings(actor: Actor) -> Sequence[Mentoring]:
@@ -69,24 +69,24 @@ def own_mentorings(actor: Actor) -> Sequence[Mentoring]:
 
 
 def open_mentorings(*conditions: ColumnElement[bool]) -> Sequence[Mentoring]:
-    """Return what goes on between mentors and companies, to the deed that ends it."""
-    found = select(Mentoring).join(Mentoring.participation).where(Mentoring.ended_on.is_(None))
-    whole = found.where(*conditions).options(*with_both_sides())
+    """Return the mentorings that have not ended, without a permission check."""
+    statement = select(Mentoring).join(Mentoring.participation).where(Mentoring.ended_on.is_(None))
+    whole = statement.where(*conditions).options(*with_both_sides())
     return db.session.scalars(whole.order_by(Mentoring.id)).all()
 
 
 @dataclass(frozen=True, kw_only=True)
-class Spent:
+class MinutesSpent:
     """The minutes that were held: those that both sides confirmed, and those that one did."""
 
     used: int = 0
     unconfirmed: int = 0
 
 
-def minutes_spent(mentorings: Sequence[Mentoring]) -> Mapping[UUID, Spent]:
+def minutes_spent(mentorings: Sequence[Mentoring]) -> Mapping[UUID, MinutesSpent]:
     """Return what was held of the hours that mentors agreed on with companies: one statement."""
     confirmed = CONFIRMED.label("confirmed")
-    found = (
+    statement = (
         select(
             MentorSession.mentor_id, MentorSession.participation_id, confirmed,
             func.sum(MentorSession.minutes),
@@ -95,12 +95,12 @@ def minutes_spent(mentorings: Sequence[Mentoring]) -> Mapping[UUID, Spent]:
         .where(MentorSession.participation_id.in_([each.participation_id for each in mentorings]))
         .group_by(MentorSession.mentor_id, MentorSession.participation_id, confirmed)
     )  # fmt: skip
-    held = {(mentor, company, bool(both)): int(minutes)
-            for mentor, company, both, minutes in db.session.execute(found)}  # fmt: skip
+    totals = {(mentor, company, bool(both)): int(minutes)
+            for mentor, company, both, minutes in db.session.execute(statement)}  # fmt: skip
     return {
-        each.id: Spent(
-            used=held.get((each.mentor_id, each.participation_id, True), 0),
-            unconfirmed=held.get((each.mentor_id, each.participation_id, False), 0),
+        each.id: MinutesSpent(
+            used=totals.get((each.mentor_id, each.participation_id, True), 0),
+            unconfirmed=totals.get((each.mentor_id, each.participation_id, False), 0),
         )
         for each in mentorings
     }
@@ -108,11 +108,11 @@ def minutes_spent(mentorings: Sequence[Mentoring]) -> Mapping[UUID, Spent]:
 
 def milestones_for_mentor(mentoring: Mentoring) -> Sequence[Milestone]:
     """Return the milestones of a company to its mentor, while they follow it."""
-    found = (
+    statement = (
         select(Milestone)
         .join(Mentoring, Mentoring.participation_id == Milestone.participation_id)
         .join(Mentoring.participation)
         .where(Mentoring.id == mentoring.id, GOES_ON)
         .order_by(Milestone.due_on, Milestone.id)
     )
-    return db.session.scalars(found.limit(MOST)).all()
+    return db.session.scalars(statement.limit(MOST)).all()

@@ -54,8 +54,8 @@ CONFIRMED = and_(
 
 def mentors(*, actor: Actor) -> Sequence[Mentor]:
     """Return the mentors that this person may see, but for those who ended, by name."""
-    found = Mentor.visible_to(actor).where(Mentor.ended_on.is_(None)).join(Mentor.person)
-    whole = found.options(*with_person_and_skills())
+    statement = Mentor.visible_to(actor).where(Mentor.ended_on.is_(None)).join(Mentor.person)
+    whole = statement.options(*with_person_and_skills())
     return db.session.scalars(whole.order_by(Person.name_key, Mentor.id).limit(MOST)).all()
 
 
@@ -70,22 +70,22 @@ def with_person_and_skills() -> Sequence[ORMOption]:
 
 def mentor(id: UUID, *, actor: Actor) -> Mentor:
     """Return a mentor. Raises Missing otherwise."""
-    found = Mentor.visible_to(actor).where(Mentor.id == id)
-    return present(db.session.scalar(found.options(*with_person_and_skills())))
+    statement = Mentor.visible_to(actor).where(Mentor.id == id)
+    return present(db.session.scalar(statement.options(*with_person_and_skills())))
 
 
 def own_mentor(*, actor: Actor) -> Mentor:
     """Return somebody as the mentor that they are. Raises Missing for who is none."""
-    found = select(Mentor).where(Mentor.person_id == actor.id, Mentor.ended_on.is_(None))
-    return present(db.session.scalar(found.options(joinedload(Mentor.person))))
+    statement = select(Mentor).where(Mentor.person_id == actor.id, Mentor.ended_on.is_(None))
+    return present(db.session.scalar(statement.options(joinedload(Mentor.person))))
 
 
 def find_own_mentor(*, actor: Actor) -> Row[*tuple[Any, ...]] | None:
     """Return under which id somebody is a mentor, or is asked to be one, and since when."""
-    found = select(Mentor.id, Mentor.accepted_at).where(
+    statement = select(Mentor.id, Mentor.accepted_at).where(
         Mentor.person_id == actor.id, Mentor.ended_on.is_(None)
     )
-    return db.session.execute(found).first()
+    return db.session.execute(statement).first()
 
 
 def mentor_of_person(person: Person) -> Mentor | None:
@@ -109,7 +109,7 @@ class Load:
 def loads(*, now: datetime, mentor: Mentor | None = None) -> Mapping[UUID, Load]:
     """Return how busy every mentor is, or one of them: two statements."""
     agreed: dict[UUID, list[Fraction]] = defaultdict(list)
-    for mentor_id, hours, began_on, ends_on in db.session.execute(going_on(mentor)):
+    for mentor_id, hours, began_on, ends_on in db.session.execute(select_active_mentorings(mentor)):
         agreed[mentor_id].append(monthly_hours(hours, first=began_on, last=ends_on))
     minutes = held_minutes(now=now, mentor=mentor)
     return defaultdict(Load) | {
@@ -123,33 +123,37 @@ def loads(*, now: datetime, mentor: Mentor | None = None) -> Mapping[UUID, Load]
     }
 
 
-def going_on(mentor: Mentor | None) -> Select[*tuple[Any, ...]]:
+def select_active_mentorings(mentor: Mentor | None) -> Select[*tuple[Any, ...]]:
     """Select what mentors have agreed on with companies, and until when."""
-    found = (
+    statement = (
         select(Mentoring.mentor_id, Mentoring.hours, Mentoring.began_on, Cohort.ends_on)
         .join(Mentoring.participation)
         .join(Participation.cohort)
         .where(GOES_ON)
     )
-    return found.where(Mentoring.mentor_id == mentor.id) if mentor else found
+    return statement.where(Mentoring.mentor_id == mentor.id) if mentor else statement
 
 
 def held_minutes(*, now: datetime, mentor: Mentor | None) -> Mapping[tuple[UUID, bool], int]:
     """Return the minutes that mentors spent lately, apart by whether both sides say so."""
     confirmed = CONFIRMED.label("confirmed")
-    found = (
+    statement = (
         select(MentorSession.mentor_id, confirmed, func.sum(MentorSession.minutes))
         .where(MentorSession.state == SessionState.HELD, MentorSession.starts_at > now - LATELY)
         .group_by(MentorSession.mentor_id, confirmed)
     )
     if mentor:
-        found = found.where(MentorSession.mentor_id == mentor.id)
-    return {(id, bool(both)): int(minutes) for id, both, minutes in db.session.execute(found)}
+        statement = statement.where(MentorSession.mentor_id == mentor.id)
+    return {(id, bool(both)): int(minutes) for id, both, minutes in db.session.execute(statement)}
 
 
 def monthly_load(mentor: Mentor, *, but: Mentoring | None = None) -> Fraction:
     """Return how many hours a month a mentor has agreed on, but for one company."""
-    rows = going_on(mentor).where(Mentoring.id != but.id) if but else going_on(mentor)
+    rows = (
+        select_active_mentorings(mentor).where(Mentoring.id != but.id)
+        if but
+        else select_active_mentorings(mentor)
+    )
     return sum(
         (
             monthly_hours(hours, first=began_on, last=ends_on)
@@ -172,35 +176,35 @@ def in_running_cohorts(*columns: Any) -> Select[*tuple[Any, ...]]:
 def services_not_covered() -> Sequence[Row[*tuple[Any, ...]]]:
     """Return what companies in cohorts look for and no mentor helps with, the most wanted first."""
     covered = select(MentorSkill.skill).join(Mentor, Mentor.id == MentorSkill.mentor_id)
-    wanted = func.count(Participation.organisation_id.distinct()).label("companies")
+    demand = func.count(Participation.organisation_id.distinct()).label("companies")
     sought = and_(
         OrganisationService.organisation_id == Participation.organisation_id,
         OrganisationService.side == ServiceSide.SOUGHT,
     )
-    found = (
-        in_running_cohorts(OrganisationService.service, wanted)
+    statement = (
+        in_running_cohorts(OrganisationService.service, demand)
         .join(OrganisationService, sought)
         .where(OrganisationService.service.not_in(covered.where(IS_MENTOR)))
         .group_by(OrganisationService.service)
-        .order_by(wanted.desc(), OrganisationService.service)
+        .order_by(demand.desc(), OrganisationService.service)
     )
-    return db.session.execute(found.limit(20)).all()
+    return db.session.execute(statement.limit(20)).all()
 
 
 def trades_not_covered() -> Sequence[Row[*tuple[Any, ...]]]:
     """Return the trades of companies in cohorts that no mentor knows, the most common first."""
     covered = select(mentor_tag.c.tag_id).join(Mentor, Mentor.id == mentor_tag.c.mentor_id)
-    wanted = func.count(Participation.organisation_id.distinct()).label("companies")
+    demand = func.count(Participation.organisation_id.distinct()).label("companies")
     theirs = organisation_tag.c.organisation_id == Participation.organisation_id
-    found = (
-        in_running_cohorts(Tag.id, Tag.label_en, Tag.label_nb, wanted)
+    statement = (
+        in_running_cohorts(Tag.id, Tag.label_en, Tag.label_nb, demand)
         .join(organisation_tag, theirs)
         .join(Tag, Tag.id == organisation_tag.c.tag_id)
         .where(Tag.id.not_in(covered.where(IS_MENTOR)))
         .group_by(Tag.id, Tag.label_en, Tag.label_nb, Tag.key)
-        .order_by(wanted.desc(), Tag.key)
+        .order_by(demand.desc(), Tag.key)
     )
-    return db.session.execute(found.limit(20)).all()
+    return db.session.execute(statement.limit(20)).all()
 
 
 def companies_without_mentor() -> Sequence[Row[*tuple[Any, ...]]]:
@@ -208,7 +212,7 @@ def companies_without_mentor() -> Sequence[Row[*tuple[Any, ...]]]:
     followed = select(Mentoring.id).where(
         Mentoring.participation_id == Participation.id, Mentoring.ended_on.is_(None)
     )
-    found = (
+    statement = (
         in_running_cohorts(
             Participation.id, Participation.joined_on, Organisation.display_name,
             Cohort.name_en, Cohort.name_nb,
@@ -218,7 +222,7 @@ def companies_without_mentor() -> Sequence[Row[*tuple[Any, ...]]]:
         .where(~followed.exists())
         .order_by(Participation.joined_on, Participation.id)
     )  # fmt: skip
-    return db.session.execute(found.limit(50)).all()
+    return db.session.execute(statement.limit(50)).all()
 
 
 def mentors_for(participation: Participation, *, now: datetime) -> Sequence[Mentor]:
@@ -237,7 +241,7 @@ def mentors_for(participation: Participation, *, now: datetime) -> Sequence[Ment
     there = select(Mentoring.mentor_id).where(
         Mentoring.participation_id == participation.id, Mentoring.ended_on.is_(None)
     )
-    found = (
+    statement = (
         select(Mentor)
         .join(Mentor.person)
         .where(IS_MENTOR, Mentor.id.not_in(there))
@@ -245,4 +249,4 @@ def mentors_for(participation: Participation, *, now: datetime) -> Sequence[Ment
         .options(*with_person_and_skills())
         .order_by(Person.name_key, Mentor.id)
     )
-    return db.session.scalars(found.limit(MOST)).all()
+    return db.session.scalars(statement.limit(MOST)).all()

@@ -31,15 +31,15 @@ from portal.models import (
     StaffRole,
 )
 from portal.platform.cluster import today
-from portal.programmes.queries.mentor_sessions import DISPUTED, KEPT, REPORTED
+from portal.programmes.queries.mentor_sessions import DISPUTED, LOOK_BACK, REPORTED
 from portal.programmes.queries.mentors import GOES_ON, IS_MENTOR
 from portal.programmes.rules.mentors import DAYS_OF_A_MONTH
 
 LaterMentoring = aliased(Mentoring)
 #: Both sides find an hour on their own desks at once; staff hear of it after so long.
-PATIENCE = timedelta(days=7)
+ESCALATE_AFTER = timedelta(days=7)
 #: Staff read for so long that a mentor stopped, unless the companies have another one before.
-TOLD_FOR = timedelta(days=14)
+NOTICE_PERIOD = timedelta(days=14)
 #: More lines than these of one kind help nobody.
 FEW = 5
 A_DAY = 24 * 60 * 60
@@ -49,10 +49,10 @@ def select_unconfirmed_hours(actor: Actor, *, now: datetime) -> Select[*tuple[An
     """Select the mentors with hours in cohorts of this person that a side has not confirmed."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None
-    unsaid = or_(
+    unconfirmed = or_(
         MentorSession.mentor_confirmed_at.is_(None), MentorSession.company_confirmed_at.is_(None)
     )
-    unsaid &= ~DISPUTED
+    unconfirmed &= ~DISPUTED
     since = func.min(MentorSession.starts_at)
     return (
         select(
@@ -63,9 +63,10 @@ def select_unconfirmed_hours(actor: Actor, *, now: datetime) -> Select[*tuple[An
         .join(Mentor.person)
         .join(MentorSession.participation)
         .join(Participation.cohort)
-        .where(Cohort.manager_id == actor.id, unsaid)
+        .where(Cohort.manager_id == actor.id, unconfirmed)
         .where(MentorSession.state.in_((SessionState.BOOKED, *REPORTED)))
-        .where(MentorSession.starts_at > now - KEPT, MentorSession.starts_at < now - PATIENCE)
+        .where(MentorSession.starts_at > now - LOOK_BACK)
+        .where(MentorSession.starts_at < now - ESCALATE_AFTER)
         .group_by(Mentor.id, Person.name)
         .order_by(since, Mentor.id)
         .limit(FEW)
@@ -142,7 +143,7 @@ def stopped_lately(*, now: datetime) -> ColumnElement[bool]:
         LaterMentoring.ended_on.is_(None),
     )
     return and_(
-        Mentor.ended_on > today(now=now) - TOLD_FOR,
+        Mentor.ended_on > today(now=now) - NOTICE_PERIOD,
         Mentoring.ended_on == Mentor.ended_on,
         Participation.left_on.is_(None),
         ~replaced,

@@ -43,7 +43,7 @@ class Conversation:
         return self.page.rows[::-1]
 
     @property
-    def seen(self) -> UUID:
+    def last_id(self) -> UUID:
         """The last message that is on the screen."""
         return next((row.id for row in self.page.rows), NONE)
 
@@ -79,22 +79,22 @@ def written_since(
     application: Application, seen: UUID, *, internal: bool = False
 ) -> ApplicationMessage | None:
     """Return the last message that came after what somebody has read, if one did."""
-    found = (
+    statement = (
         select(ApplicationMessage)
         .where(ApplicationMessage.application_id == application.id, ApplicationMessage.id > seen)
         .where(ApplicationMessage.internal.is_(internal))
         .order_by(ApplicationMessage.id.desc())
         .options(joinedload(ApplicationMessage.author))
     )
-    return db.session.scalar(found.limit(1))
+    return db.session.scalar(statement.limit(1))
 
 
-def waiting(application: Application) -> Sequence[ApplicationMessage]:
+def unanswered_messages(application: Application) -> Sequence[ApplicationMessage]:
     """Return the messages about an application that nobody answered yet."""
-    found = select(ApplicationMessage).where(
+    statement = select(ApplicationMessage).where(
         ApplicationMessage.application_id == application.id, ApplicationMessage.settled_at.is_(None)
     )
-    return db.session.scalars(found).all()
+    return db.session.scalars(statement).all()
 
 
 def applicants_to_notify(application: Application, *, now: datetime) -> Sequence[Person]:

@@ -22,16 +22,16 @@ from portal.models import (
 def template(id: UUID, *, actor: Actor) -> MilestoneTemplate:
     """Return a template of a programme that this person may see. Raises Missing otherwise."""
     seen = Programme.visible_to(actor).with_only_columns(Programme.id)
-    found = select(MilestoneTemplate).where(
+    statement = select(MilestoneTemplate).where(
         MilestoneTemplate.id == id, MilestoneTemplate.programme_id.in_(seen)
     )
-    return present(db.session.scalar(found))
+    return present(db.session.scalar(statement))
 
 
 def templates(programme_id: UUID) -> Sequence[MilestoneTemplate]:
     """Return the templates of a programme in order of their days."""
-    found = select(MilestoneTemplate).where(MilestoneTemplate.programme_id == programme_id)
-    in_order = found.order_by(MilestoneTemplate.days_after, MilestoneTemplate.id)
+    statement = select(MilestoneTemplate).where(MilestoneTemplate.programme_id == programme_id)
+    in_order = statement.order_by(MilestoneTemplate.days_after, MilestoneTemplate.id)
     return db.session.scalars(in_order.limit(100)).all()
 
 
@@ -42,9 +42,9 @@ def day_of(template: MilestoneTemplate, cohort: Cohort) -> date:
 
 def with_milestone(title: str, companies: Collection[Participation]) -> Collection[UUID]:
     """Return which companies have a milestone of this title, unless it was dropped."""
-    found = select(Milestone.participation_id).where(
+    statement = select(Milestone.participation_id).where(
         Milestone.participation_id.in_([each.id for each in companies]),
         Milestone.title == title,
         Milestone.state != MilestoneState.DROPPED,
     )
-    return set(db.session.scalars(found))
+    return set(db.session.scalars(statement))

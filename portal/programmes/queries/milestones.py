@@ -38,12 +38,12 @@ NEAR = "milestone-near"
 
 def milestone(id: UUID, *, actor: Actor) -> Milestone:
     """Return a milestone with its company and cohort. Raises Missing otherwise."""
-    found = Milestone.visible_to(actor).where(Milestone.id == id)
-    return present(db.session.scalar(found.options(*with_company_and_cohort())))
+    statement = Milestone.visible_to(actor).where(Milestone.id == id)
+    return present(db.session.scalar(statement.options(*with_company_and_cohort())))
 
 
 def any_milestone(id: UUID) -> Milestone:
-    """Return a milestone to the portal itself, which needs nobody's leave."""
+    """Return a milestone without a permission check, for jobs."""
     return present(
         db.session.scalar(
             select(Milestone).where(Milestone.id == id).options(*with_company_and_cohort())
@@ -52,14 +52,14 @@ def any_milestone(id: UUID) -> Milestone:
 
 
 def open_milestone(participation: Participation, **words: Any) -> Milestone | None:
-    """Return a milestone that a company works towards and that is worded just so, if there is."""
+    """Return an open milestone of the company with exactly these values, if any."""
     theirs = select(Milestone).filter_by(participation_id=participation.id, **words)
     return db.session.scalar(theirs.where(Milestone.state.in_(EDITABLE)).limit(1))
 
 
-def given_with(milestone: Milestone) -> Sequence[Milestone]:
-    """Return what the cohort was given in the same moment and nobody has touched since."""
-    found = (
+def planned_together(milestone: Milestone) -> Sequence[Milestone]:
+    """Return the cohort's untouched milestones that were created at the same moment."""
+    statement = (
         select(Milestone)
         .join(Milestone.participation)
         .where(
@@ -70,7 +70,7 @@ def given_with(milestone: Milestone) -> Sequence[Milestone]:
             Milestone.id != milestone.id,
         )
     )
-    return db.session.scalars(found.order_by(Milestone.id)).all()
+    return db.session.scalars(statement.order_by(Milestone.id)).all()
 
 
 def with_company_and_cohort() -> Sequence[ORMOption]:
@@ -105,29 +105,33 @@ def milestone_to_move(id: UUID, move: str, *, actor: Actor) -> MilestoneMove:
 
 
 def milestones_to_miss(*, now: datetime) -> Sequence[UUID]:
-    """Return the milestones whose day and the week after it are past: for the portal alone."""
+    """Return the milestones whose day and the week after it are past, for jobs."""
     past = cluster.today(now=now) - MISSED_AFTER
-    found = (
+    statement = (
         select(Milestone.id)
         .join(Milestone.participation)
         .where(Milestone.state.in_(EDITABLE), Milestone.due_on < past)
         .where(Participation.state.in_(AT_WORK))
     )
-    return db.session.scalars(found.order_by(Milestone.due_on, Milestone.id).limit(AT_ONCE)).all()
+    return db.session.scalars(
+        statement.order_by(Milestone.due_on, Milestone.id).limit(AT_ONCE)
+    ).all()
 
 
 def milestones_to_remind(*, now: datetime) -> Sequence[UUID]:
-    """Return the milestones whose day is near and that nobody was reminded of: for the portal."""
+    """Return the milestones whose day is near and that nobody was reminded of, for jobs."""
     today = cluster.today(now=now)
     sent = select(Reminder.id).where(Reminder.subject_id == Milestone.id, Reminder.rule == NEAR)
-    found = (
+    statement = (
         select(Milestone.id)
         .join(Milestone.participation)
         .where(Milestone.state.in_(EDITABLE), Milestone.due_on >= today)
         .where(Milestone.due_on <= today + MILESTONE_NEAR, ~sent.exists())
         .where(Participation.state.in_(AT_WORK))
     )
-    return db.session.scalars(found.order_by(Milestone.due_on, Milestone.id).limit(AT_ONCE)).all()
+    return db.session.scalars(
+        statement.order_by(Milestone.due_on, Milestone.id).limit(AT_ONCE)
+    ).all()
 
 
 def select_milestones_on_desk(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]] | None:

@@ -33,8 +33,8 @@ AT_ONCE = 500
 
 def offer(application_id: UUID, *, actor: Actor) -> Offer:
     """Return the latest offer to an applicant, whatever became of it. Raises Missing otherwise."""
-    found = Offer.visible_to(actor).where(Offer.application_id == application_id)
-    latest = found.order_by(Offer.offered_at.desc(), Offer.id.desc()).limit(1)
+    statement = Offer.visible_to(actor).where(Offer.application_id == application_id)
+    latest = statement.order_by(Offer.offered_at.desc(), Offer.id.desc()).limit(1)
     return present(db.session.scalar(latest.options(*with_application_and_cohort())))
 
 
@@ -54,29 +54,29 @@ def with_application_and_cohort() -> Sequence[ORMOption]:
 
 def latest_agreement(cohort_id: UUID) -> Agreement | None:
     """Return the agreement that companies sign now to join a cohort, if it is written."""
-    found = select(Agreement).where(Agreement.cohort_id == cohort_id)
-    return db.session.scalar(found.order_by(Agreement.number.desc()).limit(1))
+    statement = select(Agreement).where(Agreement.cohort_id == cohort_id)
+    return db.session.scalar(statement.order_by(Agreement.number.desc()).limit(1))
 
 
 def lock_open_offer(application: Application) -> Offer | None:
     """Return the offer that waits for the applicant's answer, if there is one, locked."""
-    found = select(Offer).where(
+    statement = select(Offer).where(
         Offer.application_id == application.id, Offer.state == OfferState.OPEN
     )
-    fresh = found.with_for_update(of=Offer).execution_options(populate_existing=True)
+    fresh = statement.with_for_update(of=Offer).execution_options(populate_existing=True)
     return db.session.scalar(fresh)
 
 
 def next_on_waiting_list(cohort_id: UUID) -> Application | None:
     """Return who is next on a cohort's waiting list, if anybody waits."""
-    found = (
+    statement = (
         select(Application)
         .join(Application.call)
         .where(Call.cohort_id == cohort_id, Application.state == ApplicationState.WAITLISTED)
         .order_by(Application.waiting_rank, Application.submitted_at, Application.id)
         .limit(1)
     )
-    return db.session.scalar(found)
+    return db.session.scalar(statement)
 
 
 def select_promised_places() -> Select[int]:
@@ -101,19 +101,19 @@ def waiting_position(application: Application) -> int | None:
     """Count how many wait for a cohort up to this applicant; nothing for who does not wait."""
     if application.state is not ApplicationState.WAITLISTED:
         return None
-    found = (
+    statement = (
         select(func.count(Application.id))
         .join(Application.call)
         .where(Call.cohort_id == application.call.cohort_id)
         .where(Application.state == ApplicationState.WAITLISTED)
         .where(Application.waiting_rank <= application.waiting_rank)
     )
-    return db.session.execute(found).scalar_one()
+    return db.session.execute(statement).scalar_one()
 
 
 def waiting_rank_at(cohort_id: UUID, position: int) -> int | None:
     """Return the rank of whoever waits at a position, 1 being next, if so many wait."""
-    found = (
+    statement = (
         select(Application.waiting_rank)
         .join(Application.call)
         .where(Call.cohort_id == cohort_id, Application.state == ApplicationState.WAITLISTED)
@@ -121,23 +121,23 @@ def waiting_rank_at(cohort_id: UUID, position: int) -> int | None:
         .offset(position - 1)
         .limit(1)
     )
-    return db.session.scalar(found)
+    return db.session.scalar(statement)
 
 
 def last_waiting_rank(cohort_id: UUID) -> int:
     """Return the last rank on a cohort's waiting list that is taken or kept, 0 without any."""
-    found = select(func.max(Application.waiting_rank)).join(Application.call)
-    return db.session.scalar(found.where(Call.cohort_id == cohort_id)) or 0
+    statement = select(func.max(Application.waiting_rank)).join(Application.call)
+    return db.session.scalar(statement.where(Call.cohort_id == cohort_id)) or 0
 
 
 def offers_to_lapse(*, now: datetime) -> Sequence[UUID]:
-    """Return the open offers whose time is up, whoever they went to: for the portal alone."""
-    found = select(Offer.id).where(Offer.state == OfferState.OPEN, Offer.expires_at <= now)
-    return db.session.scalars(found.order_by(Offer.expires_at, Offer.id).limit(AT_ONCE)).all()
+    """Return the open offers whose time is up, whoever they went to, for jobs."""
+    statement = select(Offer.id).where(Offer.state == OfferState.OPEN, Offer.expires_at <= now)
+    return db.session.scalars(statement.order_by(Offer.expires_at, Offer.id).limit(AT_ONCE)).all()
 
 
 def offers_to_remind(*, now: datetime) -> Sequence[UUID]:
-    """Return the open offers that may have a reminder due: for the portal alone."""
+    """Return the open offers that may have a reminder due, for jobs."""
     nearest, farthest = OFFER_REMINDERS
     sent = select(Reminder.id).where(Reminder.subject_id == Offer.id)
     last_day = Offer.expires_at <= now + nearest[1]
@@ -145,17 +145,17 @@ def offers_to_remind(*, now: datetime) -> Sequence[UUID]:
         last_day & ~sent.where(Reminder.rule == nearest[0]).exists(),
         ~last_day & ~sent.where(Reminder.rule == farthest[0]).exists(),
     )
-    found = select(Offer.id).where(
+    statement = select(Offer.id).where(
         Offer.state == OfferState.OPEN,
         Offer.expires_at > now,
         Offer.expires_at <= now + farthest[1],
         unsent,
     )
-    return db.session.scalars(found.order_by(Offer.expires_at, Offer.id).limit(AT_ONCE)).all()
+    return db.session.scalars(statement.order_by(Offer.expires_at, Offer.id).limit(AT_ONCE)).all()
 
 
 def any_offer(id: UUID) -> Offer:
-    """Return an offer to the portal itself, which needs nobody's leave."""
+    """Return an offer without a permission check, for jobs."""
     return present(
         db.session.scalar(
             select(Offer).where(Offer.id == id).options(*with_application_and_cohort())

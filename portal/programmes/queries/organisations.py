@@ -31,8 +31,8 @@ def organisation(id: UUID) -> Organisation:
 
 def lock_organisation(id: UUID) -> Organisation:
     """Return an organisation, locked so that nobody else begins to apply for it meanwhile."""
-    found = select(Organisation).where(Organisation.id == id).with_for_update(key_share=True)
-    return present(db.session.scalar(found))
+    statement = select(Organisation).where(Organisation.id == id).with_for_update(key_share=True)
+    return present(db.session.scalar(statement))
 
 
 def company_record(organisation_id: UUID) -> CompanyRecord | None:

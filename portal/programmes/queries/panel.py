@@ -1,4 +1,4 @@
-"""What a panel goes through when it meets: the applications of a stage, those to discuss first."""
+"""The agenda of a panel meeting: the applications of a stage, those to discuss first."""
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
@@ -38,7 +38,7 @@ class AgendaItem:
 
 def agenda(stage: CallStage, *, actor: Actor) -> Sequence[AgendaItem]:
     """Return the agenda: first what reviewers differ on or too few have read, then the rest."""
-    found = (
+    statement = (
         in_stage(stage, actor=actor)
         .outerjoin(ApplicationDecision, is_pending_decision(actor))
         .where(Application.stage_id == stage.id)
@@ -51,7 +51,7 @@ def agenda(stage: CallStage, *, actor: Actor) -> Sequence[AgendaItem]:
         .order_by(StageResult.score.is_(None), StageResult.score.desc(), Application.id)
         .limit(MOST)
     )  # fmt: skip
-    rows = db.session.execute(found).all()
+    rows = db.session.execute(statement).all()
     out = who_is_out([row.id for row in rows])
     items = [
         AgendaItem(
@@ -67,7 +67,7 @@ def agenda(stage: CallStage, *, actor: Actor) -> Sequence[AgendaItem]:
 
 def who_is_out(ids: Sequence[UUID]) -> Mapping[UUID, Sequence[str]]:
     """Return who may not take part in talking about each application, by name."""
-    found = (
+    statement = (
         select(ConflictOfInterest.application_id, Person.name)
         .join(Person, Person.id == ConflictOfInterest.person_id)
         .where(ConflictOfInterest.application_id.in_(ids))
@@ -75,6 +75,6 @@ def who_is_out(ids: Sequence[UUID]) -> Mapping[UUID, Sequence[str]]:
         .order_by(Person.name_key)
     )
     out: dict[UUID, list[str]] = defaultdict(list)
-    for application_id, name in db.session.execute(found):
+    for application_id, name in db.session.execute(statement):
         out[application_id].append(name)
     return out

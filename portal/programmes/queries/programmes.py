@@ -32,14 +32,14 @@ def programme(id: UUID, *, actor: Actor) -> Programme:
 
 
 def lock_programme(id: UUID) -> Programme:
-    """Return a programme, locked: who changes what it keeps for its cohorts goes through here."""
+    """Lock and return a programme, to serialise changes to its templates and requirements."""
     return present(db.session.scalar(select(Programme).where(Programme.id == id).with_for_update()))
 
 
 def cohort(id: UUID, *, actor: Actor) -> Cohort:
     """Return one cohort with its programme and its manager. Raises Missing otherwise."""
-    found = Cohort.visible_to(actor).where(Cohort.id == id)
-    whole = found.options(joinedload(Cohort.programme), joinedload(Cohort.manager))
+    statement = Cohort.visible_to(actor).where(Cohort.id == id)
+    whole = statement.options(joinedload(Cohort.programme), joinedload(Cohort.manager))
     return present(db.session.scalar(whole))
 
 
@@ -65,20 +65,20 @@ def programmes(actor: Actor) -> Sequence[Programme]:
     """Return every programme that this person may see, those that still run first."""
     still_run = Programme.archived_at.is_not(None)
     name = func.coalesce(func.nullif(Programme.name_en, ""), Programme.name_nb)
-    found = Programme.visible_to(actor).order_by(still_run, name, Programme.id)
-    return db.session.scalars(found.options(raiseload("*")).limit(100)).all()
+    statement = Programme.visible_to(actor).order_by(still_run, name, Programme.id)
+    return db.session.scalars(statement.options(raiseload("*")).limit(100)).all()
 
 
 def cohorts_of(programme: Programme, *, actor: Actor) -> Sequence[Cohort]:
     """Return a programme's cohorts, the latest first."""
-    found = Cohort.visible_to(actor).where(Cohort.programme_id == programme.id)
-    latest = found.order_by(Cohort.starts_on.desc(), Cohort.id).limit(100)
+    statement = Cohort.visible_to(actor).where(Cohort.programme_id == programme.id)
+    latest = statement.order_by(Cohort.starts_on.desc(), Cohort.id).limit(100)
     return db.session.scalars(latest.options(raiseload("*"))).all()
 
 
 def next_cohort(cohort: Cohort, *, actor: Actor) -> Row[UUID, UUID | None] | None:
     """Return the cohort that follows another one of its programme, with its call, if any."""
-    found = (
+    statement = (
         Cohort.visible_to(actor)
         .outerjoin(Call, Call.cohort_id == Cohort.id)
         .where(
@@ -88,13 +88,13 @@ def next_cohort(cohort: Cohort, *, actor: Actor) -> Row[UUID, UUID | None] | Non
         )
         .with_only_columns(Cohort.id, Call.id.label("call_id"))
     )
-    return db.session.execute(found.order_by(Cohort.starts_on, Cohort.id).limit(1)).first()
+    return db.session.execute(statement.order_by(Cohort.starts_on, Cohort.id).limit(1)).first()
 
 
 def running_cohorts(actor: Actor) -> Sequence[Cohort]:
     """Return the cohorts of all programmes that go on, the one that ends first before others."""
-    found = Cohort.visible_to(actor).where(Cohort.state == CohortState.RUNNING)
-    in_order = found.order_by(Cohort.ends_on, Cohort.id).limit(50)
+    statement = Cohort.visible_to(actor).where(Cohort.state == CohortState.RUNNING)
+    in_order = statement.order_by(Cohort.ends_on, Cohort.id).limit(50)
     return db.session.scalars(in_order.options(joinedload(Cohort.programme))).all()
 
 
@@ -102,18 +102,18 @@ def calls_of(
     *, programme: Programme | None = None, cohort: Cohort | None = None, actor: Actor
 ) -> Sequence[Call]:
     """Return the calls of a programme or for a cohort, the latest first."""
-    found = Call.visible_to(actor).order_by(Call.closes_at.desc(), Call.id).limit(100)
+    statement = Call.visible_to(actor).order_by(Call.closes_at.desc(), Call.id).limit(100)
     if programme is not None:
-        found = found.where(Call.programme_id == programme.id)
+        statement = statement.where(Call.programme_id == programme.id)
     if cohort is not None:
-        found = found.where(Call.cohort_id == cohort.id)
-    return db.session.scalars(found.options(raiseload("*"))).all()
+        statement = statement.where(Call.cohort_id == cohort.id)
+    return db.session.scalars(statement.options(raiseload("*"))).all()
 
 
 def agreements(cohort: Cohort) -> Sequence[Agreement]:
     """Return every version of what companies sign to join a cohort, the latest first."""
-    found = select(Agreement).where(Agreement.cohort_id == cohort.id)
-    return db.session.scalars(found.order_by(Agreement.number.desc()).limit(100)).all()
+    statement = select(Agreement).where(Agreement.cohort_id == cohort.id)
+    return db.session.scalars(statement.order_by(Agreement.number.desc()).limit(100)).all()
 
 
 def last_agreement_number(cohort: Cohort) -> int:
@@ -140,18 +140,18 @@ def programme_team(*, now: datetime) -> Sequence[Row[*tuple[Any, ...]]]:
 def contact_of(call: Call, *, now: datetime) -> Person | None:
     """Return whom to ask about a call: nobody once its contact has left the team."""
     team = select_programme_team(Person, now=now)
-    found: Person | None = db.session.scalar(team.where(Person.id == call.contact_id))
-    return found
+    contact: Person | None = db.session.scalar(team.where(Person.id == call.contact_id))
+    return contact
 
 
 def who_runs(run: Cohort | Call, *, now: datetime) -> Sequence[Person]:
     """Return who runs a cohort or answers for a call; once they have left the team, all of it."""
-    named = run.contact_id if isinstance(run, Call) else run.manager_id
+    responsible_id = run.contact_id if isinstance(run, Call) else run.manager_id
     team = select_programme_team(Person, now=now).order_by(Person.name, Person.id)
     people = db.session.scalars(team).all()
-    return [person for person in people if person.id == named] or people
+    return [person for person in people if person.id == responsible_id] or people
 
 
-def taken_slugs(column: InstrumentedAttribute[str], wanted: str) -> frozenset[str]:
-    """Return the addresses in use that begin like the wanted one."""
-    return frozenset(db.session.scalars(select(column).where(column.startswith(wanted))))
+def taken_slugs(column: InstrumentedAttribute[str], prefix: str) -> frozenset[str]:
+    """Return the slugs in use that begin with a prefix."""
+    return frozenset(db.session.scalars(select(column).where(column.startswith(prefix))))

@@ -26,7 +26,7 @@ SHOWN = (CallState.PUBLISHED, CallState.DECIDED)
 
 def current_calls(*, now: datetime, most: int = 50) -> Sequence[Row[*tuple[Any, ...]]]:
     """Return the calls that are open or will open, the soonest deadline first."""
-    found = (
+    statement = (
         select(
             Call.slug, Call.title_en, Call.title_nb, Call.summary_en, Call.summary_nb,
             Call.opens_at, Call.closes_at, Call.zone, Programme.name_en.label("programme_en"),
@@ -37,21 +37,21 @@ def current_calls(*, now: datetime, most: int = 50) -> Sequence[Row[*tuple[Any, 
         .order_by(Call.closes_at, Call.id)
         .limit(most)
     )  # fmt: skip
-    return db.session.execute(found).all()
+    return db.session.execute(statement).all()
 
 
 def other_open_calls(call: Call, *, now: datetime) -> Sequence[Call]:
     """Return the other calls that can be answered now, with their terms."""
-    found = select(Call).where(
+    statement = select(Call).where(
         Call.state == CallState.PUBLISHED, Call.opens_at <= now, Call.closes_at > now
     )
-    whole = found.where(Call.id != call.id).options(selectinload(Call.criteria))
+    whole = statement.where(Call.id != call.id).options(selectinload(Call.criteria))
     return db.session.scalars(whole.order_by(Call.closes_at, Call.id).limit(20)).all()
 
 
 def current_programmes() -> Sequence[Row[*tuple[Any, ...]]]:
     """Return what the list of programmes shows of each that runs."""
-    found = (
+    statement = (
         select(
             Programme.slug, Programme.kind, Programme.name_en, Programme.name_nb,
             Programme.summary_en, Programme.summary_nb,
@@ -60,7 +60,7 @@ def current_programmes() -> Sequence[Row[*tuple[Any, ...]]]:
         .order_by(Programme.kind, Programme.slug)
         .limit(50)
     )  # fmt: skip
-    return db.session.execute(found).all()
+    return db.session.execute(statement).all()
 
 
 def programme(slug: str, *, actor: Actor | None) -> Programme:
@@ -70,32 +70,34 @@ def programme(slug: str, *, actor: Actor | None) -> Programme:
 
 def calls_of(programme: Programme) -> Sequence[Call]:
     """Return the calls of a programme that are or were public, the latest first."""
-    found = select(Call).where(Call.programme_id == programme.id, Call.state.in_(SHOWN))
-    return db.session.scalars(found.order_by(Call.closes_at.desc(), Call.id).limit(20)).all()
+    statement = select(Call).where(Call.programme_id == programme.id, Call.state.in_(SHOWN))
+    return db.session.scalars(statement.order_by(Call.closes_at.desc(), Call.id).limit(20)).all()
 
 
 def cohorts_of(programme: Programme) -> Sequence[Cohort]:
     """Return a programme's cohorts for the public, the latest first."""
-    found = Cohort.visible_to(None).where(Cohort.programme_id == programme.id)
-    return db.session.scalars(found.order_by(Cohort.starts_on.desc(), Cohort.id).limit(20)).all()
+    statement = Cohort.visible_to(None).where(Cohort.programme_id == programme.id)
+    return db.session.scalars(
+        statement.order_by(Cohort.starts_on.desc(), Cohort.id).limit(20)
+    ).all()
 
 
 def programme_addresses() -> Sequence[str]:
     """Return the addresses of the programmes that search engines may list."""
-    found = select(Programme.slug).where(Programme.archived_at.is_(None))
-    return db.session.scalars(found.order_by(Programme.slug).limit(1000)).all()
+    statement = select(Programme.slug).where(Programme.archived_at.is_(None))
+    return db.session.scalars(statement.order_by(Programme.slug).limit(1000)).all()
 
 
 def call_addresses() -> Sequence[str]:
     """Return the addresses of the calls that search engines may list."""
-    found = select(Call.slug).where(Call.state.in_(SHOWN))
-    return db.session.scalars(found.order_by(Call.closes_at.desc(), Call.id).limit(1000)).all()
+    statement = select(Call.slug).where(Call.state.in_(SHOWN))
+    return db.session.scalars(statement.order_by(Call.closes_at.desc(), Call.id).limit(1000)).all()
 
 
 def public_participations(organisation_id: UUID) -> Sequence[Row[*tuple[Any, ...]]]:
     """Return the cohorts that an organisation is in or graduated from: nothing less is public."""
     public = (ParticipationState.ACTIVE, ParticipationState.GRADUATED)
-    found = (
+    statement = (
         select(
             Participation.state, Cohort.name_en, Cohort.name_nb, Cohort.starts_on, Cohort.ends_on,
             Programme.slug, Programme.name_en.label("programme_en"),
@@ -107,4 +109,4 @@ def public_participations(organisation_id: UUID) -> Sequence[Row[*tuple[Any, ...
         .order_by(Cohort.starts_on.desc())
         .limit(20)
     )  # fmt: skip
-    return db.session.execute(found).all()
+    return db.session.execute(statement).all()

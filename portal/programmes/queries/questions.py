@@ -31,8 +31,8 @@ class CallPreview:
 
 def call_preview(id: UUID, *, actor: Actor) -> CallPreview:
     """Return a call with what it asks or will ask. Raises Missing otherwise."""
-    found = calls.call(id, actor=actor)
-    return CallPreview(found, newest_form(found, actor=actor))
+    call = calls.call(id, actor=actor)
+    return CallPreview(call, newest_form(call, actor=actor))
 
 
 def new_question(id: UUID, kind: str, *, actor: Actor) -> NewQuestion:
@@ -45,17 +45,17 @@ def new_question(id: UUID, kind: str, *, actor: Actor) -> NewQuestion:
 def section(id: UUID, *, actor: Actor) -> Section:
     """Return one page of questions with its form and call. Raises Missing otherwise."""
     seen = FormVersion.visible_to(actor).with_only_columns(FormVersion.id)
-    found = select(Section).where(Section.id == id, Section.form_version_id.in_(seen))
+    statement = select(Section).where(Section.id == id, Section.form_version_id.in_(seen))
     up = joinedload(Section.form).joinedload(FormVersion.call)
-    return present(db.session.scalar(found.options(up)))
+    return present(db.session.scalar(statement.options(up)))
 
 
 def question(id: UUID, *, actor: Actor) -> Question:
     """Return one question with its page, form and call. Raises Missing otherwise."""
     seen = FormVersion.visible_to(actor).with_only_columns(FormVersion.id)
-    found = select(Question).where(Question.id == id, Question.form_version_id.in_(seen))
+    statement = select(Question).where(Question.id == id, Question.form_version_id.in_(seen))
     up = joinedload(Question.section).joinedload(Section.form).joinedload(FormVersion.call)
-    return present(db.session.scalar(found.options(up)))
+    return present(db.session.scalar(statement.options(up)))
 
 
 def newest_form(call: Call, *, actor: Actor | None, published: bool = False) -> FormVersion | None:
@@ -63,32 +63,36 @@ def newest_form(call: Call, *, actor: Actor | None, published: bool = False) -> 
 
     That is the draft while there is one, unless only the `published` ones are asked for.
     """
-    found = FormVersion.visible_to(actor).where(FormVersion.call_id == call.id)
+    statement = FormVersion.visible_to(actor).where(FormVersion.call_id == call.id)
     if published:
-        found = found.where(FormVersion.state == FormState.PUBLISHED)
+        statement = statement.where(FormVersion.state == FormState.PUBLISHED)
     whole = joinedload(FormVersion.sections).joinedload(Section.questions)
-    newest = found.order_by(FormVersion.number.desc()).limit(1)
+    newest = statement.order_by(FormVersion.number.desc()).limit(1)
     return db.session.scalars(newest.options(whole)).unique().one_or_none()
 
 
 def sections_of(form: FormVersion) -> Sequence[Section]:
     """Return the pages of a form in order, with their questions, as they are kept now."""
-    found = select(Section).where(Section.form_version_id == form.id)
-    whole = found.options(selectinload(Section.questions)).order_by(Section.position, Section.id)
+    statement = select(Section).where(Section.form_version_id == form.id)
+    whole = statement.options(selectinload(Section.questions)).order_by(
+        Section.position, Section.id
+    )
     return db.session.scalars(whole.execution_options(populate_existing=True)).all()
 
 
 def earlier_questions(section: Section, question: Question | None = None) -> Sequence[Question]:
     """Return what is asked before a question, or before one that is added to the end of a page."""
     pages = [each for each in sections_of(section.form) if each.position <= section.position]
-    asked = [each for page in pages for each in page.questions]
-    return asked[: asked.index(question)] if question else asked
+    questions = [each for page in pages for each in page.questions]
+    return questions[: questions.index(question)] if question else questions
 
 
 def used_keys(call: Call) -> Sequence[str]:
     """Return every key that a question of this call had in any version: none is used again."""
-    found = select(Question.key).join(FormVersion).where(FormVersion.call_id == call.id).distinct()
-    return db.session.scalars(found).all()
+    statement = (
+        select(Question.key).join(FormVersion).where(FormVersion.call_id == call.id).distinct()
+    )
+    return db.session.scalars(statement).all()
 
 
 def last_form_number(call: Call) -> int:

@@ -10,5 +10,5 @@ from portal.models import Reminder
 
 def was_reminded(subject_id: UUID, rule: str) -> bool:
     """Tell whether this reminder was sent already."""
-    found = select(Reminder.id).where(Reminder.subject_id == subject_id, Reminder.rule == rule)
-    return db.session.scalar(found) is not None
+    statement = select(Reminder.id).where(Reminder.subject_id == subject_id, Reminder.rule == rule)
+    return db.session.scalar(statement) is not None

@@ -1,4 +1,4 @@
-"""What came of a programme in some time: each section of a report, from our own records."""
+"""The sections of a funder report, computed from the portal's records."""
 
 from collections import Counter
 from collections.abc import Callable, Collection, Mapping, Sequence
@@ -41,11 +41,11 @@ from portal.models import (
 )
 from portal.platform import language
 from portal.platform.exchange_rates import KRONER
-from portal.programmes.rules.cohorts import UNSETTLED
+from portal.programmes.rules.cohorts import OPEN_MILESTONES
 from portal.programmes.rules.funder_reports import ReportNumber, ReportSection
 
 Rows = Sequence[Row[*tuple[Any, ...]]]
-#: That a company is no more is an answer, wherever we learned it.
+#: A sold or closed company counts as having answered, whatever the source.
 GONE = (CompanyFate.SOLD, CompanyFate.CLOSED)
 #: Numbers that are counted by state: which states belong to each part of a total.
 PARTS: Mapping[str, Mapping[str, Collection[Word]]] = {
@@ -88,14 +88,14 @@ class Period:
 
 
 def write_day(moment: datetime) -> str:
-    """Write the day that it was where the cluster is, as a list keeps it."""
+    """Return the date of a moment in the cluster's zone, in ISO format."""
     return language.day_of(moment, language.zone()).isoformat()
 
 
 def selection(programme: Programme, period: Period) -> ReportSection:
     """Return the applications that were sent, and what became of them."""
     first, after = period.instants
-    found = db.session.execute(
+    applications = db.session.execute(
         select(
             Application.id, Application.reference, Application.applicant_name,
             Application.submitted_at, Application.state, Application.organisation_id,
@@ -105,30 +105,30 @@ def selection(programme: Programme, period: Period) -> ReportSection:
         .where(Application.submitted_at >= first, Application.submitted_at < after)
         .order_by(Application.submitted_at, Application.id)
     ).all()  # fmt: skip
-    numbers = count_by_state("selection.sent", found)
+    numbers = count_by_state("selection.sent", applications)
     rows = [
         (row.reference, row.applicant_name, write_day(row.submitted_at), row.state.value)
-        for row in found
+        for row in applications
     ]
     columns = ("reference", "company", "sent_on", "application_state")
     return ReportSection(
-        key="selection", numbers=numbers, columns=columns, rows=rows, records=ids_of(found)
+        key="selection", numbers=numbers, columns=columns, rows=rows, records=ids_of(applications)
     )
 
 
 def ids_of(rows: Rows) -> Sequence[str]:
-    """Return the ids of rows as a list keeps them."""
+    """Return the ids of rows as strings."""
     return [str(row.id) for row in rows]
 
 
 def companies(programme: Programme, period: Period) -> ReportSection:
     """Return the companies that took part, and how they stand: a line for each of their places."""
-    found = places(programme, period)
-    over = [row for row in found if row.left_on and row.left_on <= period.to_on]
-    joined = [row for row in found if row.joined_on >= period.from_on]
+    participations = places(programme, period)
+    over = [row for row in participations if row.left_on and row.left_on <= period.to_on]
+    joined = [row for row in participations if row.joined_on >= period.from_on]
     numbers = [
-        ReportNumber(key="companies.took_part", value=count_companies(found)),
-        ReportNumber(key="companies.places", value=len(found)),
+        ReportNumber(key="companies.took_part", value=count_companies(participations)),
+        ReportNumber(key="companies.places", value=len(participations)),
         ReportNumber(key="companies.joined", value=count_companies(joined)),
         *count_endings(over),
     ]
@@ -138,16 +138,16 @@ def companies(programme: Programme, period: Period) -> ReportSection:
             row.joined_on.isoformat(), row.left_on.isoformat() if row.left_on else "",
             row.state.value,
         )
-        for row in found
+        for row in participations
     ]  # fmt: skip
     columns = ("company", "number", "cohort", "joined_on", "left_on", "participation_state")
     return ReportSection(
-        key="companies", numbers=numbers, columns=columns, rows=rows, records=ids_of(found)
+        key="companies", numbers=numbers, columns=columns, rows=rows, records=ids_of(participations)
     )
 
 
 def count_endings(over: Rows) -> Sequence[ReportNumber]:
-    """Count companies whose places ended, and how: their last days say who, but not how it was."""
+    """Count the companies whose places ended; only the total is public, not how they ended."""
     ended = dict.fromkeys((str(row.organisation_id) for row in over), 1)
     numbers = [ReportNumber(key="companies.ended", value=len(ended), who=ended)]
     for state in ENDINGS:
@@ -191,8 +191,8 @@ def places(programme: Programme, period: Period) -> Rows:
 
 def count_places_without_aid(programme: Programme, period: Period) -> int:
     """Count the places that companies had in a time, and of which nobody entered their worth."""
-    found = select(Participation.id).join(Participation.cohort)
-    unknown = db.session.scalars(found.where(Cohort.programme_id == programme.id, has_no_aid()))
+    statement = select(Participation.id).join(Participation.cohort)
+    unknown = db.session.scalars(statement.where(Cohort.programme_id == programme.id, has_no_aid()))
     return len({row.id for row in places(programme, period)}.intersection(unknown))
 
 
@@ -216,7 +216,7 @@ def count_companies(places: Rows) -> int:
 def hours(programme: Programme, period: Period) -> ReportSection:
     """Return the hours with mentors that were held; what one side alone confirmed stands apart."""
     first, after = period.instants
-    found = db.session.execute(
+    sessions = db.session.execute(
         select(
             MentorSession.id, Participation.organisation_id, Organisation.display_name,
             Person.name, MentorSession.starts_at, MentorSession.minutes,
@@ -231,8 +231,8 @@ def hours(programme: Programme, period: Period) -> ReportSection:
         .where(MentorSession.starts_at >= first, MentorSession.starts_at < after)
         .order_by(MentorSession.starts_at, MentorSession.id)
     ).all()  # fmt: skip
-    both = [row for row in found if row.mentor_confirmed_at and row.company_confirmed_at]
-    one = [row for row in found if row not in both]
+    both = [row for row in sessions if row.mentor_confirmed_at and row.company_confirmed_at]
+    one = [row for row in sessions if row not in both]
     numbers = []
     for key, rows in (("hours.confirmed", both), ("hours.by_one", one)):
         minutes: Counter[str] = Counter()
@@ -247,17 +247,17 @@ def hours(programme: Programme, period: Period) -> ReportSection:
             row.display_name, row.name, write_day(row.starts_at), row.minutes / 60,
             "both" if row in both else "one",
         )
-        for row in found
+        for row in sessions
     ]  # fmt: skip
     columns = ("company", "mentor", "held_on", "hours", "confirmed_by")
     return ReportSection(
-        key="hours", numbers=numbers, columns=columns, rows=listed, records=ids_of(found)
+        key="hours", numbers=numbers, columns=columns, rows=listed, records=ids_of(sessions)
     )
 
 
 def milestones(programme: Programme, period: Period) -> ReportSection:
     """Return the milestones whose day was in the period; those still to come stand apart."""
-    found = db.session.execute(
+    all_milestones = db.session.execute(
         select(
             Milestone.id, Participation.organisation_id, Organisation.display_name,
             Milestone.title, Milestone.due_on, Milestone.state,
@@ -271,17 +271,24 @@ def milestones(programme: Programme, period: Period) -> ReportSection:
     ).all()  # fmt: skip
     due: list[Any] = []
     ahead: list[Any] = []
-    for row in found:
-        (ahead if row.due_on > period.today and row.state in UNSETTLED else due).append(row)
+    for row in all_milestones:
+        (ahead if row.due_on > period.today and row.state in OPEN_MILESTONES else due).append(row)
     companies = Counter(str(row.organisation_id) for row in ahead)
     numbers = [
         *count_by_state("milestones.due", due),
         ReportNumber(key="milestones.ahead", value=len(ahead), public=False, who=dict(companies)),
     ]
-    rows = [(row.display_name, row.title, row.due_on.isoformat(), row.state.value) for row in found]
+    rows = [
+        (row.display_name, row.title, row.due_on.isoformat(), row.state.value)
+        for row in all_milestones
+    ]
     columns = ("company", "milestone", "due_on", "milestone_state")
     return ReportSection(
-        key="milestones", numbers=numbers, columns=columns, rows=rows, records=ids_of(found)
+        key="milestones",
+        numbers=numbers,
+        columns=columns,
+        rows=rows,
+        records=ids_of(all_milestones),
     )
 
 
@@ -303,13 +310,15 @@ def aid(programme: Programme, period: Period) -> ReportSection:
         .where(AidEntry.granted_on.between(period.from_on, period.to_on))
         .order_by(Organisation.name_key, AidEntry.granted_on, AidEntry.id)
     )  # fmt: skip
-    found = db.session.execute(join_organisation(lines)).all()
-    given: Counter[UUID] = Counter()
-    for row in found:
-        given[row.id] += row.cents
+    entries = db.session.execute(join_organisation(lines)).all()
+    cents_by_company: Counter[UUID] = Counter()
+    for row in entries:
+        cents_by_company[row.id] += row.cents
     numbers = [
-        ReportNumber(key="aid.companies", value=sum(cents > 0 for cents in given.values())),
-        ReportNumber(key="aid.total", value=sum(row.cents for row in found), unit="euro"),
+        ReportNumber(
+            key="aid.companies", value=sum(cents > 0 for cents in cents_by_company.values())
+        ),
+        ReportNumber(key="aid.total", value=sum(row.cents for row in entries), unit="euro"),
     ]
     rows = [
         (
@@ -317,19 +326,19 @@ def aid(programme: Programme, period: Period) -> ReportSection:
             row.cents / 100, row.amount / 100 if row.currency == KRONER else "",
             in_both_languages(row), purpose_in_both(row),
         )
-        for row in found
+        for row in entries
     ]  # fmt: skip
     columns = (
         "company", "number", "granted_on", "aid_kind", "euro", "kroner", "legal_basis", "purpose",
     )  # fmt: skip
-    accounts = [row.slug for row in found]
+    accounts = [row.slug for row in entries]
     return ReportSection(key="aid", numbers=numbers, columns=columns, rows=rows, records=accounts)
 
 
 def money(programme: Programme, period: Period) -> ReportSection:
     """Return what was paid in the period, also from other years' lines, and its years' budget.
 
-    What nobody entered is no number, and not 0.
+    A sum that nobody entered is None, not 0.
     """
     spent = (
         select(Expense.line_id, func.sum(Expense.amount).label("spent"))
@@ -338,19 +347,19 @@ def money(programme: Programme, period: Period) -> ReportSection:
         .subquery()
     )
     years = (period.from_on.year, period.to_on.year)
-    found = db.session.execute(
+    lines = db.session.execute(
         select(BudgetLine.id, BudgetLine.title, BudgetLine.year, BudgetLine.amount, spent.c.spent)
         .outerjoin(spent, spent.c.line_id == BudgetLine.id)
         .where(BudgetLine.programme_id == programme.id)
         .where(or_(BudgetLine.year.between(*years), spent.c.spent.is_not(None)))
         .order_by(BudgetLine.year, BudgetLine.title, BudgetLine.id)
     ).all()
-    paid = [int(row.spent) for row in found if row.spent is not None]
-    planned = {row.id: row.amount for row in found if years[0] <= row.year <= years[1]}
+    paid = [int(row.spent) for row in lines if row.spent is not None]
+    planned = {row.id: row.amount for row in lines if years[0] <= row.year <= years[1]}
     rows = [
         (row.title, row.year, planned[row.id] / 100 if row.id in planned else "",
          "" if row.spent is None else int(row.spent) / 100)
-        for row in found
+        for row in lines
     ]  # fmt: skip
     return ReportSection(
         key="money",
@@ -360,13 +369,13 @@ def money(programme: Programme, period: Period) -> ReportSection:
         ],
         columns=("budget_line", "year", "budget", "spent"),
         rows=rows,
-        records=ids_of(found),
+        records=ids_of(lines),
     )
 
 
 def answers(programme: Programme, period: Period) -> ReportSection:
     """Return who was asked for figures in the period, and who answered."""
-    found = db.session.execute(
+    requests = db.session.execute(
         select(
             FigureRequest.id, FigureRequest.organisation_id, Organisation.display_name,
             FigureRequest.as_of, FigureRequest.state, FigureRequest.fate,
@@ -378,11 +387,11 @@ def answers(programme: Programme, period: Period) -> ReportSection:
         .where(FigureRequest.due_on.between(period.from_on, period.to_on))
         .order_by(FigureRequest.as_of, Organisation.name_key)
     ).all()  # fmt: skip
-    numbers = count_by_state("answers.asked", found, state_of=outcome_of)
-    rows = [(row.display_name, row.as_of.isoformat(), outcome_of(row).value) for row in found]
+    numbers = count_by_state("answers.asked", requests, state_of=outcome_of)
+    rows = [(row.display_name, row.as_of.isoformat(), outcome_of(row).value) for row in requests]
     columns = ("company", "as_of", "figure_state")
     return ReportSection(
-        key="answers", numbers=numbers, columns=columns, rows=rows, records=ids_of(found)
+        key="answers", numbers=numbers, columns=columns, rows=rows, records=ids_of(requests)
     )
 
 
@@ -415,7 +424,7 @@ def count_by_state(
 
 
 def in_both_languages(row: Any) -> Mapping[str, str]:
-    """Return a name as a list keeps it, for readers of either language."""
+    """Return a row's name by language."""
     return {"en": row.name_en, "nb": row.name_nb}
 
 

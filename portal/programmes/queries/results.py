@@ -1,4 +1,4 @@
-"""How the applications of a stage stand: what staff look up to decide who goes on."""
+"""The ranking of the applications in a stage."""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
@@ -58,8 +58,8 @@ def counts(stage: CallStage, *, actor: Actor) -> StageCounts:
     """Count the applications and the open reviews of a stage."""
     some = in_stage(stage, actor=actor).with_only_columns(StageResult.score).limit(COUNTED + 1)
     counted = some.subquery()
-    found = select(func.count(), func.count(counted.c.score)).select_from(counted)
-    applications, scored = db.session.execute(found).one()
+    statement = select(func.count(), func.count(counted.c.score)).select_from(counted)
+    applications, scored = db.session.execute(statement).one()
     open_reviews = select(Review.id).where(
         Review.stage_id == stage.id, Review.state == ReviewState.ASSIGNED
     )
@@ -79,8 +79,10 @@ def results(
 
     `tied_at` leaves only those that share a score.
     """
-    found = in_stage(stage, actor=actor).outerjoin(ApplicationDecision, is_pending_decision(actor))
-    rows = found.with_only_columns(
+    statement = in_stage(stage, actor=actor).outerjoin(
+        ApplicationDecision, is_pending_decision(actor)
+    )
+    rows = statement.with_only_columns(
         StageResult.application_id, StageResult.score, StageResult.reviews, StageResult.spread,
         StageResult.agreed, Application.applicant_name, Application.applicant_key, Application.id,
         Application.reference, Application.state, Application.stage_id,
@@ -97,10 +99,10 @@ def results(
 
 def names(stage: CallStage, *, actor: Actor) -> Mapping[UUID, str]:
     """Return who applied, by application, for those of a stage that somebody may judge."""
-    found = in_stage(stage, actor=actor).with_only_columns(
+    statement = in_stage(stage, actor=actor).with_only_columns(
         Application.id, Application.applicant_name
     )
-    return {id: name for id, name in db.session.execute(found)}
+    return {id: name for id, name in db.session.execute(statement)}
 
 
 def in_stage(stage: CallStage, *, actor: Actor) -> Select[Any]:
@@ -133,23 +135,25 @@ class CutResult:
 
 
 def cut(stage: CallStage, *, places: int, actor: Actor) -> CutResult:
-    """Cut the list of a stage after so many places, and see how much hangs on each reviewer."""
+    """Cut the ranking of a stage after `places`, with each reviewer's influence on the cut."""
     ranked = ranked_scores(stage, actor=actor)
     reviews = scores_by_reviewer(stage, among={id for id, _score in ranked})
-    found = scores.cut_after(ranked, places)
-    hanging = scores.hangs_on(ranked, reviews, places=places)
+    line = scores.cut_after(ranked, places)
+    hanging = scores.reviewer_influence(ranked, reviews, places=places)
     changes = [(name, hanging[id]) for id, name in reviewer_names(stage) if hanging.get(id)]
-    named = {id for ids in (found.tied, *(ids for _name, ids in changes)) for id in some_of(ids)}
-    names = applicant_names(named)
+    listed_ids = {
+        id for ids in (line.tied, *(ids for _name, ids in changes)) for id in some_of(ids)
+    }
+    names = applicant_names(listed_ids)
 
     def list_applicants(ids: Collection[UUID]) -> Sentence:
         return list_names(sorted(names[id] for id in some_of(ids)), total=len(ids))
 
     return CutResult(
-        above=len(found.above),
-        free=places - len(found.above),
-        tied=list_applicants(found.tied) if found.tied else None,
-        tied_score=next((score for id, score in ranked if id in found.tied), None),
+        above=len(line.above),
+        free=places - len(line.above),
+        tied=list_applicants(line.tied) if line.tied else None,
+        tied_score=next((score for id, score in ranked if id in line.tied), None),
         hangs_on=[(name, list_applicants(changed)) for name, changed in changes],
     )
 
@@ -167,20 +171,20 @@ def cut_after(stage: CallStage, places: int, *, actor: Actor) -> scores.Cut:
 def ranked_scores(stage: CallStage, *, actor: Actor) -> Sequence[tuple[UUID, float]]:
     """Return the scores of a stage, the best first, but for those that ended there."""
     in_question = or_(Application.state.in_(LIVE_STATES), Application.stage_id != stage.id)
-    found = (
+    statement = (
         in_stage(stage, actor=actor)
         .with_only_columns(StageResult.application_id, StageResult.score)
         .where(StageResult.score.is_not(None), in_question)
         .order_by(StageResult.score.desc(), StageResult.application_id.desc())
     )
-    return [(id, score) for id, score in db.session.execute(found) if score is not None]
+    return [(id, score) for id, score in db.session.execute(statement) if score is not None]
 
 
 def scores_by_reviewer(
     stage: CallStage, *, among: Collection[UUID]
 ) -> Mapping[UUID, Mapping[UUID, float]]:
     """Return the scores that count, by application and reviewer, where no panel agreed on one."""
-    found = (
+    statement = (
         select(Review.application_id, Review.reviewer_id, Review.score)
         .join(
             StageResult,
@@ -193,7 +197,7 @@ def scores_by_reviewer(
         .where(Review.score.is_not(None), StageResult.agreed.is_(None))
     )
     by_reviewer: dict[UUID, dict[UUID, float]] = {}
-    for application_id, reviewer_id, score in db.session.execute(found):
+    for application_id, reviewer_id, score in db.session.execute(statement):
         if application_id in among and score is not None:
             by_reviewer.setdefault(application_id, {})[reviewer_id] = score
     return by_reviewer
@@ -201,12 +205,12 @@ def scores_by_reviewer(
 
 def reviewer_names(stage: CallStage) -> Sequence[tuple[UUID, str]]:
     """Return the reviewers of a stage by name."""
-    found = select(Reviewer.id, Person.name).join(Reviewer.person)
-    ordered = found.where(Reviewer.stage_id == stage.id).order_by(Person.name_key, Reviewer.id)
+    statement = select(Reviewer.id, Person.name).join(Reviewer.person)
+    ordered = statement.where(Reviewer.stage_id == stage.id).order_by(Person.name_key, Reviewer.id)
     return [(id, name) for id, name in db.session.execute(ordered)]
 
 
 def applicant_names(ids: Collection[UUID]) -> Mapping[UUID, str]:
     """Return the names of applicants by their applications."""
-    found = select(Application.id, Application.applicant_name).where(Application.id.in_(ids))
-    return {id: name for id, name in db.session.execute(found)}
+    statement = select(Application.id, Application.applicant_name).where(Application.id.in_(ids))
+    return {id: name for id, name in db.session.execute(statement)}

@@ -43,8 +43,8 @@ MOST = 500
 
 def reviewer(id: UUID, *, actor: Actor) -> Reviewer:
     """Return somebody who was asked to read, with the stage. Raises Missing otherwise."""
-    found = Reviewer.visible_to(actor).where(Reviewer.id == id)
-    return present(db.session.scalar(found.options(*with_stage())))
+    statement = Reviewer.visible_to(actor).where(Reviewer.id == id)
+    return present(db.session.scalar(statement.options(*with_stage())))
 
 
 def with_stage() -> Sequence[Any]:
@@ -55,20 +55,20 @@ def with_stage() -> Sequence[Any]:
 
 def reviewers(stage: CallStage) -> Sequence[Reviewer]:
     """Return everybody who was asked to read in a stage, by name."""
-    found = select(Reviewer).join(Reviewer.person).where(Reviewer.stage_id == stage.id)
-    whole = found.options(joinedload(Reviewer.person))
+    statement = select(Reviewer).join(Reviewer.person).where(Reviewer.stage_id == stage.id)
+    whole = statement.options(joinedload(Reviewer.person))
     return db.session.scalars(whole.order_by(Person.name_key, Reviewer.id).limit(MOST)).all()
 
 
 def earlier_reviewers(stage: CallStage) -> Sequence[Row[*tuple[Any, ...]]]:
     """Return who read for the same programme before, since when, and if they are asked."""
-    asked = select(Reviewer.person_id).where(
+    invited = select(Reviewer.person_id).where(
         Reviewer.stage_id == stage.id,
         Reviewer.state.in_((ReviewerState.INVITED, ReviewerState.READY)),
     )
-    found = (
+    statement = (
         select(
-            Person.id, Person.name, Person.email, Person.id.in_(asked).label("asked"),
+            Person.id, Person.name, Person.email, Person.id.in_(invited).label("asked"),
             func.max(Reviewer.created_at).label("asked_at"),
         )
         .join(Reviewer, Reviewer.person_id == Person.id)
@@ -79,58 +79,60 @@ def earlier_reviewers(stage: CallStage) -> Sequence[Row[*tuple[Any, ...]]]:
         .group_by(Person.id)
         .order_by(Person.name_key, Person.id)
     )  # fmt: skip
-    return db.session.execute(found.limit(MOST)).all()
+    return db.session.execute(statement.limit(MOST)).all()
 
 
 def ties_named(reviewer: Reviewer) -> Sequence[str]:
     """Return the companies to which somebody said that they have ties."""
-    found = select(ReviewerTie.name).where(ReviewerTie.person_id == reviewer.person_id)
-    return db.session.scalars(found.order_by(ReviewerTie.id)).all()
+    statement = select(ReviewerTie.name).where(ReviewerTie.person_id == reviewer.person_id)
+    return db.session.scalars(statement.order_by(ReviewerTie.id)).all()
 
 
 def reviewer_of(stage: CallStage, person: Person) -> Reviewer | None:
     """Return what somebody is in a stage, if they were asked to read in it."""
-    found = select(Reviewer).where(Reviewer.stage_id == stage.id, Reviewer.person_id == person.id)
-    return db.session.scalar(found)
+    statement = select(Reviewer).where(
+        Reviewer.stage_id == stage.id, Reviewer.person_id == person.id
+    )
+    return db.session.scalar(statement)
 
 
 def progress(stage: CallStage) -> Mapping[tuple[UUID, ReviewState], int]:
     """Count the reviews of a stage by reviewer and state."""
-    found = (
+    statement = (
         select(Review.reviewer_id, Review.state, func.count())
         .where(Review.stage_id == stage.id)
         .group_by(Review.reviewer_id, Review.state)
     )
-    return {(id, state): number for id, state, number in db.session.execute(found)}
+    return {(id, state): number for id, state, number in db.session.execute(statement)}
 
 
 def applicants_by_reviewer(stage: CallStage, *, actor: Actor) -> Mapping[UUID, Sequence[str]]:
     """Return whose applications each reviewer of a stage was given, as far as staff may know."""
-    given: dict[UUID, list[str]] = defaultdict(list)
-    found = (
+    applicants: dict[UUID, list[str]] = defaultdict(list)
+    statement = (
         Review.visible_to(actor)
         .where(Review.stage_id == stage.id, Review.state != ReviewState.VOID)
         .with_only_columns(Review.reviewer_id, Application.applicant_name)
         .order_by(Application.applicant_key)
     )
-    for reviewer_id, name in db.session.execute(found):
-        given[reviewer_id].append(name)
-    return given
+    for reviewer_id, name in db.session.execute(statement):
+        applicants[reviewer_id].append(name)
+    return applicants
 
 
 def own_reviewers(actor: Actor) -> Sequence[Reviewer]:
     """Return the stages in which somebody reads or was asked to."""
-    asked = (ReviewerState.INVITED, ReviewerState.READY)
-    found = select(Reviewer).where(Reviewer.person_id == actor.id, Reviewer.state.in_(asked))
+    states = (ReviewerState.INVITED, ReviewerState.READY)
+    statement = select(Reviewer).where(Reviewer.person_id == actor.id, Reviewer.state.in_(states))
     return db.session.scalars(
-        found.options(*with_stage()).order_by(Reviewer.id.desc()).limit(50)
+        statement.options(*with_stage()).order_by(Reviewer.id.desc()).limit(50)
     ).all()
 
 
 def own_reviews(actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
-    """Return the applications that somebody reads, in the order in which they were given.
+    """Return a reviewer's reviews in order of assignment.
 
-    Whoever reads blind must not learn from an `open_tie` whom they are tied to.
+    `open_tie` is false in a blind stage, where it would reveal the applicant.
     """
     open_tie = select(ConflictOfInterest.id).where(
         ConflictOfInterest.application_id == Review.application_id,
@@ -138,7 +140,7 @@ def own_reviews(actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
         ConflictOfInterest.state == ConflictState.OPEN,
     )
     begun = select(ReviewScore.id).where(ReviewScore.review_id == Review.id)
-    found = (
+    statement = (
         select(
             Review.id, Review.state, Review.reviewer_id, Application.applicant_name,
             CallStage.blind, begun.exists().label("begun"), is_changeable().label("changeable"),
@@ -152,7 +154,7 @@ def own_reviews(actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
         .order_by(Review.id)
         .limit(MOST)
     )  # fmt: skip
-    return db.session.execute(found).all()
+    return db.session.execute(statement).all()
 
 
 def is_changeable() -> ColumnElement[bool]:
@@ -165,8 +167,8 @@ def is_changeable() -> ColumnElement[bool]:
 def own_review(id: UUID, *, actor: Actor) -> Review:
     """Return an application that somebody reads, with what is scored. Raises Missing otherwise."""
     own = select(Reviewer.id).where(Reviewer.person_id == actor.id)
-    found = Review.visible_to(actor).where(Review.id == id, Review.reviewer_id.in_(own))
-    found = found.where(Review.state != ReviewState.VOID)
+    statement = Review.visible_to(actor).where(Review.id == id, Review.reviewer_id.in_(own))
+    statement = statement.where(Review.state != ReviewState.VOID)
     stage, application = joinedload(Review.stage), joinedload(Review.application)
     whole = (
         stage.joinedload(CallStage.call),
@@ -176,7 +178,7 @@ def own_review(id: UUID, *, actor: Actor) -> Review:
         joinedload(Review.revision),
         selectinload(Review.scores),
     )
-    return present(db.session.scalar(found.options(*whole)))
+    return present(db.session.scalar(statement.options(*whole)))
 
 
 def answers_shown(review: Review) -> Mapping[str, Any]:
@@ -185,79 +187,79 @@ def answers_shown(review: Review) -> Mapping[str, Any]:
         (section, [each for each in section.questions if is_open(each, review)])
         for section in sections_of_version(review.revision.form_version_id)
     ]
-    shown = [question for _section, questions in sections for question in questions]
+    visible = [question for _section, questions in sections for question in questions]
     return {
         "sections": [(section, questions) for section, questions in sections if questions],
         "values": review.revision.answers,
-        "files": files_in(shown, review.revision.answers),
+        "files": files_in(visible, review.revision.answers),
     }
 
 
 def is_open(question: Question, review: Review) -> bool:
     """Tell whether a question was asked and a reviewer sees the answer."""
-    asked = question.key in review.revision.answers
-    return asked and (question.for_blind_reviewers or not review.stage.blind)
+    was_asked = question.key in review.revision.answers
+    return was_asked and (question.for_blind_reviewers or not review.stage.blind)
 
 
 def file_of(id: UUID, key: str, *, actor: Actor) -> tuple[Review, Question, StoredFile]:
     """Return a file that somebody reads, and what it answers. Raises Missing otherwise."""
     review = own_review(id, actor=actor)
-    asked = [
+    questions = [
         question
         for section in sections_of_version(review.revision.form_version_id)
         for question in section.questions
         if is_open(question, review) and question.key == key
     ]
-    stored = present(next(iter(files_in(asked, review.revision.answers).values()), None))
-    return review, asked[0], stored
+    stored = present(next(iter(files_in(questions, review.revision.answers).values()), None))
+    return review, questions[0], stored
 
 
 def other_reviews(review: Review) -> Sequence[Review]:
     """Return what others gave, once one's own review is in and the stage shows it."""
     if review.state is not ReviewState.SUBMITTED or not review.stage.shows_other_scores:
         return []
-    found = select(Review).where(
+    statement = select(Review).where(
         Review.application_id == review.application_id,
         Review.stage_id == review.stage_id,
         Review.state == ReviewState.SUBMITTED,
         Review.id != review.id,
     )
-    return db.session.scalars(found.order_by(Review.id)).all()
+    return db.session.scalars(statement.order_by(Review.id)).all()
 
 
 def unread_by(reviewer: Reviewer) -> Sequence[Review]:
     """Return what a reviewer was given and did not hand in."""
-    found = select(Review).where(
+    statement = select(Review).where(
         Review.reviewer_id == reviewer.id, Review.state == ReviewState.ASSIGNED
     )
-    return db.session.scalars(found.options(joinedload(Review.application))).all()
+    return db.session.scalars(statement.options(joinedload(Review.application))).all()
 
 
 def review_by(reviewer: Reviewer, application: Application) -> Review | None:
     """Return the review of an application by somebody, also one that does not count."""
-    found = select(Review).where(
+    statement = select(Review).where(
         Review.reviewer_id == reviewer.id, Review.application_id == application.id
     )
-    return db.session.scalar(found)
+    return db.session.scalar(statement)
 
 
 def conflict(id: UUID, *, actor: Actor) -> ConflictOfInterest:
     """Return a possible conflict of interest. Raises Missing otherwise."""
-    found = ConflictOfInterest.visible_to(actor).where(ConflictOfInterest.id == id)
+    statement = ConflictOfInterest.visible_to(actor).where(ConflictOfInterest.id == id)
     whole = (
         joinedload(ConflictOfInterest.application).joinedload(Application.organisation),
         joinedload(ConflictOfInterest.person),
     )
-    return present(db.session.scalar(found.options(*whole)))
+    return present(db.session.scalar(statement.options(*whole)))
 
 
 def conflict_between(person_id: UUID, application_id: UUID) -> ConflictOfInterest | None:
     """Return what is known to tie somebody to an application."""
-    found = select(ConflictOfInterest).where(
+    statement = select(ConflictOfInterest).where(
         ConflictOfInterest.person_id == person_id,
         ConflictOfInterest.application_id == application_id,
     )
-    return db.session.scalar(found)
+    return db.session.scalar(statement)
 
 
 def conflicts(stage: CallStage, *, actor: Actor) -> Sequence[ConflictOfInterest]:
@@ -265,7 +267,7 @@ def conflicts(stage: CallStage, *, actor: Actor) -> Sequence[ConflictOfInterest]
 
     Whose own company applies has one with each application: those stand behind the others.
     """
-    found = (
+    statement = (
         ConflictOfInterest.visible_to(actor)
         .join(ConflictOfInterest.application)
         .where(Application.call_id == stage.call_id, actor.is_outside(Application.organisation_id))
@@ -276,18 +278,18 @@ def conflicts(stage: CallStage, *, actor: Actor) -> Sequence[ConflictOfInterest]
             ConflictOfInterest.id.desc(),
         )
     )
-    return db.session.scalars(found.limit(MOST)).all()
+    return db.session.scalars(statement.limit(MOST)).all()
 
 
 def reviews_of(person_id: UUID, application_id: UUID) -> Sequence[Review]:
     """Return what somebody reads or read of an application, in any stage."""
-    found = (
+    statement = (
         select(Review)
         .join(Review.reviewer)
         .where(Reviewer.person_id == person_id, Review.application_id == application_id)
         .options(joinedload(Review.application), joinedload(Review.reviewer))
     )
-    return db.session.scalars(found).all()
+    return db.session.scalars(statement).all()
 
 
 def trades() -> Sequence[Tag]:
@@ -296,49 +298,49 @@ def trades() -> Sequence[Tag]:
 
 
 def number_of(review: Review) -> int:
-    """Return which of a reviewer's applications this is: what a blind one calls it."""
-    found = select(func.count()).where(
+    """Return the ordinal of a review among its reviewer's; it names a blind application."""
+    statement = select(func.count()).where(
         Review.reviewer_id == review.reviewer_id, Review.id <= review.id
     )
-    return db.session.scalar(found) or 1
+    return db.session.scalar(statement) or 1
 
 
 def reviewers_to_remind(*, now: datetime, within: timedelta) -> Sequence[UUID]:
-    """Return those who read in a stage whose reviews are due soon: for the portal alone."""
-    found = (
+    """Return those who read in a stage whose reviews are due soon, for jobs."""
+    statement = (
         select(Reviewer.id)
         .join(Reviewer.stage)
         .where(CallStage.reviews_due_at > now, CallStage.reviews_due_at <= now + within)
         .where(Reviewer.state == ReviewerState.READY)
     )
-    return db.session.scalars(found.order_by(Reviewer.id).limit(MOST)).all()
+    return db.session.scalars(statement.order_by(Reviewer.id).limit(MOST)).all()
 
 
 def any_reviewer(id: UUID) -> Reviewer:
-    """Return a reviewer to the portal itself, which needs nobody's leave."""
-    found = select(Reviewer).where(Reviewer.id == id)
-    return present(db.session.scalar(found.options(*with_stage())))
+    """Return a reviewer without a permission check, for jobs."""
+    statement = select(Reviewer).where(Reviewer.id == id)
+    return present(db.session.scalar(statement.options(*with_stage())))
 
 
 def free_reviewers(application: Application) -> Sequence[Reviewer]:
     """Return those who read in the stage of an application and were not given it yet."""
-    given = select(Review.reviewer_id).where(
+    assigned = select(Review.reviewer_id).where(
         Review.application_id == application.id, Review.state != ReviewState.VOID
     )
-    found = (
+    statement = (
         select(Reviewer)
         .join(Reviewer.person)
         .where(Reviewer.stage_id == application.stage_id, Reviewer.state == ReviewerState.READY)
-        .where(Reviewer.id.not_in(given))
+        .where(Reviewer.id.not_in(assigned))
         .options(joinedload(Reviewer.person))
     )
-    return db.session.scalars(found.order_by(Person.name_key, Reviewer.id).limit(MOST)).all()
+    return db.session.scalars(statement.order_by(Person.name_key, Reviewer.id).limit(MOST)).all()
 
 
 def reviews_to(application: Application) -> Sequence[Review]:
     """Return every review of an application with what was given, stage by stage."""
-    found = select(Review).join(Review.stage).where(Review.application_id == application.id)
-    whole = found.options(
+    statement = select(Review).join(Review.stage).where(Review.application_id == application.id)
+    whole = statement.options(
         joinedload(Review.stage),
         joinedload(Review.reviewer).joinedload(Reviewer.person),
         selectinload(Review.scores).joinedload(ReviewScore.criterion),
@@ -359,7 +361,7 @@ def comments_for_applicant(
     as_submitted = and_(
         SubmittedReview.review_id == Review.id, SubmittedReview.submitted_at == Review.submitted_at
     )
-    found = (
+    statement = (
         select(RubricCriterion, SubmittedReview.scores)
         .join(RubricCriterion.stage)
         .join(Review, Review.stage_id == CallStage.id)
@@ -369,18 +371,18 @@ def comments_for_applicant(
         .order_by(CallStage.position, RubricCriterion.position, Review.id)
     )
     comments: dict[RubricCriterion, list[str]] = defaultdict(list)
-    for criterion, scores in db.session.execute(found):
-        given = scores.get(criterion.id.hex, {})
-        if given.get("shared") and given["comment"]:
-            comments[criterion].append(given["comment"])
+    for criterion, scores in db.session.execute(statement):
+        score = scores.get(criterion.id.hex, {})
+        if score.get("shared") and score["comment"]:
+            comments[criterion].append(score["comment"])
     return comments
 
 
 def any_review(id: UUID, *, actor: Actor) -> Review:
     """Return a review to those who assess the application. Raises Missing otherwise."""
-    found = Review.visible_to(actor).where(Review.id == id)
+    statement = Review.visible_to(actor).where(Review.id == id)
     whole = (joinedload(Review.application), joinedload(Review.reviewer))
-    return present(db.session.scalar(found.options(*whole)))
+    return present(db.session.scalar(statement.options(*whole)))
 
 
 def select_owed_reviews(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]]:

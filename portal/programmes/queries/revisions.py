@@ -21,7 +21,7 @@ class SentApplication:
     application: Application
     revisions: Sequence[ApplicationRevision]
 
-    def numbered(self, number: int | None) -> ApplicationRevision | None:
+    def revision_by_number(self, number: int | None) -> ApplicationRevision | None:
         """Return the version with this number, if there is one."""
         return next((each for each in self.revisions if each.number == number), None)
 
@@ -39,9 +39,9 @@ class Comparison:
 def sent_application(id: UUID, *, actor: Actor) -> SentApplication:
     """Return an application with what was sent. Raises Missing otherwise."""
     application = application_with_call(id, actor=actor)
-    found = select(ApplicationRevision).where(ApplicationRevision.application_id == id)
-    found = found.options(defer(ApplicationRevision.answers))
-    revisions = db.session.scalars(found.order_by(ApplicationRevision.number.desc())).all()
+    statement = select(ApplicationRevision).where(ApplicationRevision.application_id == id)
+    statement = statement.options(defer(ApplicationRevision.answers))
+    revisions = db.session.scalars(statement.order_by(ApplicationRevision.number.desc())).all()
     return SentApplication(application, revisions)
 
 
@@ -49,6 +49,6 @@ def compare(
     sent: SentApplication, before: ApplicationRevision, after: ApplicationRevision
 ) -> Comparison:
     """Compare two versions, answer by answer."""
-    asked = [question for each in sections_of(sent.application) for question in each.questions]
-    changes = rules.changes(asked, before.answers, after.answers)
-    return Comparison(before, after, changes, files_in(asked, before.answers, after.answers))
+    questions = [question for each in sections_of(sent.application) for question in each.questions]
+    changes = rules.changes(questions, before.answers, after.answers)
+    return Comparison(before, after, changes, files_in(questions, before.answers, after.answers))

@@ -13,10 +13,10 @@ MOST = 20_000
 
 def reviews_for_file(stage: CallStage, *, actor: Actor) -> Sequence[Review]:
     """Return the reviews of a stage that somebody may see, application by application."""
-    found = Review.visible_to(actor).where(
+    statement = Review.visible_to(actor).where(
         Review.stage_id == stage.id, Review.state != ReviewState.VOID
     )
-    whole = found.options(
+    whole = statement.options(
         joinedload(Review.application),
         joinedload(Review.reviewer).joinedload(Reviewer.person),
         selectinload(Review.scores),

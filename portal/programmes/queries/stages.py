@@ -23,8 +23,8 @@ from portal.models import (
 
 def stages(call: Call) -> Sequence[CallStage]:
     """Return the stages of a call in order, each with its criteria."""
-    found = select(CallStage).where(CallStage.call_id == call.id)
-    with_criteria = found.options(joinedload(CallStage.criteria))
+    statement = select(CallStage).where(CallStage.call_id == call.id)
+    with_criteria = statement.options(joinedload(CallStage.criteria))
     ordered = with_criteria.order_by(CallStage.position, CallStage.id)
     return db.session.scalars(ordered).unique().all()
 
@@ -32,66 +32,68 @@ def stages(call: Call) -> Sequence[CallStage]:
 def stage(id: UUID, *, actor: Actor) -> CallStage:
     """Return a stage with its call and criteria. Raises Missing otherwise."""
     seen = Call.visible_to(actor).with_only_columns(Call.id)
-    found = select(CallStage).where(CallStage.id == id, CallStage.call_id.in_(seen))
+    statement = select(CallStage).where(CallStage.id == id, CallStage.call_id.in_(seen))
     whole = (joinedload(CallStage.call).joinedload(Call.cohort), joinedload(CallStage.criteria))
-    return present(db.session.scalars(found.options(*whole)).unique().one_or_none())
+    return present(db.session.scalars(statement.options(*whole)).unique().one_or_none())
 
 
 def criterion(id: UUID, *, actor: Actor) -> RubricCriterion:
     """Return a criterion with its stage and call. Raises Missing otherwise."""
     seen = Call.visible_to(actor).with_only_columns(Call.id)
-    found = (
+    statement = (
         select(RubricCriterion)
         .join(RubricCriterion.stage)
         .where(RubricCriterion.id == id, CallStage.call_id.in_(seen))
     )
     stage = joinedload(RubricCriterion.stage).joinedload(CallStage.call)
-    return present(db.session.scalar(found.options(stage)))
+    return present(db.session.scalar(statement.options(stage)))
 
 
 def has_applications(stage: CallStage) -> bool:
     """Tell whether an application reached a stage."""
-    found = select(StageResult.id).where(StageResult.stage_id == stage.id)
-    return bool(db.session.scalar(select(found.exists())))
+    statement = select(StageResult.id).where(StageResult.stage_id == stage.id)
+    return bool(db.session.scalar(select(statement.exists())))
 
 
 def has_reviews(stage: CallStage) -> bool:
     """Tell whether a review was handed in by the criteria of a stage."""
-    found = select(Review.id).where(Review.stage_id == stage.id, Review.submitted_at.is_not(None))
-    return bool(db.session.scalar(select(found.exists())))
+    statement = select(Review.id).where(
+        Review.stage_id == stage.id, Review.submitted_at.is_not(None)
+    )
+    return bool(db.session.scalar(select(statement.exists())))
 
 
 def is_assessed_without_stages(call: Call) -> bool:
     """Tell whether applications to a call were taken into assessment and are in no stage."""
-    found = select(Application.id).where(
+    statement = select(Application.id).where(
         Application.call_id == call.id,
         Application.stage_id.is_(None),
         Application.state == ApplicationState.IN_REVIEW,
     )
-    return bool(db.session.scalar(select(found.exists())))
+    return bool(db.session.scalar(select(statement.exists())))
 
 
 def result(application_id: UUID, stage_id: UUID) -> StageResult | None:
     """Return how an application stands in a stage, locked: its reviews are added up under it."""
-    found = select(StageResult).where(
+    statement = select(StageResult).where(
         StageResult.application_id == application_id, StageResult.stage_id == stage_id
     )
-    return db.session.scalar(found.with_for_update().execution_options(populate_existing=True))
+    return db.session.scalar(statement.with_for_update().execution_options(populate_existing=True))
 
 
 def counted_scores(application_id: UUID, stage_id: UUID) -> Sequence[float | None]:
     """Return the scores of the reviews of an application that count in a stage."""
-    found = select(Review.score).where(
+    statement = select(Review.score).where(
         Review.application_id == application_id,
         Review.stage_id == stage_id,
         Review.state == ReviewState.SUBMITTED,
     )
-    return db.session.scalars(found).all()
+    return db.session.scalars(statement).all()
 
 
 def standing(application_id: UUID, stage_id: UUID) -> StageResult | None:
     """Return how an application stands in a stage, to be shown."""
-    found = select(StageResult).where(
+    statement = select(StageResult).where(
         StageResult.application_id == application_id, StageResult.stage_id == stage_id
     )
-    return db.session.scalar(found)
+    return db.session.scalar(statement)

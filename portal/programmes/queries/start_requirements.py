@@ -28,23 +28,23 @@ from portal.models import (
 )
 from portal.programmes.queries.cohorts import participation as find_participation
 
-#: Staff write it in both languages, so that no catalogue has it.
+#: Passes on a title that staff wrote; it needs no translation.
 AS_WORDED = "%(title)s"
 
 
 def requirement(id: UUID, *, actor: Actor) -> StartRequirement:
     """Return what a programme asks for at the start. Raises Missing otherwise."""
     seen = Programme.visible_to(actor).with_only_columns(Programme.id)
-    found = select(StartRequirement).where(
+    statement = select(StartRequirement).where(
         StartRequirement.id == id, StartRequirement.programme_id.in_(seen)
     )
-    return present(db.session.scalar(found))
+    return present(db.session.scalar(statement))
 
 
 def requirements(programme_id: UUID) -> Sequence[StartRequirement]:
     """Return what a programme asks for at the start, in order."""
-    found = select(StartRequirement).where(StartRequirement.programme_id == programme_id)
-    in_order = found.order_by(StartRequirement.position, StartRequirement.id)
+    statement = select(StartRequirement).where(StartRequirement.programme_id == programme_id)
+    in_order = statement.order_by(StartRequirement.position, StartRequirement.id)
     return db.session.scalars(in_order.limit(100)).all()
 
 
@@ -95,7 +95,7 @@ def start_items(participation: Participation) -> Sequence[StartItem]:
     checked = and_(
         StartCheck.requirement_id == StartRequirement.id, StartCheck.participation_id == own
     )
-    found = (
+    statement = (
         select(StartRequirement, StartCheck, *(there[rule].label(rule.name) for rule in there))
         .outerjoin(StartCheck, checked)
         .where(StartRequirement.programme_id == participation.cohort.programme_id)
@@ -103,7 +103,7 @@ def start_items(participation: Participation) -> Sequence[StartItem]:
         .order_by(StartRequirement.position, StartRequirement.id)
         .limit(100)
     )
-    return [start_item(participation, row) for row in db.session.execute(found)]
+    return [start_item(participation, row) for row in db.session.execute(statement)]
 
 
 def asks_for_figures() -> ColumnElement[bool]:
@@ -115,12 +115,12 @@ def asks_for_figures() -> ColumnElement[bool]:
 
 def figures_are_in(participation_id: UUID) -> ColumnElement[bool]:
     """Return whether a company was asked for its figures of the start, and owes none of them."""
-    asked = and_(
+    is_start_request = and_(
         FigureRequest.participation_id == participation_id,
         FigureRequest.moment == FigureMoment.START,
     )
     open_ones = FigureRequest.state.in_((FigureRequestState.OPEN, FigureRequestState.RETURNED))
-    return and_(exists().where(asked), ~exists().where(asked, open_ones))
+    return and_(exists().where(is_start_request), ~exists().where(is_start_request, open_ones))
 
 
 def start_item(participation: Participation, row: Any) -> StartItem:

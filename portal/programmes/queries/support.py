@@ -44,7 +44,7 @@ from portal.programmes.rules.support import SupportKind, SupportLine, draw, supp
 LEFT = (ParticipationState.LEFT_EARLY, ParticipationState.TERMINATED)
 #: What a place brings whose use is counted.
 COUNTED = (SupportKind.HOURS, SupportKind.DESK)
-#: How lines for more hours begin that were written before lines named their part.
+#: Prefixes of the purpose that identify extra hours in older entries without `about_part`.
 MORE_HOURS = ("Hours with a mentor: ", "Timer med mentor: ")
 
 
@@ -63,14 +63,14 @@ class PlaceUse:
     used: int | None
 
     @property
-    def granted(self) -> int:
+    def allowance(self) -> int:
         """How many came with the place, with those granted later and not taken back."""
         return sum(line.quantity for line in self.lines) + self.more
 
     @property
     def beyond(self) -> int:
         """How many were used beyond those that were granted."""
-        return max((self.used or 0) - self.granted, 0)
+        return max((self.used or 0) - self.allowance, 0)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -91,12 +91,12 @@ class UnusedAid:
     uses: Sequence[PlaceUse]
 
     @property
-    def left(self) -> int:
+    def remaining_cents(self) -> int:
         """What was granted and not taken back, in cents."""
         return sum(grant.left for grant in self.grants)
 
     @property
-    def proposed(self) -> int:
+    def unused_cents(self) -> int:
         """What was not used of it, in cents: by its use where that is known, else by the days."""
         return sum(grant.unused for grant in self.grants)
 
@@ -121,7 +121,7 @@ def select_unused_aid(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]
     """Select who left a cohort of this person early with aid that nobody has looked at since."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None
-    given = select(AidEntry.id).where(
+    grants = select(AidEntry.id).where(
         AidEntry.about_type == Participation.__tablename__, AidEntry.about_id == Participation.id,
         AidEntry.kind == AidKind.GRANTED,
     )  # fmt: skip
@@ -133,7 +133,7 @@ def select_unused_aid(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]
         .join(Participation.cohort)
         .join(Participation.organisation)
         .where(Cohort.manager_id == actor.id, Participation.aid_settled_at.is_(None))
-        .where(Participation.state.in_(LEFT), given.exists())
+        .where(Participation.state.in_(LEFT), grants.exists())
         .order_by(Participation.left_on, Participation.id)
         .limit(5)
     )  # fmt: skip
@@ -145,7 +145,7 @@ def select_places_without_history(
     """Select who cannot sign for aid in a cohort of this person until earlier aid is confirmed."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None
-    known = exists().where(AidHistory.organisation_id == Participation.organisation_id)
+    has_history = exists().where(AidHistory.organisation_id == Participation.organisation_id)
     return (
         select(
             Organisation.slug, Organisation.display_name, Cohort.name_en, Cohort.name_nb,
@@ -156,7 +156,7 @@ def select_places_without_history(
         .join(Participation.agreement)
         .where(Cohort.manager_id == actor.id, actor.is_outside(Participation.organisation_id))
         .where(Participation.state.in_(PRESENT), Participation.signed_at.is_(None))
-        .where(cast(Agreement.support, String) != "[]", ~known)
+        .where(cast(Agreement.support, String) != "[]", ~has_history)
         .order_by(Participation.joined_on, Participation.id)
         .limit(5)
     )  # fmt: skip
@@ -251,7 +251,7 @@ def use_of(
 
 
 def part_of(entry: AidEntry) -> str | None:
-    """Return the kind of which a line of the ledger is more; None for the package itself."""
+    """Return the kind of support that a ledger entry adds to; None for the package itself."""
     unmarked_hours = entry.purpose.startswith(MORE_HOURS)
     return entry.about_part or (SupportKind.HOURS.value if unmarked_hours else None)
 
@@ -279,9 +279,9 @@ def accepted_agreement(place: Participation) -> Agreement | None:
     """Return what a company signed that came by an application."""
     if place.application_id is None:
         return None
-    found = select(Agreement).join(Offer, Offer.agreement_id == Agreement.id)
+    statement = select(Agreement).join(Offer, Offer.agreement_id == Agreement.id)
     return db.session.scalar(
-        found.where(
+        statement.where(
             Offer.application_id == place.application_id, Offer.state == OfferState.ACCEPTED
         )
     )

@@ -1,7 +1,6 @@
-"""How an answer is read: what people type, put into the one form in which it is kept.
+"""Parsing of typed answers into their stored form.
 
-A value is None when there is no answer. What cannot be read is kept as it was typed, and
-`malformed` says what is wrong with it: nothing that somebody wrote is thrown away here.
+None means no answer. Input that cannot be parsed is stored as typed, and `format_error` reports it.
 """
 
 import re
@@ -20,14 +19,14 @@ from portal.models import Question, QuestionKind
 DAY = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")
 #: With the country or without it, in groups as people write them.
 PHONE = re.compile(r"(\+|00)?[ (]*[0-9]([ ()./-]*[0-9]){4,14}")
-#: What numbers count when they are money, and the code of that currency.
+#: Units that mean money, and their currency codes.
 CURRENCIES = {"nok": "NOK", "kr": "NOK", "eur": "EUR", "usd": "USD"}
 
-Typed = str | Sequence[str] | None
+RawInput = str | Sequence[str] | None
 
 
-def read(question: Question, typed: Typed) -> Any:
-    """Return the value that is kept for what was typed, or None when nothing was."""
+def read(question: Question, typed: RawInput) -> Any:
+    """Return the value to store for the input, or None if it is empty."""
     if question.kind is QuestionKind.MULTIPLE:
         chosen = [typed] if isinstance(typed, str) else list(typed or ())
         return in_order(question, [code for code in chosen if code]) or None
@@ -48,11 +47,11 @@ def rows(question: Question, cells: Sequence[str]) -> list[dict[str, str]]:
     codes = [column["code"] for column in question.options]
     texts = [one_line(legible(cell)) for cell in cells]
     texts += [""] * (-len(texts) % len(codes))
-    found = [
+    all_rows = [
         dict(zip(codes, texts[at : at + len(codes)], strict=True))
         for at in range(0, len(texts), len(codes))
     ]
-    return [row for row in found if any(row.values())]
+    return [row for row in all_rows if any(row.values())]
 
 
 def cells(question: Question, rows: Sequence[Mapping[str, str]]) -> list[str]:
@@ -62,8 +61,8 @@ def cells(question: Question, rows: Sequence[Mapping[str, str]]) -> list[str]:
 
 def in_order(question: Question, chosen: Sequence[str]) -> list[str]:
     """Return chosen options once each, in the order of the question; unknown ones at the end."""
-    known = [option["code"] for option in question.options if option["code"] in chosen]
-    return known + [code for code in dict.fromkeys(chosen) if code not in known]
+    known_codes = [option["code"] for option in question.options if option["code"] in chosen]
+    return known_codes + [code for code in dict.fromkeys(chosen) if code not in known_codes]
 
 
 def one_line(text: str) -> str:
@@ -71,7 +70,7 @@ def one_line(text: str) -> str:
     return " ".join(text.split())
 
 
-def as_written(text: str) -> str:
+def keep_paragraphs(text: str) -> str:
     """Return text with its paragraphs."""
     return text
 
@@ -98,12 +97,12 @@ def amount(text: str, currency: str) -> str:
 
 def day(text: str) -> str:
     """Return a day as 2026-12-01; other ways to write it are understood."""
-    found = read_day(text)
-    return found.isoformat() if found else text
+    parsed = read_day(text)
+    return parsed.isoformat() if parsed else text
 
 
 READERS: dict[QuestionKind, Callable[[str], str]] = {
-    QuestionKind.LONG: as_written,
+    QuestionKind.LONG: keep_paragraphs,
     QuestionKind.NUMBER: number,
     QuestionKind.DATE: day,
     QuestionKind.LINK: web_address,
@@ -112,12 +111,12 @@ READERS: dict[QuestionKind, Callable[[str], str]] = {
 
 
 def is_number(value: str) -> bool:
-    """Tell whether a value is a number as it is kept."""
+    """Tell whether a value is a number in its stored form."""
     return read_number(value) == value
 
 
 def is_amount(value: str) -> bool:
-    """Tell whether a value is an amount of money as it is kept."""
+    """Tell whether a value is an amount of money in its stored form."""
     return read_amount(value) == value
 
 
@@ -136,9 +135,9 @@ def is_phone(value: str) -> bool:
 
 
 def is_day(value: str) -> bool:
-    """Tell whether a value is a day that the calendar has, in a century that is meant."""
+    """Tell whether a value is a valid ISO date from 1900 to 2199."""
     try:
-        found = date.fromisoformat(value)
+        parsed = date.fromisoformat(value)
     except ValueError:
         return False
-    return DAY.fullmatch(value) is not None and 1900 <= found.year <= 2199
+    return DAY.fullmatch(value) is not None and 1900 <= parsed.year <= 2199

@@ -22,7 +22,7 @@ from portal.programmes.rules.answer_values import (
     is_phone,
 )
 from portal.programmes.rules.calls import too_late
-from portal.programmes.rules.conditions import applying
+from portal.programmes.rules.conditions import applicable_questions
 from portal.programmes.rules.questions import CHOICES
 
 LONGEST_LINE = 300
@@ -51,19 +51,19 @@ TAKEN_IN = Sentence(
 )  # fmt: skip
 
 
-def malformed(question: Question, value: Any) -> Sentence | None:
-    """Say what is wrong with the shape of an answer, if anything: no draft keeps it so."""
+def format_error(question: Question, value: Any) -> Sentence | None:
+    """Return the error in the format of an answer, if any. Not even a draft may have one."""
     if value is None:
         return None
     if question.kind in {QuestionKind.SINGLE, QuestionKind.MULTIPLE, QuestionKind.YESNO}:
         return unknown_choice(question, value)
     if question.kind is QuestionKind.ROWS:
         return too_many_rows(value)
-    if too_much := overlong(question.kind, str(value)):
+    if too_much := length_error(question.kind, str(value)):
         return too_much
     currency = currency_of(question)
     if currency and named_currencies(str(value)) - {currency}:
-        return Sentence(OTHER_CURRENCY, {"currency": currency, "typed": shortened(str(value))})
+        return Sentence(OTHER_CURRENCY, {"currency": currency, "typed": shorten_text(str(value))})
     checks = {
         QuestionKind.NUMBER: (is_number, NOT_A_NUMBER),
         QuestionKind.DATE: (is_day, NOT_A_DAY),
@@ -74,7 +74,9 @@ def malformed(question: Question, value: Any) -> Sentence | None:
     }
     if question.kind in checks:
         passes, complaint = checks[question.kind]
-        return None if passes(str(value)) else Sentence(complaint, {"typed": shortened(str(value))})
+        return (
+            None if passes(str(value)) else Sentence(complaint, {"typed": shorten_text(str(value))})
+        )
     return None
 
 
@@ -92,7 +94,7 @@ def too_many_rows(rows: Sequence[Mapping[str, str]]) -> Sentence | None:
     if len(rows) > MOST_ROWS:
         return Sentence(TOO_MANY_ROWS, {"most": MOST_ROWS, "count": len(rows)})
     longest = max((text for row in rows for text in row.values()), key=len, default="")
-    return overlong(QuestionKind.ROWS, longest)
+    return length_error(QuestionKind.ROWS, longest)
 
 
 def rows_text(rows: Sequence[Mapping[str, str]]) -> str:
@@ -100,7 +102,7 @@ def rows_text(rows: Sequence[Mapping[str, str]]) -> str:
     return "\n".join(" – ".join(text for text in row.values() if text) for row in rows)
 
 
-def overlong(kind: QuestionKind, text: str) -> Sentence | None:
+def length_error(kind: QuestionKind, text: str) -> Sentence | None:
     """Say that a text is longer than any answer may be, if it is."""
     most = {QuestionKind.LONG: LONGEST_TEXT, QuestionKind.LINK: LONGEST_LINK}.get(
         kind, LONGEST_LINE
@@ -111,7 +113,7 @@ def overlong(kind: QuestionKind, text: str) -> Sentence | None:
 
 
 def too_wordy(question: Question, value: Any) -> Sentence | None:
-    """Say that a long text has more words than asked for, if so. A draft may; what is sent not."""
+    """Return the error of a text over its word limit, if any. It blocks sending, not saving."""
     if question.kind is not QuestionKind.LONG or not question.word_limit or value is None:
         return None
     if (count := words(value)) > question.word_limit:
@@ -124,7 +126,7 @@ def words(text: str) -> int:
     return len(text.split())
 
 
-def shortened(text: str) -> str:
+def shorten_text(text: str) -> str:
     """Return the beginning of what was typed, short enough to be quoted."""
     return text if len(text) <= 60 else f"{text[:59]}…"
 
@@ -141,11 +143,11 @@ def is_answered(question: Question, value: Any) -> bool:
     return True
 
 
-def lacking(question: Question, value: Any) -> Sentence | None:
-    """Say what keeps an answer from being sent, if anything."""
+def submission_error(question: Question, value: Any) -> Sentence | None:
+    """Return the error that blocks sending an answer, if any."""
     if question.required and not is_answered(question, value):
         return MISSING
-    return malformed(question, value) or too_wordy(question, value)
+    return format_error(question, value) or too_wordy(question, value)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -172,12 +174,14 @@ class Progress:
 
 def progress(questions: Iterable[Question], values: Mapping[str, Any]) -> Progress:
     """Count what is answered, and find what keeps a draft from being sent."""
-    asked = applying(list(questions), values)
-    found = [(question, lacking(question, values.get(question.key))) for question in asked]
+    applicable = applicable_questions(list(questions), values)
+    errors = [
+        (question, submission_error(question, values.get(question.key))) for question in applicable
+    ]
     return Progress(
-        answered=sum(is_answered(question, values.get(question.key)) for question in asked),
-        total=len(asked),
-        lacks=[Lack(question=question, reason=reason) for question, reason in found if reason],
+        answered=sum(is_answered(question, values.get(question.key)) for question in applicable),
+        total=len(applicable),
+        lacks=[Lack(question=question, reason=reason) for question, reason in errors if reason],
     )
 
 
@@ -221,22 +225,22 @@ def not_answerable(application: Application, *, now: datetime) -> Sentence | Non
     if application.state is ApplicationState.IN_REVIEW:
         return TAKEN_IN
     if application.state not in {ApplicationState.DRAFT, ApplicationState.SUBMITTED}:
-        told = {"state": application.state}
-        return Sentence(N_("This application is “%(state)s” and is not edited any more."), told)
+        values = {"state": application.state}
+        return Sentence(N_("This application is “%(state)s” and is not edited any more."), values)
     return too_late(application, now=now)
 
 
-def incomplete(found: Progress) -> Sentence | None:
+def incomplete(current: Progress) -> Sentence | None:
     """Say that an application cannot be sent as it is, if so."""
-    if found.ready:
+    if current.ready:
         return None
     return Sentence(N_("Some answers are still missing. They are listed on this page."))
 
 
 def frozen_answers(questions: Iterable[Question], values: Mapping[str, Any]) -> dict[str, Any]:
-    """Return what is sent: an entry for each question that was asked, None where not answered."""
-    asked = applying(list(questions), values)
-    return {question.key: values.get(question.key) for question in asked}
+    """Return the answers to submit: one for each applicable question, None if unanswered."""
+    applicable = applicable_questions(list(questions), values)
+    return {question.key: values.get(question.key) for question in applicable}
 
 
 def checksum(answers: Mapping[str, Any]) -> str:
@@ -246,5 +250,5 @@ def checksum(answers: Mapping[str, Any]) -> str:
 
 
 def reference(year: int, number: int) -> str:
-    """Return what people call an application: APP-2026-0042."""
+    """Return the reference of an application: APP-2026-0042."""
     return f"APP-{year}-{number:04}"

@@ -1,4 +1,4 @@
-"""Where an application stands, in the words of whoever waits for an answer."""
+"""The status texts and reminders of an application."""
 
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta
@@ -8,8 +8,8 @@ from portal.models import Application, Offer
 from portal.models import ApplicationState as S
 from portal.platform import language
 
-#: A draft lapses this long after the deadline, when what was sent in time has been dealt with.
-BREATH = timedelta(minutes=2)
+#: A draft lapses this long after the deadline, so that requests that came in time can finish.
+GRACE_PERIOD = timedelta(minutes=2)
 #: How long before the deadline people are reminded of a draft, the first rule being the nearest.
 REMINDERS = (("deadline-day", timedelta(days=1)), ("deadline-week", timedelta(days=7)))
 
@@ -54,7 +54,7 @@ def what_next(application: Application, offer: Offer | None, *, now: datetime) -
     """Say in plain words what happens next, and when."""
     call, state = application.call, application.state
     if state is S.DRAFT:
-        return too_late_or(application, now=now)
+        return deadline_notice(application, now=now)
     if application.cleared_at is not None:
         return Sentence(CLEARED, {"day": language.day_of(application.cleared_at, language.zone())})
     if state is S.OFFERED:
@@ -76,7 +76,7 @@ def promised_on(application: Application) -> date:
     return (stage and stage.answer_on) or application.call.decision_on
 
 
-def too_late_or(application: Application, *, now: datetime) -> Sentence:
+def deadline_notice(application: Application, *, now: datetime) -> Sentence:
     """Say until when a draft can be sent, or that it cannot."""
     closes = {"closes": InZone(application.closes_at, application.call.zone)}
     if now >= application.closes_at:
@@ -103,5 +103,5 @@ def reminders_to_come(closes_at: datetime, *, now: datetime) -> Sequence[str]:
 
 
 def is_worth_reminding(name: str, closes_at: datetime, begun_at: datetime) -> bool:
-    """Tell whether a draft was begun before a reminder's time; later, its author knows."""
+    """Tell whether a draft was begun before the reminder was due."""
     return begun_at < closes_at - dict(REMINDERS)[name]

@@ -1,9 +1,8 @@
-"""Who reads what: a plan that meets every need if any plan does, and shares the work evenly.
+"""Assignment of applications to reviewers: as complete and as evenly shared as possible.
 
-Each review that an application needs is a slot. A slot is given to the reviewer with the least to
-read; where that is somebody else's slot, the others move up, along a path that leads to whoever has
-room. Gone through one by one, the slots fill as far as they can, and no path is left along which
-the loads would become more even (Harvey and others, Semi-Matchings for Bipartite Graphs, 2006).
+Each review that an application needs is a slot. Slots are filled one by one along an augmenting
+path to the reviewer with the least load, which gives an optimal semi-matching (Harvey and others,
+Semi-Matchings for Bipartite Graphs, 2006).
 """
 
 from collections import defaultdict, deque
@@ -14,12 +13,12 @@ from uuid import UUID
 
 @dataclass(frozen=True, kw_only=True)
 class Reader:
-    """A reviewer: how many they offered to read, how many they have, and the trades they know."""
+    """A reviewer with capacity (`offered`), current load (`assigned`) and trades."""
 
     id: UUID
     name: str = ""
     offered: int
-    given: int = 0
+    assigned: int = 0
     trades: frozenset[UUID] = frozenset()
 
 
@@ -47,11 +46,11 @@ class Proposal:
 
     def by_reader(self, names: Mapping[UUID, str]) -> Mapping[UUID, Sequence[str]]:
         """Return what each reviewer is to read, as far as there are names of applications."""
-        given: dict[UUID, list[str]] = defaultdict(list)
+        by_reader: dict[UUID, list[str]] = defaultdict(list)
         for application_id, reader_id in self.pairs:
             if application_id in names:
-                given[reader_id].append(names[application_id])
-        return given
+                by_reader[reader_id].append(names[application_id])
+        return by_reader
 
 
 @dataclass(frozen=True, eq=False)
@@ -73,14 +72,14 @@ class Plan:
     load: dict[UUID, int] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
-        self.load = {reader.id: reader.given for reader in self.readers}
+        self.load = {reader.id: reader.assigned for reader in self.readers}
         self.slots = {reader.id: [] for reader in self.readers}
 
     def may_read(self, slot: Slot) -> Iterator[Reader]:
         """Go through those who may fill a slot, those with the least to read first."""
         for reader in sorted(self.readers, key=lambda each: self.load[each.id]):
-            known = not slot.from_trade or reader.trades & slot.need.trades
-            if known and reader.id not in slot.need.barred:
+            qualified = not slot.from_trade or reader.trades & slot.need.trades
+            if qualified and reader.id not in slot.need.barred:
                 yield reader
 
     def has_room(self, reader: Reader) -> bool:
@@ -88,7 +87,7 @@ class Plan:
         return self.load[reader.id] < reader.offered
 
     def fill(self, slot: Slot) -> bool:
-        """Find a reviewer for a slot, others moving up where they must."""
+        """Find a reviewer for a slot, reassigning other slots where necessary."""
         room = [self.load[each.id] for each in self.readers if self.has_room(each)]
         if not room:
             return False
@@ -132,7 +131,7 @@ class Plan:
     def move_up(
         self, slot: Slot, reader: Reader, *, before: Mapping[Slot, tuple[Slot, Reader]]
     ) -> None:
-        """Give a slot its reviewer, and the one that it had to the slot before it on the way."""
+        """Reassign the slots along an augmenting path, from its end to its start."""
         self.load[reader.id] += 1
         while True:
             former = self.reader_of.get(slot)
@@ -167,7 +166,7 @@ def propose(readers: Sequence[Reader], needs: Sequence[Need]) -> Proposal:
 
 
 def next_for(reader: Reader, needs: Sequence[Need]) -> UUID | None:
-    """Return the application that somebody who wants one more should read: the neediest."""
+    """Return the next application for a reviewer: the one that lacks the most reviews."""
     open_to = [each for each in needs if each.wanted > 0 and reader.id not in each.barred]
-    known = [each for each in open_to if reader.trades & each.trades] or open_to
-    return max(known, key=lambda each: each.wanted).id if known else None
+    preferred = [each for each in open_to if reader.trades & each.trades] or open_to
+    return max(preferred, key=lambda each: each.wanted).id if preferred else None

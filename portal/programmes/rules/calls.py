@@ -28,17 +28,21 @@ def not_open(call: Call, *, now: datetime, closes_at: datetime | None = None) ->
 
     `closes_at` is the deadline of whoever asks, where it is another than the call's.
     """
-    found, closes_at = phase(call, now=now), closes_at or call.closes_at
-    if found is CallPhase.OPEN or (found is CallPhase.ASSESSING and now < closes_at):
+    current_phase, closes_at = phase(call, now=now), closes_at or call.closes_at
+    if current_phase is CallPhase.OPEN or (
+        current_phase is CallPhase.ASSESSING and now < closes_at
+    ):
         return None
-    if found is CallPhase.UPCOMING:
+    if current_phase is CallPhase.UPCOMING:
         return Sentence(
             N_("This call opens on %(when)s."), {"when": InZone(call.opens_at, call.zone)}
         )
-    if found is CallPhase.ASSESSING:
+    if current_phase is CallPhase.ASSESSING:
         closed = N_("This call closed on %(when)s. What is sent after that is not taken.")
         return Sentence(closed, {"when": InZone(closes_at, call.zone)})
-    return Sentence(N_("This call cannot be answered. It is “%(phase)s”."), {"phase": found})
+    return Sentence(
+        N_("This call cannot be answered. It is “%(phase)s”."), {"phase": current_phase}
+    )
 
 
 def too_late(application: Application, *, now: datetime) -> Sentence | None:
@@ -47,7 +51,7 @@ def too_late(application: Application, *, now: datetime) -> Sentence | None:
 
 
 def not_over(application: Application, *, now: datetime) -> Sentence | None:
-    """Say that there is still time, to a portal that would let a draft lapse."""
+    """Refuse to let a draft lapse while its call is open."""
     if application.closes_at > now and application.call.state is CallState.PUBLISHED:
         return Sentence(N_("This call is still open."))
     return None
@@ -74,7 +78,7 @@ def not_closed(call: Call, *, now: datetime) -> Sentence | None:
     return None
 
 
-def settled(call: Call) -> Sentence | None:
+def not_editable(call: Call) -> Sentence | None:
     """Say that a call is over and is not edited any more, if so."""
     if call.state in {CallState.DRAFT, CallState.PUBLISHED}:
         return None
@@ -84,7 +88,7 @@ def settled(call: Call) -> Sentence | None:
 
 
 def opening_moved(call: Call, opens_at: datetime, *, now: datetime) -> Sentence | None:
-    """Say that people already apply, to whoever would move the opening of an open call."""
+    """Refuse to change the opening time of a call that has opened."""
     if opens_at != call.opens_at and call.state is CallState.PUBLISHED and now >= call.opens_at:
         return Sentence(N_("This call has opened. Its opening time cannot be changed any more."))
     return None
@@ -117,9 +121,9 @@ def promised_too_early(decision_on: date, closes_at: datetime, zone: str) -> Sen
 
 
 def already_promised(states: Collection[ApplicationState]) -> Sentence | None:
-    """Say that applicants already heard of a decision, to whoever would cancel their call."""
-    told = {ApplicationState.OFFERED, ApplicationState.WAITLISTED, ApplicationState.ACCEPTED}
-    if told & set(states):
+    """Refuse to cancel a call with offered, accepted or waitlisted applications."""
+    promised = {ApplicationState.OFFERED, ApplicationState.WAITLISTED, ApplicationState.ACCEPTED}
+    if promised & set(states):
         return Sentence(
             N_("Somebody was offered a place or is on the waiting list. Settle that first, or close"
                " the call as decided.")

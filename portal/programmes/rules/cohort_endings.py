@@ -15,7 +15,7 @@ OTHERS = Sentence(
 
 
 def own_part(organisation_ids: Collection[UUID | None], *, actor: Actor) -> Sentence | None:
-    """Say that a colleague decides, to whoever belongs to one of those concerned."""
+    """Refuse an actor who belongs to one of the organisations concerned."""
     if set(organisation_ids) & set(actor.organisation_ids):
         return Sentence(
             N_("An organisation of yours takes part in this cohort, or applied for a place."

@@ -8,14 +8,14 @@ from portal.platform import language
 
 #: A milestone that nobody handed in is missed this long after its day.
 MISSED_AFTER = timedelta(days=7)
-UNSETTLED = (MilestoneState.PLANNED, MilestoneState.IN_PROGRESS, MilestoneState.SUBMITTED)
+OPEN_MILESTONES = (MilestoneState.PLANNED, MilestoneState.IN_PROGRESS, MilestoneState.SUBMITTED)
 #: Milestones whose words and day may still be changed.
 EDITABLE = (MilestoneState.PLANNED, MilestoneState.IN_PROGRESS)
 #: Companies that are in their cohort now.
 PRESENT = (ParticipationState.ONBOARDING, ParticipationState.ACTIVE, ParticipationState.PAUSED)
 #: The states in which the days of its milestones count.
 AT_WORK = (ParticipationState.ONBOARDING, ParticipationState.ACTIVE)
-#: Companies whose place went to nobody else: who stayed to the end has used its own.
+#: States that occupy a place; companies that stayed to the end keep theirs.
 IN_A_PLACE = (*PRESENT, ParticipationState.GRADUATED, ParticipationState.FINISHED)
 #: What a company gets at least for a milestone that is opened again, or of which more is asked.
 MORE_TIME = timedelta(days=14)
@@ -25,16 +25,16 @@ LEFT = (ParticipationState.LEFT_EARLY, ParticipationState.TERMINATED)
 MILESTONE_NEAR = timedelta(days=7)
 
 
-def unsigned(participation: Participation, *, now: datetime) -> Sentence | None:
+def without_signature(participation: Participation, *, now: datetime) -> Sentence | None:
     """Say that a company that came without an application has to sign first, if it has."""
     if participation.agreement_id and not participation.signed_at:
         return Sentence(N_("The company signs the agreement first, on its page in the cohort."))
     return None
 
 
-def unsettled(participation: Participation, *, now: datetime) -> Sentence | None:
+def milestones_still_open(participation: Participation, *, now: datetime) -> Sentence | None:
     """Say that milestones are still open, which keeps a company from graduating."""
-    if any(milestone.state in UNSETTLED for milestone in participation.milestones):
+    if any(milestone.state in OPEN_MILESTONES for milestone in participation.milestones):
         return Sentence(N_("Settle every milestone first: achieved, missed or dropped."))
     return None
 
@@ -63,7 +63,7 @@ def last_day(participation: Participation, *, today: date) -> date:
     return max(participation.joined_on, min(today, participation.cohort.ends_on))
 
 
-def gone(participation: Participation) -> Sentence | None:
+def not_in_cohort(participation: Participation) -> Sentence | None:
     """Say that a company is not in the cohort any more, if it is not."""
     if participation.state in PRESENT:
         return None
@@ -72,7 +72,7 @@ def gone(participation: Participation) -> Sentence | None:
 
 
 def not_editable(milestone: Milestone) -> Sentence | None:
-    """Say that a milestone stands as it is, once it was handed in or is over."""
+    """Refuse to edit a milestone that is handed in or closed."""
     if milestone.state in EDITABLE:
         return None
     state = {"state": milestone.state}

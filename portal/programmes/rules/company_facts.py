@@ -5,9 +5,9 @@ from typing import Any
 
 from portal.models import CompanyFact, Question, QuestionKind
 from portal.programmes.rules import answer_values
-from portal.programmes.rules.answers import lacking
+from portal.programmes.rules.answers import submission_error
 
-#: What an organisation is by, among a few: a choice can name it.
+#: Facts with few possible values, which can answer a single-choice question.
 CLASSES = (
     CompanyFact.LEGAL_FORM, CompanyFact.TOWN, CompanyFact.EMPLOYEES, CompanyFact.KIND,
     CompanyFact.MEMBERSHIP,
@@ -33,15 +33,17 @@ def facts_for(kind: QuestionKind) -> Sequence[CompanyFact]:
 def fitting_answer(question: Question, texts: Sequence[str]) -> Any:
     """Return the first of some wordings that answers a question as it stands, or None."""
     if question.kind is QuestionKind.SINGLE:
-        return option_called(question, texts)
+        return option_code(question, texts)
     values = [answer_values.read(question, text) for text in texts]
-    return next((value for value in values if value and not lacking(question, value)), None)
+    return next(
+        (value for value in values if value and not submission_error(question, value)), None
+    )
 
 
-def option_called(question: Question, texts: Sequence[str]) -> str | None:
-    """Return the code of the option that is called by one of some names, in either language."""
-    wanted = {text.casefold() for text in texts if text}
+def option_code(question: Question, texts: Sequence[str]) -> str | None:
+    """Return the code of the option whose label matches one of the texts, in either language."""
+    names = {text.casefold() for text in texts if text}
     for option in question.options:
-        if wanted & {option["en"].casefold(), option["nb"].casefold()}:
+        if names & {option["en"].casefold(), option["nb"].casefold()}:
             return str(option["code"])
     return None

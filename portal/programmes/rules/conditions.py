@@ -1,4 +1,4 @@
-"""Which questions are asked: some only where an earlier answer asks for them."""
+"""Conditional questions: those that apply only after a certain earlier answer."""
 
 from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass
@@ -51,36 +51,38 @@ def conditions(questions: Iterable[Question]) -> Mapping[str, Condition]:
     One whose question or option is gone, or comes later, does not count.
     """
     earlier: dict[str, Question] = {}
-    found = {}
+    by_key = {}
     for question in questions:
         source = earlier.get(question.condition_key)
         if source is not None and question.condition_code in codes_of(source):
-            found[question.key] = Condition(source, question.condition_code)
+            by_key[question.key] = Condition(source, question.condition_code)
         earlier[question.key] = question
-    return found
+    return by_key
 
 
-def applying(questions: Sequence[Question], values: Mapping[str, Any]) -> Sequence[Question]:
+def applicable_questions(
+    questions: Sequence[Question], values: Mapping[str, Any]
+) -> Sequence[Question]:
     """Return the questions that are asked of whoever gave these answers."""
-    found = conditions(questions)
-    asked: dict[str, Question] = {}
+    by_key = conditions(questions)
+    applicable: dict[str, Question] = {}
     for question in questions:
-        condition = found.get(question.key)
+        condition = by_key.get(question.key)
         if condition is not None:
             source = condition.question.key
-            if source not in asked or not condition.is_met(values.get(source)):
+            if source not in applicable or not condition.is_met(values.get(source)):
                 continue
-        asked[question.key] = question
-    return list(asked.values())
+        applicable[question.key] = question
+    return list(applicable.values())
 
 
 def on_page(
-    page: Sequence[Question], found: Mapping[str, Condition], asked: Container[str]
+    page: Sequence[Question], by_key: Mapping[str, Condition], applicable_keys: Container[str]
 ) -> Sequence[Question]:
-    """Return what stands on a page: what is asked, and what an answer on the page can ask for."""
-    shown: dict[str, Question] = {}
+    """Return the questions of a page: the applicable ones, and those that depend on them."""
+    visible: dict[str, Question] = {}
     for question in page:
-        condition = found.get(question.key)
-        if question.key in asked or (condition and condition.question.key in shown):
-            shown[question.key] = question
-    return list(shown.values())
+        condition = by_key.get(question.key)
+        if question.key in applicable_keys or (condition and condition.question.key in visible):
+            visible[question.key] = question
+    return list(visible.values())

@@ -10,7 +10,7 @@ from portal.models import DecisionState as D
 
 #: Outcomes that an applicant is owed a reason for.
 OWED = frozenset({Outcome.UNSUCCESSFUL, Outcome.INELIGIBLE})
-#: Words that stand in a text for many, in square brackets, for what differs between applicants.
+#: Placeholders in square brackets, for feedback that goes to several applicants.
 COMPANY, REVIEWS = ("company", "bedrift"), ("reviews", "vurderinger")
 GAP = re.compile(r"\[\s*([^\W\d_][^\[\]]*?)\s*\]")
 
@@ -53,7 +53,7 @@ def without_feedback(outcome: Outcome, feedback: str) -> Sentence | None:
 
 
 def unknown_gap(text: str) -> Sentence | None:
-    """Say of a word in square brackets that applicants would read it as it stands, if one is."""
+    """Refuse a text with an unknown placeholder in square brackets."""
     for gap in GAP.finditer(text):
         if gap[1].casefold() not in COMPANY + REVIEWS:
             return Sentence(
@@ -74,9 +74,9 @@ def too_few_places(offers: int, free: int) -> Sentence | None:
     """Say that there are more offers than places, if there are."""
     if offers <= free:
         return None
-    told = {"offers": offers, "free": free}
+    values = {"offers": offers, "free": free}
     return Sentence(
         N_("Approved offers: %(offers)s. Free places: %(free)s. Nothing was published: take back an"
            " offer, or publish the others one by one."),
-        told,
+        values,
     )  # fmt: skip

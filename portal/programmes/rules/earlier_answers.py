@@ -7,7 +7,7 @@ from typing import Any
 from uuid import UUID
 
 from portal.models import Question, QuestionKind
-from portal.programmes.rules.answers import lacking
+from portal.programmes.rules.answers import submission_error
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -29,11 +29,11 @@ def earlier_answer(
     """
     for each in sent:
         for old in each.questions:
-            known = old.key == question.key and each.programme_id == programme_id
+            same_key = old.key == question.key and each.programme_id == programme_id
             value = each.answers.get(old.key)
             if (
                 value is not None
-                and (known or asks_the_same(old, question))
+                and (same_key or asks_the_same(old, question))
                 and fits(question, old, value)
             ):
                 return value, each.sent_at
@@ -43,17 +43,17 @@ def earlier_answer(
 def asks_the_same(old: Question, new: Question) -> bool:
     """Tell whether two questions have the same words in one of our languages."""
     pairs = ((old.label_en, new.label_en), (old.label_nb, new.label_nb))
-    return any(one.strip() and alike(one, other) for one, other in pairs)
+    return any(one.strip() and is_same_text(one, other) for one, other in pairs)
 
 
-def alike(one: str, other: str) -> bool:
-    """Compare words as people do, without regard to capitals and spaces."""
+def is_same_text(one: str, other: str) -> bool:
+    """Compare two texts, ignoring case and whitespace."""
     return " ".join(one.split()).casefold() == " ".join(other.split()).casefold()
 
 
 def fits(question: Question, old: Question, value: Any) -> bool:
     """Tell whether an answer means the same here: of this kind and unit, of options that remain."""
-    if (old.kind, old.unit) != (question.kind, question.unit) or lacking(question, value):
+    if (old.kind, old.unit) != (question.kind, question.unit) or submission_error(question, value):
         return False
     if question.kind is QuestionKind.ROWS:
         chosen = [column["code"] for column in old.options]
@@ -61,7 +61,8 @@ def fits(question: Question, old: Question, value: Any) -> bool:
         chosen = value if isinstance(value, list) else [value]
     before, now = ({o["code"]: o for o in each.options} for each in (old, question))
     return all(
-        code not in now or any(alike(now[code][name], before[code][name]) for name in ("en", "nb"))
+        code not in now
+        or any(is_same_text(now[code][name], before[code][name]) for name in ("en", "nb"))
         for code in chosen
         if code in before
     )

@@ -12,11 +12,11 @@ EXTENDABLE = frozenset({ApplicationState.DRAFT, ApplicationState.SUBMITTED})
 def not_extendable(call: Call, application: Application | None) -> Sentence | None:
     """Say that more time would change nothing, if so."""
     if call.state is not CallState.PUBLISHED:
-        said = N_("This call is “%(state)s”, so nobody can be given more time.")
-        return Sentence(said, {"state": call.state})
+        text = N_("This call is “%(state)s”, so nobody can be given more time.")
+        return Sentence(text, {"state": call.state})
     if application is not None and application.state not in EXTENDABLE:
-        said = N_("Their application is “%(state)s”. More time would change nothing.")
-        return Sentence(said, {"state": application.state})
+        text = N_("Their application is “%(state)s”. More time would change nothing.")
+        return Sentence(text, {"state": application.state})
     return None
 
 
@@ -35,8 +35,8 @@ def not_open_for(call: Call, *, closes_at: datetime, now: datetime) -> Sentence 
     reason = not_open(call, now=now, closes_at=closes_at)
     if reason is None or call.state is not CallState.PUBLISHED or now < closes_at:
         return reason
-    said = N_("They could apply until %(when)s. Give them more time first, then begin.")
-    return Sentence(said, {"when": InZone(closes_at, call.zone)})
+    text = N_("They could apply until %(when)s. Give them more time first, then begin.")
+    return Sentence(text, {"when": InZone(closes_at, call.zone)})
 
 
 def no_extension(

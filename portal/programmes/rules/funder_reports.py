@@ -1,4 +1,4 @@
-"""What a funder may read of companies: their names and aid, and else only totals of several."""
+"""Disclosure control for funder reports: names and aid by company, otherwise only totals."""
 
 import json
 from collections import Counter
@@ -7,7 +7,7 @@ from dataclasses import asdict, dataclass, field, replace
 from itertools import combinations
 from typing import Any
 
-#: Of fewer companies no total is told, nor what is left when one total is taken from another.
+#: The fewest companies that a disclosed total, or a difference of totals, may cover.
 FEWEST = 3
 #: What each company brought to a number, by its id; None where a report does not say it.
 Shares = Mapping[str, Any]
@@ -34,10 +34,10 @@ class ReportNumber:
     asked: int = 0
 
     @classmethod
-    def of(cls, kept: Mapping[str, Any]) -> "ReportNumber":
-        """Read a number as a report keeps it. Reports of December 2026 name only the companies."""
-        who = kept.get("who", {})
-        return cls(**{**kept, "who": who if isinstance(who, Mapping) else dict.fromkeys(who)})
+    def of(cls, stored: Mapping[str, Any]) -> "ReportNumber":
+        """Load a stored number. Reports of December 2026 name only the companies."""
+        who = stored.get("who", {})
+        return cls(**{**stored, "who": who if isinstance(who, Mapping) else dict.fromkeys(who)})
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -53,21 +53,21 @@ class ReportSection:
     rows: Sequence[Sequence[Any]] = ()
     records: Sequence[str] = ()
 
-    def as_kept(self) -> dict[str, Any]:
-        """Return it as a report keeps it."""
+    def as_dict(self) -> dict[str, Any]:
+        """Return the section in its stored form."""
         return asdict(self)
 
     @classmethod
-    def of(cls, kept: Mapping[str, Any]) -> "ReportSection":
-        """Read a section as a report keeps it."""
-        numbers = [ReportNumber.of(number) for number in kept["numbers"]]
-        return cls(**{**kept, "numbers": numbers})
+    def of(cls, stored: Mapping[str, Any]) -> "ReportSection":
+        """Load a stored section."""
+        numbers = [ReportNumber.of(number) for number in stored["numbers"]]
+        return cls(**{**stored, "numbers": numbers})
 
 
 def is_disclosed(number: ReportNumber, earlier: Sequence[Shares]) -> bool:
-    """Tell whether a funder may read a number, who read the same about other companies `earlier`.
+    """Tell whether a number may be disclosed, given the totals that were disclosed `earlier`.
 
-    Whoever takes one or two totals from another learns about the companies whose share is left.
+    Subtracting one or two totals from another reveals the shares of the remaining companies.
     """
     if number.public or not number.who:
         return True
@@ -77,21 +77,21 @@ def is_disclosed(number: ReportNumber, earlier: Sequence[Shares]) -> bool:
 
 
 def is_few_missing(number: ReportNumber) -> bool:
-    """Tell whether a figure is missing of one or two companies alone: so many are not told."""
+    """Tell whether only one or two companies lack a figure; that count is not disclosed."""
     return 0 < number.asked - len(number.who) < FEWEST
 
 
 def differences(new: Shares, earlier: Sequence[Shares]) -> Iterator[Collection[str]]:
     """Yield the companies that differ between a total and each earlier one, and two together."""
     for one in earlier:
-        yield differing(new, one)
+        yield differing_companies(new, one)
     for one, other in combinations(earlier, 2):
-        yield differing(new, together(one, other))
-        yield differing(together(new, one), other)
-        yield differing(together(new, other), one)
+        yield differing_companies(new, add_shares(one, other))
+        yield differing_companies(add_shares(new, one), other)
+        yield differing_companies(add_shares(new, other), one)
 
 
-def together(one: Shares, other: Shares) -> Shares:
+def add_shares(one: Shares, other: Shares) -> Shares:
     """Add two totals up. Figures do not add up, nor do shares that no report says."""
     both = {id: (one.get(id, 0), other.get(id, 0)) for id in (*one, *other)}
     return {
@@ -100,7 +100,7 @@ def together(one: Shares, other: Shares) -> Shares:
     }
 
 
-def differing(one: Shares, other: Shares) -> Collection[str]:
+def differing_companies(one: Shares, other: Shares) -> Collection[str]:
     """Return the companies that brought more to one number than to the other."""
     both = {id for id in one.keys() & other.keys() if None not in (one[id], other[id])}
     return (one.keys() ^ other.keys()) | {id for id in both if one[id] != other[id]}
@@ -109,26 +109,28 @@ def differing(one: Shares, other: Shares) -> Collection[str]:
 def disclosed_keys(
     numbers: Sequence[ReportNumber], earlier: Mapping[str, Sequence[Shares]]
 ) -> Collection[str]:
-    """Return which numbers of a section a funder may read.
+    """Return the keys of the numbers in a section that may be disclosed.
 
-    Whoever takes from a total the parts that are told learns what the others add up to. So at least
-    two of them stay back, about several companies; where there are no two, the total does. Of a
-    total about one or two companies no part is told, not even that there is nothing in it.
+    A total minus its disclosed parts reveals the sum of the rest. So at least two parts, covering
+    several companies, are suppressed, or else the total is. No part of a total that covers one or
+    two companies is disclosed, not even a zero.
     """
-    told = {each.key for each in numbers if is_disclosed(each, earlier.get(each.key, ()))}
+    disclosed = {each.key for each in numbers if is_disclosed(each, earlier.get(each.key, ()))}
     for total in numbers:
         parts = [each for each in numbers if each.part_of == total.key and each.who]
-        while total.key in told and is_worked_out([each for each in parts if each.key not in told]):
-            others = [each for each in parts if each.key in told and not each.public]
+        while total.key in disclosed and can_be_derived(
+            [each for each in parts if each.key not in disclosed]
+        ):
+            others = [each for each in parts if each.key in disclosed and not each.public]
             smallest = min(others, key=lambda each: len(each.who), default=total)
-            told.remove(smallest.key)
+            disclosed.remove(smallest.key)
         if 0 < len(total.who) < FEWEST:
-            told -= {each.key for each in numbers if each.part_of == total.key}
-    return told | {each.key for each in numbers if each.public}
+            disclosed -= {each.key for each in numbers if each.part_of == total.key}
+    return disclosed | {each.key for each in numbers if each.public}
 
 
-def is_worked_out(hidden: Sequence[ReportNumber]) -> bool:
-    """Tell whether a total and the other parts say too much about the parts that stay back."""
+def can_be_derived(hidden: Sequence[ReportNumber]) -> bool:
+    """Tell whether the suppressed parts can be derived from the total and the other parts."""
     companies = {id for part in hidden for id in part.who}
     return bool(hidden) and (len(hidden) == 1 or len(companies) < FEWEST)
 
@@ -193,6 +195,8 @@ def changed_lists(
 
 
 def lines_only_in(one: ReportSection, other: ReportSection) -> Sequence[Sequence[Any]]:
-    """Return the lines of a list that another does not have, as a report keeps them."""
-    kept = [Counter(json.dumps(row, sort_keys=True) for row in each.rows) for each in (one, other)]
-    return [json.loads(line) for line in (kept[0] - kept[1]).elements()]
+    """Return the rows of one section that the other lacks, in their stored form."""
+    counts = [
+        Counter(json.dumps(row, sort_keys=True) for row in each.rows) for each in (one, other)
+    ]
+    return [json.loads(line) for line in (counts[0] - counts[1]).elements()]

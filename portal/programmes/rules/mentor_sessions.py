@@ -1,4 +1,4 @@
-"""Hours with mentors: when they can be opened, and when something can be said of them."""
+"""Rules for mentor sessions: office hours, overlaps and outcomes."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -15,7 +15,7 @@ WEEK = timedelta(days=7)
 
 BEGUN = Sentence(N_("This time has begun already. Say what became of it instead."))
 NOT_YET = Sentence(N_("Say what became of it once it has begun."))
-SETTLED = Sentence(N_("Both sides have confirmed this already."))
+BOTH_CONFIRMED = Sentence(N_("Both sides have confirmed this already."))
 AGREED = Sentence(N_("The two do not say different things of this time, or it is settled already."))
 
 
@@ -38,26 +38,26 @@ class OfficeHours:
 
     def starts(self, zone: str) -> Sequence[datetime]:
         """Return when each of them begins, by the clock of a zone, also across summer time."""
-        found, day, length = [], self.day, timedelta(minutes=self.minutes)
+        start_times, day, length = [], self.day, timedelta(minutes=self.minutes)
         while day <= max(self.until or self.day, self.day):
             begins, ends = (
                 datetime.combine(day, clock, ZoneInfo(zone)).astimezone(UTC)
                 for clock in (self.first, self.last)
             )
             while begins + length <= ends:
-                found.append(begins)
+                start_times.append(begins)
                 begins += length
             day += WEEK
-        return found
+        return start_times
 
 
 def overlaps(starts_at: datetime, minutes: int, *, taken: Iterable[MentorSession]) -> bool:
-    """Tell whether a time lies over one that is taken. One may begin when another ends."""
+    """Tell whether a time overlaps one of the sessions. One may begin when another ends."""
     ends_at = starts_at + timedelta(minutes=minutes)
     return any(each.starts_at < ends_at and starts_at < each.ends_at for each in taken)
 
 
-def begun(session: MentorSession, *, now: datetime) -> Sentence | None:
+def already_begun(session: MentorSession, *, now: datetime) -> Sentence | None:
     """Say that a time has begun, if it has, unless it was written down only afterwards."""
     return BEGUN if session.created_at < session.starts_at <= now else None
 
@@ -66,23 +66,25 @@ def not_reported(session: MentorSession, *, now: datetime) -> Sentence | None:
     """Say why nothing can be said of a time now: it has not begun, or both sides agree on it."""
     if session.starts_at > now:
         return NOT_YET
-    return SETTLED if is_settled(session) else None
+    return BOTH_CONFIRMED if is_confirmed(session) else None
 
 
 def not_disputed(session: MentorSession, *, now: datetime) -> Sentence | None:
-    """Say that there is nothing to settle, if so."""
+    """Refuse to resolve a session whose outcome is not disputed."""
     return None if session.is_disputed else AGREED
 
 
-def word_that_counts(session: MentorSession, said: SessionWord, *, by_mentor: bool) -> SessionWord:
-    """Return what counts after a side said something: what the other said before, if it did."""
+def effective_outcome(
+    session: MentorSession, outcome: SessionWord, *, by_mentor: bool
+) -> SessionWord:
+    """Return the outcome that counts: the other side's if it confirmed one, else this one."""
     theirs = session.company_said if by_mentor else session.mentor_said
     confirmed = session.company_confirmed_at if by_mentor else session.mentor_confirmed_at
-    return theirs if theirs and confirmed else said
+    return theirs if theirs and confirmed else outcome
 
 
-def is_settled(session: MentorSession) -> bool:
-    """Tell whether both sides have confirmed what became of a time."""
+def is_confirmed(session: MentorSession) -> bool:
+    """Tell whether both sides have confirmed the outcome of a session."""
     return None not in {session.mentor_confirmed_at, session.company_confirmed_at}
 
 

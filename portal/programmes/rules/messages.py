@@ -1,4 +1,4 @@
-"""Whether somebody still writes about an application."""
+"""When messages about an application can be written."""
 
 from portal.core.wording import N_, Sentence
 from portal.models import Application, ApplicationState
@@ -16,7 +16,7 @@ CLEARED = Sentence(
 )  # fmt: skip
 
 
-def closed(application: Application) -> Sentence | None:
+def not_writable(application: Application) -> Sentence | None:
     """Say why nobody writes about an application any more, if so."""
     if application.cleared_at is not None:
         return CLEARED

@@ -14,7 +14,7 @@ OVER = (CohortState.COMPLETED, CohortState.CANCELLED)
 COHORT_OVER = Sentence(N_("This cohort is over. It takes no more companies."))
 
 
-def expired(offer: Offer, *, now: datetime) -> Sentence | None:
+def already_expired(offer: Offer, *, now: datetime) -> Sentence | None:
     """Say that an offer has run out, if it has: its end is exclusive."""
     if now >= offer.expires_at:
         return Sentence(
@@ -26,11 +26,11 @@ def expired(offer: Offer, *, now: datetime) -> Sentence | None:
 
 def not_acceptable(offer: Offer, *, now: datetime) -> Sentence | None:
     """Say why an offer cannot be accepted any more, if so: it ran out, or its cohort is over."""
-    return expired(offer, now=now) or cohort_over(offer.cohort)
+    return already_expired(offer, now=now) or cohort_over(offer.cohort)
 
 
 def not_expired(offer: Offer, *, now: datetime) -> Sentence | None:
-    """Say that an offer still runs, to a portal that would let it lapse."""
+    """Refuse to let an offer lapse before it expires."""
     if now < offer.expires_at:
         return Sentence(N_("This offer is still open."))
     return None
@@ -46,7 +46,7 @@ def answer_until(offered_at: datetime, days: int, zone: str) -> datetime:
 
 
 def out_of_turn(*, is_next: bool, reason: str) -> Sentence | None:
-    """Say that somebody else is next, to staff who give no reason for passing them over."""
+    """Refuse to pass over the next on the waiting list without a reason."""
     if is_next or reason.strip():
         return None
     return Sentence(N_("Somebody else is next on the waiting list. Write why you pass them over."))
@@ -56,11 +56,11 @@ def all_promised(offers: int, free: int) -> Sentence | None:
     """Say that approved offers need every place that is free, if they do."""
     if not 0 < free <= offers:
         return None
-    told = {"offers": offers, "free": free}
+    values = {"offers": offers, "free": free}
     return Sentence(
         N_("Free places: %(free)s. Approved offers that are not published: %(offers)s. If you offer"
            " a place here, there are too few for them."),
-        told,
+        values,
     )  # fmt: skip
 
 

@@ -22,21 +22,21 @@ CHOICES = (QuestionKind.SINGLE, QuestionKind.MULTIPLE)
 FEWEST_OPTIONS = 2
 #: More do not fit beside each other.
 MOST_COLUMNS = 6
-#: Two words that have more in common are one, misspelled.
+#: Above this similarity, two words count as spellings of the same word.
 MISSPELLED = 0.85
 #: What an answer has to fit, beside the words of its question and the options.
 FITTED = ("required", "word_limit", "unit", "condition_key", "condition_code")
 
 
-def frozen(form: FormVersion) -> Sentence | None:
+def not_editable(form: FormVersion) -> Sentence | None:
     """Say that questions are published and stay as they are, if so."""
     if form.state is FormState.DRAFT:
         return None
     return Sentence(N_("These questions are published and stay as they are. Begin a new version."))
 
 
-def asked_enough(call: Call, *, now: datetime) -> Sentence | None:
-    """Say that a call is not answered any more, to whoever would ask something else."""
+def call_closed(call: Call, *, now: datetime) -> Sentence | None:
+    """Refuse to change the questions of a call that has closed."""
     if call.state is CallState.DRAFT or (
         call.state is CallState.PUBLISHED and now < call.closes_at
     ):
@@ -45,7 +45,7 @@ def asked_enough(call: Call, *, now: datetime) -> Sentence | None:
 
 
 def still_filled(section: Section) -> Sentence | None:
-    """Say that a page of questions is not empty, to whoever would remove it."""
+    """Refuse to remove a page that has questions."""
     if section.questions:
         return Sentence(N_("Move or remove the questions on this page first."))
     return None
@@ -78,14 +78,14 @@ def unmatched_options(english: Sequence[str], norwegian: Sequence[str]) -> Sente
                " are %(en)s in English and %(nb)s in Norwegian."),
             {"en": len(english), "nb": len(norwegian)},
         )  # fmt: skip
-    given = english or norwegian
-    if len({text.casefold() for text in given}) != len(given):
+    options = english or norwegian
+    if len({text.casefold() for text in options}) != len(options):
         return Sentence(N_("Two options are called the same. Give each its own name."))
     return None
 
 
-def coded(
-    english: Sequence[str], norwegian: Sequence[str], *, known: Sequence[dict[str, str]] = ()
+def options_with_codes(
+    english: Sequence[str], norwegian: Sequence[str], *, existing: Sequence[dict[str, str]] = ()
 ) -> list[dict[str, str]]:
     """Return options with their codes, which stay when an option is moved or its spelling mended.
 
@@ -95,16 +95,16 @@ def coded(
     there are any.
     """
     texts, language = (english, "en") if english else (norwegian, "nb")
-    by_text = {option[language]: option["code"] for option in known if option[language]}
+    by_text = {option[language]: option["code"] for option in existing if option[language]}
     codes = [by_text.get(text) for text in texts]
     pairs = list(zip_longest(english, norwegian, fillvalue=""))
-    for place, option in enumerate(known[: len(texts)]):
+    for place, option in enumerate(existing[: len(texts)]):
         same = any(map(is_respelled, (option["en"], option["nb"]), pairs[place]))
         if codes[place] is None and option[language] not in texts and same:
             codes[place] = option["code"]
     for place, code in enumerate(codes):
         if code is None:
-            taken = {code for code in codes if code} | {option["code"] for option in known}
+            taken = {code for code in codes if code} | {option["code"] for option in existing}
             codes[place] = distinct(slug(texts[place]) or "option", taken)
     return [
         {"code": code or "", "en": en, "nb": nb}
@@ -112,13 +112,13 @@ def coded(
     ]
 
 
-def asked_anew(before: Iterable[Question], after: Iterable[Question]) -> Sequence[Question]:
+def changed_questions(before: Iterable[Question], after: Iterable[Question]) -> Sequence[Question]:
     """Return the questions of a new version that nobody has answered as they stand in it."""
-    known = {question.key: question for question in before}
+    by_key = {question.key: question for question in before}
     return [
         question
         for question in after
-        if question.key not in known or asks_something_else(known[question.key], question)
+        if question.key not in by_key or asks_something_else(by_key[question.key], question)
     ]
 
 
@@ -140,7 +140,7 @@ def is_respelled(before: str, after: str) -> bool:
 
 
 def is_misspelled(one: str, other: str) -> bool:
-    """Tell whether two words are one. “Enig” and “uenig” are two, and so are “5” and “50”."""
+    """Tell whether two words differ by a typo. “Enig” and “uenig” do not, nor “5” and “50”."""
     if one == other:
         return True
     if one[0] != other[0] or any(map(str.isdigit, one + other)):
@@ -149,5 +149,5 @@ def is_misspelled(one: str, other: str) -> bool:
 
 
 def key_for(label: str, taken: Sequence[str]) -> str:
-    """Return the key under which answers to a new question are kept, for good."""
+    """Return the permanent key under which answers to a new question are stored."""
     return distinct(slug(label, between="_")[:40].strip("_") or "question", taken, between="_")

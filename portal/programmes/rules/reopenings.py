@@ -10,16 +10,16 @@ DECIDED = Sentence(N_("A decision is prepared. Take it back first, then open sec
 STILL_OPEN = Sentence(N_("The applicant can correct everything still. Write to them instead."))
 
 
-def reopened(application: Application, *, now: datetime) -> Sentence | None:
+def being_corrected(application: Application, *, now: datetime) -> Sentence | None:
     """Say that the applicant is correcting sections that staff opened again, if so."""
     reopening = application.reopening
     if reopening is None or now >= reopening.until:
         return None
     until = {"when": InZone(reopening.until, application.call.zone)}
-    said = N_(
+    text = N_(
         "The applicant can correct sections until %(when)s. Decide after that, or close them."
     )
-    return Sentence(said, until)
+    return Sentence(text, until)
 
 
 def not_reopenable(application: Application, *, decided: bool, now: datetime) -> Sentence | None:

@@ -15,7 +15,7 @@ NOT_SCORED = Sentence(N_("Choose a number."))
 NOT_EXPLAINED = Sentence(N_("Write a sentence that says why."))
 
 
-def closed(review: Review) -> Sentence | None:
+def not_editable(review: Review) -> Sentence | None:
     """Say that a review is not taken any more, if so."""
     application = review.application
     if review.reviewer.state is not ReviewerState.READY:
@@ -27,15 +27,15 @@ def closed(review: Review) -> Sentence | None:
     return None
 
 
-def unscored(criterion: RubricCriterion, value: int | None) -> Sentence | None:
+def without_score(criterion: RubricCriterion, value: int | None) -> Sentence | None:
     """Say that a criterion has to be scored, if it was not."""
     return NOT_SCORED if criterion.required and value is None else None
 
 
-def unexplained(criterion: RubricCriterion, value: int | None, comment: str) -> Sentence | None:
+def without_comment(criterion: RubricCriterion, value: int | None, comment: str) -> Sentence | None:
     """Say that a score needs a reason, if it has none."""
     extreme = value in {LOWEST_SCORE, HIGHEST_SCORE}
-    given = value is not None or criterion.required  # what is required gets a number yet
-    wanted = criterion.comment is CommentRule.ALWAYS and given
-    wanted = wanted or (criterion.comment is CommentRule.EXTREMES and extreme)
-    return NOT_EXPLAINED if wanted and not comment.strip() else None
+    has_score = value is not None or criterion.required  # what is required gets a number yet
+    needs_comment = criterion.comment is CommentRule.ALWAYS and has_score
+    needs_comment = needs_comment or (criterion.comment is CommentRule.EXTREMES and extreme)
+    return NOT_EXPLAINED if needs_comment and not comment.strip() else None

@@ -1,4 +1,4 @@
-"""What a review is worth, how an application stands by all of them, and who is above a cut."""
+"""Review scores, their aggregate for an application, and cuts of the ranking."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -34,9 +34,9 @@ class Cut:
 
 
 def review_score(weights: Mapping[UUID, int], values: Mapping[UUID, int | None]) -> float | None:
-    """Return what a review is worth, from 0 to 100, by the weight of each criterion.
+    """Return the weighted score of a review from 0 to 100, or None if too little was scored.
 
-    What was not scored is left out, and is never a 0. None says that too little was scored.
+    Unscored criteria are left out; they do not count as 0.
     """
     scored = {key: value for key, value in values.items() if value is not None}
     whole = sum(weights.values())
@@ -48,16 +48,16 @@ def review_score(weights: Mapping[UUID, int], values: Mapping[UUID, int | None])
 
 
 def standing(scores: Iterable[float | None]) -> Standing:
-    """Return how an application stands by the reviews that have a score."""
-    given = [score for score in scores if score is not None]
-    if not given:
+    """Return the mean, number and spread of the scores."""
+    values = [score for score in scores if score is not None]
+    if not values:
         return Standing(mean=None, reviews=0, spread=None)
-    spread = round(max(given) - min(given), 2)
-    return Standing(mean=round(fmean(given), 2), reviews=len(given), spread=spread)
+    spread = round(max(values) - min(values), 2)
+    return Standing(mean=round(fmean(values), 2), reviews=len(values), spread=spread)
 
 
 def cut_after(ranked: Sequence[tuple[UUID, float]], places: int) -> Cut:
-    """Cut a list, the best first, after so many places. Nobody wins a tie by chance."""
+    """Cut a ranking after `places`. Those tied across the cut are returned apart."""
     if len(ranked) <= places:
         return Cut(above=frozenset(id for id, _score in ranked), tied=frozenset())
     first_below = ranked[places][1]
@@ -66,13 +66,13 @@ def cut_after(ranked: Sequence[tuple[UUID, float]], places: int) -> Cut:
     return Cut(above=above, tied=tied if len(above) < places else frozenset())
 
 
-def hangs_on(
+def reviewer_influence(
     ranked: Sequence[tuple[UUID, float]],
     reviews: Mapping[UUID, Mapping[UUID, float]],
     *,
     places: int,
 ) -> Mapping[UUID, Collection[UUID]]:
-    """Return by reviewer who would get above the cut, or lose that, had they read nothing.
+    """Return by reviewer the applications that would cross the cut without their reviews.
 
     `reviews` holds the scores of each application by reviewer; none where a score was agreed on.
     """

@@ -18,15 +18,15 @@ def not_planned(call: Call) -> Sentence | None:
     return Sentence(N_("This call is over. Its stages stay as they were."))
 
 
-def begun(*, applications: bool) -> Sentence | None:
+def already_reached(*, applications: bool) -> Sentence | None:
     """Say that a stage holds applications and stays where it is, if so."""
     if applications:
         return Sentence(N_("Applications are in this stage already. It stays where it is."))
     return None
 
 
-def begun_without(*, applications: bool) -> Sentence | None:
-    """Say that a call is assessed without stages, to whoever would plan the first one now."""
+def assessed_without_stages(*, applications: bool) -> Sentence | None:
+    """Refuse a first stage for a call that is being assessed without stages."""
     if applications:
         return Sentence(
             N_("Applications to this call are being assessed without stages. Finish them so.")
@@ -34,7 +34,7 @@ def begun_without(*, applications: bool) -> Sentence | None:
     return None
 
 
-def scored(*, reviews: bool) -> Sentence | None:
+def already_scored(*, reviews: bool) -> Sentence | None:
     """Say that criteria are in use: what was scored by them would mean something else."""
     if reviews:
         return Sentence(

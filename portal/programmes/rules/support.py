@@ -53,9 +53,9 @@ class SupportLine:
         return SupportKind.of(self.kind)
 
 
-def support_lines(kept: Iterable[Mapping[str, Any]]) -> Sequence[SupportLine]:
-    """Read the lines that an agreement keeps."""
-    return [SupportLine(**line) for line in kept]
+def support_lines(stored: Iterable[Mapping[str, Any]]) -> Sequence[SupportLine]:
+    """Load the support lines stored in an agreement."""
+    return [SupportLine(**line) for line in stored]
 
 
 def value_by_scheme(lines: Iterable[SupportLine]) -> Mapping[str, int]:
@@ -67,19 +67,19 @@ def value_by_scheme(lines: Iterable[SupportLine]) -> Mapping[str, int]:
     return sums
 
 
-def draw(wanted: int, among: Iterable[int]) -> Sequence[int]:
-    """Return how much is taken of each, where the first is used up before the next is begun."""
+def draw(amount: int, among: Iterable[int]) -> Sequence[int]:
+    """Split an amount over several balances, using up each before the next."""
     parts = []
     for there in among:
-        parts.append(min(wanted, there))
-        wanted -= parts[-1]
+        parts.append(min(amount, there))
+        amount -= parts[-1]
     return parts
 
 
-def share_out(wanted: int, among: Sequence[int]) -> Sequence[int]:
-    """Return how much is taken of each by its size; the last takes what is left of the cents."""
+def share_out(amount: int, among: Sequence[int]) -> Sequence[int]:
+    """Split an amount in proportion to the balances; the last takes the rounding remainder."""
     parts, rest = [], sum(among)
     for there in among:
-        parts.append(wanted * there // max(rest, 1))
-        wanted, rest = wanted - parts[-1], rest - there
+        parts.append(amount * there // max(rest, 1))
+        amount, rest = amount - parts[-1], rest - there
     return parts

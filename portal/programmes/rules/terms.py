@@ -17,12 +17,12 @@ class Verdict:
     reason: Sentence | None
 
 
-def measured(criteria: Sequence[Criterion]) -> Sequence[Measure]:
-    """Return what has to be known to check the terms, in their order."""
+def required_measures(criteria: Sequence[Criterion]) -> Sequence[Measure]:
+    """Return the measures that the criteria check, in order."""
     return list(dict.fromkeys(each.measure for each in criteria if each.measure))
 
 
-def unmet(criterion: Criterion, values: Mapping[Measure, int]) -> Sentence | None:
+def outside_limits(criterion: Criterion, values: Mapping[Measure, int]) -> Sentence | None:
     """Say which limit a company is beyond, if it is; what is not known is no reason."""
     value = values.get(criterion.measure) if criterion.measure else None
     if value is None:
@@ -36,10 +36,10 @@ def unmet(criterion: Criterion, values: Mapping[Measure, int]) -> Sentence | Non
 
 def verdicts(criteria: Sequence[Criterion], values: Mapping[Measure, int]) -> Sequence[Verdict]:
     """Check every term about which something is known."""
-    known = [each for each in criteria if each.measure in values]
-    return [Verdict(each, unmet(each, values)) for each in known]
+    checkable = [each for each in criteria if each.measure in values]
+    return [Verdict(each, outside_limits(each, values)) for each in checkable]
 
 
 def fits(criteria: Sequence[Criterion], values: Mapping[Measure, int]) -> bool:
     """Tell whether nothing that is known keeps a company from a call."""
-    return all(unmet(each, values) is None for each in criteria)
+    return all(outside_limits(each, values) is None for each in criteria)

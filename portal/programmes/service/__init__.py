@@ -1,1 +1,1 @@
-"""What people do with programmes: each function is one deed."""
+"""Services of the programmes: one function for each user action."""

@@ -1,6 +1,6 @@
 """Filling in an application, before it is sent and to correct it.
 
-Each answer is kept with a version, so that two people lose nothing.
+Each answer has its own version, so that concurrent edits are detected.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -25,8 +25,8 @@ NOT_ASKED = Sentence(N_("This answer cannot be changed now. Load the page again.
 
 
 @dataclass(frozen=True, kw_only=True)
-class Given:
-    """An answer as somebody gave it: a value of `rules.read`, or a file that was checked.
+class AnswerInput:
+    """A submitted answer: a value of `answer_values.read`, or a checked upload.
 
     `version` is the one that was on the screen, 0 when there was no answer; None replaces whatever
     is there. `touched` is False when the answer stands as it was shown.
@@ -40,7 +40,7 @@ class Given:
 
 
 class AnswersClash(Clash):
-    """Somebody else answered meanwhile. `theirs` holds, by question, the answer that is kept."""
+    """An edit conflict. `theirs` holds the stored answers by question key."""
 
     theirs: Mapping[str, Answer]
 
@@ -49,9 +49,9 @@ class AnswersClash(Clash):
 
 
 def answer(
-    application: Application, given: Sequence[Given], *, actor: Actor, now: datetime
+    application: Application, inputs: Sequence[AnswerInput], *, actor: Actor, now: datetime
 ) -> Mapping[str, Answer]:
-    """Keep the answers that changed, all or none; return every answer that is kept now.
+    """Save the changed answers, all or none, and return all current answers.
 
     Raises AnswersClash when somebody else answered one of them since it was on the screen.
     """
@@ -62,51 +62,56 @@ def answer(
         raise Refused(reason)
     questionnaire = queries.questionnaire_of(application)
     answers = dict(questionnaire.answers)
-    changed = [each for each in given if is_changed(each, answers.get(each.key))]
-    asked = [each for each in questionnaire.questions if questionnaire.is_answerable(each)]
-    check(changed, {question.key: question for question in asked}, answers)
+    changed = [each for each in inputs if is_changed(each, answers.get(each.key))]
+    answerable = [each for each in questionnaire.questions if questionnaire.is_answerable(each)]
+    check(changed, {question.key: question for question in answerable}, answers)
     for each in changed:
         before = answers.get(each.key)
         answers[each.key] = save_answer(application, each, before, actor=actor, now=now)
     return answers
 
 
-def is_changed(given: Given, answer: Answer | None) -> bool:
+def is_changed(entry: AnswerInput, answer: Answer | None) -> bool:
     """Tell whether there is anything to save: an answer that nobody touched never clashes."""
-    if given.upload is not None:
+    if entry.upload is not None:
         return True
     before = answer.value if answer else None
-    untouched = not given.touched and given.version != (answer.version if answer else 0)
-    return given.value != before and not untouched
+    untouched = not entry.touched and entry.version != (answer.version if answer else 0)
+    return entry.value != before and not untouched
 
 
 def check(
-    changed: Iterable[Given], questions: Mapping[str, Question], answers: Mapping[str, Answer]
+    changed: Iterable[AnswerInput], questions: Mapping[str, Question], answers: Mapping[str, Answer]
 ) -> None:
-    """Require that every answer fits its question, and that nobody was first."""
+    """Validate the answers, and raise AnswersClash on an edit conflict."""
     clashing: dict[str, Answer] = {}
-    for given in changed:
-        if given.key not in questions:
+    for entry in changed:
+        if entry.key not in questions:
             raise Refused(NOT_ASKED)
-        if reason := rules.malformed(questions[given.key], given.value):
-            raise Mistake(given.key, reason)
-        before = answers.get(given.key)
-        if before and given.version is not None and given.version != before.version:
-            clashing[given.key] = before
+        if reason := rules.format_error(questions[entry.key], entry.value):
+            raise Mistake(entry.key, reason)
+        before = answers.get(entry.key)
+        if before and entry.version is not None and entry.version != before.version:
+            clashing[entry.key] = before
     if clashing:
         raise AnswersClash(clashing)
 
 
 def save_answer(
-    application: Application, given: Given, before: Answer | None, *, actor: Actor, now: datetime
+    application: Application,
+    entry: AnswerInput,
+    before: Answer | None,
+    *,
+    actor: Actor,
+    now: datetime,
 ) -> Answer:
     """Save one answer."""
-    value = given.value
-    if given.upload is not None:
+    value = entry.value
+    if entry.upload is not None:
         owner = Application.__tablename__ if application.reference is None else queries.CORRECTION
-        stored = files.keep(given.upload, owner_type=owner, owner_id=application.id, actor=actor)
+        stored = files.keep(entry.upload, owner_type=owner, owner_id=application.id, actor=actor)
         value = str(stored.id)
-    answer = before or Answer(application_id=application.id, key=given.key)
+    answer = before or Answer(application_id=application.id, key=entry.key)
     answer.value, answer.edited_by_id, answer.edited_at = value, actor.id, now
     answer.source = None
     db.session.add(answer)
@@ -115,9 +120,9 @@ def save_answer(
 
 
 def record_answer(application: Application, answer: Answer, *, actor: Actor, now: datetime) -> None:
-    """Record an answer on its own timeline, which leaves the application's to what matters there.
+    """Audit an answer on its own timeline, so that the application's stays readable.
 
-    When staff answer for an organisation, its timeline says so, once an hour and not at each word.
+    When staff answer for an organisation, the application's timeline shows it once an hour.
     """
     if actor.belongs_to(application.organisation_id):
         audit.record(ApplicationAction.ANSWERED, answer, actor=actor, now=now)

@@ -1,4 +1,4 @@
-"""What applicants do with an application, from the first word to the withdrawal."""
+"""What applicants do with an application, from the draft to the withdrawal."""
 
 from datetime import datetime
 from zoneinfo import ZoneInfo
@@ -99,7 +99,7 @@ def submit(
     """
     lock_with_deadline(application)
     questionnaire = answer_queries.questionnaire_of(application)
-    with db.session.no_autoflush:  # the row is whole again only when it has its reference
+    with db.session.no_autoflush:  # constraints hold only after all changes
         step = APPLICATION.make("submit", application, actor=actor, now=now)
         if seen is not None and seen != questionnaire.fingerprint:
             raise Mistake("confirm", CHANGED)
@@ -112,14 +112,14 @@ def submit(
     revision = make_revision(questionnaire, actor=actor, now=now)
     about = About(organisation_id=application.organisation_id, step=step)
     audit.record(ApplicationAction.SUBMITTED, application, actor=actor, now=now, about=about)
-    mail.queue(*letters.received(application, queries.applicants_to_notify(application, now=now)))
+    mail.queue(*letters.receipt(application, queries.applicants_to_notify(application, now=now)))
     return revision
 
 
 def make_revision(
     questionnaire: Questionnaire, *, actor: Actor, now: datetime
 ) -> ApplicationRevision:
-    """Keep what is sent, as it is sent."""
+    """Store the current answers as a new revision."""
     if questionnaire.form_version_id is None:
         raise Refused(Sentence(N_("This call asks nothing yet. Ask the programme team about it.")))
     answers = answer_rules.frozen_answers(questionnaire.questions, questionnaire.values)
@@ -143,7 +143,7 @@ def next_reference(call: Call, *, now: datetime) -> str:
 
 
 def withdraw(application: Application, *, reason: str = "", actor: Actor, now: datetime) -> None:
-    """End an application at the applicant's wish, with all that depends on it."""
+    """Withdraw an application, and end its offer, decision and participation."""
     lock(application)
     sent = application.state is not ApplicationState.DRAFT
     step = APPLICATION.make("withdraw", application, actor=actor, now=now)
@@ -154,8 +154,10 @@ def withdraw(application: Application, *, reason: str = "", actor: Actor, now: d
     audit.record(ApplicationAction.WITHDRAWN, application, actor=actor, now=now, about=about)
     if sent:
         mail.queue(
-            *letters.withdrawn(application, queries.applicants_to_notify(application, now=now)),
-            *letters.left(application, who_runs(application.call, now=now)),
+            *letters.withdrawal_receipt(
+                application, queries.applicants_to_notify(application, now=now)
+            ),
+            *letters.withdrawal_notice(application, who_runs(application.call, now=now)),
         )
 
 
@@ -165,14 +167,15 @@ def lapse(application: Application, *, actor: Actor, now: datetime) -> None:
     step = APPLICATION.make("lapse", application, actor=actor, now=now)
     about = About(organisation_id=application.organisation_id, step=step)
     audit.record(ApplicationAction.LAPSED, application, actor=actor, now=now, about=about)
-    mail.queue(*letters.lapsed(application, queries.applicants_to_notify(application, now=now)))
+    mail.queue(
+        *letters.lapse_notice(application, queries.applicants_to_notify(application, now=now))
+    )
 
 
 def remind(application: Application, *, actor: Actor, now: datetime) -> bool:
-    """Remind of a draft whose deadline comes near, once for each of the days that we remind on.
+    """Send each deadline reminder of a draft once, and return whether mail was sent.
 
-    Return whether letters were written; for a draft begun so late that its author knows the
-    deadline, only the fact that it was dealt with is kept.
+    A reminder that was due before the draft was begun is marked as sent, without mail.
     """
     lock(application)
     closes_at, begun_at = application.closes_at, application.created_at
@@ -192,7 +195,7 @@ def remind(application: Application, *, actor: Actor, now: datetime) -> bool:
 
 
 def on_behalf(application: Application, *, actor: Actor) -> About:
-    """Say in the audit for whom staff act, when they do."""
+    """Return the audit context, with the organisation on whose behalf staff act."""
     id = application.organisation_id or application.organisation.id
     ours = actor.belongs_to(id)
     return About(organisation_id=id, on_behalf_of_id=None if ours else id)

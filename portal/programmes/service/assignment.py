@@ -26,7 +26,7 @@ from portal.programmes.audit_actions import ReviewAction
 from portal.programmes.mails import reviews as letters
 from portal.programmes.queries import assignment as queries
 from portal.programmes.queries import reviews as review_queries
-from portal.programmes.queries.assignment import TieFound
+from portal.programmes.queries.assignment import DetectedTie
 from portal.programmes.queries.reminders import was_reminded
 from portal.programmes.rules import assignment as rules
 from portal.programmes.rules.applications import reminder_of
@@ -42,15 +42,15 @@ NO_MORE = Sentence(N_("There is no application left that lacks a review by you. 
 REMINDERS = (("reviews-day", timedelta(days=1)), ("reviews-week", timedelta(days=5)))
 
 
-def keep_ties(ties: Sequence[TieFound], *, now: datetime) -> None:
-    """Write down what ties reviewers to applicants, as the portal knows, for staff to judge."""
+def save_ties(ties: Sequence[DetectedTie], *, now: datetime) -> None:
+    """Store the detected ties as conflicts of interest, for staff to judge."""
     for tie in ties:
         if tie.kind is None:
             continue
-        named = tie.kind is ConflictKind.OTHER  # what the portal finds itself has another kind
+        declared = tie.kind is ConflictKind.OTHER  # what the portal finds itself has another kind
         row = ConflictOfInterest(
             application_id=tie.application_id, person_id=tie.person_id, kind=tie.kind,
-            source=ConflictSource.REVIEWER if named else ConflictSource.PORTAL, created_at=now,
+            source=ConflictSource.REVIEWER if declared else ConflictSource.PORTAL, created_at=now,
         )  # fmt: skip
         db.session.add(row)
     db.session.flush()
@@ -61,18 +61,18 @@ def give(
 ) -> Review | None:
     """Give an application to a reviewer, unless they have ties to it: staff judge those first."""
     if tie := queries.tie_between(reviewer, application):
-        keep_ties([tie], now=now)
+        save_ties([tie], now=now)
         return None
     return reviews.assign(application, reviewer, actor=actor, now=now)
 
 
 def fingerprint(proposal: rules.Proposal) -> str:
-    """Return a short text that is another as soon as the plan is."""
+    """Return a short hash of the proposed assignments."""
     return sha256(repr(proposal.pairs).encode()).hexdigest()[:16]
 
 
 def share_out(stage: CallStage, *, seen: str, actor: Actor, now: datetime) -> int:
-    """Give all reviewers what the plan says; return how many reviews that are."""
+    """Create the reviews of the proposed assignment, and return how many."""
     lock(stage)
     pool = queries.pool(stage)
     proposal = rules.propose(pool.readers, pool.needs)
@@ -80,7 +80,7 @@ def share_out(stage: CallStage, *, seen: str, actor: Actor, now: datetime) -> in
         raise Refused(NOTHING_TO_GIVE)
     if seen != fingerprint(proposal):
         raise Mistake("seen", OTHERWISE)
-    keep_ties(pool.ties, now=now)
+    save_ties(pool.ties, now=now)
     sent = queries.newest_revisions({application for application, _reviewer in proposal.pairs})
     for application_id, reviewer_id in proposal.pairs:
         row = Review(
@@ -88,9 +88,9 @@ def share_out(stage: CallStage, *, seen: str, actor: Actor, now: datetime) -> in
             revision_id=sent[application_id], assigned_by_id=actor.id, created_at=now,
         )  # fmt: skip
         db.session.add(row)
-    given = Counter(reviewer_id for _application, reviewer_id in proposal.pairs)
+    counts = Counter(reviewer_id for _application, reviewer_id in proposal.pairs)
     for reviewer in review_queries.reviewers(stage):
-        if number := given[reviewer.id]:
+        if number := counts[reviewer.id]:
             mail.queue(letters.to_read(reviewer, number))
     about = About(internal=True)
     audit.record(ReviewAction.SHARED_OUT, stage.call, actor=actor, now=now, about=about)
@@ -108,13 +108,13 @@ def take_one_more(reviewer: Reviewer, *, actor: Actor, now: datetime) -> Review:
     """Give a reviewer who asks for it one application more, where it is needed most."""
     stage = reviewer.stage
     lock(stage)
-    found = find_one_more(reviewer)
-    if found is None:
+    application_id = find_one_more(reviewer)
+    if application_id is None:
         raise Refused(NO_MORE)
-    sent = queries.newest_revisions([found])
+    sent = queries.newest_revisions([application_id])
     row = Review(
-        application_id=found, stage_id=stage.id, reviewer=reviewer, revision_id=sent[found],
-        assigned_by_id=actor.id, created_at=now,
+        application_id=application_id, stage_id=stage.id, reviewer=reviewer,
+        revision_id=sent[application_id], assigned_by_id=actor.id, created_at=now,
     )  # fmt: skip
     db.session.add(row)
     db.session.flush()

@@ -36,7 +36,7 @@ from portal.programmes.rules import offers as offer_rules
 from portal.programmes.rules import questions as question_rules
 from portal.programmes.service import copies, deadlines, positions, programmes
 from portal.programmes.service.locks import lock
-from portal.programmes.service.withdrawal import end_unsettled
+from portal.programmes.service.withdrawal import end_open_application
 from portal.programmes.workflow import CALL, FORM
 
 COHORT_OVER = Sentence(N_("This cohort is over. Plan another one for new companies."))
@@ -97,7 +97,7 @@ def make_call(
 def edit_call(call: Call, terms: CallTerms, *, version: int, actor: Actor, now: datetime) -> None:
     """Change what a call says. An announced deadline only ever moves later, while it lasts."""
     require_version(call, version, theirs={name: getattr(call, name) for name in asdict(terms)})
-    if reason := rules.settled(call):
+    if reason := rules.not_editable(call):
         raise Refused(reason)
     require_order(terms)
     if reason := rules.opening_moved(call, terms.opens_at, now=now):
@@ -121,9 +121,9 @@ def require_order(terms: CallTerms) -> None:
 
 
 def address_for(title: str) -> str:
-    """Return an address that no other call has."""
-    wanted = slug(title) or "call"
-    return distinct(wanted, programme_queries.taken_slugs(Call.slug, wanted))
+    """Return a slug that no other call has."""
+    base = slug(title) or "call"
+    return distinct(base, programme_queries.taken_slugs(Call.slug, base))
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -199,10 +199,10 @@ def move_criterion(criterion: Criterion, *, up: bool, actor: Actor, now: datetim
 
 
 def require_draft(call: Call) -> None:
-    """Require that applicants have not been told the terms yet."""
+    """Require that the call is still a draft."""
     if call.state is not CallState.DRAFT:
-        said = N_("Applicants have read these terms. They stay as they were published.")
-        raise Refused(Sentence(said))
+        text = N_("Applicants have read these terms. They stay as they were published.")
+        raise Refused(Sentence(text))
 
 
 def preview_call(call: Call, *, actor: Actor, now: datetime) -> None:
@@ -217,7 +217,7 @@ def publish_call(call: Call, *, actor: Actor, now: datetime) -> None:
     if offer_rules.cohort_over(lock_cohort(call.cohort_id)):
         raise Refused(COHORT_OVER)
     form = question_queries.newest_form(call, actor=actor)
-    lacking = what_lacks(call, form, now=now)
+    lacking = publication_blockers(call, form, now=now)
     if lacking and CALL.offers("publish", call, actor=actor):
         raise Refused(lacking[0])
     step = CALL.make("publish", call, actor=actor, now=now)
@@ -252,7 +252,9 @@ def unpublish_form(call: Call, *, actor: Actor, now: datetime) -> None:
     form.published_at = None
 
 
-def what_lacks(call: Call, form: FormVersion | None, *, now: datetime) -> Sequence[Sentence]:
+def publication_blockers(
+    call: Call, form: FormVersion | None, *, now: datetime
+) -> Sequence[Sentence]:
     """Return everything that keeps a call from being published, in the order to mend it."""
     reasons = (
         question_rules.nothing_asked(form.sections if form else ()),
@@ -286,7 +288,7 @@ def cancel_call(
 
 def call_off(application: Application, *, reason: str, actor: Actor, now: datetime) -> None:
     """End one application because its call was cancelled."""
-    step = end_unsettled(application, actor=actor, now=now)
+    step = end_open_application(application, actor=actor, now=now)
     application.closed_reason = reason
     about = About(organisation_id=application.organisation_id, step=step, note=reason)
     audit.record(ApplicationAction.CALLED_OFF, application, actor=actor, now=now, about=about)
@@ -307,6 +309,6 @@ def decide_call(call: Call, *, actor: Actor, now: datetime) -> None:
 
 
 def archive_call(call: Call, *, actor: Actor, now: datetime) -> None:
-    """Put a call away that nothing happens with any more."""
+    """Archive a decided or cancelled call."""
     step = CALL.make("archive", call, actor=actor, now=now)
     audit.record(ProgrammeAction.CALL_ARCHIVED, call, actor=actor, now=now, about=About(step=step))

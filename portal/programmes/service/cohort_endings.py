@@ -1,4 +1,4 @@
-"""A cohort ends, with all that is open in it; and a second person brings it back."""
+"""Ending a cohort with all that is open in it, and reopening it."""
 
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
@@ -51,7 +51,7 @@ from portal.programmes.service import (
     support,
 )
 from portal.programmes.service.locks import lock
-from portal.programmes.service.withdrawal import end_unsettled
+from portal.programmes.service.withdrawal import end_open_application
 from portal.programmes.workflow import (
     APPLICATION,
     CALL,
@@ -62,7 +62,7 @@ from portal.programmes.workflow import (
     PARTICIPATION,
 )
 
-#: The moves that end a company's part or a call, by what the audit calls them.
+#: The moves that end a participation or a call, by audit action.
 ENDINGS = {
     CohortAction.GRADUATED.value: "graduate",
     CohortAction.FINISHED.value: "finish",
@@ -74,7 +74,7 @@ ENDINGS = {
 
 
 @dataclass(frozen=True, kw_only=True)
-class Settlement:
+class ClosingPlan:
     """What becomes of those who are in a cohort when it ends.
 
     `graduates` are the participations that graduate, `finishers` those that stayed to the end and
@@ -99,18 +99,18 @@ class Settlement:
 def end_cohort(
     cohort: Cohort,
     move: str,
-    settlement: Settlement | None = None,
+    plan: ClosingPlan | None = None,
     *,
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Complete or cancel a cohort. What is open in it is settled first, or nothing happens."""
+    """Complete or cancel a cohort. If anything is open in it, a plan must say how that ends."""
     locked = queries.lock_parts(cohort)
     parts = queries.open_parts(cohort)
-    if settlement is None and not parts.are_settled(now=now):
+    if plan is None and not parts.is_empty(now=now):
         raise Refused(rules.STILL_OPEN)
-    settlement = settlement or Settlement(reason="")
-    if settlement.seen is not None and settlement.seen != parts.fingerprint:
+    plan = plan or ClosingPlan(reason="")
+    if plan.seen is not None and plan.seen != parts.fingerprint:
         raise Mistake("seen", rules.OTHERS)
     if ours := rules.own_part(locked.organisation_ids, actor=actor):
         raise Refused(ours)
@@ -118,71 +118,68 @@ def end_cohort(
     for session in session_queries.sessions_to_cancel(cohort, now=now):
         cohort_sessions.cancel(session, actor=actor, now=now)
     for participation in locked.participations:
-        end_participation(participation, settlement, actor=actor, now=now)
-        settle_figures(participation, settlement, actor=actor, now=now)
+        end_participation(participation, plan, actor=actor, now=now)
+        close_figure_requests(participation, plan, actor=actor, now=now)
     for application in locked.applications:
-        end_application(application, settlement, actor=actor, now=now)
+        end_application(application, plan, actor=actor, now=now)
     for call in locked.calls:
-        end_call(call, settlement.reason, actor=actor, now=now)
-    about = About(step=step, note=settlement.reason)
+        end_call(call, plan.reason, actor=actor, now=now)
+    about = About(step=step, note=plan.reason)
     audit.record(ProgrammeAction.COHORT_MOVED, cohort, actor=actor, now=now, about=about)
 
 
 def end_participation(
-    participation: Participation, settlement: Settlement, *, actor: Actor, now: datetime
+    participation: Participation, plan: ClosingPlan, *, actor: Actor, now: datetime
 ) -> None:
-    """Let a company stay to the end without the milestones that are open, or end its part."""
-    by: dict[str, Any] = {"reason": settlement.reason, "actor": actor, "now": now}
-    texts = settlement.by_language
-    if participation.id in {*settlement.graduates, *settlement.finishers}:
+    """End a participation as the plan says: graduate, finish, leave or terminate."""
+    by: dict[str, Any] = {"reason": plan.reason, "actor": actor, "now": now}
+    texts = plan.by_language
+    if participation.id in {*plan.graduates, *plan.finishers}:
         milestones.drop_open(participation, by_language=texts, **by)
-        if participation.id in settlement.graduates:
+        if participation.id in plan.graduates:
             cohorts.move(participation, "graduate", actor=actor, now=now)
         else:
             cohorts.move(participation, "finish", by_language=texts, **by)
             people = company_to_notify(participation, now=now)
-            why = Quotation(texts.en, texts.nb) if texts else settlement.reason
+            why = Quotation(texts.en, texts.nb) if texts else plan.reason
             mail.queue(*letters.company_finished(participation, people, reason=why))
-    elif participation.id in settlement.leavers:
+    elif participation.id in plan.leavers:
         cohorts.leave(participation, by_language=texts, **by)
     else:
         cohorts.terminate(participation, by_language=texts, **by)
 
 
-def settle_figures(
-    participation: Participation, settlement: Settlement, *, actor: Actor, now: datetime
+def close_figure_requests(
+    participation: Participation, plan: ClosingPlan, *, actor: Actor, now: datetime
 ) -> None:
-    """Give up the figures that a company owes, or have it called; else it is asked still.
-
-    One call is enough about all that it owes.
-    """
-    if participation.id not in {*settlement.called, *settlement.excused}:
+    """Waive a company's open figure requests, or ask for a phone call about the latest."""
+    if participation.id not in {*plan.called, *plan.excused}:
         return
     owed = sorted(queries.lock_owed_figures(participation), key=lambda request: request.as_of)
-    if participation.id in settlement.called:
+    if participation.id in plan.called:
         for latest in owed[-1:]:  # none, where the company has answered meanwhile
             figure_requests.ask_for_call(latest, now=now)
         return
     for request in owed:
-        figure_requests.waive(request, reason=settlement.excuse, actor=actor, now=now)
+        figure_requests.waive(request, reason=plan.excuse, actor=actor, now=now)
 
 
 def end_application(
-    application: Application, settlement: Settlement, *, actor: Actor, now: datetime
+    application: Application, plan: ClosingPlan, *, actor: Actor, now: datetime
 ) -> None:
     """End an application that can lead to no place any more, with its offer, and say why."""
-    reason = settlement.reason
+    reason = plan.reason
     if decision := lock_pending_decision(application):
         decisions.revoke(decision, actor=actor, now=now)
     offer = lock_open_offer(application)
-    with db.session.no_autoflush:  # the rows are whole again only when all is written
+    with db.session.no_autoflush:  # constraints hold only after all changes
         if offer is not None:
             OFFER.make("revoke", offer, actor=actor, now=now)
             offer.answered_at, offer.answered_by_id, offer.answer_note = now, actor.id, reason
-            offer.save_reason(settlement.by_language)
-        step = end_unsettled(application, actor=actor, now=now)
+            offer.save_reason(plan.by_language)
+        step = end_open_application(application, actor=actor, now=now)
         application.waiting_rank, application.closed_reason = None, reason
-        application.save_reason(settlement.by_language)
+        application.save_reason(plan.by_language)
     if offer is not None:
         db.session.flush()
         places.give_back(offer.cohort_id)
@@ -197,8 +194,8 @@ def end_call(call: Call, reason: str, *, actor: Actor, now: datetime) -> None:
     """Close a call as decided when its time was up, and cancel it otherwise."""
     closed = call.state is CallState.PUBLISHED and call.closes_at <= now
     step = CALL.make("decide" if closed else "cancel", call, actor=actor, now=now)
-    deed = ProgrammeAction.CALL_DECIDED if closed else ProgrammeAction.CALL_CANCELLED
-    audit.record(deed, call, actor=actor, now=now, about=About(step=step, note=reason))
+    action = ProgrammeAction.CALL_DECIDED if closed else ProgrammeAction.CALL_CANCELLED
+    audit.record(action, call, actor=actor, now=now, about=About(step=step, note=reason))
 
 
 def reopen_cohort(
@@ -228,13 +225,13 @@ def reopen_cohort(
         lock(row)
         if row.state.value == ended_as(event):  # else it has moved on by itself
             bring_back(row, event, reason=why, actor=actor, now=now)
-    bring_back_together(cohort, ending, actor=actor, now=now)
+    restore_mentorings_and_sessions(cohort, ending, actor=actor, now=now)
 
 
-def bring_back_together(
+def restore_mentorings_and_sessions(
     cohort: Cohort, ending: AuditEvent | None, *, actor: Actor, now: datetime
 ) -> None:
-    """Let mentors follow their companies again, and the cohort meet as it had planned."""
+    """Restore the mentorings and sessions that ended with the cohort."""
     if ending is None:
         return
     for mentoring in queries.mentorings_ended_with(cohort, ending):
@@ -246,7 +243,7 @@ def bring_back_together(
 def ended_as(event: AuditEvent) -> str:
     """Return the state in which something ended with its cohort.
 
-    The audit calls applications withdrawn that ended before the portal had a better word for them.
+    Older audit events record applications that ended with a cohort as withdrawn.
     """
     if event.after != ApplicationState.WITHDRAWN.value:
         return event.after or ""
@@ -255,7 +252,7 @@ def ended_as(event: AuditEvent) -> str:
 
 
 def plain_text(reason: Quotation | str) -> str:
-    """Return a reason as a timeline keeps it."""
+    """Return a reason as the plain text of an audit note."""
     return reason if isinstance(reason, str) else reason.en or reason.nb
 
 
@@ -270,7 +267,7 @@ def reinstate_participation(
     """Let a company take part again as it did. One that left early needs its place again."""
     stayed = participation.state in {ParticipationState.GRADUATED, ParticipationState.FINISHED}
     move, before = ENDINGS[event.action], event.before or ""
-    with db.session.no_autoflush:  # the row is whole again only when all is written
+    with db.session.no_autoflush:  # constraints hold only after all changes
         step = PARTICIPATION.undo(move, participation, before, actor=actor)
         participation.left_on = None
         figure_requests.count_as_during(participation, actor=actor, now=now)
@@ -321,8 +318,8 @@ def reinstate_application(
     now: datetime,
 ) -> None:
     """Let an application go on as it was; who had an offer or waited for one is assessed again."""
-    told = event.before in {state.value for state in queries.PROMISED}
-    before = ApplicationState.IN_REVIEW.value if told else event.before or ""
+    was_promised = event.before in {state.value for state in queries.PROMISED}
+    before = ApplicationState.IN_REVIEW.value if was_promised else event.before or ""
     move = "end_unsent" if before == ApplicationState.DRAFT.value else "end_unanswered"
     step = APPLICATION.undo(move, application, before, actor=actor)
     application.closed_reason = ""

@@ -20,12 +20,12 @@ from portal.programmes.queries.cohorts import lock_cohort
 from portal.programmes.queries.reminders import was_reminded
 
 NOBODY = Sentence(N_("None of these companies takes part any more. Look at the list again."))
-#: By which a letter is known that was sent.
+#: The reminder rule that marks a letter as sent.
 SENT = "cohort-letter"
 
 
 @dataclass(frozen=True)
-class Written:
+class MailingResult:
     """To how many people a letter went, and the companies in which there is nobody to write to."""
 
     people: int
@@ -40,7 +40,7 @@ def write_to_companies(
     text: Bilingual,
     actor: Actor,
     now: datetime,
-) -> Written:
+) -> MailingResult:
     """Write to companies of a cohort; the same letter to the same ones goes out once a day."""
     if not policy.runs(actor, cohort):
         raise NotAllowed
@@ -49,18 +49,18 @@ def write_to_companies(
     if not companies:
         raise Refused(NOBODY)
     people = people_to_notify(companies, now=now)
-    written = Written(
+    result = MailingResult(
         people=sum(len(several) for several in people.values()),
         without=[each for each in companies if not people[each.id]],
     )
     to = sorted(str(each.id) for each in companies)
     key = uuid5(cohort.id, repr((today(now=now), subject, text, to)))
     if was_reminded(key, SENT):
-        return written
+        return result
     db.session.add(Reminder(subject_id=key, rule=SENT, sent_at=now))
     about = About(note=subject.en or subject.nb, details={"companies": len(companies)})
     audit.record(CohortAction.WRITTEN_TO, cohort, actor=actor, now=now, about=about)
     for each in companies:
         theirs = people[each.id]
         mail.queue(*letters.letters(each, theirs, subject=subject, text=text, writer=actor))
-    return written
+    return result

@@ -72,7 +72,7 @@ def plan(
 
 
 def require_before_end(cohort: Cohort, words: SessionWords) -> None:
-    """Refuse a time after the cohort's last day: a slip in the year would go out to everybody."""
+    """Refuse a time after the cohort's last day, such as a mistyped year."""
     if today(now=words.starts_at) > cohort.ends_on:
         raise Mistake("starts_at", Sentence(AFTER_END, {"day": cohort.ends_on}))
 
@@ -103,7 +103,7 @@ def edit(
 
 def cancel(session: CohortSession, *, actor: Actor, now: datetime) -> None:
     """Cancel a session and tell every company; or say that one did not take place."""
-    require_there(session, actor=actor)
+    require_not_cancelled(session, actor=actor)
     if any(each.came for each in queries.attendances(session).values()):
         raise Refused(SOMEBODY_CAME)
     session.cancelled_at = session.changed_at = now
@@ -127,25 +127,25 @@ def save_attendance(
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Keep which companies came to a session, unless somebody else has ticked it meanwhile."""
-    require_there(session, actor=actor)
+    """Save which companies attended a session, unless somebody changed it meanwhile."""
+    require_not_cancelled(session, actor=actor)
     if session.starts_at > now:
         raise Refused(TO_COME)
     companies = queries.companies_then(session)
     ticked = [id for id, _name, was_there in companies if was_there]
     if version is not None and {*ticked} != {*came}:
         require_version(session, version, theirs={"came": ticked})
-    kept = queries.attendances(session)
+    attendances = queries.attendances(session)
     for id, _name, _came in companies:
-        if id in kept:
-            kept[id].came = id in came
+        if id in attendances:
+            attendances[id].came = id in came
         else:
             db.session.add(Attendance(session_id=session.id, participation_id=id, came=id in came))
     session.attendance_at = now
     record(CohortAction.ATTENDANCE_SAVED, session, actor=actor, now=now)
 
 
-def require_there(session: CohortSession, *, actor: Actor) -> None:
+def require_not_cancelled(session: CohortSession, *, actor: Actor) -> None:
     """Lock a session, and refuse when it is cancelled."""
     if not policy.runs(actor, session):
         raise NotAllowed
@@ -156,20 +156,20 @@ def require_there(session: CohortSession, *, actor: Actor) -> None:
 
 def require_coming(session: CohortSession, *, actor: Actor, now: datetime) -> None:
     """Lock a session, and refuse when it is over or cancelled."""
-    require_there(session, actor=actor)
+    require_not_cancelled(session, actor=actor)
     if session.starts_at <= now:
         raise Refused(BEGUN)
 
 
-def record(deed: CohortAction, session: CohortSession, *, actor: Actor, now: datetime) -> None:
-    """Write down in the cohort's timeline what became of a session."""
+def record(action: CohortAction, session: CohortSession, *, actor: Actor, now: datetime) -> None:
+    """Record an action on a session in the cohort's timeline."""
     about = About(details={"part": session.title})
-    audit.record(deed, session.cohort, actor=actor, now=now, about=about)
+    audit.record(action, session.cohort, actor=actor, now=now, about=about)
 
 
 def notify(session: CohortSession, words: Words, *, actor: Actor, now: datetime) -> None:
     """Write to the companies of the cohort, to everybody once."""
     companies = chosen_companies(session.cohort, actor=actor)
-    found = people_to_notify(companies, now=now).values()
-    people = {person.id: person for several in found for person in several}
+    by_company = people_to_notify(companies, now=now).values()
+    people = {person.id: person for several in by_company for person in several}
     mail.queue(*letters.letters(session, people.values(), words))

@@ -58,9 +58,9 @@ TOO_LATE = Sentence(
     N_("Something has happened in its part since. End the participation without that tick.")
 )
 NOT_OURS = Sentence(N_("Choose somebody who belongs to the company."))
-#: Milestones that keep the name of whoever saw to them.
-SETTLED = (MilestoneState.ACHIEVED, MilestoneState.DROPPED)
-DEEDS = {
+#: Milestones in these states keep their owner when that person leaves.
+CLOSED_MILESTONES = (MilestoneState.ACHIEVED, MilestoneState.DROPPED)
+AUDIT_ACTIONS = {
     "begin": CohortAction.BEGAN,
     "not_begun": CohortAction.NOT_BEGUN,
     "pause": CohortAction.PAUSED,
@@ -129,7 +129,7 @@ def check_admission(
 def end_waits(
     participation: Participation, waiting: Sequence[Application], *, actor: Actor, now: datetime
 ) -> None:
-    """Let a company wait for a place no more that has one now: it came by the first of these."""
+    """Take an admitted company off the waiting list; its first application counts as accepted."""
     if not waiting:
         return
     application, *others = waiting
@@ -145,8 +145,8 @@ def end_other_waits(applications: Iterable[Application], *, actor: Actor, now: d
     for application in applications:
         step = APPLICATION.make("wait_no_more", application, actor=PORTAL, now=now)
         about = About(organisation_id=application.organisation_id, step=step)
-        deed = ApplicationAction.PLACED_OTHERWISE
-        audit.record(deed, application, actor=actor, now=now, about=about)
+        action = ApplicationAction.PLACED_OTHERWISE
+        audit.record(action, application, actor=actor, now=now, about=about)
 
 
 def name_responsible(
@@ -156,7 +156,7 @@ def name_responsible(
     if not policy.takes_part(actor, participation):
         raise NotAllowed
     lock(participation)
-    if reason := rules.gone(participation):
+    if reason := rules.not_in_cohort(participation):
         raise Refused(reason)
     ours = {person.id for person in people_of(participation.organisation_id, now=now)}
     if person_id not in ours:
@@ -166,7 +166,7 @@ def name_responsible(
     about = audit_context(participation, actor=actor, note=person.name)
     audit.record(CohortAction.RESPONSIBLE_NAMED, participation, actor=actor, now=now, about=about)
     if person.id != actor.id:
-        mail.queue(letters.named(participation, person))
+        mail.queue(letters.responsibility_notice(participation, person))
 
 
 def name_next_step(
@@ -193,12 +193,12 @@ def move(
     reason: str = "",
     by_language: Bilingual | None = None,
 ) -> None:
-    """Let a company begin, pause, go on, or stay to the end: then it keeps the place it used.
+    """Make a move of a participation. A company that graduates or finishes keeps its place.
 
     `reason` is why it ended, where somebody said so.
     """
     lock(participation)
-    with db.session.no_autoflush:  # the row is whole again only when all is written
+    with db.session.no_autoflush:  # constraints hold only after all changes
         step = PARTICIPATION.make(name, participation, actor=actor, now=now)
         if name == "begin":
             require_start(participation)
@@ -207,14 +207,14 @@ def move(
             participation.reason = reason
             participation.save_reason(by_language)
     about = About(organisation_id=participation.organisation_id, step=step, note=reason)
-    audit.record(DEEDS[name], participation, actor=actor, now=now, about=about)
+    audit.record(AUDIT_ACTIONS[name], participation, actor=actor, now=now, about=about)
     if name == "resume":
         milestones.give_time_after_pause(participation, actor=actor, now=now)
     if participation.left_on is not None:
         mentorings.end_all_of_company(participation, actor=actor, now=now)
     if name == "graduate":
         people = queries.company_to_notify(participation, now=now)
-        mail.queue(*letters.graduated(participation, people))
+        mail.queue(*letters.congratulations(participation, people))
 
 
 def begin_ready(cohort: Cohort, *, actor: Actor, now: datetime) -> tuple[int, int]:
@@ -229,7 +229,8 @@ def begin_ready(cohort: Cohort, *, actor: Actor, now: datetime) -> tuple[int, in
     ready = [
         each
         for each in new
-        if not rules.unsigned(each, now=now) and all(item.done for item in start_items(each))
+        if not rules.without_signature(each, now=now)
+        and all(item.done for item in start_items(each))
     ]
     for each in ready:
         move(each, "begin", actor=actor, now=now)
@@ -264,7 +265,9 @@ def leave(
     end_participation(participation, "leave", reason=reason, actor=actor, now=now)
     participation.save_reason(by_language)
     if not policy.guides(actor, participation):
-        mail.queue(*letters.left(participation, who_runs(participation.cohort, now=now)))
+        mail.queue(
+            *letters.departure_notice(participation, who_runs(participation.cohort, now=now))
+        )
     else:
         notify_company(participation, now=now)
 
@@ -347,9 +350,9 @@ def wait_again(application: Application, *, actor: Actor, now: datetime) -> None
 def end_participation(
     participation: Participation, name: str, *, reason: str, actor: Actor, now: datetime
 ) -> None:
-    """Make the move that ends a participation early, and let its place go, once."""
+    """End a participation early, and release its place and its held aid."""
     lock(participation)
-    with db.session.no_autoflush:  # the row is whole again only when all is written
+    with db.session.no_autoflush:  # constraints hold only after all changes
         step = PARTICIPATION.make(name, participation, actor=actor, now=now)
         participation.left_on = rules.last_day(participation, today=today(now=now))
         participation.reason = reason
@@ -363,17 +366,21 @@ def end_participation(
         step=step,
         note=reason,
     )
-    audit.record(DEEDS[name], participation, actor=actor, now=now, about=about)
+    audit.record(AUDIT_ACTIONS[name], participation, actor=actor, now=now, about=about)
     mentorings.end_all_of_company(participation, actor=actor, now=now)
 
 
 def notify_company(participation: Participation, *, now: datetime) -> None:
     """Write to the company that its part has ended."""
-    mail.queue(*letters.ended(participation, queries.company_to_notify(participation, now=now)))
+    mail.queue(
+        *letters.termination_notice(
+            participation, queries.company_to_notify(participation, now=now)
+        )
+    )
 
 
 def audit_context(participation: Participation, *, actor: Actor, note: str = "") -> About:
-    """Say in the audit for whom staff act, when they do."""
+    """Return the audit context, with the organisation on whose behalf staff act."""
     id = participation.organisation_id
     return About(
         organisation_id=id, on_behalf_of_id=None if actor.belongs_to(id) else id, note=note
@@ -381,13 +388,13 @@ def audit_context(participation: Participation, *, actor: Actor, note: str = "")
 
 
 def release_tasks(person_id: UUID, organisation_id: UUID, *, now: datetime) -> None:
-    """Let nobody be responsible, or see to a milestone, for a company that they left."""
+    """Remove a person who left a company as its responsible person and milestone owner."""
     ours = Participation.organisation_id == organisation_id
     responsible = update(Participation).where(ours, Participation.responsible_id == person_id)
     db.session.execute(responsible.values(responsible_id=None, version=Participation.version + 1))
     seen_to = update(Milestone).where(
         Milestone.owner_id == person_id,
-        Milestone.state.not_in(SETTLED),
+        Milestone.state.not_in(CLOSED_MILESTONES),
         Milestone.participation_id.in_(select(Participation.id).where(ours)),
     )
     db.session.execute(seen_to.values(owner_id=None, version=Milestone.version + 1))

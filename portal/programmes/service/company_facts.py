@@ -1,4 +1,4 @@
-"""Answering what the portal knows already, so that nobody types it. Part of beginning."""
+"""Prefilling a new draft with known facts about the organisation."""
 
 from datetime import datetime
 
@@ -12,10 +12,12 @@ from portal.programmes.rules import company_facts as rules
 def fill_in(application: Application, *, now: datetime) -> None:
     """Answer the questions of a new draft that ask for a known fact about its organisation."""
     sections = published_sections(application.call_id)
-    asked = [question for section in sections for question in section.questions if question.fact]
-    known = queries.known_facts(application.organisation, now=now) if asked else {}
-    for question in asked:
-        fact = question.fact and known.get(question.fact)
+    questions = [
+        question for section in sections for question in section.questions if question.fact
+    ]
+    facts = queries.known_facts(application.organisation, now=now) if questions else {}
+    for question in questions:
+        fact = question.fact and facts.get(question.fact)
         value = rules.fitting_answer(question, fact.texts) if fact else None
         if fact and value is not None:
             answer = Answer(

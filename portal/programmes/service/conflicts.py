@@ -1,4 +1,4 @@
-"""Conflicts of interest: told before anything is read, and judged by staff."""
+"""Conflicts of interest: declared before a review, and judged by staff."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -25,7 +25,7 @@ from portal.programmes.service import assignment, reviews
 from portal.programmes.service.permissions import require
 from portal.programmes.workflow import CONFLICT
 
-#: Why a review does not count, as its row keeps it.
+#: The `void_reason` of a review that a conflict voids.
 TIED = "conflict"
 
 
@@ -44,9 +44,9 @@ def answer(review: Review, tie: Tie | None, *, actor: Actor, now: datetime) -> N
     """
     require(policy.reviews(actor, review))
     if tie is None:
-        known = assignment_queries.tie_between(review.reviewer, review.application)
-        assignment.keep_ties([known] if known else [], now=now)
-        review.independent_since = None if known else now
+        detected = assignment_queries.tie_between(review.reviewer, review.application)
+        assignment.save_ties([detected] if detected else [], now=now)
+        review.independent_since = None if detected else now
         return
     review.independent_since = None
     source = ConflictSource.REVIEWER
@@ -62,7 +62,7 @@ def declare_conflict(
     actor: Actor,
     now: datetime,
 ) -> ConflictOfInterest:
-    """Keep what may tie somebody to an applicant, for staff to judge."""
+    """Store a possible conflict of interest, for staff to judge."""
     conflict = queries.conflict_between(person_id, application.id)
     if conflict is None:
         conflict = ConflictOfInterest(
@@ -72,7 +72,7 @@ def declare_conflict(
         db.session.add(conflict)
         record(ReviewAction.CONFLICT_TOLD, conflict, actor=actor, now=now)
     elif conflict.state is ConflictState.CLEARED:
-        with db.session.no_autoflush:  # the row is whole again only without its judgement
+        with db.session.no_autoflush:  # constraints hold only after all changes
             CONFLICT.make("tell_again", conflict, actor=actor, now=now)
             conflict.judged_at = conflict.judged_by_id = None
         conflict.kind, conflict.source, conflict.note = tie.kind, source, tie.note
@@ -100,15 +100,15 @@ def clear(conflict: ConflictOfInterest, *, actor: Actor, now: datetime) -> None:
 
 
 def judge(conflict: ConflictOfInterest, move: str, *, actor: Actor, now: datetime) -> None:
-    """Write down what was made of a conflict, by whom and when."""
-    with db.session.no_autoflush:  # the row is whole again only with its time
+    """Make the move of a conflict, and store who judged it and when."""
+    with db.session.no_autoflush:  # constraints hold only after all changes
         CONFLICT.make(move, conflict, actor=actor, now=now)
         conflict.judged_at, conflict.judged_by_id = now, actor.id
 
 
 def record(
-    deed: ReviewAction, conflict: ConflictOfInterest, *, actor: Actor, now: datetime
+    action: ReviewAction, conflict: ConflictOfInterest, *, actor: Actor, now: datetime
 ) -> None:
-    """Record in the application's timeline what only staff read there."""
+    """Record an internal event in the application's timeline."""
     about = About(internal=True)
-    audit.record(deed, conflict.application, actor=actor, now=now, about=about)
+    audit.record(action, conflict.application, actor=actor, now=now, about=about)

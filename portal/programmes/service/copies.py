@@ -1,7 +1,4 @@
-"""What is taken over from an earlier call or version, so that nobody types it twice.
-
-Parts of the deeds that make a call and begin a new version; they record nothing themselves.
-"""
+"""Copying from an earlier call, form version or application. The callers write the audit."""
 
 from sqlalchemy import update
 

@@ -18,7 +18,7 @@ from portal.programmes.queries.reminders import was_reminded
 from portal.programmes.rules import answers as rules
 from portal.programmes.rules.applications import CORRECTION
 from portal.programmes.service import reopenings
-from portal.programmes.service.answers import Given, save_answer
+from portal.programmes.service.answers import AnswerInput, save_answer
 from portal.programmes.service.applications import CHANGED, make_revision, submit
 from portal.programmes.service.deadlines import forget_reminder, lock_with_deadline
 from portal.programmes.service.locks import lock
@@ -59,11 +59,11 @@ def send(
         raise Refused(reason)
     revision = make_revision(questionnaire, actor=actor, now=now)
     forget_reminder(application.id, CORRECTION)
-    settle_files(application, sent=set(map(str, revision.answers.values())))
+    publish_or_discard_files(application, sent=set(map(str, revision.answers.values())))
     about = About(organisation_id=application.organisation_id)
     audit.record(ApplicationAction.CORRECTED, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
-    mail.queue(*letters.corrected(application, revision, people=people))
+    mail.queue(*letters.correction_receipt(application, revision, people=people))
     if application.reopening is not None:
         reopenings.report(application, application.reopening, revision)
     return revision
@@ -81,9 +81,9 @@ def drop(application: Application, *, seen: str | None = None, actor: Actor, now
         raise Refused(CHANGED_SINCE)
     for change in questionnaire.changes:
         key = change.question.key
-        given, answer = Given(key=key, value=change.before), questionnaire.answers.get(key)
-        save_answer(application, given, answer, actor=actor, now=now)
-    settle_files(application, sent=())
+        entry, answer = AnswerInput(key=key, value=change.before), questionnaire.answers.get(key)
+        save_answer(application, entry, answer, actor=actor, now=now)
+    publish_or_discard_files(application, sent=())
 
 
 def remind(application: Application, *, actor: Actor, now: datetime) -> bool:
@@ -99,7 +99,9 @@ def remind(application: Application, *, actor: Actor, now: datetime) -> bool:
     writers = {answer.edited_by_id for answer in changed if answer and answer.edited_by_id}
     people = applicants_to_notify(application, writers=writers, now=now)
     lacking = len(questionnaire.progress.lacks)
-    mail.queue(*letters.unsent(application, people, changed=len(changed), lacking=lacking))
+    mail.queue(
+        *letters.correction_reminder(application, people, changed=len(changed), lacking=lacking)
+    )
     audit.record(ApplicationAction.REMINDED, application, actor=actor, now=now)
     return True
 
@@ -118,14 +120,14 @@ def announce_end(application: Application, *, now: datetime) -> None:
     mail.queue(*letters.taken_in(application, people, unsent=unsent))
 
 
-def settle_files(application: Application, *, sent: Container[str]) -> None:
-    """Show the files of a correction that were sent with it, and remove those that were not.
+def publish_or_discard_files(application: Application, *, sent: Container[str]) -> None:
+    """Attach the sent files of a correction to the application; discard unreferenced ones.
 
-    One that answers what is not asked at present stays with the organisation.
+    A file that answers a question that does not apply now stays private to the organisation.
     """
-    named = {str(answer.value) for answer in queries.answers_of(application).values()}
+    referenced = {str(answer.value) for answer in queries.answers_of(application).values()}
     for file in queries.files_of_correction(application):
         if str(file.id) in sent:
             file.owner_type = Application.__tablename__
-        elif str(file.id) not in named:
+        elif str(file.id) not in referenced:
             files.discard(file)

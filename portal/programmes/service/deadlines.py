@@ -1,4 +1,4 @@
-"""What a later deadline means for those who are writing."""
+"""Notices and reminders when a deadline changes."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -47,6 +47,6 @@ def reset_reminders(drafts: Sequence[Application], closes_at: datetime, *, now: 
 
 
 def forget_reminder(subject_id: UUID, rule: str) -> None:
-    """Let a reminder go out once more: what it was about is over, or begins again."""
+    """Delete the record of a reminder, so that it can be sent again."""
     sent = delete(Reminder).where(Reminder.subject_id == subject_id, Reminder.rule == rule)
     db.session.execute(sent)

@@ -1,4 +1,4 @@
-"""What staff do with an application that was sent: check it, take it in, decide, tell."""
+"""Assessment of a submitted application: checklist, intake, decision and publication."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -33,7 +33,7 @@ from portal.programmes.queries.stages import stages
 from portal.programmes.rules import answers as answer_rules
 from portal.programmes.rules import calls as call_rules
 from portal.programmes.rules import decisions as rules
-from portal.programmes.rules.reopenings import reopened
+from portal.programmes.rules.reopenings import being_corrected
 from portal.programmes.rules.stages import next_stage
 from portal.programmes.service import corrections, offers, support
 from portal.programmes.service.locks import lock
@@ -62,7 +62,7 @@ MOVES = {
 
 @dataclass(frozen=True, kw_only=True)
 class Check:
-    """What somebody says of one point of the checklist."""
+    """The result of one checklist item."""
 
     met: bool
     note: str = ""
@@ -72,7 +72,7 @@ class Check:
 class DecisionWords:
     """What is decided. The applicant reads the feedback; the rationale stays with staff.
 
-    `waiting_rank` is the wished place on the waiting list; without one it is the last.
+    `waiting_rank` is the requested place on the waiting list; without one it is the last.
     `by_language` has the feedback in the languages in which it was written.
     """
 
@@ -85,7 +85,7 @@ class DecisionWords:
 
 def fill_checklist(
     application: Application,
-    given: Mapping[UUID, Check],
+    checks: Mapping[UUID, Check],
     *,
     version: int | None = None,
     actor: Actor,
@@ -100,7 +100,7 @@ def fill_checklist(
     if version is not None and version != checklist.version:
         raise Clash(field_values(checklist), version=checklist.version)
     for item in checklist.items:
-        check = given.get(item.criterion.id)
+        check = checks.get(item.criterion.id)
         if check is not None:
             save_check(item, check, application, actor=actor, now=now)
     about = About(internal=True)
@@ -110,7 +110,7 @@ def fill_checklist(
 def save_check(
     item: ChecklistItem, check: Check, application: Application, *, actor: Actor, now: datetime
 ) -> None:
-    """Save what is said of one point, if it says anything new."""
+    """Save one checklist item, if it changed."""
     saved = item.check
     if saved is None:
         saved = EligibilityCheck(application_id=application.id, criterion_id=item.criterion.id)
@@ -167,7 +167,7 @@ def prepare(
     """
     require(policy.assesses(actor, application))
     lock(application)
-    if reason := rules.not_assessed(application) or reopened(application, now=now):
+    if reason := rules.not_assessed(application) or being_corrected(application, now=now):
         raise Refused(reason)
     if words.outcome is Outcome.ADVANCE and stage_after(application) is None:
         raise Mistake("outcome", LAST_STAGE)
@@ -211,11 +211,10 @@ def decision_values(decision: ApplicationDecision) -> dict[str, object]:
 def approve(
     decision: ApplicationDecision, *, seen: int | None = None, actor: Actor, now: datetime
 ) -> bool:
-    """Agree to a decision that somebody else prepared. `seen` is the version that was read.
+    """Approve a decision that somebody else prepared, and return whether it is approved.
 
-    Return whether it is approved; to agree twice is to agree once. Where whoever prepared it may
-    prepare none any more, nobody has: it is then that of the one who agrees, and a second is waited
-    for.
+    `seen` is the version that was read. Idempotent. If the preparer has lost the permission, the
+    actor becomes the preparer instead, and another approval is needed.
     """
     lock(decision.application)
     lock(decision)
@@ -234,14 +233,14 @@ def approve(
 
 
 def take_over(decision: ApplicationDecision, *, actor: Actor, now: datetime) -> None:
-    """Let a prepared decision be that of somebody who agrees to it, as it stands."""
+    """Make the actor the preparer of a decision, without changing it."""
     require(policy.approves(actor, decision))
     decision.prepared_by_id = actor.id
     record_for_staff(ApplicationAction.DECISION_TAKEN_OVER, decision, actor=actor, now=now)
 
 
 def revoke(decision: ApplicationDecision, *, actor: Actor, now: datetime) -> None:
-    """Take back a decision that nobody outside has heard of yet."""
+    """Revoke a decision that is not published."""
     lock(decision.application)
     lock(decision)
     DECISION.make("revoke", decision, actor=actor, now=now)
@@ -249,11 +248,11 @@ def revoke(decision: ApplicationDecision, *, actor: Actor, now: datetime) -> Non
 
 
 def record_for_staff(
-    deed: ApplicationAction, decision: ApplicationDecision, *, actor: Actor, now: datetime
+    action: ApplicationAction, decision: ApplicationDecision, *, actor: Actor, now: datetime
 ) -> None:
-    """Record in the application's timeline what only staff may read there."""
+    """Record an internal event in the application's timeline."""
     about = About(internal=True)
-    audit.record(deed, decision.application, actor=actor, now=now, about=about)
+    audit.record(action, decision.application, actor=actor, now=now, about=about)
 
 
 def publish(decision: ApplicationDecision, *, actor: Actor, now: datetime) -> None:
@@ -297,7 +296,7 @@ def waits_for_aid(decision: ApplicationDecision, *, now: datetime) -> bool:
 def apply_decision(decision: ApplicationDecision, *, actor: Actor, now: datetime) -> None:
     """Move the application to where the decision leads, and write to the applicant."""
     application, offer = decision.application, None
-    with db.session.no_autoflush:  # the rows are whole again only when all is written
+    with db.session.no_autoflush:  # constraints hold only after all changes
         DECISION.make("publish", decision, actor=actor, now=now)
         decision.published_at = now
         step = APPLICATION.make(MOVES[decision.outcome], application, actor=actor, now=now)
@@ -311,10 +310,10 @@ def apply_decision(decision: ApplicationDecision, *, actor: Actor, now: datetime
     if decision.outcome is Outcome.ADVANCE:
         advance(application)
     about = About(organisation_id=application.organisation_id, step=step)
-    deed = ApplicationAction.DECISION_PUBLISHED
-    audit.record(deed, application, actor=actor, now=now, about=about)
+    action = ApplicationAction.DECISION_PUBLISHED
+    audit.record(action, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
-    mail.queue(*letters.decided(application, decision, offer, people=people))
+    mail.queue(*letters.decision_notice(application, decision, offer, people=people))
 
 
 def assess_again(
@@ -331,7 +330,7 @@ def assess_again(
     other = live_application(application.call, application.organisation_id)
     if other is not None and other is not application:
         raise Refused(APPLIED_ANEW)
-    with db.session.no_autoflush:  # the row is whole again only when all is written
+    with db.session.no_autoflush:  # constraints hold only after all changes
         step = APPLICATION.make("assess_again", application, actor=actor, now=now)
         application.waiting_rank, application.closed_reason = None, ""
     about = About(organisation_id=application.organisation_id, step=step, note=reason)

@@ -1,4 +1,4 @@
-"""Answering what the applicant answered before, so that nobody types it twice. Part of beginning.
+"""Prefilling a new draft with answers from the organisation's earlier applications.
 
 Files are copied by the worker: no transaction waits for the store.
 """
@@ -33,14 +33,14 @@ def fill_in(application: Application) -> None:
     """Answer the questions of a new draft that were answered in an earlier application."""
     sent = sent_answers(application)
     answered = answers_of(application) if sent else {}
-    asked = [
+    questions = [
         each for section in published_sections(application.call_id) for each in section.questions
     ]
-    for question in asked:
-        found = earlier_answer(question, sent, programme_id=application.call.programme_id)
-        if found is None or question.key in answered:
+    for question in questions:
+        earlier = earlier_answer(question, sent, programme_id=application.call.programme_id)
+        if earlier is None or question.key in answered:
             continue
-        value, sent_at = found
+        value, sent_at = earlier
         if question.kind is QuestionKind.FILE:
             copied = {"application": str(application.id), "key": question.key, "file": value}
             jobs.enqueue(COPY, copied | {"sent_at": sent_at.isoformat()})
@@ -49,7 +49,7 @@ def fill_in(application: Application) -> None:
 
 
 def add_answer(application: Application, key: str, value: Any, *, sent_at: datetime) -> None:
-    """Add an answer that says from which application it is: that of the day when it was sent."""
+    """Add a prefilled answer, dated when the earlier application was sent."""
     answer = Answer(
         application_id=application.id, key=key, value=value, source=FactSource.APPLICATION,
         edited_at=sent_at,
@@ -74,14 +74,14 @@ def copy_file(application: str, *, key: str, file: str, sent_at: str) -> None:
             jobs.enqueue(files.DISCARD, {"key": upload.key})
             return
         table = Application.__tablename__
-        kept = files.keep(upload, owner_type=table, owner_id=draft.id, actor=None)
-        add_answer(draft, key, str(kept.id), sent_at=datetime.fromisoformat(sent_at))
+        copy = files.keep(upload, owner_type=table, owner_id=draft.id, actor=None)
+        add_answer(draft, key, str(copy.id), sent_at=datetime.fromisoformat(sent_at))
 
 
 def confirm(application: Application, keys: Iterable[str]) -> None:
-    """Let earlier answers be those of the draft, once somebody saved the page that shows them.
+    """Mark prefilled answers as confirmed once their page is saved.
 
-    Their versions stay, so that nobody who edits one meanwhile is told of a change.
+    Their versions stay, so that a concurrent edit does not clash.
     """
     confirmed = update(Answer).where(
         Answer.application_id == application.id,

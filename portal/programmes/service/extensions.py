@@ -60,7 +60,9 @@ def extend(
     extension.save_reason(by_language)
     application = application or queries.lapsed_application(call, organisation.id)
     record(call, extension, application, actor=actor, now=now)
-    mail.queue(*letters.extended(call, extension, people_who_bind(organisation.id, now=now)))
+    mail.queue(
+        *letters.extension_notice(call, extension, people_who_bind(organisation.id, now=now))
+    )
     return extension
 
 
@@ -95,7 +97,7 @@ def record(
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Open a lapsed draft again, and record the extension where its reader looks for it."""
+    """Reopen a lapsed draft, and audit the extension on the application, or else on the call."""
     step = None
     if application is not None:
         lock(application)

@@ -83,19 +83,19 @@ def section_of(report: FunderReport, number: int, *, now: datetime) -> ReportSec
 
 
 def make_step(report_id: UUID, number: int, *, now: datetime) -> None:
-    """Work out one section and keep it, so that the page shows how far it is."""
+    """Compute and store one section, so that the page can show progress."""
     report = queries.any_report(report_id)
     if report.state is not ReportState.MAKING:
         return
     report.made_at = now
-    section = section_of(report, number, now=report.made_at).as_kept()
+    section = section_of(report, number, now=report.made_at).as_dict()
     before = report.content.get("sections", [])[:number]
     report.content = {"sections": [*before, section]}
     report.progress = number + 1
 
 
 def finish(report_id: UUID, *, now: datetime) -> None:
-    """Say what has changed since the last report that was handed over, and end the work."""
+    """Add the comparison with the last report, and mark the report as a draft."""
     report = queries.any_report(report_id)
     if report.state is not ReportState.MAKING:
         return
@@ -109,16 +109,16 @@ def finish(report_id: UUID, *, now: datetime) -> None:
 
 
 def compare_with_last(report: FunderReport, *, now: datetime) -> dict[str, Any]:
-    """Return what has changed in the last report that was handed over; in its lists while kept."""
+    """Return what differs today from the last report that was handed over."""
     last = queries.last_handed_over(report)
     if last is None:
         return {"changes": [], "since": "", "compared": []}
     sections = [section_of(last, each, now=now) for each in range(STEPS - 1)]
-    kept = [ReportSection.of(section) for section in last.content["sections"]]
-    lists = [] if last.content.get("lists_cleared") else changed_lists(kept, sections)
+    last_sections = [ReportSection.of(section) for section in last.content["sections"]]
+    lists = [] if last.content.get("lists_cleared") else changed_lists(last_sections, sections)
     return {
-        "changes": [vars(change) for change in changed_numbers(kept, sections)],
-        "changed_lists": [each.as_kept() for each in lists],
+        "changes": [vars(change) for change in changed_numbers(last_sections, sections)],
+        "changed_lists": [each.as_dict() for each in lists],
         "since": str(last.id),
         "compared": (last.from_on.isoformat(), last.to_on.isoformat()),
     }
@@ -136,9 +136,9 @@ def has_unjudged_milestones(report: FunderReport) -> bool:
 
 
 def hand_over(report: FunderReport, *, comment: str, actor: Actor, now: datetime) -> None:
-    """Hand a report over: from now on it stays as it is."""
+    """Hand a report over, which freezes it."""
     lock(report)
-    with db.session.no_autoflush:  # the row is whole again only when all is written
+    with db.session.no_autoflush:  # constraints hold only after all changes
         REPORT.make("hand_over", report, actor=actor, now=now)
         report.comment = comment
         names = in_both_languages(report.programme)
@@ -175,7 +175,7 @@ def plan_spending(
     actor: Actor,
     now: datetime,
 ) -> BudgetLine:
-    """Say what a programme may spend on something in a year; sent twice, it is there once."""
+    """Add a budget line. Idempotent by `key`."""
     if not policy.runs(actor, programme):
         raise NotAllowed
     lock(programme)
@@ -192,7 +192,7 @@ def plan_spending(
 def edit_budget_line(
     line: BudgetLine, words: Mapping[str, Any], *, version: int | None, actor: Actor, now: datetime
 ) -> None:
-    """Put a line of the budget right: its `title`, `year` and `amount`."""
+    """Change the `title`, `year` and `amount` of a budget line."""
     if not policy.runs(actor, line.programme):
         raise NotAllowed
     require_version(line, version, theirs={name: getattr(line, name) for name in words})
@@ -222,7 +222,7 @@ def enter_expense(
     actor: Actor,
     now: datetime,
 ) -> Expense:
-    """Enter what was paid from a line of the budget; sent twice, it is there once."""
+    """Add an expense to a budget line. Idempotent by `key`."""
     if not policy.runs(actor, line.programme):
         raise NotAllowed
     lock(line)  # which may be about to go

@@ -1,4 +1,4 @@
-"""Times for talks: offered by staff, taken by applicants."""
+"""Interview times: offered by staff, booked by applicants."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -27,8 +27,8 @@ NOT_ASKED = Sentence(N_("There is nothing to choose a time for any more."))
 
 
 @dataclass(frozen=True, kw_only=True)
-class Offered:
-    """Talks one after the other, from a time on."""
+class InterviewSeries:
+    """A series of consecutive interview times."""
 
     starts_at: datetime
     minutes: int
@@ -36,21 +36,21 @@ class Offered:
     place: str = ""
 
 
-def offer_times(stage: CallStage, offered: Offered, *, actor: Actor, now: datetime) -> None:
+def offer_times(stage: CallStage, series: InterviewSeries, *, actor: Actor, now: datetime) -> None:
     """Offer applicants some times for a talk."""
-    if offered.starts_at <= now:
+    if series.starts_at <= now:
         raise Mistake("starts_at", PAST)
     lock(stage)
     there = {(time.starts_at, time.place) for time in queries.times(stage, actor=actor)}
-    for number in range(min(offered.number, MOST_AT_ONCE)):
-        starts_at = offered.starts_at + timedelta(minutes=number * offered.minutes)
-        if (starts_at, offered.place) in there:  # sent twice
+    for number in range(min(series.number, MOST_AT_ONCE)):
+        starts_at = series.starts_at + timedelta(minutes=number * series.minutes)
+        if (starts_at, series.place) in there:  # sent twice
             continue
         row = InterviewTime(
             stage_id=stage.id,
             starts_at=starts_at,
-            minutes=offered.minutes,
-            place=offered.place,
+            minutes=series.minutes,
+            place=series.place,
             created_at=now,
         )
         db.session.add(row)

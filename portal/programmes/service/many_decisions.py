@@ -34,15 +34,15 @@ def prepare_together(
 ) -> Sequence[Application]:
     """Prepare one decision for several applications; return those left out for want of feedback."""
     lock_applications(sorted(ids))
-    written = queries.feedback_of(stage, ids)
-    found = queries.applications(ids, actor=actor)
-    require_undecided(stage, found, actor=actor)
+    feedback = queries.feedback_of(stage, ids)
+    applications = queries.applications(ids, actor=actor)
+    require_undecided(stage, applications, actor=actor)
     without: list[Application] = []
-    for application in found:
-        reviews = written.get(application.id, "")
+    for application in applications:
+        reviews = feedback.get(application.id, "")
         own = fill_words(words, company=application.applicant_name, reviews=reviews)
-        asked = {gap.casefold() for gap in rules.GAP.findall(words.feedback)}
-        lacking = not reviews and not asked.isdisjoint(rules.REVIEWS)
+        placeholders = {gap.casefold() for gap in rules.GAP.findall(words.feedback)}
+        lacking = not reviews and not placeholders.isdisjoint(rules.REVIEWS)
         if rules.without_feedback(words.outcome, "" if lacking else own.feedback):
             without.append(application)
             continue
@@ -51,7 +51,7 @@ def prepare_together(
         except Refused as refusal:
             why = {"applicant": application.applicant_name, "reason": refusal.reason}
             raise Mistake("applications", Sentence(N_("%(applicant)s: %(reason)s"), why)) from None
-    if len(without) == len(found):
+    if len(without) == len(applications):
         raise Mistake("feedback", NO_REVIEWS)
     return without
 
@@ -63,13 +63,13 @@ def require_undecided(
     if not applications:
         raise Mistake("applications", NOTHING_LEFT)
     ids = [each.id for each in applications]
-    undecided = {row.id for row in queries.undecided(stage, among=ids, actor=actor)}
+    undecided = {row.id for row in queries.undecided_applications(stage, among=ids, actor=actor)}
     if gone := [each.applicant_name for each in applications if each.id not in undecided]:
         raise Mistake("applications", Sentence(NOT_OPEN, {"names": list_names(sorted(gone))}))
 
 
 def fill_words(words: DecisionWords, *, company: str, reviews: str) -> DecisionWords:
-    """Put into what is decided what belongs to one applicant, in each language."""
+    """Fill in the placeholders of a decision for one applicant, in each language."""
     texts = words.by_language
     values = dict.fromkeys(rules.COMPANY, company) | dict.fromkeys(rules.REVIEWS, reviews)
     by_language = texts and Bilingual(fill_gaps(texts.en, values), fill_gaps(texts.nb, values))
@@ -77,7 +77,7 @@ def fill_words(words: DecisionWords, *, company: str, reviews: str) -> DecisionW
 
 
 def fill_gaps(text: str, values: Mapping[str, str]) -> str:
-    """Put into a text what belongs to one applicant."""
+    """Replace the placeholders in a text."""
     return rules.GAP.sub(lambda gap: values.get(gap[1].casefold(), gap[0]), text).strip()
 
 

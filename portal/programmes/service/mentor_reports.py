@@ -1,4 +1,4 @@
-"""What became of an hour with a mentor: both sides say so, and what was agreed is planned."""
+"""The outcome of a mentor session: reports of both sides, disputes, notes and agreed points."""
 
 from dataclasses import dataclass
 from datetime import date, datetime
@@ -15,7 +15,7 @@ from portal.programmes.queries.mentor_people import (
     people_of_company,
     people_of_session,
 )
-from portal.programmes.rules.mentor_sessions import agreed_points, is_settled, word_that_counts
+from portal.programmes.rules.mentor_sessions import agreed_points, effective_outcome, is_confirmed
 from portal.programmes.service import milestones
 from portal.programmes.service.locks import lock
 from portal.programmes.service.mentor_sessions import record
@@ -46,10 +46,10 @@ def report(
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Say that a time took place, or who did not come. The other side is asked to confirm it.
+    """Report that a session was held, or who was absent. The other side is asked to confirm.
 
-    Who says something else than the other did leaves the other's word as it is: that counts until
-    they agree, or staff `settle` it. A mentor adds `notes`.
+    If the reports differ, the earlier one counts until the sides agree or staff resolve the
+    dispute. A mentor adds `notes`.
     """
     lock(session)
     if notes is not None:
@@ -57,20 +57,20 @@ def report(
         write(session, notes)
         if absent is None and notes.minutes:
             change_length(session, notes.minutes)
-    said, by_mentor = SessionWord.about(absent), policy.holds(actor, session)
-    counts = word_that_counts(session, said, by_mentor=by_mentor)
+    outcome, by_mentor = SessionWord.about(absent), policy.holds(actor, session)
+    counts = effective_outcome(session, outcome, by_mentor=by_mentor)
     make("miss" if counts.absent else "hold", session, counts, actor=actor, now=now)
     before = session.mentor_said, session.company_said
-    words = (said, before[1]) if by_mentor else (before[0], said)
+    words = (outcome, before[1]) if by_mentor else (before[0], outcome)
     session.mentor_said, session.company_said = words
     first, second = session.mentor_confirmed_at or now, session.company_confirmed_at or now
     session.mentor_confirmed_at = first if words[0] is counts else None
     session.company_confirmed_at = second if words[1] is counts else None
     record(MentorAction.MISSED if absent else MentorAction.HELD, session, actor=actor, now=now)
-    if is_settled(session) or words == before:
+    if is_confirmed(session) or words == before:
         return
     others = people_of_company(session, now=now) if by_mentor else mentor_to_notify(session.mentor)
-    mail.queue(*letters.reported(session, others, said))
+    mail.queue(*letters.confirmation_request(session, others, outcome))
 
 
 def change_length(session: MentorSession, minutes: int) -> None:
@@ -83,7 +83,7 @@ def change_length(session: MentorSession, minutes: int) -> None:
 def make(
     move: str, session: MentorSession, counts: SessionWord, *, actor: Actor, now: datetime
 ) -> None:
-    """Make the move to what counts, with who did not come."""
+    """Make the move for an outcome, and store who was absent."""
     MENTOR_SESSION.make(move, session, actor=actor, now=now)
     session.absent = counts.absent
 
@@ -91,14 +91,14 @@ def make(
 def resolve_dispute(
     session: MentorSession, counts: SessionWord, *, reason: str, actor: Actor, now: datetime
 ) -> None:
-    """Say which word counts where the two sides differ, and why. What they said stays."""
+    """Decide the outcome of a disputed session. Both reports stay stored."""
     lock(session)
     make("discount" if counts.absent else "count", session, counts, actor=actor, now=now)
     session.reason = reason
     session.mentor_confirmed_at = session.mentor_confirmed_at or now
     session.company_confirmed_at = session.company_confirmed_at or now
     record(MentorAction.SETTLED, session, actor=actor, now=now)
-    mail.queue(*letters.settled(session, people_of_session(session, now=now)))
+    mail.queue(*letters.dispute_result(session, people_of_session(session, now=now)))
 
 
 def change_notes(session: MentorSession, notes: Notes, *, actor: Actor, now: datetime) -> None:
@@ -112,12 +112,12 @@ def change_notes(session: MentorSession, notes: Notes, *, actor: Actor, now: dat
     if notes.minutes and notes.minutes != session.minutes:
         change_length(session, notes.minutes)
         people = people_of_company(session, now=now)
-        mail.queue(*letters.reported(session, people, SessionWord.HELD))
+        mail.queue(*letters.confirmation_request(session, people, SessionWord.HELD))
     record(MentorAction.NOTED, session, actor=actor, now=now)
 
 
 def write(session: MentorSession, notes: Notes) -> None:
-    """Write down what was said. What became milestones already stays as it was agreed."""
+    """Store the notes. Agreed points that became milestones no longer change."""
     session.notes, session.staff_notes = notes.notes, notes.staff_notes
     if session.planned_at is None:
         session.agreed = notes.agreed

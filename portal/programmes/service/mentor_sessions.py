@@ -1,4 +1,4 @@
-"""Hours with mentors: opened, booked, moved and cancelled. One company gets each of them."""
+"""Mentor sessions: opening, booking, moving and cancelling."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -39,7 +39,7 @@ COMPANY_BUSY = Sentence(N_("The company has another time with a mentor then. Cho
 AWAY = Sentence(N_("The mentor is away that day. Choose another."))
 TOO_LATE = Sentence(N_("Only times of the last two months can be added."))
 ENDED = Sentence(N_("This mentor does not follow the company any more."))
-#: So long afterwards a time that was not planned is written down.
+#: How long afterwards an unplanned session can be entered.
 LATE = timedelta(days=60)
 
 
@@ -57,7 +57,7 @@ def open_hours(
     mentor: Mentor, hours: OfficeHours, *, place: str, actor: Actor, now: datetime
 ) -> tuple[Sequence[datetime], int]:
     """Open office hours for companies; return when they begin, and how many lie over others."""
-    require(policy.keeps_hours(actor, mentor))
+    require(policy.manages_hours(actor, mentor))
     if hours.number == 0:
         raise Mistake("last", TOO_SHORT)
     if hours.number > MOST_AT_ONCE:
@@ -114,22 +114,22 @@ def book(
     if session.state is not SessionState.FREE:
         raise Mistake("topic", GONE)
     require_free_company(session, participation.organisation_id)
-    with db.session.no_autoflush:  # the row is whole again only when all is written
+    with db.session.no_autoflush:  # constraints hold only after all changes
         session.participation = participation
         MENTOR_SESSION.make("book", session, actor=actor, now=now)
         session.topic, session.booked_by_id, session.changed_at = topic, actor.id, now
     record(MentorAction.BOOKED, session, actor=actor, now=now)
-    mail.queue(*letters.booked(session, people_of_session(session, now=now)))
+    mail.queue(*letters.booking_confirmation(session, people_of_session(session, now=now)))
 
 
 def plan(mentoring: Mentoring, when: Appointment, *, actor: Actor, now: datetime) -> MentorSession:
     """Plan a time with a company that a mentor follows, or write down one that they had lately."""
     require(policy.plans_hours(actor, mentoring))
-    if mentoring.ended_on is not None or cohort_rules.gone(mentoring.participation):
+    if mentoring.ended_on is not None or cohort_rules.not_in_cohort(mentoring.participation):
         raise Refused(ENDED)
     if when.starts_at < now - LATE:
         raise Mistake("starts_at", TOO_LATE)
-    require_there(mentoring.mentor, when, actor=actor)
+    require_not_away(mentoring.mentor, when, actor=actor)
     session = MentorSession(
         mentor=mentoring.mentor, participation=mentoring.participation, state=SessionState.BOOKED,
         starts_at=when.starts_at, minutes=when.minutes, place=when.place, topic=when.topic,
@@ -137,14 +137,14 @@ def plan(mentoring: Mentoring, when: Appointment, *, actor: Actor, now: datetime
     )  # fmt: skip
     require_free_both(session, mentoring.participation.organisation_id)
     db.session.add(session)
-    use_up(session, actor=actor, now=now)
+    remove_overlapping_hours(session, actor=actor, now=now)
     record(MentorAction.BOOKED, session, actor=actor, now=now)
     if session.starts_at > now:
-        mail.queue(*letters.booked(session, people_of_session(session, now=now)))
+        mail.queue(*letters.booking_confirmation(session, people_of_session(session, now=now)))
     return session
 
 
-def require_there(mentor: Mentor, when: Appointment, *, actor: Actor) -> None:
+def require_not_away(mentor: Mentor, when: Appointment, *, actor: Actor) -> None:
     """Refuse a day on which a mentor is away, unless it is they who choose it."""
     if mentor.is_away(local_day(when.starts_at)) and not policy.is_mentor(actor, mentor):
         raise Mistake("starts_at", AWAY)
@@ -161,8 +161,8 @@ def require_free_both(session: MentorSession, organisation_id: UUID) -> None:
     require_free_company(session, organisation_id)
 
 
-def use_up(session: MentorSession, *, actor: Actor, now: datetime) -> None:
-    """Take back the open hours of a mentor over which a time with a company lies now."""
+def remove_overlapping_hours(session: MentorSession, *, actor: Actor, now: datetime) -> None:
+    """Remove the mentor's free office hours that overlap a booked session."""
     taken = queries.taken_by_mentor(session.mentor, session.starts_at, session.ends_at, but=session)
     for each in taken:
         is_free = each.state is SessionState.FREE
@@ -190,7 +190,7 @@ def move(
     require(policy.hosts(actor, session))
     if when.starts_at <= now:
         raise Mistake("starts_at", PAST)
-    require_there(session.mentor, when, actor=actor)
+    require_not_away(session.mentor, when, actor=actor)
     lock(session.mentor)
     lock(session)
     participation = session.participation
@@ -202,15 +202,15 @@ def move(
         raise Refused(GONE_BY)
     fields = ("starts_at", "minutes", "place")
     require_version(session, version, theirs={name: getattr(session, name) for name in fields})
-    with db.session.no_autoflush:  # the time is not kept before it is known to be free
+    with db.session.no_autoflush:  # do not flush the time before it is known to be free
         session.starts_at, session.minutes, session.place = (
             when.starts_at, when.minutes, when.place,
         )  # fmt: skip
         session.changed_at = now
         require_free_both(session, participation.organisation_id)
-    use_up(session, actor=actor, now=now)
+    remove_overlapping_hours(session, actor=actor, now=now)
     record(MentorAction.MOVED, session, actor=actor, now=now)
-    mail.queue(*letters.moved(session, people_of_session(session, now=now)))
+    mail.queue(*letters.new_time_notice(session, people_of_session(session, now=now)))
 
 
 def cancel(
@@ -231,7 +231,7 @@ def cancel(
         add_free(session.mentor, when, now=now)
     record(MentorAction.CANCELLED, session, actor=actor, now=now)
     if session.starts_at > now:
-        mail.queue(*letters.cancelled(session, people_of_session(session, now=now)))
+        mail.queue(*letters.cancellation_notice(session, people_of_session(session, now=now)))
 
 
 def remove(session: MentorSession, *, actor: Actor, now: datetime) -> None:
@@ -290,11 +290,11 @@ def give_back(session: MentorSession, *, actor: Actor, now: datetime) -> None:
     cancel(session, reason="", reopen=reopen, actor=actor, now=now)
 
 
-def record(deed: MentorAction, session: MentorSession, *, actor: Actor, now: datetime) -> None:
-    """Record what became of a time, in the company's timeline too."""
+def record(action: MentorAction, session: MentorSession, *, actor: Actor, now: datetime) -> None:
+    """Audit an action on a session, also in the company's timeline."""
     participation = session.participation
     about = About(
         organisation_id=participation.organisation_id if participation else None,
         note=session.mentor.person.name,
     )
-    audit.record(deed, session, actor=actor, now=now, about=about)
+    audit.record(action, session, actor=actor, now=now, about=about)

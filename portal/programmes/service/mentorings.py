@@ -53,7 +53,7 @@ def agree(
 ) -> Mentoring:
     """Give a company its mentor, and tell both."""
     require(policy.guides(actor, participation))
-    if reason := cohort_rules.gone(participation):
+    if reason := cohort_rules.not_in_cohort(participation):
         raise Refused(reason)
     mentor = lock_mentor(mentor_id, participation, now=now)
     require_free_hours(mentor, terms, first=today(now=now), last=participation.cohort.ends_on)
@@ -64,12 +64,12 @@ def agree(
     db.session.add(mentoring)
     record(MentorAction.AGREED, mentoring, actor=actor, now=now)
     people = company_to_notify(participation, now=now)
-    mail.queue(*letters.matched(mentoring, [*mentor_to_notify(mentor), *people]))
+    mail.queue(*letters.introduction(mentoring, [*mentor_to_notify(mentor), *people]))
     return mentoring
 
 
 def lock_mentor(id: UUID, participation: Participation, *, now: datetime) -> Mentor:
-    """Return a mentor who can follow a company, locked: their hours are agreed on one by one."""
+    """Lock and return an eligible mentor, so that free hours are checked one at a time."""
     mentor = db.session.get(Mentor, id)
     if mentor is not None:
         lock(mentor)
@@ -109,7 +109,7 @@ def change(
 
 
 def end(mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
-    """End what goes on between a mentor and a company: what they booked falls away; tell both."""
+    """End a mentoring, cancel its booked sessions, and notify both sides."""
     lock(mentoring)
     if mentoring.ended_on is not None:
         raise Refused(OVER)
@@ -118,7 +118,7 @@ def end(mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
     record(MentorAction.FINISHED, mentoring, actor=actor, now=now)
     people = company_to_notify(mentoring.participation, now=now)
     both = [*mentor_to_notify(mentoring.mentor), *people]
-    mail.queue(*letters.finished(mentoring, both, cancelled=cancelled > 0))
+    mail.queue(*letters.end_notice(mentoring, both, cancelled=cancelled > 0))
 
 
 def resume(mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
@@ -127,7 +127,7 @@ def resume(mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
         mentoring.ended_on = None
         record(MentorAction.RESUMED, mentoring, actor=actor, now=now)
         people = company_to_notify(mentoring.participation, now=now)
-        mail.queue(*letters.matched(mentoring, [*mentor_to_notify(mentoring.mentor), *people]))
+        mail.queue(*letters.introduction(mentoring, [*mentor_to_notify(mentoring.mentor), *people]))
 
 
 def end_all_of_mentor(mentor: Mentor, *, actor: Actor, now: datetime) -> None:
@@ -143,9 +143,9 @@ def end_all_of_company(participation: Participation, *, actor: Actor, now: datet
     mentor_sessions.cancel_all_of_company(participation, actor=actor, now=now)
 
 
-def record(deed: MentorAction, mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
-    """Record what became of a mentor and a company, in the company's timeline too."""
+def record(action: MentorAction, mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
+    """Audit an action on a mentoring, also in the company's timeline."""
     about = About(
         organisation_id=mentoring.participation.organisation_id, note=mentoring.mentor.person.name
     )
-    audit.record(deed, mentoring, actor=actor, now=now, about=about)
+    audit.record(action, mentoring, actor=actor, now=now, about=about)

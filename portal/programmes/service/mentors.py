@@ -68,12 +68,12 @@ def invite(invited: Invited, *, actor: Actor, now: datetime) -> Mentor:
 
 
 def invitation_link(mentor: Mentor, *, now: datetime) -> str:
-    """Return the way to the invitation: for a newcomer, past choosing a password."""
+    """Return the link to the invitation; a newcomer chooses a password first."""
     return newcomers.link_for(mentor.person, f"/mentors/{mentor.id}/accept", now=now)
 
 
 def accept(mentor: Mentor, profile: Profile, *, actor: Actor, now: datetime) -> None:
-    """Say yes, and keep what companies tell to oneself."""
+    """Accept the invitation to be a mentor, and store the profile."""
     require(policy.is_mentor(actor, mentor))
     require_present(mentor)
     write(mentor, profile)
@@ -95,7 +95,7 @@ def edit(
     mentor: Mentor, profile: Profile, *, version: int | None, actor: Actor, now: datetime
 ) -> None:
     """Change what a mentor offers."""
-    require(policy.keeps_hours(actor, mentor))
+    require(policy.manages_hours(actor, mentor))
     require_present(mentor)
     require_version(mentor, version, theirs=profile_values(mentor))
     write(mentor, profile)
@@ -114,20 +114,20 @@ def profile_values(mentor: Mentor) -> dict[str, object]:
 
 
 def require_present(mentor: Mentor) -> None:
-    """Lock a mentor, and refuse what was asked for if they are none any more."""
+    """Lock a mentor, and refuse one who has ended."""
     lock(mentor)
     if mentor.ended_on is not None:
         raise Refused(OVER)
 
 
 def write(mentor: Mentor, profile: Profile) -> None:
-    """Put down what a mentor offers; skills that stay are left alone."""
+    """Store a mentor's profile; unchanged skills keep their rows."""
     mentor.hours_a_month, mentor.about = profile.hours_a_month, profile.about
     tags = select(Tag).where(Tag.id.in_(profile.trades))
     mentor.trades = list(db.session.scalars(tags))
-    kept = [row for row in mentor.skills if row.skill in profile.skills]
-    new = set(profile.skills) - {row.skill for row in kept}
-    mentor.skills = [*kept, *(MentorSkill(skill=skill) for skill in sorted(new))]
+    unchanged = [row for row in mentor.skills if row.skill in profile.skills]
+    new = set(profile.skills) - {row.skill for row in unchanged}
+    mentor.skills = [*unchanged, *(MentorSkill(skill=skill) for skill in sorted(new))]
 
 
 def go_away(mentor: Mentor, absence: Absence, *, actor: Actor, now: datetime) -> None:
@@ -135,7 +135,7 @@ def go_away(mentor: Mentor, absence: Absence, *, actor: Actor, now: datetime) ->
 
     Without days the mentor is back. Hours are opened anew.
     """
-    require(policy.keeps_hours(actor, mentor))
+    require(policy.manages_hours(actor, mentor))
     require_present(mentor)
     if absence.last and absence.last < today(now=now):
         raise Mistake("away_until", PAST)
@@ -146,17 +146,17 @@ def go_away(mentor: Mentor, absence: Absence, *, actor: Actor, now: datetime) ->
     mentor_sessions.close_hours_while_away(mentor, reason=absence.reason, actor=actor, now=now)
     for mentoring in open_mentorings(Mentoring.mentor_id == mentor.id):
         people = company_to_notify(mentoring.participation, now=now)
-        mail.queue(*letters.away(mentoring, people))
+        mail.queue(*letters.absence_notice(mentoring, people))
 
 
 def end(mentor: Mentor, *, actor: Actor, now: datetime) -> None:
-    """Let somebody be a mentor no more: companies are told, and what was booked is cancelled."""
+    """End a mentor's role, cancel booked sessions, and notify the companies."""
     require(policy.runs_mentor(actor, mentor))
     stop(mentor, actor=actor, now=now)
 
 
 def end_with_account(person: Person, *, now: datetime) -> None:
-    """Let somebody be a mentor no more whose account is no more."""
+    """End the mentor role of a person whose account is closed."""
     mentor = queries.mentor_of_person(person)
     if mentor is not None and mentor.ended_on is None:
         stop(mentor, actor=PORTAL, now=now)
@@ -171,6 +171,6 @@ def stop(mentor: Mentor, *, actor: Actor, now: datetime) -> None:
     record(MentorAction.ENDED, mentor, actor=actor, now=now)
 
 
-def record(deed: MentorAction, mentor: Mentor, *, actor: Actor, now: datetime) -> None:
-    """Record what became of a mentor, for staff."""
-    audit.record(deed, mentor, actor=actor, now=now, about=About(internal=True))
+def record(action: MentorAction, mentor: Mentor, *, actor: Actor, now: datetime) -> None:
+    """Record an internal audit event about a mentor."""
+    audit.record(action, mentor, actor=actor, now=now, about=About(internal=True))

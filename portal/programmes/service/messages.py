@@ -24,22 +24,22 @@ def write(
     actor: Actor,
     now: datetime,
 ) -> ApplicationMessage:
-    """Write to the other side, which is told by mail. It answers what waited for an answer.
+    """Send a message to the other side, and mark their open messages as answered.
 
-    `seen` is the last message that was on the screen: nobody answers past what came meanwhile, and
-    a button that is pressed twice writes once.
+    `seen` is the last message on the screen: a newer one refuses the write, and a double submit
+    writes once.
     """
     if not policy.fills_in(actor, application):
         raise NotAllowed
     lock(application)
-    if reason := rules.closed(application):
+    if reason := rules.not_writable(application):
         raise Mistake("text", reason)
     if newer := seen and queries.written_since(application, seen):
         if is_same(newer, text, actor=actor):
             return newer
         raise Mistake("text", rules.written_meanwhile(newer.author.name))
     from_staff = policy.assesses(actor, application)
-    for waiting in queries.waiting(application):
+    for waiting in queries.unanswered_messages(application):
         if waiting.from_staff is not from_staff:
             waiting.settled_at = now
     settled_at = None if needs_answer else now
@@ -55,7 +55,7 @@ def write(
 def write_note(
     application: Application, text: str, *, seen: UUID | None = None, actor: Actor, now: datetime
 ) -> ApplicationMessage:
-    """Keep a note for the team. Nobody is told."""
+    """Add an internal note. Nobody is notified."""
     if not policy.assesses(actor, application):
         raise NotAllowed
     lock(application)
@@ -86,11 +86,11 @@ def is_same(message: ApplicationMessage, text: str, *, actor: Actor) -> bool:
 
 
 def mark_answered(application: Application, *, seen: UUID, actor: Actor, now: datetime) -> None:
-    """Say that nothing needs an answer of all that somebody has read."""
+    """Mark the messages up to `seen` as needing no answer."""
     if not policy.fills_in(actor, application):
         raise NotAllowed
     lock(application)
-    for message in queries.waiting(application):
+    for message in queries.unanswered_messages(application):
         if message.id <= seen:
             message.settled_at = now
             audit.record(ApplicationAction.MESSAGE_SETTLED, message, actor=actor, now=now)

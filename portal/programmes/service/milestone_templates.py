@@ -38,7 +38,7 @@ class TemplateWords:
 def add_template(
     programme: Programme, words: TemplateWords, *, key: UUID, actor: Actor, now: datetime
 ) -> MilestoneTemplate:
-    """Add a milestone to those of a programme; sent twice under a key, it is added once."""
+    """Add a milestone template to a programme. Idempotent by `key`."""
     if not policy.runs(actor, programme):
         raise NotAllowed
     lock_programme(programme.id)
@@ -117,7 +117,7 @@ def give(
         new = [words[title] for title in words if company.id not in have_it[title]]
         if new:
             planned = [milestones.plan(company, each, actor=actor, now=now) for each in new]
-            mail.queue(*letters.given(planned, people[company.id]))
+            mail.queue(*letters.new_milestones(planned, people[company.id]))
             number += 1
     return number
 

@@ -1,4 +1,4 @@
-"""Milestones: planned and worked on by companies, judged by staff, missed by the calendar."""
+"""Milestones: planned and handed in by companies, judged by staff, marked as missed by a job."""
 
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass
@@ -39,8 +39,8 @@ NOT_OURS = Sentence(N_("Choose somebody who belongs to the company."))
 TOO_EARLY = Sentence(N_("Choose a day that is not past."))
 WHY = Sentence(N_("Write what is missing, so that the company knows what to do."))
 BEFORE = N_("Before: “%(title)s”, due on %(due)s")
-#: What each move is called in the timeline.
-DEEDS = {
+#: The audit action of each move.
+AUDIT_ACTIONS = {
     "start": CohortAction.MILESTONE_STARTED,
     "submit": CohortAction.MILESTONE_HANDED_IN,
     "achieve": CohortAction.MILESTONE_ACHIEVED,
@@ -80,7 +80,7 @@ def add(
     participation: Participation, words: MilestoneWords, *, actor: Actor, now: datetime
 ) -> Milestone:
     """Add a milestone to those of a company, for whoever may do so."""
-    if reason := cohort_rules.gone(participation):
+    if reason := cohort_rules.not_in_cohort(participation):
         raise Refused(reason)
     require_own_person(words, participation, now=now)
     if words.due_on < today(now=now):
@@ -104,7 +104,7 @@ def edit(
     theirs = {name: getattr(milestone, name) for name in asdict(words)}
     require_version(milestone, version, theirs=theirs | {"owner_id": str(milestone.owner_id or "")})
     participation = milestone.participation
-    if reason := cohort_rules.gone(participation) or cohort_rules.not_editable(milestone):
+    if reason := cohort_rules.not_in_cohort(participation) or cohort_rules.not_editable(milestone):
         raise Refused(reason)
     require_own_person(words, participation, now=now, before=milestone.owner_id)
     if words.due_on < today(now=now) and words.due_on != milestone.due_on:
@@ -120,15 +120,15 @@ def edit(
 
 
 def earlier_words(milestone: Milestone, words: MilestoneWords) -> dict[str, str]:
-    """Return what a timeline tells of a milestone as it was, in each language."""
+    """Return the previous title and due date for the audit, in each language."""
     if (milestone.title, milestone.due_on) == (words.title, words.due_on):
         return {}
-    said = Sentence(BEFORE, {"title": milestone.title, "due": milestone.due_on})
-    told = {}
+    sentence = Sentence(BEFORE, {"title": milestone.title, "due": milestone.due_on})
+    details = {}
     for each in language.LANGUAGES:
         with language.in_language(each):
-            told[f"part_{each}"] = language.translate_sentence(said)
-    return told
+            details[f"part_{each}"] = language.translate_sentence(sentence)
+    return details
 
 
 def require_own_person(
@@ -160,8 +160,8 @@ def hand_in(milestone: Milestone, *, evidence: str, actor: Actor, now: datetime)
     milestone.submitted_at = now
     record_move("submit", milestone, step, note=evidence, actor=actor, now=now)
     people = who_runs(milestone.participation.cohort, now=now)
-    told = [person for person in people if person.id != actor.id]
-    mail.queue(*letters.handed_in(milestone, told))
+    recipients = [person for person in people if person.id != actor.id]
+    mail.queue(*letters.handed_in(milestone, recipients))
 
 
 def judge(
@@ -178,7 +178,7 @@ def judge(
         raise Mistake("note", WHY)
     name = "achieve" if achieved else "return"
     lock(milestone)
-    with db.session.no_autoflush:  # the row is whole again only when all is written
+    with db.session.no_autoflush:  # constraints hold only after all changes
         step = make_move(name, milestone, actor=actor, now=now)
         milestone.note = note
         milestone.save_reason(by_language)
@@ -187,12 +187,16 @@ def judge(
         else:
             give_time(milestone, now=now)
     record_move(name, milestone, step, note=note, actor=actor, now=now)
-    mail.queue(*letters.judged(milestone, people_to_notify(milestone, now=now), achieved=achieved))
+    mail.queue(
+        *letters.milestone_verdict(
+            milestone, people_to_notify(milestone, now=now), achieved=achieved
+        )
+    )
 
 
 def judge_again(milestone: Milestone, *, actor: Actor, now: datetime) -> None:
     """Take back that a milestone is achieved. The company hears what comes of it then."""
-    with db.session.no_autoflush:  # the row is whole again only when all is written
+    with db.session.no_autoflush:  # constraints hold only after all changes
         step = make_move("judge_again", milestone, actor=actor, now=now)
         milestone.assessed_at = milestone.assessed_by_id = None
         forget_note(milestone)
@@ -200,7 +204,7 @@ def judge_again(milestone: Milestone, *, actor: Actor, now: datetime) -> None:
 
 
 def forget_note(milestone: Milestone) -> None:
-    """Let stand no more what staff said of a milestone; the timeline keeps it."""
+    """Clear the staff's note on a milestone; the timeline keeps it."""
     milestone.note = ""
     milestone.save_reason(None)
 
@@ -221,7 +225,7 @@ def give_time(milestone: Milestone, *, now: datetime) -> None:
 
 
 def remind_anew(milestone: Milestone, *, now: datetime) -> None:
-    """Let the reminder come again where the day has moved further away than that."""
+    """Reset the reminder if the due date is no longer near."""
     if milestone.due_on > today(now=now) + cohort_rules.MILESTONE_NEAR:
         forget_reminder(milestone.id, queries.NEAR)
 
@@ -235,12 +239,9 @@ def drop(
     by_language: Bilingual | None = None,
     together: bool = False,
 ) -> None:
-    """Give a milestone up, and say why.
-
-    `together` with it goes what the cohort was given in the same moment and nobody has touched.
-    """
-    given_too = queries.given_with(milestone) if together else ()
-    for each in (milestone, *(other for other in given_too if policy.judges(actor, other))):
+    """Drop a milestone with a reason; with `together`, also untouched ones planned with it."""
+    siblings = queries.planned_together(milestone) if together else ()
+    for each in (milestone, *(other for other in siblings if policy.judges(actor, other))):
         step = make_move("drop", each, actor=actor, now=now)
         each.note = reason
         each.save_reason(by_language)
@@ -257,7 +258,7 @@ def drop_open(
 ) -> None:
     """Give up what a company has not reached when it stays to the end."""
     for milestone in participation.milestones:
-        if milestone.state in cohort_rules.UNSETTLED:
+        if milestone.state in cohort_rules.OPEN_MILESTONES:
             drop(milestone, reason=reason, by_language=by_language, actor=actor, now=now)
 
 
@@ -281,7 +282,7 @@ def miss(milestone: Milestone, *, actor: Actor, now: datetime) -> None:
     """Count a milestone as missed that nobody handed in. The portal does this by itself."""
     step = make_move("miss", milestone, actor=actor, now=now)
     record_move("miss", milestone, step, actor=actor, now=now)
-    mail.queue(*letters.missed(milestone, people_to_notify(milestone, now=now)))
+    mail.queue(*letters.missed_milestone_notice(milestone, people_to_notify(milestone, now=now)))
 
 
 def remind(milestone: Milestone, *, actor: Actor, now: datetime) -> bool:
@@ -293,17 +294,17 @@ def remind(milestone: Milestone, *, actor: Actor, now: datetime) -> bool:
     if today(now=milestone.created_at) >= milestone.due_on - cohort_rules.MILESTONE_NEAR:
         return False
     audit.record(CohortAction.MILESTONE_REMINDED, milestone, actor=actor, now=now)
-    mail.queue(*letters.near(milestone, people_to_notify(milestone, now=now)))
+    mail.queue(*letters.milestone_reminder(milestone, people_to_notify(milestone, now=now)))
     return True
 
 
 def make_move(name: str, milestone: Milestone, *, actor: Actor, now: datetime) -> Step:
     """Move a milestone of a company that is still in its cohort."""
-    with db.session.no_autoflush:  # what was typed is not kept before it is permitted
+    with db.session.no_autoflush:  # do not flush the input before the permission check
         if not db.session.is_modified(milestone):
             lock(milestone)
         step = MILESTONE.make(name, milestone, actor=actor, now=now)
-        if reason := cohort_rules.gone(milestone.participation):
+        if reason := cohort_rules.not_in_cohort(milestone.participation):
             raise Refused(reason)
     return step
 
@@ -315,7 +316,7 @@ def record_move(
     about = audit_context(
         milestone, actor=actor, step=step, note=note, own=name in {"start", "submit"}
     )
-    audit.record(DEEDS[name], milestone, actor=actor, now=now, about=about)
+    audit.record(AUDIT_ACTIONS[name], milestone, actor=actor, now=now, about=about)
 
 
 def audit_context(
@@ -327,7 +328,7 @@ def audit_context(
     own: bool = True,
     details: dict[str, str] | None = None,
 ) -> About:
-    """Say in the audit for whom staff act, when they do what is the company's `own`."""
+    """Return the audit context; for the company's `own` actions, staff act on its behalf."""
     id = milestone.participation.organisation_id
     helped = own and actor is not PORTAL and not actor.belongs_to(id)
     return About(

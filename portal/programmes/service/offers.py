@@ -49,7 +49,7 @@ IN_IT_ALREADY = Sentence(N_("This company is in the cohort already, or was."))
 def make_offer(
     application: Application, *, decision: ApplicationDecision | None = None, now: datetime
 ) -> Offer:
-    """Hold a place for an applicant until it answers. The application is on its way to offered."""
+    """Create an offer, and hold a place for it. The caller moves the application."""
     call = application.call
     agreement = queries.latest_agreement(call.cohort_id)
     if agreement is None:
@@ -75,15 +75,15 @@ def require_no_place(application: Application) -> None:
         raise Refused(Sentence(NO_SECOND_PLACE, {"applicant": application.applicant_name}))
 
 
-def assign_waiting_rank(application: Application, wanted: int | None) -> int:
-    """Find a place on the waiting list: the wanted one, behind which others move, or the last.
+def assign_waiting_rank(application: Application, position: int | None) -> int:
+    """Return a rank on the waiting list: at `position`, shifting the others down, or the last.
 
-    Those who were taken into the cohort and keep their places move with the others.
+    Admitted applications that keep a rank shift too.
     """
     cohort_id = application.call.cohort_id
     cohort_queries.lock_cohort(cohort_id)
     require_no_place(application)
-    rank = queries.waiting_rank_at(cohort_id, wanted) if wanted else None
+    rank = queries.waiting_rank_at(cohort_id, position) if position else None
     if rank is None:
         return queries.last_waiting_rank(cohort_id) + 1
     calls = select(Call.id).where(Call.cohort_id == cohort_id)
@@ -109,7 +109,7 @@ def sign(offer: Offer, *, name: str, actor: Actor, now: datetime) -> Participati
 
 
 def give_more_time(offer: Offer, *, now: datetime) -> None:
-    """Let an offer wait as long as a new one, for what the company cannot settle itself."""
+    """Extend an offer to the full answer period from now, and reset its reminders."""
     call = offer.application.call
     until = rules.answer_until(now, call.offer_days, call.zone)
     offer.expires_at = max(offer.expires_at, until)
@@ -125,7 +125,7 @@ def accept(offer: Offer, *, name: str, actor: Actor, now: datetime) -> Participa
     company_id = application.organisation_id
     waiting = cohort_queries.lock_waiting_applications(offer.cohort_id, company_id)
     cohort_queries.lock_cohort(offer.cohort_id)  # which may be about to end
-    with db.session.no_autoflush:  # the rows are whole again only when all is written
+    with db.session.no_autoflush:  # constraints hold only after all changes
         OFFER.make("accept", offer, actor=actor, now=now)
         step = APPLICATION.make("accept", application, actor=actor, now=now)
         offer.answered_at, offer.answered_by_id, offer.accepted_name = now, actor.id, name
@@ -139,8 +139,11 @@ def accept(offer: Offer, *, name: str, actor: Actor, now: datetime) -> Participa
     audit.record(ApplicationAction.ACCEPTED, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
     mail.queue(
-        *letters.accepted(offer, participation, people),
-        *(letters.joined(offer, participation, each) for each in who_runs(offer.cohort, now=now)),
+        *letters.acceptance_receipt(offer, participation, people),
+        *(
+            letters.acceptance_notice(offer, participation, each)
+            for each in who_runs(offer.cohort, now=now)
+        ),
     )
     return participation
 
@@ -167,7 +170,7 @@ def decline(offer: Offer, *, note: str = "", actor: Actor, now: datetime) -> Non
     step = end_offer(offer, ("decline", "decline"), note=note, actor=actor, now=now)
     offer.answered_by_id = actor.id
     record_for_applicant(ApplicationAction.DECLINED, offer, step, note=note, actor=actor, now=now)
-    mail.queue(*letters.declined(offer, who_runs(offer.application.call, now=now)))
+    mail.queue(*letters.decline_notice(offer, who_runs(offer.application.call, now=now)))
 
 
 def lapse(offer: Offer, *, actor: Actor, now: datetime) -> None:
@@ -179,7 +182,7 @@ def lapse(offer: Offer, *, actor: Actor, now: datetime) -> None:
     record_for_applicant(ApplicationAction.OFFER_LAPSED, offer, step, actor=actor, now=now)
     people = applicants_to_notify(application, now=now)
     team = who_runs(application.call, now=now)
-    mail.queue(*letters.lapsed(offer, people), *letters.not_answered(offer, team))
+    mail.queue(*letters.expiry_notice(offer, people), *letters.not_answered(offer, team))
 
 
 def take_back(
@@ -208,7 +211,7 @@ def end_offer(
     offer: Offer, moves: tuple[str, str], *, note: str, actor: Actor, now: datetime
 ) -> Step:
     """End an open offer and free its place. `moves` are the offer's and the application's."""
-    with db.session.no_autoflush:  # the rows are whole again only when all is written
+    with db.session.no_autoflush:  # constraints hold only after all changes
         OFFER.make(moves[0], offer, actor=actor, now=now)
         step = APPLICATION.make(moves[1], offer.application, actor=actor, now=now)
         offer.answered_at, offer.answer_note = now, note
@@ -219,7 +222,7 @@ def end_offer(
 
 
 def record_for_applicant(
-    deed: ApplicationAction,
+    action: ApplicationAction,
     offer: Offer,
     step: Step,
     *,
@@ -230,7 +233,7 @@ def record_for_applicant(
     """Record in the application's timeline what became of its offer."""
     application = offer.application
     about = About(organisation_id=application.organisation_id, step=step, note=note)
-    audit.record(deed, application, actor=actor, now=now, about=about)
+    audit.record(action, application, actor=actor, now=now, about=about)
 
 
 def promote(application: Application, *, reason: str = "", actor: Actor, now: datetime) -> Offer:
@@ -238,7 +241,7 @@ def promote(application: Application, *, reason: str = "", actor: Actor, now: da
     lock(application)
     cohort = cohort_queries.lock_cohort(application.call.cohort_id)
     is_next = queries.next_on_waiting_list(cohort.id) is application
-    with db.session.no_autoflush:  # the rows are whole again only when all is written
+    with db.session.no_autoflush:  # constraints hold only after all changes
         step = APPLICATION.make("promote", application, actor=actor, now=now)
         application.waiting_rank = None
         if refused := rules.out_of_turn(is_next=is_next, reason=reason):
@@ -253,7 +256,7 @@ def promote(application: Application, *, reason: str = "", actor: Actor, now: da
             ApplicationAction.OUT_OF_TURN, application, actor=actor, now=now, about=passed
         )  # fmt: skip
     people = applicants_to_notify(application, now=now)
-    mail.queue(*letters.promoted(offer, people))
+    mail.queue(*letters.waiting_list_offer(offer, people))
     return offer
 
 
@@ -267,7 +270,7 @@ def release(
 ) -> None:
     """Take an applicant off the waiting list for good, and say why."""
     lock(application)
-    with db.session.no_autoflush:  # the row is whole again only when all is written
+    with db.session.no_autoflush:  # constraints hold only after all changes
         step = APPLICATION.make("release", application, actor=actor, now=now)
         application.waiting_rank = None
         application.closed_reason = message
@@ -275,7 +278,7 @@ def release(
     about = About(organisation_id=application.organisation_id, step=step)
     audit.record(ApplicationAction.RELEASED, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
-    mail.queue(*letters.released(application, people))
+    mail.queue(*letters.release_notice(application, people))
 
 
 def remind(offer: Offer, *, actor: Actor, now: datetime) -> bool:

@@ -1,4 +1,4 @@
-"""Permissions of deeds that no workflow asks about."""
+"""Permission checks for actions outside a workflow."""
 
 from portal.core.errors import NotAllowed
 

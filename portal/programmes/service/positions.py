@@ -1,4 +1,4 @@
-"""Rows that stand in an order people choose."""
+"""Reordering of rows by their `position`."""
 
 from typing import Protocol, TypeVar
 

@@ -33,7 +33,7 @@ from portal.programmes.rules.support import SupportLine, support_lines
 from portal.programmes.service import cohort_endings, figure_requests, support
 from portal.programmes.workflow import COHORT
 
-#: Words that the portal itself uses in the place where a programme's address stands.
+#: Path segments of the portal's own routes, which no programme may have as its slug.
 RESERVED = frozenset(
     {"applications", "calls", "cohorts", "manage", "milestones", "offers", "participations"}
 )
@@ -74,10 +74,10 @@ class CohortTerms:
 
 
 def make_programme(words: ProgrammeWords, *, actor: Actor, now: datetime) -> Programme:
-    """Found a programme. Its address comes from its English name and stays."""
-    wanted = slug(words.name_en or words.name_nb) or "programme"
-    taken = RESERVED | queries.taken_slugs(Programme.slug, wanted)
-    programme = Programme(slug=distinct(wanted, taken), **asdict(words))
+    """Create a programme. Its slug comes from its name and never changes."""
+    base = slug(words.name_en or words.name_nb) or "programme"
+    taken = RESERVED | queries.taken_slugs(Programme.slug, base)
+    programme = Programme(slug=distinct(base, taken), **asdict(words))
     db.session.add(programme)
     audit.record(ProgrammeAction.PROGRAMME_MADE, programme, actor=actor, now=now)
     return programme
@@ -86,7 +86,7 @@ def make_programme(words: ProgrammeWords, *, actor: Actor, now: datetime) -> Pro
 def edit_programme(
     programme: Programme, words: ProgrammeWords, *, version: int, actor: Actor, now: datetime
 ) -> None:
-    """Put other words in the place of a programme's."""
+    """Update a programme."""
     require_version(programme, version, theirs=field_values(programme, words))
     assign(programme, words)
     audit.record(ProgrammeAction.PROGRAMME_EDITED, programme, actor=actor, now=now)
@@ -131,10 +131,10 @@ def edit_cohort(
     if terms.ends_on > cohort.ends_on:
         for participation in cohort_queries.asked_at_the_end(cohort):
             figure_requests.count_as_during(participation, actor=actor, now=now)
-    is_given_on = terms.manager_id != cohort.manager_id
+    has_new_manager = terms.manager_id != cohort.manager_id
     assign(cohort, terms)
     audit.record(ProgrammeAction.COHORT_EDITED, cohort, actor=actor, now=now)
-    if is_given_on:
+    if has_new_manager:
         notify_manager(cohort, actor=actor)
 
 
@@ -142,7 +142,7 @@ def notify_manager(cohort: Cohort, *, actor: Actor) -> None:
     """Write to whoever runs a cohort from now on, unless they took it themselves."""
     manager = db.session.get(Person, cohort.manager_id)
     if manager and manager.id != actor.id:
-        mail.queue(letters.runs(cohort, manager))
+        mail.queue(letters.manager_notice(cohort, manager))
 
 
 def move_cohort(cohort: Cohort, move: str, *, actor: Actor, now: datetime) -> None:
@@ -205,16 +205,16 @@ def write_package(
     latest = latest_agreement(cohort.id)
     if latest is None:
         raise Refused(NO_TEXT)
-    made = write_agreement(
+    agreement = write_agreement(
         cohort, text_en=latest.text_en, text_nb=latest.text_nb,
         support=[asdict(line) for line in lines], actor=actor, now=now,
     )  # fmt: skip
     for company in cohort_queries.unsigned_places(cohort):
         if company.agreement and not company.agreement.support:
-            company.agreement = made
+            company.agreement = agreement
             with suppress(Refused):  # what does not fit is told when they sign
                 support.hold_until_signed(company, now=now)
-    return made
+    return agreement
 
 
 def copy_agreement(source: Cohort, target: Cohort, *, actor: Actor, now: datetime) -> None:
@@ -242,11 +242,11 @@ def resize(cohort: Cohort, capacity: int) -> None:
 
 
 def field_values(row: Programme | Cohort, words: ProgrammeWords | CohortTerms) -> dict[str, object]:
-    """Return what is kept now of what somebody would change."""
+    """Return the stored values of the fields that are being edited."""
     return {name: getattr(row, name) for name in asdict(words)}
 
 
 def assign(row: Programme | Cohort, words: ProgrammeWords | CohortTerms) -> None:
-    """Write words over what is kept."""
+    """Copy the fields of a dataclass to a row."""
     for name, value in asdict(words).items():
         setattr(row, name, value)

@@ -35,15 +35,15 @@ from portal.programmes.workflow import FORM
 BEGUN = Sentence(N_("A new version is begun already. Go on with that one."))
 ONLY_DRAFT = Sentence(N_("These questions are published together with the call."))
 NOTHING_NEW = Sentence(N_("There is no new version to publish."))
-#: What the form of a question shows as it is kept.
-AS_KEPT = (
+#: Fields that the form shows exactly as they are stored.
+PLAIN_FIELDS = (
     "label_en", "label_nb", "help_en", "help_nb", "required", "word_limit", "unit", "fact",
     "for_blind_reviewers",
 )  # fmt: skip
 
 
 @dataclass(frozen=True, kw_only=True)
-class Asked:
+class QuestionWords:
     """What a question asks. Options in both languages stand in the same order."""
 
     label_en: str
@@ -116,9 +116,9 @@ def remove_section(section: Section, *, actor: Actor, now: datetime) -> None:
 
 
 def add_question(
-    section: Section, kind: QuestionKind, asked: Asked, *, actor: Actor, now: datetime
+    section: Section, kind: QuestionKind, words: QuestionWords, *, actor: Actor, now: datetime
 ) -> Question:
-    """Ask one thing more, at the end of a page. Its key comes from the English and stays."""
+    """Add a question at the end of a page. Its key comes from its label and never changes."""
     form = section.form
     require_draft(form)
     last = max((each.position for each in section.questions), default=0)
@@ -126,15 +126,15 @@ def add_question(
         form_version_id=form.id,
         section=section,
         position=last + 1,
-        key=rules.key_for(asked.name, queries.used_keys(form.call)),
+        key=rules.key_for(words.name, queries.used_keys(form.call)),
         kind=kind,
     )
-    reword(question, asked)
+    reword(question, words)
     db.session.add(question)
     record_change(
         form,
         ProgrammeAction.QUESTION_ADDED,
-        part=Bilingual.of(asked, "label"),
+        part=Bilingual.of(words, "label"),
         actor=actor,
         now=now,
     )
@@ -142,14 +142,14 @@ def add_question(
 
 
 def edit_question(
-    question: Question, asked: Asked, *, version: int, actor: Actor, now: datetime
+    question: Question, words: QuestionWords, *, version: int, actor: Actor, now: datetime
 ) -> None:
     """Reword a question. Its key and the kind of its answer stay as they are."""
     require_version(question, version, theirs=field_values(question))
     require_draft(question.section.form)
-    reword(question, asked)
-    form, deed = question.section.form, ProgrammeAction.QUESTION_EDITED
-    record_change(form, deed, part=Bilingual.of(asked, "label"), actor=actor, now=now)
+    reword(question, words)
+    form, action = question.section.form, ProgrammeAction.QUESTION_EDITED
+    record_change(form, action, part=Bilingual.of(words, "label"), actor=actor, now=now)
 
 
 def move_question(question: Question, *, up: bool, actor: Actor, now: datetime) -> None:
@@ -162,7 +162,7 @@ def move_question(question: Question, *, up: bool, actor: Actor, now: datetime) 
 
 
 def remove_question(question: Question, *, actor: Actor, now: datetime) -> None:
-    """Ask one thing less."""
+    """Remove a question."""
     form = question.section.form
     require_draft(form)
     part = Bilingual.of(question, "label")
@@ -172,7 +172,7 @@ def remove_question(question: Question, *, actor: Actor, now: datetime) -> None:
 
 def draft_form(call: Call, *, actor: Actor, now: datetime) -> FormVersion:
     """Begin a new version of a call's published questions, as a copy to work on."""
-    if reason := rules.asked_enough(call, now=now):
+    if reason := rules.call_closed(call, now=now):
         raise Refused(reason)
     newest = queries.newest_form(call, actor=actor)
     if newest is not None and newest.state is FormState.DRAFT:
@@ -194,7 +194,7 @@ def publish_form(call: Call, *, actor: Actor, now: datetime) -> None:
         raise Refused(NOTHING_NEW)
     if call.state is CallState.DRAFT:
         raise Refused(ONLY_DRAFT)
-    if reason := rules.asked_enough(call, now=now) or rules.nothing_asked(form.sections):
+    if reason := rules.call_closed(call, now=now) or rules.nothing_asked(form.sections):
         raise Refused(reason)
     former = queries.newest_form(call, actor=actor, published=True)
     if former is not None:
@@ -209,7 +209,7 @@ def publish_form(call: Call, *, actor: Actor, now: datetime) -> None:
 
 def announce_questions(form: FormVersion, former: FormVersion | None, *, now: datetime) -> None:
     """Tell everybody with a draft what a new version asks of them that the former one did not."""
-    questions = rules.asked_anew(former.questions if former else (), form.questions)
+    questions = rules.changed_questions(former.questions if former else (), form.questions)
     for draft in drafts_of(form.call) if questions else ():
         people = applicants_to_notify(draft, now=now)
         mail.queue(*letters.questions_changed(draft, people, questions=questions))
@@ -217,13 +217,13 @@ def announce_questions(form: FormVersion, former: FormVersion | None, *, now: da
 
 def require_draft(form: FormVersion) -> None:
     """Require that questions are still a draft."""
-    if reason := rules.frozen(form):
+    if reason := rules.not_editable(form):
         raise Refused(reason)
 
 
 def record_change(
     form: FormVersion,
-    deed: ProgrammeAction,
+    action: ProgrammeAction,
     *,
     part: Bilingual | None = None,
     actor: Actor,
@@ -233,26 +233,26 @@ def record_change(
     if form.call.state is CallState.DRAFT and form.call.previewed_at is not None:
         unseen = update(Call).where(Call.id == form.call_id).values(previewed_at=None)
         db.session.execute(unseen)  # not a new version of the call: its text is as it was
-    audit.record(deed, form.call, actor=actor, now=now, about=audit_context(form, part))
+    audit.record(action, form.call, actor=actor, now=now, about=audit_context(form, part))
 
 
 def audit_context(form: FormVersion, part: Bilingual | None = None) -> About:
-    """Say in the audit which version of the questions is meant, and which part of it."""
-    named = audit.in_both("part", part) if part else {}
-    return About(details={"number": form.number, **named}, internal=True)
+    """Return the audit context: the form version, and the part that changed."""
+    part_names = audit.in_both("part", part) if part else {}
+    return About(details={"number": form.number, **part_names}, internal=True)
 
 
-def reword(question: Question, asked: Asked) -> None:
-    """Write what is asked into a question, and nothing that its kind has no use for."""
-    question.label_en, question.label_nb = asked.label_en, asked.label_nb
-    question.help_en, question.help_nb = asked.help_en, asked.help_nb
-    question.required = asked.required
-    question.for_blind_reviewers = asked.for_blind_reviewers
-    question.word_limit = asked.word_limit if question.kind is QuestionKind.LONG else None
-    question.unit = unit_of(question.kind, asked.unit)
-    question.fact = asked.fact if asked.fact in facts_for(question.kind) else None
-    question.condition_key, question.condition_code = asked.condition_key, asked.condition_code
-    question.options = options_of(question, asked)
+def reword(question: Question, words: QuestionWords) -> None:
+    """Update a question, leaving out settings that do not apply to its kind."""
+    question.label_en, question.label_nb = words.label_en, words.label_nb
+    question.help_en, question.help_nb = words.help_en, words.help_nb
+    question.required = words.required
+    question.for_blind_reviewers = words.for_blind_reviewers
+    question.word_limit = words.word_limit if question.kind is QuestionKind.LONG else None
+    question.unit = unit_of(question.kind, words.unit)
+    question.fact = words.fact if words.fact in facts_for(question.kind) else None
+    question.condition_key, question.condition_code = words.condition_key, words.condition_code
+    question.options = options_of(question, words)
     question.options_count = len(question.options)
 
 
@@ -263,20 +263,22 @@ def unit_of(kind: QuestionKind, unit: str) -> str:
     return unit if kind is QuestionKind.NUMBER else ""
 
 
-def options_of(question: Question, asked: Asked) -> list[dict[str, str]]:
+def options_of(question: Question, words: QuestionWords) -> list[dict[str, str]]:
     """Return the options of a question with their codes; only a choice and a table have any."""
     if question.kind not in {*rules.CHOICES, QuestionKind.ROWS}:
         return []
-    if reason := rules.too_few_options(question.kind, asked.options_en or asked.options_nb):
+    if reason := rules.too_few_options(question.kind, words.options_en or words.options_nb):
         raise Mistake("options_en", reason)
-    if reason := rules.unmatched_options(asked.options_en, asked.options_nb):
+    if reason := rules.unmatched_options(words.options_en, words.options_nb):
         raise Mistake("options_nb", reason)
-    return rules.coded(asked.options_en, asked.options_nb, known=question.options or ())
+    return rules.options_with_codes(
+        words.options_en, words.options_nb, existing=question.options or ()
+    )
 
 
 def field_values(question: Question) -> dict[str, Any]:
-    """Return a question as its form holds it, for whoever is second to save."""
-    values = {name: getattr(question, name) for name in AS_KEPT}
+    """Return a question as form data, to show in an edit conflict."""
+    values = {name: getattr(question, name) for name in PLAIN_FIELDS}
     for language in ("en", "nb"):
         lines = [option[language] for option in question.options]
         values[f"options_{language}"] = "\n".join(lines)

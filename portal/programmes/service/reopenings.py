@@ -61,7 +61,7 @@ def reopen(
     about = About(organisation_id=application.organisation_id, note=request)
     audit.record(ApplicationAction.REOPENED, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
-    mail.queue(*letters.reopened(application, reopening, people=people))
+    mail.queue(*letters.correction_request(application, reopening, people=people))
     return reopening
 
 
@@ -79,11 +79,11 @@ def close(application: Application, *, actor: Actor, now: datetime) -> None:
 
 
 def report(application: Application, reopening: Reopening, revision: ApplicationRevision) -> None:
-    """Tell whoever asked for it that a correction came; who still reads goes on with it."""
+    """Notify whoever requested a correction, and point open reviews at the new revision."""
     waiting = update(Review).where(
         Review.application_id == application.id, Review.state == ReviewState.ASSIGNED
     )
     db.session.execute(waiting.values(revision_id=revision.id))
     asked_by = db.session.get(Person, reopening.opened_by_id)
     if asked_by is not None:
-        mail.queue(letters.answered(application, asked_by))
+        mail.queue(letters.correction_notice(application, asked_by))

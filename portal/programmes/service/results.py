@@ -20,21 +20,21 @@ UNEXPLAINED = Sentence(N_("Write why, so that the decision can be explained."))
 
 
 def enter_stage(application: Application, stage: CallStage) -> None:
-    """Let an application reach a stage: part of a deed."""
+    """Put an application into a stage. The caller writes the audit."""
     application.stage_id = stage.id
     if queries.result(application.id, stage.id) is None:
         db.session.add(StageResult(application_id=application.id, stage_id=stage.id))
 
 
 def update_result(application_id: UUID, stage_id: UUID) -> None:
-    """Work out anew how an application stands in a stage: part of a deed that changed a review."""
+    """Recompute an application's result in a stage after a review changed."""
     result = queries.result(application_id, stage_id)
     if result is None:
         return
     db.session.flush()
-    found = scores.standing(queries.counted_scores(application_id, stage_id))
-    result.mean, result.reviews, result.spread = found.mean, found.reviews, found.spread
-    result.score = found.mean if result.agreed is None else result.agreed
+    standing = scores.standing(queries.counted_scores(application_id, stage_id))
+    result.mean, result.reviews, result.spread = standing.mean, standing.reviews, standing.spread
+    result.score = standing.mean if result.agreed is None else result.agreed
 
 
 def agree_on_score(

@@ -1,4 +1,4 @@
-"""A company whose part in a cohort has ended comes back into it."""
+"""Readmission of a company whose participation has ended."""
 
 from datetime import datetime
 

@@ -1,4 +1,4 @@
-"""Who reads in a stage: staff ask, people answer."""
+"""Reviewers of a stage: invitations, answers and reminders."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -91,27 +91,27 @@ def invite_together(
             else:
                 refused[mistake.reason.text].append(each.email)
     if refused:
-        raise Mistake(field, name_refused(refused))
+        raise Mistake(field, describe_refusals(refused))
     return before
 
 
-def name_refused(refused: Mapping[str, Sequence[str]]) -> Sentence:
-    """Say of each reason why people are not asked whom it is about."""
-    told = [
+def describe_refusals(refused: Mapping[str, Sequence[str]]) -> Sentence:
+    """Return one sentence that lists each refusal with the addresses that it concerns."""
+    sentences = [
         Sentence(N_("%(names)s: %(reason)s"), {"names": list_names(who), "reason": Sentence(why)})
         for why, who in refused.items()
     ]
-    return reduce(lambda one, other: Sentence(IN_A_ROW, {"one": one, "other": other}), told)
+    return reduce(lambda one, other: Sentence(IN_A_ROW, {"one": one, "other": other}), sentences)
 
 
 def link_for(reviewer: Reviewer, *, now: datetime) -> str:
-    """Return the way to the invitation: for a newcomer, past choosing a password."""
+    """Return the link to the invitation; a newcomer chooses a password first."""
     page = f"/programmes/reviews/invitations/{reviewer.id}"
     return newcomers.link_for(reviewer.person, page, now=now)
 
 
 def accept(reviewer: Reviewer, commitment: Commitment, *, actor: Actor, now: datetime) -> None:
-    """Promise to read so many applications, and to keep what they say to oneself."""
+    """Accept an invitation to review, with capacity, trades, ties and confidentiality."""
     REVIEWER.make("accept", reviewer, actor=actor, now=now)
     reviewer.capacity, reviewer.answered_at = commitment.capacity, now
     reviewer.confidential_since = reviewer.confidential_since or now
@@ -122,12 +122,14 @@ def accept(reviewer: Reviewer, commitment: Commitment, *, actor: Actor, now: dat
 
 
 def name_ties(names: Sequence[str], *, actor: Actor) -> None:
-    """Keep to which organisations somebody has ties; those that we know are found by name."""
+    """Replace a reviewer's declared ties, linking known organisations by name."""
     for tie in db.session.scalars(ReviewerTie.visible_to(actor)):
         db.session.delete(tie)
     for name in names:
-        known = find_organisation(name)
-        row = ReviewerTie(person_id=actor.id, name=name, organisation_id=known and known.id)
+        organisation = find_organisation(name)
+        row = ReviewerTie(
+            person_id=actor.id, name=name, organisation_id=organisation and organisation.id
+        )
         db.session.add(row)
 
 
@@ -136,7 +138,7 @@ def decline(reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:
     REVIEWER.make("decline", reviewer, actor=actor, now=now)
     reviewer.answered_at = now
     leave_unread(reviewer, actor=actor, now=now)
-    mail.queue(*letters.declined(reviewer, who_runs(reviewer.stage.call, now=now)))
+    mail.queue(*letters.decline_notice(reviewer, who_runs(reviewer.stage.call, now=now)))
     record(ReviewAction.DECLINED, reviewer, actor=actor, now=now)
 
 
@@ -170,12 +172,12 @@ def remind_all(stage: CallStage, *, actor: Actor, now: datetime) -> int:
 
 
 def leave_unread(reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:
-    """Take from somebody what they did not read."""
+    """Void the reviews that a reviewer has not submitted."""
     for review in queries.unread_by(reviewer):
         reviews.take_away(review, reason="left", actor=actor, now=now)
 
 
-def record(deed: ReviewAction, reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:
+def record(action: ReviewAction, reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:
     """Record in the call's timeline what became of a reviewer."""
     about = About(internal=True)
-    audit.record(deed, reviewer.stage.call, actor=actor, now=now, about=about)
+    audit.record(action, reviewer.stage.call, actor=actor, now=now, about=about)

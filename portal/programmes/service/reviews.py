@@ -37,7 +37,7 @@ NOTHING_SENT = Sentence(N_("Nothing was sent yet that could be read."))
 
 
 @dataclass(frozen=True, kw_only=True)
-class ScoreGiven:
+class ScoreInput:
     """What a reviewer gives for one criterion; no value is that they cannot judge it."""
 
     value: int | None = None
@@ -48,7 +48,7 @@ class ScoreGiven:
 class Opinion:
     """What a reviewer thinks: by criterion, for the team, and for the applicant."""
 
-    scores: Mapping[UUID, ScoreGiven] = field(default_factory=dict)
+    scores: Mapping[UUID, ScoreInput] = field(default_factory=dict)
     note: str = ""
     feedback: str = ""
 
@@ -87,17 +87,17 @@ def fill_in(
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Keep what a reviewer thinks so far, and hand it in when it is finished."""
+    """Save a review, and submit it if it is finished."""
     require(policy.reviews(actor, review))
     lock(review)
     require_version(review, version, theirs={"note": review.note, "feedback": review.feedback})
-    if reason := rules.closed(review):
+    if reason := rules.not_editable(review):
         raise Refused(reason)
     finished = finished or review.state is ReviewState.SUBMITTED
     if finished:
         for name, reason in find_missing(review.stage.criteria, opinion).items():
             raise Mistake(name, reason)
-    keep_scores(review, opinion)
+    save_scores(review, opinion)
     review.note, review.feedback = opinion.note, opinion.feedback
     if not finished:
         record(ReviewAction.SAVED, review, actor=actor, now=now)
@@ -109,38 +109,38 @@ def find_missing(criteria: Sequence[RubricCriterion], opinion: Opinion) -> Mappi
     """Return what the criteria ask for and a review lacks, by field."""
     missing = {}
     for criterion in criteria:
-        given = opinion.scores.get(criterion.id, ScoreGiven())
-        if reason := rules.unscored(criterion, given.value):
+        entry = opinion.scores.get(criterion.id, ScoreInput())
+        if reason := rules.without_score(criterion, entry.value):
             missing[f"score_{criterion.id.hex}"] = reason
-        if reason := rules.unexplained(criterion, given.value, given.comment):
+        if reason := rules.without_comment(criterion, entry.value, entry.comment):
             missing[f"comment_{criterion.id.hex}"] = reason
     return missing
 
 
-def keep_scores(review: Review, opinion: Opinion) -> None:
-    """Keep what was given for each criterion."""
-    kept = {score.criterion_id: score for score in review.scores}
+def save_scores(review: Review, opinion: Opinion) -> None:
+    """Save the score and comment of each criterion."""
+    existing = {score.criterion_id: score for score in review.scores}
     for criterion in review.stage.criteria:
-        given = opinion.scores.get(criterion.id, ScoreGiven())
-        score = kept.get(criterion.id)
+        entry = opinion.scores.get(criterion.id, ScoreInput())
+        score = existing.get(criterion.id)
         if score is None:
             score = ReviewScore(criterion_id=criterion.id)
             review.scores.append(score)
-        score.value, score.comment = given.value, given.comment
+        score.value, score.comment = entry.value, entry.comment
 
 
 def submit(review: Review, opinion: Opinion, *, actor: Actor, now: datetime) -> None:
-    """Work out what a review is worth, and let it count."""
-    with db.session.no_autoflush:  # the row is whole again only with its time
+    """Submit a review, compute its score, and update the application's result."""
+    with db.session.no_autoflush:  # constraints hold only after all changes
         REVIEW.make("submit", review, actor=actor, now=now)
         review.submitted_at = now
     weights = {each.id: each.weight for each in review.stage.criteria}
-    values = {id: given.value for id, given in opinion.scores.items()}
+    values = {id: entry.value for id, entry in opinion.scores.items()}
     review.score = review_score(weights, values)
     shared = {each.id for each in review.stage.criteria if each.shared}  # as the reviewer reads
     scores = {
-        id.hex: {"value": given.value, "comment": given.comment, "shared": id in shared}
-        for id, given in opinion.scores.items()
+        id.hex: {"value": entry.value, "comment": entry.comment, "shared": id in shared}
+        for id, entry in opinion.scores.items()
     }
     db.session.add(
         SubmittedReview(review_id=review.id, submitted_at=now, score=review.score, scores=scores)
@@ -150,7 +150,7 @@ def submit(review: Review, opinion: Opinion, *, actor: Actor, now: datetime) -> 
 
 
 def take_away(review: Review, *, reason: str, actor: Actor, now: datetime) -> None:
-    """Let a review count no more, and its reviewer see the application no more."""
+    """Void a review; its reviewer loses access to the application."""
     REVIEW.make("take_away", review, actor=actor, now=now)
     review.void_reason = reason
     update_result(review.application_id, review.stage_id)
@@ -166,7 +166,7 @@ def restore(review: Review, *, actor: Actor, now: datetime) -> None:
     record(ReviewAction.ASSIGNED, review, actor=actor, now=now)
 
 
-def record(deed: ReviewAction, review: Review, *, actor: Actor, now: datetime) -> None:
-    """Record in the application's timeline what only staff read there."""
+def record(action: ReviewAction, review: Review, *, actor: Actor, now: datetime) -> None:
+    """Record an internal event in the application's timeline."""
     about = About(internal=True)
-    audit.record(deed, review.application, actor=actor, now=now, about=about)
+    audit.record(action, review.application, actor=actor, now=now, about=about)

@@ -1,4 +1,4 @@
-"""How staff write what is scored in a stage."""
+"""Editing the scoring criteria of a stage."""
 
 from dataclasses import asdict, dataclass
 from datetime import datetime
@@ -34,7 +34,7 @@ class CriterionWords:
 def add_criterion(
     stage: CallStage, words: CriterionWords, *, actor: Actor, now: datetime
 ) -> RubricCriterion:
-    """Score one thing more in a stage."""
+    """Add a scoring criterion to a stage."""
     require_unscored(stage)
     last = max((each.position for each in stage.criteria), default=0)
     criterion = RubricCriterion(stage=stage, position=last + 1, **asdict(words))
@@ -62,7 +62,7 @@ def edit_criterion(
 
 
 def remove_criterion(criterion: RubricCriterion, *, actor: Actor, now: datetime) -> None:
-    """Score one thing less."""
+    """Remove a scoring criterion."""
     require_unscored(criterion.stage)
     record_stage(criterion.stage.call, criterion.stage, actor=actor, now=now)
     db.session.delete(criterion)
@@ -78,5 +78,5 @@ def move_criterion(criterion: RubricCriterion, *, up: bool, actor: Actor, now: d
 def require_unscored(stage: CallStage) -> None:
     """Require that nobody handed a review in by the criteria of a stage."""
     require_planned(stage.call)
-    if reason := rules.scored(reviews=queries.has_reviews(stage)):
+    if reason := rules.already_scored(reviews=queries.has_reviews(stage)):
         raise Refused(reason)

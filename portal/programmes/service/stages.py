@@ -45,7 +45,9 @@ def add_stage(call: Call, plan: StagePlan, *, actor: Actor, now: datetime) -> Ca
     require_sensible(plan)
     others = queries.stages(call)
     if not others and (
-        reason := rules.begun_without(applications=queries.is_assessed_without_stages(call))
+        reason := rules.assessed_without_stages(
+            applications=queries.is_assessed_without_stages(call)
+        )
     ):
         raise Refused(reason)
     last = max((each.position for each in others), default=0)
@@ -105,7 +107,7 @@ def require_planned(call: Call) -> None:
 
 def require_unreached(stage: CallStage) -> None:
     """Require that no application reached a stage."""
-    if reason := rules.begun(applications=queries.has_applications(stage)):
+    if reason := rules.already_reached(applications=queries.has_applications(stage)):
         raise Refused(reason)
 
 

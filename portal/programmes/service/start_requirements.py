@@ -48,7 +48,7 @@ class RequirementWords:
 def add_requirement(
     programme: Programme, words: RequirementWords, *, key: UUID, actor: Actor, now: datetime
 ) -> StartRequirement:
-    """Ask companies of a programme for one thing more; sent twice under a key, it is added once."""
+    """Add a start requirement to a programme. Idempotent by `key`."""
     if not policy.runs(actor, programme):
         raise NotAllowed
     lock_programme(programme.id)
@@ -84,7 +84,7 @@ def edit_requirement(
 
 
 def require_sense(words: RequirementWords, others: list[StartRule]) -> None:
-    """Require that each rule stands once, and that what staff tick has a name."""
+    """Require that each rule is used once, and that a custom requirement has a title."""
     if words.rule is not StartRule.OTHER and words.rule in others:
         raise Mistake("rule", THERE_ALREADY)
     if words.rule is StartRule.OTHER and not (words.title_en or words.title_nb):
@@ -99,7 +99,7 @@ def raise_requirement(requirement: StartRequirement, *, actor: Actor, now: datet
 
 
 def remove_requirement(requirement: StartRequirement, *, actor: Actor, now: datetime) -> None:
-    """Ask companies of a programme for one thing less."""
+    """Remove a start requirement with its checks."""
     programme = programme_of(requirement, actor=actor)
     audit.record(ProgrammeAction.START_CHANGED, programme, actor=actor, now=now)
     checks = delete(StartCheck).where(StartCheck.requirement_id == requirement.id)
@@ -140,15 +140,15 @@ def mark_requirement(
         note=waived_because,
         details={"part": name, "part_nb": requirement.title_nb or name},
     )
-    deed = CohortAction.START_SETTLED if is_done else CohortAction.START_MISSING
-    audit.record(deed, participation, actor=actor, now=now, about=about)
+    action = CohortAction.START_SETTLED if is_done else CohortAction.START_MISSING
+    audit.record(action, participation, actor=actor, now=now, about=about)
 
 
 def require_open(item: StartItem, *, is_done: bool, now: datetime) -> None:
-    """Require that a company is still there, and signs by itself what it can sign here."""
-    reason = cohort_rules.gone(item.participation)
+    """Require that the company still takes part; staff cannot tick an unsigned agreement."""
+    reason = cohort_rules.not_in_cohort(item.participation)
     if is_done and item.requirement.rule is StartRule.AGREEMENT:
-        reason = reason or cohort_rules.unsigned(item.participation, now=now)
+        reason = reason or cohort_rules.without_signature(item.participation, now=now)
     if reason:
         raise Refused(reason)
 

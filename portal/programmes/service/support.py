@@ -46,7 +46,7 @@ SO_MANY = {
     SupportKind.HOURS: N_("Hours with a mentor: %(number)s"),
     SupportKind.DESK: N_("Months at a desk: %(number)s"),
 }
-SETTLED = Sentence(N_("Somebody has looked at this already."))
+ALREADY_ADJUSTED = Sentence(N_("Somebody has looked at this already."))
 TOO_MUCH = Sentence(N_("That is more than the company was given."))
 NOTHING_TO_SIGN = Sentence(N_("There is nothing to sign, or it is signed already."))
 
@@ -82,7 +82,7 @@ def hold_room(
 
 
 def lock_room(agreement: Agreement) -> None:
-    """Keep everybody else from granting on the legal bases of a place until this is done."""
+    """Lock the aid schemes of an agreement until the transaction ends."""
     for key in value_by_scheme(support_lines(agreement.support)):
         ledger.lock_scheme(aid_queries.scheme(key))
 
@@ -123,15 +123,15 @@ def without_room(
     agreement, on = latest_agreement(cohort.id) if companies else None, today(now=now)
     if agreement is None or not agreement.support:
         return []
-    found = []
+    unfit = []
     with suppress(Refused):  # without a rate of exchange, which is told elsewhere
         for scheme, value in values(agreement, now=now):
             rooms = aid_queries.rooms_of_each([each.id for each in companies], [scheme], on=on)
             for company in companies:
                 [room] = rooms[company.id]
                 if reason := ledger.why_too_much(company, scheme, value, room=room, on=on):
-                    found.append((company, reason))
-    return found
+                    unfit.append((company, reason))
+    return unfit
 
 
 def count_waiting(
@@ -152,10 +152,10 @@ def postpone(offer: Offer, reason: Sentence, *, actor: Actor, now: datetime) -> 
     """Leave an offer open whose aid does not fit today, and hand it to whoever runs the cohort."""
     audit.record(ApplicationAction.SIGNING_POSTPONED, offer.application, actor=actor, now=now)
     company, until = offer.application.organisation, offer.expires_at
-    hand_on(company, offer.cohort, reason, about=offer, until=until, now=now)
+    notify_postponement(company, offer.cohort, reason, about=offer, until=until, now=now)
 
 
-def hand_on(
+def notify_postponement(
     company: Organisation,
     cohort: Cohort,
     reason: Sentence,
@@ -170,7 +170,10 @@ def hand_on(
     db.session.add(Reminder(subject_id=about.id, rule=reason.text, sent_at=now))
     people = who_runs(cohort, now=now)
     mail.queue(
-        *(letters.postponed(company, cohort, reason, to=person, until=until) for person in people)
+        *(
+            letters.postponement_notice(company, cohort, reason, to=person, until=until)
+            for person in people
+        )
     )
 
 
@@ -204,7 +207,7 @@ def sign(participation: Participation, *, name: str, actor: Actor, now: datetime
             CohortAction.SIGNING_POSTPONED, participation, actor=actor, now=now,
             about=audit.About(organisation_id=company.id),
         )  # fmt: skip
-        hand_on(company, participation.cohort, reason, about=participation, now=now)
+        notify_postponement(company, participation.cohort, reason, about=participation, now=now)
         return False
     participation.signed_at = now
     participation.signed_name, participation.signed_by_id = name, actor.id
@@ -218,17 +221,17 @@ def sign(participation: Participation, *, name: str, actor: Actor, now: datetime
 def take_back_unused(
     unused: UnusedAid, cents: int, *, reason: str, actor: Actor, now: datetime
 ) -> None:
-    """Take back what a company did not use. Nothing at all is an answer.
+    """Reverse the aid that a company did not use; the amount may be zero.
 
-    Each grant gives its share of what is proposed, and of the rest where more is taken.
+    It is split over the grants by their unused parts, and any excess by what remains of them.
     """
     participation, grants = unused.participation, unused.grants
     lock(participation)
     if participation.aid_settled_at:
-        raise Refused(SETTLED)
-    if cents > unused.left:
+        raise Refused(ALREADY_ADJUSTED)
+    if cents > unused.remaining_cents:
         raise Mistake("amount", TOO_MUCH)
-    first = share_out(min(cents, unused.proposed), [each.unused for each in grants])
+    first = share_out(min(cents, unused.unused_cents), [each.unused for each in grants])
     rest = share_out(cents - sum(first), [each.left - each.unused for each in grants])
     for each, part, more in zip(grants, first, rest, strict=True):
         if part + more:
@@ -265,8 +268,8 @@ def note_desk(desk: PlaceUse, months: int, *, actor: Actor, now: datetime) -> No
     if place.desk_months == months:
         return
     place.desk_months = months
-    told = in_both(Sentence(SO_MANY[desk.kind], {"number": months}))
-    about = audit.About(organisation_id=place.organisation_id, details=audit.in_both("part", told))
+    texts = in_both(Sentence(SO_MANY[desk.kind], {"number": months}))
+    about = audit.About(organisation_id=place.organisation_id, details=audit.in_both("part", texts))
     audit.record(CohortAction.DESK_NOTED, place, actor=actor, now=now, about=about)
 
 

@@ -42,7 +42,7 @@ def leave_cohort(application: Application, *, actor: Actor, now: datetime) -> No
 
 
 def drop_decision(application: Application, *, actor: Actor, now: datetime) -> None:
-    """Let a decision fall away that was being prepared; only staff read of that."""
+    """Revoke the pending decision, with an internal audit event."""
     if (decision := lock_pending_decision(application)) is None:
         return
     step = DECISION.make("fall_away", decision, actor=actor, now=now)
@@ -50,7 +50,7 @@ def drop_decision(application: Application, *, actor: Actor, now: datetime) -> N
     audit.record(ApplicationAction.DECISION_FELL_AWAY, decision, actor=actor, now=now, about=about)
 
 
-def end_unsettled(application: Application, *, actor: Actor, now: datetime) -> Step:
+def end_open_application(application: Application, *, actor: Actor, now: datetime) -> Step:
     """End an application whose call or cohort is over: it was not sent, or got no place."""
     move = "end_unsent" if application.state is ApplicationState.DRAFT else "end_unanswered"
     return APPLICATION.make(move, application, actor=actor, now=now)

@@ -16,6 +16,7 @@ from portal.programmes.views import (
     figure_dictionary,
     figures,
     funder_reports,
+    intake,
     interviews,
     many_decisions,
     mentor_sessions,
@@ -35,7 +36,6 @@ from portal.programmes.views import (
     reviews,
     stages,
     support,
-    taking_in,
 )
 from portal.programmes.views.blueprint import bp, figures_bp
 
@@ -76,5 +76,5 @@ __all__ = [
     "reviews",
     "stages",
     "support",
-    "taking_in",
+    "intake",
 ]

@@ -56,7 +56,7 @@ def section(current: QuestionnaireSection, form: SectionForm) -> ResponseReturnV
     application = current.application
     if form.accepted:
         actor, now = current_actor(), request_time()
-        answers = service.answer(application, form.given(), actor=actor, now=now)
+        answers = service.answer(application, form.inputs(), actor=actor, now=now)
         earlier_answers.confirm(application, [each.key for each in form.questions])
         flash(_("Saved."))
         return redirect(next_url(current, answers))
@@ -88,13 +88,13 @@ def next_url(current: QuestionnaireSection, answers: Mapping[str, Answer]) -> st
 
 @bp.post("/applications/<uuid:id>/answers/<key>")
 @allows(policy.edits_part, on=queries.application_question, form=AnswerForm)
-def answer(asked: ApplicationQuestion, form: AnswerForm) -> ResponseReturnValue:
+def answer(subject: ApplicationQuestion, form: AnswerForm) -> ResponseReturnValue:
     """Save one answer for the script, and tell it the version that was saved."""
     if not form.accepted:
         return form.refusal()
-    given = [form.given()]
-    answers = service.answer(asked.application, given, actor=current_actor(), now=request_time())
-    saved = answers.get(asked.question.key)
+    inputs = [form.answer_input()]
+    answers = service.answer(subject.application, inputs, actor=current_actor(), now=request_time())
+    saved = answers.get(subject.question.key)
     return {"version": saved.version if saved else 0}
 
 
@@ -159,7 +159,7 @@ def steps(questionnaire: Questionnaire, *, current: int) -> Sequence[dict[str, A
     """Return the sections and the last check, each with how far it is."""
     id = questionnaire.application.id
     incomplete = {lack.question.section_id for lack in questionnaire.progress.lacks}
-    shown: dict[int, dict[str, Any]] = {
+    by_number: dict[int, dict[str, Any]] = {
         number: {
             "label": says(each, "title"),
             "href": url_for(".section", id=id, position=number),
@@ -169,7 +169,7 @@ def steps(questionnaire: Questionnaire, *, current: int) -> Sequence[dict[str, A
         if number in questionnaire.pages or number == current
     }
     last = {"label": _("Check and send"), "href": url_for(".send", id=id), "state": "todo"}
-    shown[len(questionnaire.sections) + 1] = last
-    if current in shown:
-        shown[current].update(state="current", href=None)
-    return list(shown.values())
+    by_number[len(questionnaire.sections) + 1] = last
+    if current in by_number:
+        by_number[current].update(state="current", href=None)
+    return list(by_number.values())

@@ -55,10 +55,10 @@ def application_cells(row: Any) -> Sequence[Any]:
 
 def by_key(questions: Sequence[Question]) -> Mapping[str, Mapping[UUID, Question]]:
     """Gather the versions of each question; the newest version of the form gives the order."""
-    found: dict[str, dict[UUID, Question]] = {}
+    versions: dict[str, dict[UUID, Question]] = {}
     for question in questions:
-        found.setdefault(question.key, {})[question.section.form_version_id] = question
-    return found
+        versions.setdefault(question.key, {})[question.section.form_version_id] = question
+    return versions
 
 
 def labels(versions_by_key: Mapping[str, Mapping[UUID, Question]]) -> Sequence[str]:
@@ -155,8 +155,8 @@ def value_cell(question: Question, value: Any, *, base: str) -> Any:
 
 def choice_labels(question: Question, codes: Sequence[str]) -> str:
     """Return the labels of what was chosen."""
-    said = {each["code"]: says(each) for each in question.options}
-    return ", ".join(said.get(code, code) for code in codes)
+    names = {each["code"]: says(each) for each in question.options}
+    return ", ".join(names.get(code, code) for code in codes)
 
 
 def row_text(question: Question, row: Mapping[str, str]) -> str:

@@ -43,9 +43,11 @@ def begin(call: Call, form: BeginForm) -> ResponseReturnValue:
     actor = current_actor()
     if form.accepted:
         organisation = organisation_of(UUID(form.organisation.data))
-        found = queries.live_application(call, organisation.id)
-        found = found or service.begin(call, organisation, actor=actor, now=request_time())
-        return redirect(url_for(".application", id=found.id))
+        application = queries.live_application(call, organisation.id)
+        application = application or service.begin(
+            call, organisation, actor=actor, now=request_time()
+        )
+        return redirect(url_for(".application", id=application.id))
     chosen = actor.acting and queries.live_application(call, actor.acting.organisation_id)
     closes_at = extension_queries.closes_at(call, actor.organisation_ids)
     closed = call_rules.not_open(call, now=request_time(), closes_at=closes_at)
@@ -76,14 +78,14 @@ ARRIVALS["programmes.begin"] = begin_for_newcomer
 @bp.route("/manage/calls/<uuid:id>/begin", methods=["GET", "POST"])
 @allows(policy.runs, on=call_queries.call, form=BeginForOthersForm)
 def begin_for_others(call: Call, form: BeginForOthersForm) -> ResponseReturnValue:
-    """Begin a draft for an organisation that is on the phone."""
+    """Begin a draft on behalf of an organisation."""
     if form.accepted:
         organisation = organisation_of(form.found_id)
-        found = queries.live_application(call, organisation.id)
-        found = found or service.begin(
+        application = queries.live_application(call, organisation.id)
+        application = application or service.begin(
             call, organisation, actor=current_actor(), now=request_time()
         )
-        return redirect(url_for(".application", id=found.id))
+        return redirect(url_for(".application", id=application.id))
     closed = extension_queries.not_open_to_anybody(call, now=request_time())
     return form.page("programmes/applications/begin_for_others.html", call=call, closed=closed)
 
@@ -93,13 +95,13 @@ def begin_for_others(call: Call, form: BeginForOthersForm) -> ResponseReturnValu
 def applications() -> ResponseReturnValue:
     """List the applications of one's own organisations."""
     actor, now = current_actor(), request_time()
-    found = queries.own_applications(actor, mark=request.args.get("mark"))
+    page = queries.own_applications(actor, mark=request.args.get("mark"))
     unsent = [
         row.id
-        for row in found.rows
+        for row in page.rows
         if answer_queries.has_unsent_correction(row, actor=actor, now=now)
     ]
-    return render_template("programmes/applications/applications.html", page=found, unsent=unsent)
+    return render_template("programmes/applications/applications.html", page=page, unsent=unsent)
 
 
 @bp.get("/applications/<uuid:id>")
@@ -155,8 +157,8 @@ def answers_context(application: Application) -> dict[str, Any]:
     else:
         sections = answer_queries.sections_of(application)
         values = application.revision.answers
-    asked = [question for section in sections for question in section.questions]
-    files = answer_queries.files_in(asked, values)
+    questions = [question for section in sections for question in section.questions]
+    files = answer_queries.files_in(questions, values)
     return {"sections": sections, "values": values, "files": files}
 
 

@@ -44,7 +44,7 @@ def share_out(stage: CallStage, form: ShareOutForm) -> ResponseReturnValue:
         plan=plan,
         readers=pool.readers,
         numbers=Counter(reviewer for _application, reviewer in plan.pairs),
-        given=plan.by_reader(names),
+        applicants=plan.by_reader(names),
         names=names,
     )
 
@@ -62,13 +62,13 @@ def application_reviews(application: Application, form: GiveForm) -> ResponseRet
             return redirect(url_for(".reviewers", id=reviewer.stage_id, _anchor="conflicts"))
         flash(_("Given to %(name)s.", name=name), "good")
         return redirect(url_for(".application_reviews", id=application.id))
-    found, stage_id = queries.reviews_to(application), application.stage_id
+    all_reviews, stage_id = queries.reviews_to(application), application.stage_id
     return form.page(
         "programmes/stages/application.html",
         application=application,
-        reviews=found,
+        reviews=all_reviews,
         result=stage_id and stage_queries.standing(application.id, stage_id),
-        ends={each.id for each in found if REVIEW.offers("take_away", each, actor=actor)},
+        ends={each.id for each in all_reviews if REVIEW.offers("take_away", each, actor=actor)},
     )
 
 

@@ -14,7 +14,7 @@ from portal.platform.paging import PageOfRows
 from portal.programmes import policy
 from portal.programmes.queries import call_applications as queries
 from portal.programmes.queries import calls as call_queries
-from portal.programmes.queries import decisions, taking_in
+from portal.programmes.queries import decisions, intake
 from portal.programmes.queries import extensions as extension_queries
 from portal.programmes.queries.applications import application_with_call
 from portal.programmes.queries.call_applications import ApplicationFilter
@@ -35,20 +35,20 @@ TOO_MANY = Sentence(
 @allows(policy.runs, on=call_queries.call)
 def call_applications(call: Call) -> ResponseReturnValue:
     """List the applications to a call that pass a filter."""
-    actor, chosen = current_actor(), ApplicationFilter.from_address(request.args)
-    passing = queries.filtered(call, chosen, actor=actor)
-    found = queries.applications(passing, chosen, mark=request.args.get("mark"), actor=actor)
+    actor, filters = current_actor(), ApplicationFilter.from_address(request.args)
+    passing = queries.select_applications(call, filters, actor=actor)
+    page = queries.applications(passing, filters, mark=request.args.get("mark"), actor=actor)
     pending = decisions.count_pending(call, actor=actor)
     over = call.closes_at <= request_time()
     return render_template(
         "programmes/decisions/applications.html",
         call=call,
         closed=extension_queries.not_open_to_anybody(call, now=request_time()),
-        chosen=chosen,
-        page=found,
-        pager_context=pager_context(call, chosen, found, total=queries.count(passing)),
+        chosen=filters,
+        page=page,
+        pager_context=pager_context(call, filters, page, total=queries.count(passing)),
         states=list(ApplicationState),
-        received=taking_in.count_received(call, actor=actor) if over else 0,
+        received=intake.count_received(call, actor=actor) if over else 0,
         approved=pending.get(DecisionState.APPROVED, 0),
         prepared=pending.get(DecisionState.DRAFT, 0),
     )
@@ -63,49 +63,49 @@ def filter_of_list() -> dict[str, Any]:
 @allows(policy.assesses, on=application_with_call)
 def next_application(application: Application) -> ResponseReturnValue:
     """Go on to the application that comes next in the list."""
-    chosen, given = ApplicationFilter.from_address(request.args), filter_of_list()
-    if found := queries.next_application(application, chosen, actor=current_actor()):
-        return redirect(url_for(".assess", id=found, **given))
+    filters, args = ApplicationFilter.from_address(request.args), filter_of_list()
+    if next_id := queries.next_application(application, filters, actor=current_actor()):
+        return redirect(url_for(".assess", id=next_id, **args))
     flash(_("That was the last application in the list."), "info")
-    return redirect(url_for(".call_applications", id=application.call_id, **given))
+    return redirect(url_for(".call_applications", id=application.call_id, **args))
 
 
 @bp.get("/manage/calls/<uuid:id>/applications/<any(csv, xlsx):kind>")
 @allows(policy.runs, on=lambda id, kind, *, actor: call_queries.call(id, actor=actor), fresh=True)
 def export_applications(call: Call) -> ResponseReturnValue:
     """Give the listed applications with their answers as a file."""
-    actor, chosen = current_actor(), ApplicationFilter.from_address(request.args)
-    rows = queries.applications_for_file(call, chosen, most=MOST + 1, actor=actor)
+    actor, filters = current_actor(), ApplicationFilter.from_address(request.args)
+    rows = queries.applications_for_file(call, filters, most=MOST + 1, actor=actor)
     if len(rows) > MOST:
         raise Refused(TOO_MANY)
     kind = str((request.view_args or {})["kind"])
-    asked = queries.questions_ever_asked(call)
-    beside = {_("Questions"): codebook(asked), **table_sheets(rows, asked)}
+    questions = queries.questions_ever_asked(call)
+    beside = {_("Questions"): codebook(questions), **table_sheets(rows, questions)}
     name = _("applications")
-    cells = rows_of_file(call, rows, asked)
+    cells = rows_of_file(call, rows, questions)
     return download(kind, f"{name}-{call.slug}", cells, more_sheets=beside)
 
 
 def rows_of_file(
-    call: Call, rows: Sequence[Any], asked: Sequence[Question]
+    call: Call, rows: Sequence[Any], questions: Sequence[Question]
 ) -> Iterable[Sequence[Any]]:
     """Return the rows of the file, the headings first."""
     actor, base = current_actor(), str(current_app.config["BASE_URL"])
     criteria, ticks = call_queries.criteria(call), queries.checks_of(call, actor=actor)
-    return table_of(rows, asked, (criteria, ticks), base=base)
+    return table_of(rows, questions, (criteria, ticks), base=base)
 
 
 def pager_context(
-    call: Call, chosen: ApplicationFilter, found: PageOfRows, *, total: int
+    call: Call, filters: ApplicationFilter, page: PageOfRows, *, total: int
 ) -> dict[str, Any]:
     """Return what stands below the list: how many there are, and the pages before and after."""
 
     def to(mark: str | None) -> str | None:
-        given: dict[str, Any] = {**chosen.to_address(), "mark": mark}
-        return url_for(".call_applications", id=call.id, **given) if mark else None
+        args: dict[str, Any] = {**filters.to_address(), "mark": mark}
+        return url_for(".call_applications", id=call.id, **args) if mark else None
 
-    some = {"shown": len(found.rows), "total": total}
+    some = {"shown": len(page.rows), "total": total}
     text = _("%(shown)s of %(total)s shown", **some)
     if total > queries.COUNTED:
         text = _("%(shown)s of more than %(total)s shown", **some | {"total": queries.COUNTED})
-    return {"previous_url": to(found.previous), "next_url": to(found.next), "total_text": text}
+    return {"previous_url": to(page.previous), "next_url": to(page.next), "total_text": text}

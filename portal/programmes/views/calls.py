@@ -41,9 +41,9 @@ def make_call(cohort: Cohort, form: NewCallForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("programmes/calls/make.html", cohort=cohort)
     like, actor = form.model(), current_actor()
-    made = service.make_call(cohort, form.terms(), like=like, actor=actor, now=request_time())
+    call = service.make_call(cohort, form.terms(), like=like, actor=actor, now=request_time())
     flash(_("The call is drafted. Only the team sees it until you publish it."), "good")
-    return redirect(url_for(".manage_call", id=made.id))
+    return redirect(url_for(".manage_call", id=call.id))
 
 
 def address_of_next(call: Call, *, actor: Actor) -> str:
@@ -71,8 +71,8 @@ def manage_call(call: Call) -> ResponseReturnValue:
         next_call=address_of_next(call, actor=actor),
         criteria=queries.criteria(call),
         stages=stage_queries.stages(call),
-        lacking=service.what_lacks(call, form, now=now),
-        kept_public=service.ANSWERED if queries.is_answered(call) else None,
+        lacking=service.publication_blockers(call, form, now=now),
+        stays_public=service.ANSWERED if queries.is_answered(call) else None,
         moves={move.name for move in CALL.open_to(call, actor=actor)},
         history=audit.timeline(call, request.args.get("mark"), internal=True, most=20),
     )
@@ -146,29 +146,29 @@ def lower_criterion(criterion: Criterion) -> ResponseReturnValue:
 
 @bp.route("/manage/calls/<uuid:id>/preview", methods=["GET", "POST"])
 @allows(policy.runs, on=question_queries.call_preview, form=Form)
-def preview(shown: CallPreview, form: Form) -> ResponseReturnValue:
+def preview(subject: CallPreview, form: Form) -> ResponseReturnValue:
     """Show a call and its questions as an applicant will see them, and note that it is right."""
     if form.accepted:
-        service.preview_call(shown.call, actor=current_actor(), now=request_time())
+        service.preview_call(subject.call, actor=current_actor(), now=request_time())
         flash(_("Noted: the preview is right."), "good")
-        return redirect(url_for(".manage_call", id=shown.call.id))
-    return preview_page(shown, PreviewForm.about(shown))
+        return redirect(url_for(".manage_call", id=subject.call.id))
+    return preview_page(subject, PreviewForm.about(subject))
 
 
 @bp.route("/manage/calls/<uuid:id>/preview/answers", methods=["GET", "POST"])
 @allows(policy.runs, on=question_queries.call_preview, form=PreviewForm)
-def try_questions(shown: CallPreview, form: PreviewForm) -> ResponseReturnValue:
+def try_questions(subject: CallPreview, form: PreviewForm) -> ResponseReturnValue:
     """Check answers to the questions of a call as an applicant's are checked, and keep nothing."""
-    return preview_page(shown, form)
+    return preview_page(subject, form)
 
 
-def preview_page(shown: CallPreview, form: PreviewForm) -> ResponseReturnValue:
+def preview_page(subject: CallPreview, form: PreviewForm) -> ResponseReturnValue:
     """Show a call with its questions, and what was answered to try them."""
     return form.page(
         "programmes/calls/preview.html",
-        call=shown.call,
-        criteria=queries.criteria(shown.call),
-        sections=shown.form.sections if shown.form else (),
+        call=subject.call,
+        criteria=queries.criteria(subject.call),
+        sections=subject.form.sections if subject.form else (),
         conditions=conditions(form.questions),
     )
 
@@ -182,9 +182,9 @@ def publish_call(call: Call, form: Form) -> ResponseReturnValue:
         service.publish_call(call, actor=actor, now=now)
         flash(_("The call is public."), "good")
         return redirect(url_for(".manage_call", id=call.id))
-    asked = question_queries.newest_form(call, actor=actor)
-    lacking = service.what_lacks(call, asked, now=now)
-    cautions = stage_rules.nothing_to_read(stage_queries.stages(call), asked)
+    form_version = question_queries.newest_form(call, actor=actor)
+    lacking = service.publication_blockers(call, form_version, now=now)
+    cautions = stage_rules.nothing_to_read(stage_queries.stages(call), form_version)
     agreement = latest_agreement(call.cohort_id)
     return form.page(
         "programmes/calls/publish.html", call=call, lacking=lacking, cautions=cautions,
@@ -207,11 +207,11 @@ def cancel_call(call: Call, form: CancelCallForm) -> ResponseReturnValue:
     """Cancel a call, with a reason that applicants read."""
     if not form.accepted:
         return form.page("programmes/calls/cancel.html", call=call)
-    given: dict[str, Any] = {
+    arguments: dict[str, Any] = {
         "reason": form.reason.data or "",
         "by_language": form.reason_by_language(),
     }
-    service.cancel_call(call, **given, actor=current_actor(), now=request_time())
+    service.cancel_call(call, **arguments, actor=current_actor(), now=request_time())
     flash(_("The call is cancelled, and everybody who had begun is told."), "good")
     return redirect(url_for(".manage_call", id=call.id))
 
@@ -228,7 +228,7 @@ def decide_call(call: Call) -> ResponseReturnValue:
 @bp.post("/manage/calls/<uuid:id>/archive")
 @allows(policy.runs, on=queries.call)
 def archive_call(call: Call) -> ResponseReturnValue:
-    """Put a call away."""
+    """Archive a call."""
     service.archive_call(call, actor=current_actor(), now=request_time())
     flash(_("The call is archived."), "good")
     return redirect(url_for(".manage_call", id=call.id))

@@ -24,7 +24,7 @@ def end_cohort(ending: CohortEnding, form: EndCohortForm) -> ResponseReturnValue
     """Name what is open in a cohort, settle it, and complete or cancel the cohort."""
     cohort, actor, now = ending.cohort, current_actor(), request_time()
     if form.accepted:
-        service.end_cohort(cohort, ending.move, form.settlement(), actor=actor, now=now)
+        service.end_cohort(cohort, ending.move, form.closing_plan(), actor=actor, now=now)
         flash(_("The cohort is over, and everybody concerned is told."), "good")
         return redirect(url_for(".manage_cohort", id=cohort.id))
     if form.ending.parts.fingerprint != ending.parts.fingerprint:  # somebody was first

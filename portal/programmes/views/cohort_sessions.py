@@ -75,8 +75,12 @@ def edit_cohort_session(session: CohortSession, form: EditSessionForm) -> Respon
     """Change a session that is to come."""
     if not form.accepted:
         return form.page("programmes/sessions/edit.html", session=session)
-    given = {"version": form.edited_version.data, "actor": current_actor(), "now": request_time()}
-    service.edit(session, form.words(), **given)
+    arguments = {
+        "version": form.edited_version.data,
+        "actor": current_actor(),
+        "now": request_time(),
+    }
+    service.edit(session, form.words(), **arguments)
     flash(_("Saved."), "good")
     return redirect_to_session(session)
 
@@ -87,10 +91,10 @@ def cancel_cohort_session(session: CohortSession) -> ResponseReturnValue:
     """Cancel a session that is to come, or say that one did not take place."""
     now = request_time()
     service.cancel(session, actor=current_actor(), now=now)
-    told = session.starts_at > now and session.cohort.held
+    notified = session.starts_at > now and session.cohort.held
     flash(
         _("The session is cancelled, and the companies are told.")
-        if told
+        if notified
         else _("This session is cancelled.")
     )
     return redirect_to_session(session)
@@ -102,7 +106,11 @@ def attendance(session: CohortSession, form: AttendanceForm) -> ResponseReturnVa
     """Say which companies came to a session."""
     if not form.accepted:
         return form.page("programmes/sessions/attendance.html", session=session)
-    given = {"version": form.edited_version.data, "actor": current_actor(), "now": request_time()}
-    service.save_attendance(session, form.chosen(), **given)
+    arguments = {
+        "version": form.edited_version.data,
+        "actor": current_actor(),
+        "now": request_time(),
+    }
+    service.save_attendance(session, form.attendee_ids(), **arguments)
     flash(_("Saved."), "good")
     return redirect(url_for(".cohort", id=session.cohort_id))

@@ -69,7 +69,7 @@ def followed_companies(
 ) -> ResponseReturnValue:
     """Show the companies of a cohort, those first that need somebody, and who waits for a place."""
     chosen = CompanyFilter.of(request.args)
-    found = queries.waiting_applications(cohort, actor=actor)
+    applications = queries.waiting_applications(cohort, actor=actor)
     return render_template(
         "programmes/cohorts/companies.html",
         cohort=cohort,
@@ -79,10 +79,10 @@ def followed_companies(
         needs=Need,
         states=ParticipationState,
         coming=coming,
-        offered=[row for row in found if row.waiting_rank is None],
-        waiting=[row for row in found if row.waiting_rank is not None],
+        offered=[row for row in applications if row.waiting_rank is None],
+        waiting=[row for row in applications if row.waiting_rank is not None],
         sessions=session_queries.coming_sessions(cohort, now=now),
-        held=session_queries.held_sessions(cohort, now=now),
+        past_sessions=session_queries.held_sessions(cohort, now=now),
     )
 
 
@@ -93,21 +93,23 @@ def admit(cohort: Cohort, form: AdmitForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("programmes/cohorts/admit.html", cohort=cohort)
     company = organisation(form.found_id)
-    given: dict[str, Any] = {
+    arguments: dict[str, Any] = {
         "reason": form.reason.data or "",
         "by_language": form.reason_by_language(),
         "joined_on": form.joined_on.data if "joined_on" in form else None,
     }
-    made = service.admit(cohort, company, **given, actor=current_actor(), now=request_time())
+    participation = service.admit(
+        cohort, company, **arguments, actor=current_actor(), now=request_time()
+    )
     flash(_("%(company)s is in the cohort.", company=company.display_name))
     if company.confirmed_at is None:
         flash(_("Nobody has confirmed this organisation yet. Look who they are."), "warning")
-    for each in support_queries.lacks_history(made):
+    for each in support_queries.lacks_history(participation):
         flash(
             _("Nobody has confirmed what %(company)s was given before. %(signs)s signs once you"
               " have.", company=each.display_name, signs=company.display_name), "warning",
         )  # fmt: skip
-    return redirect_to_cohort(made.id)
+    return redirect_to_cohort(participation.id)
 
 
 def redirect_to_cohort(id: UUID) -> ResponseReturnValue:
@@ -159,7 +161,7 @@ def name_next_step(participation: Participation, form: NextStepForm) -> Response
     """Say in which programme a company goes on."""
     if not form.accepted:
         return form.page("programmes/cohorts/next.html", participation=participation)
-    actor, now, chosen = current_actor(), request_time(), form.chosen()
+    actor, now, chosen = current_actor(), request_time(), form.programme_id()
     programme = programme_queries.programme(chosen, actor=actor) if chosen else None
     service.name_next_step(participation, programme, actor=actor, now=now)
     flash(_("Saved."))
@@ -184,11 +186,11 @@ def finish_participation(
     if not form.accepted:
         around = {"participation": participation, "move": "finish"}
         return form.page("programmes/cohorts/depart.html", **around)
-    given: dict[str, Any] = {
+    arguments: dict[str, Any] = {
         "reason": form.reason.data or "",
         "by_language": form.reason_by_language(),
     }
-    service.finish(participation, **given, actor=current_actor(), now=request_time())
+    service.finish(participation, **arguments, actor=current_actor(), now=request_time())
     flash(_("The company has finished without graduating, and it is told."))
     return redirect_to_cohort(participation.id)
 
@@ -213,21 +215,21 @@ def end_participation(participation: Participation, form: EndForm) -> ResponseRe
     if not form.accepted:
         around = {"participation": participation, "move": "terminate"}
         return form.page("programmes/cohorts/depart.html", **around)
-    given: dict[str, Any] = {
+    arguments: dict[str, Any] = {
         "reason": form.reason.data or "",
         "by_language": form.reason_by_language(),
         "actor": current_actor(),
         "now": request_time(),
     }
     if form.by_mistake and form.by_mistake.data:
-        service.take_out(participation, **given)
+        service.take_out(participation, **arguments)
         flash(_("The company is out of the cohort again, and it is told. Its place is free."))
         return redirect(url_for(".cohort", id=participation.cohort_id))
     if form.waits_again and form.waits_again.data:
-        service.return_to_waiting_list(participation, **given)
+        service.return_to_waiting_list(participation, **arguments)
         flash(_("The company is on the waiting list again, and it is told. Its place is free."))
     else:
-        service.terminate(participation, **given)
+        service.terminate(participation, **arguments)
         flash(_("The participation has ended. Its place is free."))
     return redirect_to_cohort(participation.id)
 

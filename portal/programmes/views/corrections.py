@@ -38,7 +38,7 @@ def drop_changes(questionnaire: Questionnaire, form: DropForm) -> ResponseReturn
 def versions(sent: SentApplication) -> ResponseReturnValue:
     """Show how two versions of what was sent differ: the last two unless others are chosen."""
     before, after = (
-        sent.numbered(request.args.get(name, type=int)) for name in ("before", "after")
+        sent.revision_by_number(request.args.get(name, type=int)) for name in ("before", "after")
     )
     if len(sent.revisions) > 1:
         before, after = before or sent.revisions[1], after or sent.revisions[0]
@@ -56,13 +56,13 @@ def versions(sent: SentApplication) -> ResponseReturnValue:
 def reopen(application: Application, form: ReopenForm) -> ResponseReturnValue:
     """Have an applicant correct some pages of what was sent."""
     if form.accepted:
-        given: dict[str, Any] = {
+        arguments: dict[str, Any] = {
             "request": form.request.data or "",
             "by_language": form.reason_by_language(),
             "until": form.until.data,
         }
         actor, now = current_actor(), request_time()
-        reopenings.reopen(application, form.sections.data, **given, actor=actor, now=now)
+        reopenings.reopen(application, form.sections.data, **arguments, actor=actor, now=now)
         flash(_("These pages are open again, and we wrote to the applicant."), "good")
         return redirect(url_for(".assess", id=application.id))
     closed = not_reopenable(application, decided=False, now=request_time())

@@ -105,11 +105,11 @@ def take_in(application: Application, form: TakeInForm) -> ResponseReturnValue:
 def assess_again(application: Application, form: AssessAgainForm) -> ResponseReturnValue:
     """Assess once more what was decided by mistake."""
     if form.accepted:
-        said: dict[str, Any] = {
+        arguments: dict[str, Any] = {
             "reason": form.reason.data or "",
             "by_language": form.reason_by_language(),
         }
-        service.assess_again(application, **said, actor=current_actor(), now=request_time())
+        service.assess_again(application, **arguments, actor=current_actor(), now=request_time())
         flash(_("The application is in assessment again, and the applicant is told."))
         return redirect_to_decision(application)
     may = APPLICATION.offers("assess_again", application, actor=current_actor())
@@ -123,12 +123,12 @@ def assess_again(application: Application, form: AssessAgainForm) -> ResponseRet
 def prepare_decision(application: Application, form: DecisionForm) -> ResponseReturnValue:
     """Prepare a decision, or reword it."""
     if form.accepted:
-        given = {
+        arguments = {
             "version": form.edited_version.data,
             "actor": current_actor(),
             "now": request_time(),
         }
-        service.prepare(application, form.words(), **given)
+        service.prepare(application, form.words(), **arguments)
         flash(_("The decision is prepared. Somebody else on the team has to approve it."))
         return redirect_to_decision(application)
     decision = application.pending_decision

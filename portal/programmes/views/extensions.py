@@ -23,19 +23,19 @@ def extensions(call: Call, form: CallExtensionForm) -> ResponseReturnValue:
     """Show who has more time than others to answer a call, and give it to somebody."""
     if form.accepted:
         organisation, actor = organisation_of(form.found_id), current_actor()
-        service.extend(call, organisation, **form.given(), actor=actor, now=request_time())
+        service.extend(call, organisation, **form.arguments(), actor=actor, now=request_time())
         flash(_("They have more time, and we wrote to them."), "good")
         return redirect(url_for(".extensions", id=call.id))
-    given, sent, now = queries.extensions_of(call), queries.sent_since(call), request_time()
-    kept = {
+    granted, sent, now = queries.extensions_of(call), queries.sent_since(call), request_time()
+    refusals = {
         each.id: rules.not_taken_back(each, sent=each.organisation_id in sent, now=now)
-        for each in given
+        for each in granted
     }
     return form.page(
         "programmes/calls/extensions.html",
         call=call,
-        extensions=given,
-        kept=kept,
+        extensions=granted,
+        refusals=refusals,
         closed=rules.not_extendable(call, None),
     )
 
@@ -56,7 +56,7 @@ def extend(application: Application, form: ExtensionForm) -> ResponseReturnValue
     call = application.call
     if form.accepted:
         organisation, actor = application.organisation, current_actor()
-        service.extend(call, organisation, **form.given(), actor=actor, now=request_time())
+        service.extend(call, organisation, **form.arguments(), actor=actor, now=request_time())
         flash(_("They have more time, and we wrote to them."), "good")
         return redirect(url_for(".assess", id=application.id))
     return form.page(

@@ -31,10 +31,10 @@ def funder_reports(programme: Programme, form: ReportForm) -> ResponseReturnValu
     if form.accepted:
         first, last, key = form.from_on.data, form.to_on.data, form.key.data
         actor, now = current_actor(), request_time()
-        made = service.begin(programme, first, last, key=key, actor=actor, now=now)
-        return redirect(url_for(".funder_report", id=made.id))
-    found = queries.reports(programme, actor=current_actor())
-    return form.page("programmes/reports/reports.html", programme=programme, reports=found)
+        report = service.begin(programme, first, last, key=key, actor=actor, now=now)
+        return redirect(url_for(".funder_report", id=report.id))
+    reports = queries.reports(programme, actor=current_actor())
+    return form.page("programmes/reports/reports.html", programme=programme, reports=reports)
 
 
 @bp.get("/manage/reports/<uuid:id>")
@@ -87,8 +87,8 @@ def discard_report(report: FunderReport, form: Form) -> ResponseReturnValue:
 @allows(policy.reports, on=queries.report, form=Form)
 def make_report_again(report: FunderReport, form: Form) -> ResponseReturnValue:
     """Make a report that nobody was given from the records as they are now."""
-    made = service.make_again(report, actor=current_actor(), now=request_time())
-    return redirect(url_for(".funder_report", id=made.id))
+    new_report = service.make_again(report, actor=current_actor(), now=request_time())
+    return redirect(url_for(".funder_report", id=new_report.id))
 
 
 @bp.get("/manage/reports/<uuid:id>/copy")
@@ -135,7 +135,7 @@ def expenses(line: BudgetLine, form: ExpenseForm) -> ResponseReturnValue:
         service.enter_expense(line, text, day, amount=paid, key=key, actor=actor, now=now)
         flash(_("Entered."))
         return redirect(url_for(".expenses", id=line.id))
-    return form.page("programmes/reports/expenses.html", line=line, found=queries.expenses(line))
+    return form.page("programmes/reports/expenses.html", line=line, expenses=queries.expenses(line))
 
 
 @bp.route("/manage/budget/<uuid:id>/edit", methods=["GET", "POST"])

@@ -23,11 +23,11 @@ def interview_times(stage: CallStage, form: OfferTimesForm) -> ResponseReturnVal
     """Show who comes when, and offer more times."""
     actor = current_actor()
     if form.accepted:
-        service.offer_times(stage, form.offered(), actor=actor, now=request_time())
+        service.offer_times(stage, form.series(), actor=actor, now=request_time())
         flash(_("The times are open to applicants in this stage."), "good")
         return redirect(url_for(".interview_times", id=stage.id))
-    found, over = queries.times(stage, actor=actor), rules.not_planned(stage.call)
-    return form.page("programmes/stages/times.html", stage=stage, times=found, over=over)
+    times, over = queries.times(stage, actor=actor), rules.not_planned(stage.call)
+    return form.page("programmes/stages/times.html", stage=stage, times=times, over=over)
 
 
 @bp.post("/manage/times/<uuid:id>/remove")

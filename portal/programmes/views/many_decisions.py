@@ -42,7 +42,7 @@ def approve_together(drafted: DraftedDecisions, form: ApproveTogetherForm) -> Re
     """Read what others prepared, letter by letter, and agree to many at once."""
     if not form.accepted:
         return form.page("programmes/decisions/approve_together.html", drafted=drafted)
-    seen = form.seen()
+    seen = form.seen_versions()
     number = service.approve_together(seen, actor=current_actor(), now=request_time())
     flash(ngettext("%(num)s decision is approved.", "%(num)s decisions are approved.", number))
     if number < len(seen):

@@ -12,11 +12,11 @@ from portal.programmes.calendars import session_entry
 from portal.programmes.forms.mentor_sessions import (
     BookForm,
     CancelSessionForm,
+    DisputeForm,
     MoveSessionForm,
     OpenHoursForm,
     PlanAgreedForm,
     ReportForm,
-    SettleForm,
 )
 from portal.programmes.queries import mentor_sessions as queries
 from portal.programmes.queries.mentorings import minutes_spent, own_mentorings
@@ -30,7 +30,7 @@ from portal.web.access import allows, current_actor, request_time, sees
 
 
 @bp.route("/<uuid:id>/hours", methods=["GET", "POST"])
-@allows(policy.keeps_hours, on=find_mentor, form=OpenHoursForm)
+@allows(policy.manages_hours, on=find_mentor, form=OpenHoursForm)
 def open_hours(mentor: Mentor, form: OpenHoursForm) -> ResponseReturnValue:
     """Open office hours: several times at once."""
     if not form.accepted:
@@ -39,9 +39,9 @@ def open_hours(mentor: Mentor, form: OpenHoursForm) -> ResponseReturnValue:
     opened, left_out = service.open_hours(
         mentor, form.hours(), place=place, actor=actor, now=request_time()
     )
-    said = ngettext("%(num)s time is open.", "%(num)s times are open.", len(opened))
+    count_text = ngettext("%(num)s time is open.", "%(num)s times are open.", len(opened))
     first = _("The first is on %(when)s.", when=language.deadline(opened[0]))
-    flash(f"{said} {first}", "good")
+    flash(f"{count_text} {first}", "good")
     if left_out:
         flash(_("Left out because you have other times then: %(number)s.", number=left_out))
     own = policy.is_mentor(actor, mentor)
@@ -65,7 +65,7 @@ def session(session: MentorSession) -> ResponseReturnValue:
         is_mentor=policy.holds(actor, session),
         is_company=policy.comes(actor, session),
         hosts=policy.hosts(actor, session),
-        settles=session.is_disputed and policy.settles_hour(actor, session),
+        settles=session.is_disputed and policy.resolves_dispute(actor, session),
         bookable=not begun and policy.books(actor, session) and not policy.holds(actor, session),
         reads_staff_notes=policy.reads_staff_notes(actor, session),
         agreed=agreed,
@@ -102,7 +102,7 @@ def book(session: MentorSession, form: BookForm) -> ResponseReturnValue:
         page, spent = "programmes/mentors/book.html", minutes_spent(own)
         return form.page(page, session=session, own=own, spent=spent)
     actor, topic = current_actor(), form.topic.data or ""
-    service.book(session, form.chosen, topic=topic, actor=actor, now=request_time())
+    service.book(session, form.chosen_id, topic=topic, actor=actor, now=request_time())
     flash(_("Booked. You get an e-mail with an entry for your calendar."), "good")
     return redirect_to_session(session)
 
@@ -122,8 +122,12 @@ def move(session: MentorSession, form: MoveSessionForm) -> ResponseReturnValue:
     """Move a time that is booked."""
     if not form.accepted:
         return form.page("programmes/mentors/move.html", session=session)
-    given = {"version": form.edited_version.data, "actor": current_actor(), "now": request_time()}
-    service.move(session, form.appointment(), **given)
+    arguments = {
+        "version": form.edited_version.data,
+        "actor": current_actor(),
+        "now": request_time(),
+    }
+    service.move(session, form.appointment(), **arguments)
     flash(_("Moved. Both sides get an e-mail, and calendars follow."), "good")
     return redirect_to_session(session)
 
@@ -136,8 +140,8 @@ def cancel(session: MentorSession, form: CancelSessionForm) -> ResponseReturnVal
         return form.page("programmes/mentors/cancel.html", session=session)
     actor, reason, reopen = current_actor(), form.reason.data or "", form.reopens(session)
     service.cancel(session, reason=reason, reopen=reopen, actor=actor, now=request_time())
-    told = session.starts_at > request_time()
-    flash(_("Cancelled. The other side is told.") if told else _("The time is taken back."))
+    notified = session.starts_at > request_time()
+    flash(_("Cancelled. The other side is told.") if notified else _("The time is taken back."))
     return redirect_to_session(session)
 
 
@@ -152,7 +156,7 @@ def remove(session: MentorSession) -> ResponseReturnValue:
 
 
 @bp.post("/<uuid:id>/hours/remove")
-@allows(policy.keeps_hours, on=find_mentor)
+@allows(policy.manages_hours, on=find_mentor)
 def remove_free(mentor: Mentor) -> ResponseReturnValue:
     """Take back all times that nobody has booked."""
     service.remove_free(mentor, actor=current_actor(), now=request_time())
@@ -169,26 +173,26 @@ def report(session: MentorSession, form: ReportForm) -> ResponseReturnValue:
         return form.page("programmes/mentors/report.html", session=session)
     actor, now = current_actor(), request_time()
     if "outcome" in form:
-        mentor_reports.report(session, form.absent(), form.written(), actor=actor, now=now)
+        mentor_reports.report(session, form.absent(), form.session_notes(), actor=actor, now=now)
     else:
-        mentor_reports.change_notes(session, form.written(), actor=actor, now=now)
+        mentor_reports.change_notes(session, form.session_notes(), actor=actor, now=now)
     flash(_("Saved."), "good")
     return redirect_to_session(session)
 
 
 @bp.post("/sessions/<uuid:id>/<any(held, mentor, company):outcome>")
 @allows(policy.comes, on=queries.session_with_outcome)
-def confirm(said: queries.Said) -> ResponseReturnValue:
+def confirm(subject: queries.SessionOutcome) -> ResponseReturnValue:
     """Say as a company whether one met, or who did not come."""
-    absent = None if said.outcome == "held" else SessionSide.of(said.outcome)
-    mentor_reports.report(said.session, absent, actor=current_actor(), now=request_time())
+    absent = None if subject.outcome == "held" else SessionSide.of(subject.outcome)
+    mentor_reports.report(subject.session, absent, actor=current_actor(), now=request_time())
     flash(_("Thank you. That is written down."), "good")
-    return redirect_to_session(said.session)
+    return redirect_to_session(subject.session)
 
 
 @bp.route("/sessions/<uuid:id>/settle", methods=["GET", "POST"])
-@allows(policy.settles_hour, on=queries.session, form=SettleForm)
-def settle(session: MentorSession, form: SettleForm) -> ResponseReturnValue:
+@allows(policy.resolves_dispute, on=queries.session, form=DisputeForm)
+def settle(session: MentorSession, form: DisputeForm) -> ResponseReturnValue:
     """Say what counts where both sides say different things."""
     if not form.accepted:
         return form.page("programmes/mentors/settle.html", session=session)

@@ -20,12 +20,12 @@ from portal.web.access import allows, current_actor, request_time, sees
 @allows(policy.guides, on=find_participation, form=MatchForm)
 def match(participation: Participation, form: MatchForm) -> ResponseReturnValue:
     """Propose three mentors for a company, and give it the one that is chosen."""
-    if not form.accepted or form.chosen is None:
+    if not form.accepted or form.chosen_id is None:
         return form.page("programmes/mentors/match.html", participation=participation)
     actor, now = current_actor(), request_time()
-    made = mentorings.agree(participation, form.chosen, form.terms(), actor=actor, now=now)
+    mentoring = mentorings.agree(participation, form.chosen_id, form.terms(), actor=actor, now=now)
     flash(_("The mentor and the company are told."), "good")
-    return redirect(url_for(".mentoring", id=made.id))
+    return redirect(url_for(".mentoring", id=mentoring.id))
 
 
 @bp.get("/companies/<uuid:id>")
@@ -74,6 +74,6 @@ def plan_session(mentoring: Mentoring, form: PlanSessionForm) -> ResponseReturnV
     if not form.accepted:
         return form.page("programmes/mentors/plan_session.html", mentoring=mentoring)
     actor, now = current_actor(), request_time()
-    made = mentor_sessions.plan(mentoring, form.appointment(), actor=actor, now=now)
+    session = mentor_sessions.plan(mentoring, form.appointment(), actor=actor, now=now)
     flash(_("The time is planned."), "good")
-    return redirect(url_for(".session", id=made.id))
+    return redirect(url_for(".session", id=session.id))

@@ -95,9 +95,9 @@ def week(mentor: Mentor) -> ResponseReturnValue:
 def mentor(mentor: Mentor) -> ResponseReturnValue:
     """Show what a mentor can help with, and when they can be booked."""
     actor, now = current_actor(), request_time()
-    keeps = policy.keeps_hours(actor, mentor)
+    keeps = policy.manages_hours(actor, mentor)
     companies = mentoring_queries.mentorings_of_mentor(mentor) if keeps else []
-    free, unsettled = session_queries.free_and_unsettled(mentor, now=now)
+    free, unsettled = session_queries.free_and_unconfirmed(mentor, now=now)
     return render_template(
         "programmes/mentors/mentor.html",
         mentor=mentor,
@@ -132,7 +132,7 @@ def decline(mentor: Mentor) -> ResponseReturnValue:
 
 
 @bp.route("/<uuid:id>/edit", methods=["GET", "POST"])
-@allows(policy.keeps_hours, on=queries.mentor, form=EditProfileForm)
+@allows(policy.manages_hours, on=queries.mentor, form=EditProfileForm)
 def edit(mentor: Mentor, form: EditProfileForm) -> ResponseReturnValue:
     """Change what a mentor offers."""
     if not form.accepted:
@@ -144,7 +144,7 @@ def edit(mentor: Mentor, form: EditProfileForm) -> ResponseReturnValue:
 
 
 @bp.route("/<uuid:id>/away", methods=["GET", "POST"])
-@allows(policy.keeps_hours, on=queries.mentor, form=AwayForm)
+@allows(policy.manages_hours, on=queries.mentor, form=AwayForm)
 def away(mentor: Mentor, form: AwayForm) -> ResponseReturnValue:
     """Say when a mentor is away, or that they are back."""
     if not form.accepted:

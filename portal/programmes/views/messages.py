@@ -31,7 +31,7 @@ def conversation_context(
         "owed": owed,
         "message_form": MessageForm.after(conversation, is_final=as_staff and owed),
         "note_form": NoteForm.after(conversation),
-        "silent": rules.closed(application),
+        "silent": rules.not_writable(application),
         "whole": size > queries.LATEST,
         "came_by": filter_of_list(),
         "as_staff": as_staff,
@@ -50,8 +50,10 @@ def messages(application: Application, form: MessageForm) -> ResponseReturnValue
     """Show all that was written about an application, and write to the other side."""
     actor = current_actor()
     if form.accepted:
-        given: dict[str, Any] = {"seen": form.last_seen, "needs_answer": not form.is_final.data}
-        service.write(application, form.text.data or "", **given, actor=actor, now=request_time())
+        arguments: dict[str, Any] = {"seen": form.last_seen, "needs_answer": not form.is_final.data}
+        service.write(
+            application, form.text.data or "", **arguments, actor=actor, now=request_time()
+        )
         flash(_("Your message is on its way."))
         return redirect_to_conversation(application)
     return conversation_page(application, form)
@@ -60,7 +62,7 @@ def messages(application: Application, form: MessageForm) -> ResponseReturnValue
 @bp.route("/manage/applications/<uuid:id>/notes", methods=["GET", "POST"])
 @allows(policy.assesses, on=application_with_call, form=NoteForm)
 def notes(application: Application, form: NoteForm) -> ResponseReturnValue:
-    """Keep a note about an application that the team alone reads."""
+    """Add an internal note to an application."""
     if form.accepted:
         actor, now, text = current_actor(), request_time(), form.note.data or ""
         service.write_note(application, text, seen=form.last_seen, actor=actor, now=now)
@@ -73,7 +75,7 @@ def conversation_page(application: Application, form: SeenForm) -> ResponseRetur
     """Show all messages, a page at a time, with what was typed in its box."""
     context = conversation_context(application, request.args.get("mark"), size=SIZE)
     if request.method == "POST":
-        form.seen.data = context["conversation"].seen
+        form.seen.data = context["conversation"].last_id
         context["note_form" if isinstance(form, NoteForm) else "message_form"] = form
     return form.page("programmes/messages/messages.html", application=application, **context)
 

@@ -42,7 +42,7 @@ def plan_milestone(participation: Participation, form: MilestoneForm) -> Respons
 def milestone(milestone: Milestone) -> ResponseReturnValue:
     """Show a milestone: what it means, how far it is, what happened, what can be done."""
     actor, mark = current_actor(), request.args.get("mark")
-    present = not cohort_rules.gone(milestone.participation)
+    present = not cohort_rules.not_in_cohort(milestone.participation)
     moves = {move.name for move in MILESTONE.open_to(milestone, actor=actor)}
     if cohort_rules.not_overdue(milestone, now=request_time()):
         moves.discard("miss")
@@ -67,8 +67,12 @@ def edit_milestone(milestone: Milestone, form: EditMilestoneForm) -> ResponseRet
     """Reword a milestone or move its day."""
     if not form.accepted:
         return form.page("programmes/cohorts/edit_milestone.html", milestone=milestone)
-    given = {"version": form.edited_version.data, "actor": current_actor(), "now": request_time()}
-    service.edit(milestone, form.words(), **given)
+    arguments = {
+        "version": form.edited_version.data,
+        "actor": current_actor(),
+        "now": request_time(),
+    }
+    service.edit(milestone, form.words(), **arguments)
     flash(_("Saved."))
     return redirect_to_milestone(milestone)
 
@@ -110,14 +114,14 @@ def judge_milestone(milestone: Milestone, form: JudgeForm) -> ResponseReturnValu
     """Say whether a milestone counts as achieved."""
     if form.accepted:
         achieved, note = form.verdict.data == "achieved", form.note.data or ""
-        given: dict[str, Any] = {
+        arguments: dict[str, Any] = {
             "achieved": achieved,
             "note": note,
             "by_language": form.reason_by_language(),
             "actor": current_actor(),
             "now": request_time(),
         }
-        service.judge(milestone, **given)
+        service.judge(milestone, **arguments)
         flash(_("Saved, and the company is told."))
         return redirect_to_milestone(milestone)
     may = MILESTONE.offers("achieve", milestone, actor=current_actor())

@@ -58,9 +58,9 @@ def accept_offer(offer: Offer, form: AcceptForm) -> ResponseReturnValue:
             return redirect(url_for(".offer", id=offer.application_id))
         flash(_("Welcome! The place is yours."))
         return redirect(url_for(".participation", id=joined.id))
-    lines, over = support_lines(offer.agreement.support), closed(offer, "accept")
-    asked = contact_of(offer.application.call, now=request_time())
-    about = {"offer": offer, "contact": asked, "lines": lines, "closed": over}
+    lines, over = support_lines(offer.agreement.support), is_closed(offer, "accept")
+    contact = contact_of(offer.application.call, now=request_time())
+    about = {"offer": offer, "contact": contact, "lines": lines, "closed": over}
     return form.page("programmes/offers/accept.html", **about)
 
 
@@ -73,7 +73,9 @@ def decline_offer(offer: Offer, form: DeclineForm) -> ResponseReturnValue:
         service.decline(offer, note=note, actor=current_actor(), now=request_time())
         flash(_("The offer is declined. Thank you for telling us."))
         return redirect(url_for(".application", id=offer.application_id))
-    return form.page("programmes/offers/decline.html", offer=offer, closed=closed(offer, "decline"))
+    return form.page(
+        "programmes/offers/decline.html", offer=offer, closed=is_closed(offer, "decline")
+    )
 
 
 @bp.route("/manage/applications/<uuid:id>/offer/take-back", methods=["GET", "POST"])
@@ -81,18 +83,18 @@ def decline_offer(offer: Offer, form: DeclineForm) -> ResponseReturnValue:
 def take_back_offer(offer: Offer, form: TakeBackForm) -> ResponseReturnValue:
     """Take back an offer that was made by mistake."""
     if form.accepted:
-        given: dict[str, Any] = {
+        arguments: dict[str, Any] = {
             "reason": form.reason.data or "",
             "by_language": form.reason_by_language(),
         }
-        service.take_back(offer, **given, actor=current_actor(), now=request_time())
+        service.take_back(offer, **arguments, actor=current_actor(), now=request_time())
         flash(_("The offer is taken back, and the applicant is told."))
         return redirect(url_for(".assess", id=offer.application_id))
-    may = not closed(offer, "revoke")
+    may = not is_closed(offer, "revoke")
     return form.page("programmes/offers/take_back.html", offer=offer, may=may)
 
 
-def closed(offer: Offer, move: str) -> bool:
+def is_closed(offer: Offer, move: str) -> bool:
     """Tell whether an offer cannot be answered in this way any more."""
     over = move == "accept" and rules.not_acceptable(offer, now=request_time())
     return bool(over) or not OFFER.offers(move, offer, actor=current_actor())
@@ -125,11 +127,11 @@ def promote(application: Application, form: PromoteForm) -> ResponseReturnValue:
 def release(application: Application, form: ReleaseForm) -> ResponseReturnValue:
     """Take an applicant off the waiting list for good."""
     if form.accepted:
-        given: dict[str, Any] = {
+        arguments: dict[str, Any] = {
             "message": form.message.data or "",
             "by_language": form.reason_by_language(),
         }
-        service.release(application, **given, actor=current_actor(), now=request_time())
+        service.release(application, **arguments, actor=current_actor(), now=request_time())
         flash(_("The applicant is off the waiting list, and is told why."))
         return redirect(url_for(".cohort", id=application.call.cohort_id))
     return form.page("programmes/offers/release.html", application=application)

@@ -32,22 +32,22 @@ def panel_agenda(stage: CallStage) -> ResponseReturnValue:
 @allows(policy.runs, on=lambda id, kind, *, actor: stage_queries.stage(id, actor=actor), fresh=True)
 def export_scores(stage: CallStage) -> ResponseReturnValue:
     """Give all reviews of a stage with their scores as a file."""
-    found = scores.reviews_for_file(stage, actor=current_actor())
+    reviews = scores.reviews_for_file(stage, actor=current_actor())
     kind = str((request.view_args or {})["kind"])
     name = _("scores")
-    return download(kind, f"{name}-{stage.call.slug}", rows_of(stage, found))
+    return download(kind, f"{name}-{stage.call.slug}", rows_of(stage, reviews))
 
 
 def rows_of(stage: CallStage, reviews: Sequence[Review]) -> Iterator[Sequence[Any]]:
     """Write a heading and a row for each review."""
-    asked = [str(says(each, "label")) for each in stage.criteria]
+    labels = [str(says(each, "label")) for each in stage.criteria]
     reason = _("Why")
-    why = [f"{label}: {reason}" for label in asked]
-    known = [_("Reference"), _("Applicant"), _("Reviewer"), _("Status"), _("Score")]
-    yield [*known, *asked, *why, _("For the team"), _("For the applicant")]
+    why = [f"{label}: {reason}" for label in labels]
+    headings = [_("Reference"), _("Applicant"), _("Reviewer"), _("Status"), _("Score")]
+    yield [*headings, *labels, *why, _("For the team"), _("For the applicant")]
     for review in reviews:
-        given = {score.criterion_id: score for score in review.scores}
-        scored = [given.get(each.id) for each in stage.criteria]
+        by_criterion = {score.criterion_id: score for score in review.scores}
+        scored = [by_criterion.get(each.id) for each in stage.criteria]
         yield [
             review.application.reference, review.application.applicant_name,
             review.reviewer.person.name, _(review.state.label), review.score,

@@ -10,7 +10,7 @@ from portal.programmes.forms.cohort_companies import AddTemplateForm, EditTempla
 from portal.programmes.forms.start_requirements import (
     AddRequirementForm,
     EditRequirementForm,
-    SettleStartForm,
+    StartItemForm,
 )
 from portal.programmes.queries import milestone_templates as template_queries
 from portal.programmes.queries import programmes as queries
@@ -44,8 +44,12 @@ def edit_milestone_template(
     """Reword a milestone of a programme."""
     if not form.accepted:
         return form.page("programmes/start/edit_template.html", milestone=template)
-    given = {"version": form.edited_version.data, "actor": current_actor(), "now": request_time()}
-    template_service.edit_template(template, form.words(), **given)
+    arguments = {
+        "version": form.edited_version.data,
+        "actor": current_actor(),
+        "now": request_time(),
+    }
+    template_service.edit_template(template, form.words(), **arguments)
     flash(_("Saved."), "good")
     return redirect(url_for(".milestone_templates", id=template.programme_id))
 
@@ -81,8 +85,12 @@ def edit_start_requirement(
     """Change what companies owe before they begin."""
     if not form.accepted:
         return form.page("programmes/start/edit_requirement.html", requirement=requirement)
-    given = {"version": form.edited_version.data, "actor": current_actor(), "now": request_time()}
-    start_service.edit_requirement(requirement, form.words(), **given)
+    arguments = {
+        "version": form.edited_version.data,
+        "actor": current_actor(),
+        "now": request_time(),
+    }
+    start_service.edit_requirement(requirement, form.words(), **arguments)
     flash(_("Saved."), "good")
     return redirect(url_for(".start_requirements", id=requirement.programme_id))
 
@@ -98,15 +106,15 @@ def raise_start_requirement(requirement: StartRequirement) -> ResponseReturnValu
 @bp.post("/manage/requirements/<uuid:id>/remove")
 @allows(policy.runs, on=start_queries.requirement)
 def remove_start_requirement(requirement: StartRequirement) -> ResponseReturnValue:
-    """Ask for one thing less."""
+    """Remove a start requirement."""
     start_service.remove_requirement(requirement, actor=current_actor(), now=request_time())
     flash(_("Removed."))
     return redirect(url_for(".start_requirements", id=requirement.programme_id))
 
 
 @bp.route("/participations/<uuid:id>/start/<uuid:requirement_id>", methods=["GET", "POST"])
-@allows(policy.settles_start, on=start_queries.open_item, form=SettleStartForm)
-def settle_start(item: StartItem, form: SettleStartForm) -> ResponseReturnValue:
+@allows(policy.checks_start, on=start_queries.open_item, form=StartItemForm)
+def settle_start(item: StartItem, form: StartItemForm) -> ResponseReturnValue:
     """Tick what a company owes before it begins, or waive it with a reason."""
     if not form.accepted:
         return form.page("programmes/start/settle.html", item=item)

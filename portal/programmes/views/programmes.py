@@ -38,7 +38,7 @@ def manage() -> ResponseReturnValue:
         "programmes/programmes/manage.html",
         programmes=queries.programmes(actor),
         cohorts=queries.running_cohorts(actor),
-        shown=call_queries.calls(actor, state=chosen, mark=request.args.get("mark")),
+        calls=call_queries.calls(actor, state=chosen, mark=request.args.get("mark")),
         state=chosen,
         states=CallState,
         phase_of=phase_now,
@@ -53,12 +53,12 @@ def phase_now(call: Call) -> CallPhase:
 @bp.route("/manage/programmes/new", methods=["GET", "POST"])
 @signed_in(may=policy.runs_programmes, form=ProgrammeForm)
 def make_programme(form: ProgrammeForm) -> ResponseReturnValue:
-    """Found a programme."""
+    """Create a programme."""
     if not form.accepted:
         return form.page("programmes/programmes/make.html")
-    made = service.make_programme(form.words(), actor=current_actor(), now=request_time())
+    programme = service.make_programme(form.words(), actor=current_actor(), now=request_time())
     flash(_("The programme is made. Plan its first cohort next."), "good")
-    return redirect(url_for(".manage_programme", id=made.id))
+    return redirect(url_for(".manage_programme", id=programme.id))
 
 
 @bp.get("/manage/programmes/<uuid:id>")
@@ -114,12 +114,12 @@ def make_cohort(programme: Programme, form: CohortForm) -> ResponseReturnValue:
     """Plan a cohort."""
     if not form.accepted:
         return form.page("programmes/programmes/make_cohort.html", programme=programme)
-    made = service.make_cohort(programme, form.terms(), actor=current_actor(), now=request_time())
+    cohort = service.make_cohort(programme, form.terms(), actor=current_actor(), now=request_time())
     if like := request.args.get("like"):
         flash(_("The cohort is planned. Draft its call next."), "good")
-        return redirect(url_for(".make_call", id=made.id, like=like))
+        return redirect(url_for(".make_call", id=cohort.id, like=like))
     flash(_("The cohort is planned. Write the agreement that companies sign next."), "good")
-    return redirect(url_for(".manage_cohort", id=made.id))
+    return redirect(url_for(".manage_cohort", id=cohort.id))
 
 
 @bp.get("/manage/cohorts/<uuid:id>")
@@ -173,6 +173,6 @@ def write_agreement(cohort: Cohort, form: AgreementForm) -> ResponseReturnValue:
         "text_nb": form.text_nb.data or "",
     }
     seen, actor = form.edited_version.data, current_actor()
-    made = service.write_agreement(cohort, **texts, seen=seen, actor=actor, now=request_time())
-    flash(_("Version %(number)s is in force for new offers.", number=made.number), "good")
+    agreement = service.write_agreement(cohort, **texts, seen=seen, actor=actor, now=request_time())
+    flash(_("Version %(number)s is in force for new offers.", number=agreement.number), "good")
     return redirect(url_for(".manage_cohort", id=cohort.id))

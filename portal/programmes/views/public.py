@@ -39,7 +39,7 @@ def index() -> ResponseReturnValue:
 @bp.get("/<slug>")
 @sees(on=queries.programme, public=True)
 def programme(programme: Programme) -> ResponseReturnValue:
-    """Tell the story of one programme, with its calls and cohorts."""
+    """Show a programme with its calls and cohorts."""
     actor, now = find_actor_if_known(), request_time()
     return render_template(
         "programmes/public/programme.html",
@@ -52,7 +52,7 @@ def programme(programme: Programme) -> ResponseReturnValue:
 
 
 def own_application(call: Call, *, actor: Actor | None) -> Application | None:
-    """Return what the organisation that a reader acts for has going with a call, if anything."""
+    """Return the live application of the organisation that the visitor acts for, if any."""
     acting = actor.acting if actor else None
     if actor is None or acting is None:
         return None
@@ -61,7 +61,7 @@ def own_application(call: Call, *, actor: Actor | None) -> Application | None:
 
 def check_of(call: Call, criteria: Sequence[Criterion]) -> dict[str, Any]:
     """Return what the terms say of the numbers in the address, and which other calls fit them."""
-    measures = terms.measured(criteria)
+    measures = terms.required_measures(criteria)
     typed = {each: request.args.get(each.value, "")[:20].strip() for each in measures}
     read = {each: read_number(text, decimals=0) for each, text in typed.items()}
     values = {each: int(number) for each, number in read.items() if number}

@@ -27,20 +27,20 @@ from portal.web.access import allows, current_actor, request_time
 def questions(call: Call, form: NewSectionForm) -> ResponseReturnValue:
     """Show what a call asks, page by page, and add a page."""
     actor, now = current_actor(), request_time()
-    asked = queries.newest_form(call, actor=actor)
-    if form.accepted and asked is not None:
+    form_version = queries.newest_form(call, actor=actor)
+    if form.accepted and form_version is not None:
         titles = {"title_en": form.title_en.data or "", "title_nb": form.title_nb.data or ""}
-        service.add_section(asked, **titles, actor=actor, now=now)
+        service.add_section(form_version, **titles, actor=actor, now=now)
         flash(_("The page is added. Ask something on it."), "good")
         return redirect(url_for(".questions", id=call.id))
     return form.page(
         "programmes/questions/questions.html",
         call=call,
-        asked=asked,
-        draft=asked is not None and asked.state is FormState.DRAFT,
-        over=rules.asked_enough(call, now=now),
+        form_version=form_version,
+        draft=form_version is not None and form_version.state is FormState.DRAFT,
+        over=rules.call_closed(call, now=now),
         kinds=QuestionKind,
-        conditions=conditions(asked.questions if asked else ()),
+        conditions=conditions(form_version.questions if form_version else ()),
     )
 
 
@@ -86,11 +86,11 @@ def remove_section(section: Section) -> ResponseReturnValue:
 @bp.route("/manage/sections/<uuid:id>/questions/<kind>", methods=["GET", "POST"])
 @allows(policy.runs, on=queries.new_question, form=NewQuestionForm)
 def add_question(new: NewQuestion, form: NewQuestionForm) -> ResponseReturnValue:
-    """Ask one thing more."""
+    """Add a question."""
     if not form.accepted:
         return form.page("programmes/questions/add.html", new=new)
     service.add_question(
-        new.section, new.kind, form.asked(), actor=current_actor(), now=request_time()
+        new.section, new.kind, form.words(), actor=current_actor(), now=request_time()
     )
     flash(_("The question is added."), "good")
     return redirect(url_for(".questions", id=new.section.form.call_id))
@@ -103,7 +103,7 @@ def edit_question(question: Question, form: EditQuestionForm) -> ResponseReturnV
     if not form.accepted:
         return form.page("programmes/questions/edit.html", question=question)
     version, actor = form.edited_version.data, current_actor()
-    service.edit_question(question, form.asked(), version=version, actor=actor, now=request_time())
+    service.edit_question(question, form.words(), version=version, actor=actor, now=request_time())
     flash(_("Saved."), "good")
     return redirect(url_for(".questions", id=question.section.form.call_id))
 
@@ -129,7 +129,7 @@ def lower_question(question: Question) -> ResponseReturnValue:
 @bp.post("/manage/questions/<uuid:id>/remove")
 @allows(policy.runs, on=queries.question)
 def remove_question(question: Question) -> ResponseReturnValue:
-    """Ask one thing less."""
+    """Remove a question."""
     call_id = question.section.form.call_id
     service.remove_question(question, actor=current_actor(), now=request_time())
     flash(_("The question is removed."), "good")

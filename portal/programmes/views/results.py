@@ -1,4 +1,4 @@
-"""The applications of a stage by their scores, and what hangs on a cut."""
+"""The ranking of a stage, and the effect of a cut."""
 
 from typing import Any
 
@@ -23,15 +23,15 @@ def stage(stage: CallStage) -> ResponseReturnValue:
     actor, typed = current_actor(), request.args.get("places", "")
     places = read_places(typed)
     cut = queries.cut(stage, places=places, actor=actor) if places else None
-    shown = read_choice(request.args.get("show", ""), cut)
-    found = listed_applications(stage, shown, cut)
+    selection = read_choice(request.args.get("show", ""), cut)
+    page = listed_applications(stage, selection, cut)
     return render_template(
         "programmes/stages/results.html",
         stage=stage,
         counts=queries.counts(stage, actor=actor),
-        shown=shown,
-        page=found,
-        pager_context=pager_context(stage, found, shown=shown, places=places),
+        selection=selection,
+        page=page,
+        pager_context=pager_context(stage, page, selection=selection, places=places),
         typed=typed,
         is_wrong=bool(typed.strip()) and places is None,
         places=places,
@@ -39,12 +39,12 @@ def stage(stage: CallStage) -> ResponseReturnValue:
     )
 
 
-def listed_applications(stage: CallStage, shown: str, cut: CutResult | None) -> PageOfRows:
+def listed_applications(stage: CallStage, selection: str, cut: CutResult | None) -> PageOfRows:
     """Return the page that is asked for of the scored applications, or of others."""
     return queries.results(
         stage,
-        scored=shown != "unscored",
-        tied_at=cut.tied_score if cut and shown == "tied" else None,
+        scored=selection != "unscored",
+        tied_at=cut.tied_score if cut and selection == "tied" else None,
         mark=request.args.get("mark"),
         actor=current_actor(),
     )
@@ -58,12 +58,12 @@ def read_choice(text: str, cut: CutResult | None) -> str:
 
 
 def pager_context(
-    stage: CallStage, found: PageOfRows, *, shown: str, places: int | None
+    stage: CallStage, page: PageOfRows, *, selection: str, places: int | None
 ) -> dict[str, Any]:
     """Return the pages before and after, of the same list."""
 
     def to(mark: str | None) -> str | None:
-        given: dict[str, Any] = {"show": shown or None, "places": places, "mark": mark}
-        return url_for(".stage", id=stage.id, **given) if mark else None
+        args: dict[str, Any] = {"show": selection or None, "places": places, "mark": mark}
+        return url_for(".stage", id=stage.id, **args) if mark else None
 
-    return {"previous_url": to(found.previous), "next_url": to(found.next), "total_text": ""}
+    return {"previous_url": to(page.previous), "next_url": to(page.next), "total_text": ""}

@@ -30,9 +30,9 @@ def reviewers(stage: CallStage, form: AskReviewersForm) -> ResponseReturnValue:
     """Show who reads in a stage and how far they are, and ask more people."""
     actor = current_actor()
     if form.accepted:
-        invite_reviewers(stage, form.invited())
+        invite_reviewers(stage, form.invitees())
         return redirect(url_for(".reviewers", id=stage.id))
-    found = queries.conflicts(stage, actor=actor)
+    all_conflicts = queries.conflicts(stage, actor=actor)
     return form.page(
         "programmes/stages/reviewers.html",
         stage=stage,
@@ -40,10 +40,12 @@ def reviewers(stage: CallStage, form: AskReviewersForm) -> ResponseReturnValue:
         late=stage.reviews_due_at is not None and stage.reviews_due_at < request_time(),
         reviewers=queries.reviewers(stage),
         progress=queries.progress(stage),
-        given=queries.applicants_by_reviewer(stage, actor=actor),
+        applicants=queries.applicants_by_reviewer(stage, actor=actor),
         unknown_ties=assignment_queries.unknown_ties(stage),
-        conflicts=found,
-        judged={each.id: [m.name for m in CONFLICT.open_to(each, actor=actor)] for each in found},
+        conflicts=all_conflicts,
+        judged={
+            each.id: [m.name for m in CONFLICT.open_to(each, actor=actor)] for each in all_conflicts
+        },
     )
 
 

@@ -23,16 +23,18 @@ from portal.web.files import content_of
 def reviews() -> ResponseReturnValue:
     """Show a reviewer what to answer and what to read."""
     actor = current_actor()
-    asked, reviews = queries.own_reviewers(actor), queries.own_reviews(actor)
+    invitations, reviews = queries.own_reviewers(actor), queries.own_reviews(actor)
     unread = {
         row.reviewer_id for row in reviews if row.state is ReviewState.ASSIGNED and not row.open_tie
     }
     done = {row.reviewer_id for row in reviews if row.changeable} - unread
     return render_template(
         "programmes/reviews/reviews.html",
-        asked=asked,
+        invitations=invitations,
         reviews=reviews,
-        more={each.id for each in asked if each.id in done and assignment.find_one_more(each)},
+        more={
+            each.id for each in invitations if each.id in done and assignment.find_one_more(each)
+        },
     )
 
 
@@ -62,8 +64,8 @@ def decline_reviewing(reviewer: Reviewer) -> ResponseReturnValue:
 @allows(policy.reads, on=queries.reviewer)
 def one_more(reviewer: Reviewer) -> ResponseReturnValue:
     """Give a reviewer one application more."""
-    found = assignment.take_one_more(reviewer, actor=current_actor(), now=request_time())
-    return redirect(url_for(".review", id=found.id))
+    review = assignment.take_one_more(reviewer, actor=current_actor(), now=request_time())
+    return redirect(url_for(".review", id=review.id))
 
 
 @bp.route("/reviews/<uuid:id>/ties", methods=["GET", "POST"])
@@ -101,14 +103,14 @@ def review(review: Review, form: ReviewForm) -> ResponseReturnValue:
         "programmes/reviews/review.html",
         review=review,
         number=queries.number_of(review),
-        closed=rules.closed(review),
+        closed=rules.not_editable(review),
         others=queries.other_reviews(review),
         **queries.answers_shown(review),
     )
 
 
 def save_review(review: Review, form: ReviewForm) -> ResponseReturnValue:
-    """Keep a review, and lead on to the next that is to be read."""
+    """Save a review; once it is submitted, redirect to the list."""
     finished, version = form.finished.data, form.edited_version.data
     actor, now = current_actor(), request_time()
     service.fill_in(
@@ -123,13 +125,13 @@ def save_review(review: Review, form: ReviewForm) -> ResponseReturnValue:
 
 @bp.get("/reviews/<uuid:id>/files/<key>")
 @allows(policy.reviews_file, on=queries.file_of)
-def review_file(found: tuple[Review, Question, StoredFile]) -> Response:
+def review_file(subject: tuple[Review, Question, StoredFile]) -> Response:
     """Give a reviewer a file; in a blind stage its name says nothing of whoever sent it."""
-    review, question, stored = found
+    review, question, stored = subject
     response = Response(content_of(stored, files.read), content_type=stored.media_type)
-    told = f"{review.application.applicant_name} - {says(question, 'label')}".replace("/", "-")
+    title = f"{review.application.applicant_name} - {says(question, 'label')}".replace("/", "-")
     ending = "." + stored.name.rpartition(".")[2]
-    name = files.safe_name((_("file") if review.stage.blind else told) + ending, ending)
+    name = files.safe_name((_("file") if review.stage.blind else title) + ending, ending)
     response.headers.set("Content-Disposition", "attachment", filename=name)
     response.headers["Content-Security-Policy"] = "default-src 'none'; sandbox"
     response.headers["Cache-Control"] = "private, no-store"

@@ -26,9 +26,9 @@ from portal.web.access import allows, current_actor, request_time
 def stages(call: Call, form: NewStageForm) -> ResponseReturnValue:
     """Show the stages in which a call is assessed, and plan one more."""
     if form.accepted:
-        made = service.add_stage(call, form.plan(), actor=current_actor(), now=request_time())
+        stage = service.add_stage(call, form.plan(), actor=current_actor(), now=request_time())
         flash(_("The stage is planned. Write what is scored in it."), "good")
-        return redirect(url_for(".rubric", id=made.id))
+        return redirect(url_for(".rubric", id=stage.id))
     planned, over = queries.stages(call), rules.not_planned(call)
     return form.page("programmes/stages/stages.html", call=call, stages=planned, over=over)
 
@@ -76,7 +76,9 @@ def lower_stage(stage: CallStage) -> ResponseReturnValue:
 def rubric(stage: CallStage, form: NewRubricForm) -> ResponseReturnValue:
     """Show what is scored in a stage, and add to it."""
     if not form.accepted:
-        locked = rules.not_planned(stage.call) or rules.scored(reviews=queries.has_reviews(stage))
+        locked = rules.not_planned(stage.call) or rules.already_scored(
+            reviews=queries.has_reviews(stage)
+        )
         return form.page("programmes/stages/rubric.html", stage=stage, locked=locked)
     criteria.add_criterion(stage, form.words(), actor=current_actor(), now=request_time())
     flash(_("Reviewers score it from 1 to 5."), "good")
@@ -100,7 +102,7 @@ def edit_scored(criterion: RubricCriterion, form: EditRubricForm) -> ResponseRet
 @bp.post("/manage/scored/<uuid:id>/remove")
 @allows(policy.runs, on=queries.criterion)
 def remove_scored(criterion: RubricCriterion) -> ResponseReturnValue:
-    """Score one thing less."""
+    """Remove a scoring criterion."""
     stage_id = criterion.stage_id
     criteria.remove_criterion(criterion, actor=current_actor(), now=request_time())
     flash(_("It is not scored any more."), "good")

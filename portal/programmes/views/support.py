@@ -11,8 +11,8 @@ from portal.programmes.forms.support import (
     MoreHoursForm,
     MoreMonthsForm,
     PackageForm,
-    SettleForm,
     SignForm,
+    UnusedAidForm,
 )
 from portal.programmes.queries import cohorts as queries
 from portal.programmes.queries import programmes as programme_queries
@@ -32,7 +32,7 @@ def write_package(cohort: Cohort, form: PackageForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("programmes/support/package.html", cohort=cohort)
     actor, now = current_actor(), request_time()
-    programme_service.write_package(cohort, form.given(), actor=actor, now=now)
+    programme_service.write_package(cohort, form.filled_lines(), actor=actor, now=now)
     flash(_("Saved. New offers bring it."))
     return redirect(url_for(".manage_cohort", id=cohort.id))
 
@@ -59,9 +59,9 @@ def sign_agreement(participation: Participation, form: SignForm) -> ResponseRetu
 
 
 @bp.route("/manage/participations/<uuid:id>/unused", methods=["GET", "POST"])
-@allows(policy.settles, on=support_queries.unused_aid, form=SettleForm)
-def settle_aid(unused: UnusedAid, form: SettleForm) -> ResponseReturnValue:
-    """Take back what a company that left early did not use of its aid."""
+@allows(policy.adjusts_aid, on=support_queries.unused_aid, form=UnusedAidForm)
+def settle_aid(unused: UnusedAid, form: UnusedAidForm) -> ResponseReturnValue:
+    """Take back the unused aid of a company that left early."""
     if form.accepted:
         actor, now = current_actor(), request_time()
         service.take_back_unused(
@@ -73,26 +73,26 @@ def settle_aid(unused: UnusedAid, form: SettleForm) -> ResponseReturnValue:
 
 
 @bp.route("/manage/participations/<uuid:id>/hours", methods=["GET", "POST"])
-@allows(policy.settles, on=support_queries.place_hours, form=MoreHoursForm)
+@allows(policy.adjusts_aid, on=support_queries.place_hours, form=MoreHoursForm)
 def grant_hours(hours: PlaceUse, form: MoreHoursForm) -> ResponseReturnValue:
     """Show how many of the hours that a place brings were held, and grant more."""
     return grant_more(hours, form)
 
 
 @bp.route("/manage/participations/<uuid:id>/desk", methods=["GET", "POST"])
-@allows(policy.settles, on=support_queries.place_desk, form=DeskForm)
+@allows(policy.adjusts_aid, on=support_queries.place_desk, form=DeskForm)
 def note_desk(desk: PlaceUse, form: DeskForm) -> ResponseReturnValue:
     """Note how long a company has had its desk; what goes beyond its place is offered to grant."""
     if not form.accepted:
         return form.page("programmes/support/desk.html", desk=desk)
     service.note_desk(desk, form.months.data, actor=current_actor(), now=request_time())
     flash(_("Saved."))
-    then = ".grant_months" if form.months.data > desk.granted else ".participation"
+    then = ".grant_months" if form.months.data > desk.allowance else ".participation"
     return redirect(url_for(then, id=desk.participation.id))
 
 
 @bp.route("/manage/participations/<uuid:id>/desk/more", methods=["GET", "POST"])
-@allows(policy.settles, on=support_queries.place_desk, form=MoreMonthsForm)
+@allows(policy.adjusts_aid, on=support_queries.place_desk, form=MoreMonthsForm)
 def grant_months(desk: PlaceUse, form: MoreMonthsForm) -> ResponseReturnValue:
     """Grant months at a desk beyond those that a place brings."""
     return grant_more(desk, form)

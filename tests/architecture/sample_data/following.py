@@ -121,7 +121,7 @@ def make_money(programme: Any, organisation: Any, staff: Any) -> dict[str, Any]:
     report = FunderReport(
         programme=programme, from_on=date(2025, 1, 1), to_on=date(2025, 12, 31),
         state=ReportState.DRAFT, made_at=days(-1), made_by_id=staff.id,
-        content={"sections": [REPORTED.as_kept()]},
+        content={"sections": [REPORTED.as_dict()]},
     )  # fmt: skip
     put(report)
     making = FunderReport(

@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 from sqlalchemy import select
 
 from portal.models import AuditEvent, DecisionState, OutgoingMail
-from portal.programmes.queries.cohorts import miscounted
+from portal.programmes.queries.cohorts import miscounts
 
 
 def mails(session):
@@ -22,7 +22,7 @@ def actions(session):
 def adds_up(browser):
     """Tell whether every cohort holds as many places as its offers and companies need."""
     with browser.app.app_context():
-        return miscounted() == []
+        return miscounts() == []
 
 
 def decided(make, application, team, **more):

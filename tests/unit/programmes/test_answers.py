@@ -44,20 +44,20 @@ def asked(kind: str, **more) -> Question:
 def test_numbers_are_understood_as_people_write_them(typed, kept):
     value = answer_values.read(asked("number"), typed)
     assert value == kept
-    assert answer_rules.malformed(asked("number"), value) is None
+    assert answer_rules.format_error(asked("number"), value) is None
 
 
 def test_money_has_no_thousandths():
     """What would be asked about another number can only be thousands."""
     value = answer_values.read(asked("number", unit="NOK"), "14.900")
     assert value == "14900"
-    assert answer_rules.malformed(asked("number", unit="NOK"), value) is None
+    assert answer_rules.format_error(asked("number", unit="NOK"), value) is None
 
 
 def test_a_table_whose_columns_are_gone_is_asked_again():
     table = asked("rows", options=CHOICES)
-    assert answer_rules.lacking(table, [{"no": "", "eu": "5"}]) is None
-    assert answer_rules.lacking(table, [{"asia": "5"}]) is answer_rules.MISSING
+    assert answer_rules.submission_error(table, [{"no": "", "eu": "5"}]) is None
+    assert answer_rules.submission_error(table, [{"asia": "5"}]) is answer_rules.MISSING
 
 
 @pytest.mark.parametrize(("kind", "gone"), [("single", "asia"), ("multiple", ["asia"])])
@@ -72,7 +72,7 @@ def test_money_of_another_currency_is_not_taken_for_ours(question):
     assert answer_values.read(euro, "€ 5 000") == answer_values.read(euro, "5000 EUR") == "5000"
     for currency, typed in (("EUR", "5000 kr"), ("NOK", "5000 €")):
         kept = answer_values.read(asked(**question, unit=currency), typed)
-        reason = answer_rules.malformed(asked(**question, unit=currency), kept)
+        reason = answer_rules.format_error(asked(**question, unit=currency), kept)
         assert reason.text == "Write the amount in %(currency)s. You wrote “%(typed)s”."
         assert reason.values == {"currency": currency, "typed": typed}
 
@@ -83,7 +83,7 @@ def test_money_of_another_currency_is_not_taken_for_ours(question):
 )
 def test_what_may_be_meant_otherwise_is_asked_again_and_quoted(typed):
     value = answer_values.read(asked("number"), typed)
-    reason = answer_rules.malformed(asked("number"), value)
+    reason = answer_rules.format_error(asked("number"), value)
     assert reason.text == "Write a number, such as 1 200 000. You wrote “%(typed)s”."
     assert reason.values == {"typed": typed}
 
@@ -104,7 +104,7 @@ def test_what_may_be_meant_otherwise_is_asked_again_and_quoted(typed):
 def test_days_are_days_of_the_calendar(typed, kept, fine):
     value = answer_values.read(asked("date"), typed)
     assert value == kept
-    assert (answer_rules.malformed(asked("date"), value) is None) is fine
+    assert (answer_rules.format_error(asked("date"), value) is None) is fine
 
 
 @pytest.mark.parametrize(
@@ -127,7 +127,7 @@ def test_days_are_days_of_the_calendar(typed, kept, fine):
 def test_links_lead_to_pages_on_the_web(typed, kept, fine):
     value = answer_values.read(asked("link"), typed)
     assert value == kept
-    assert (answer_rules.malformed(asked("link"), value) is None) is fine
+    assert (answer_rules.format_error(asked("link"), value) is None) is fine
 
 
 @pytest.mark.parametrize(
@@ -148,7 +148,7 @@ def test_links_lead_to_pages_on_the_web(typed, kept, fine):
 def test_addresses_and_amounts_are_read_as_people_write_them(kind, typed, kept, fine):
     value = answer_values.read(asked(kind), typed)
     assert value == kept
-    assert (answer_rules.malformed(asked(kind), value) is None) is fine
+    assert (answer_rules.format_error(asked(kind), value) is None) is fine
 
 
 @pytest.mark.parametrize(
@@ -169,8 +169,8 @@ def test_choices_are_kept_once_in_the_order_of_the_question():
     question = asked("multiple", options=CHOICES)
     assert answer_values.read(question, ["eu", "no", "eu"]) == ["no", "eu"]
     assert answer_values.read(question, []) is None
-    assert answer_rules.malformed(question, ["no", "eu"]) is None
-    assert answer_rules.malformed(question, answer_values.read(question, ["mars"])).text == (
+    assert answer_rules.format_error(question, ["no", "eu"]) is None
+    assert answer_rules.format_error(question, answer_values.read(question, ["mars"])).text == (
         "Choose one of the answers."
     )
 
@@ -186,7 +186,7 @@ def test_choices_are_kept_once_in_the_order_of_the_question():
     ],
 )
 def test_only_what_is_offered_can_be_chosen(kind, value, fine):
-    found = answer_rules.malformed(asked(kind, options=CHOICES), value)
+    found = answer_rules.format_error(asked(kind, options=CHOICES), value)
     assert (found is None) is fine
 
 
@@ -200,7 +200,7 @@ def test_only_what_is_offered_can_be_chosen(kind, value, fine):
     ],
 )
 def test_no_answer_is_longer_than_any_answer_may_be(kind, length, fine):
-    assert (answer_rules.malformed(asked(kind), "x" * length) is None) is fine
+    assert (answer_rules.format_error(asked(kind), "x" * length) is None) is fine
 
 
 def test_words_are_what_stands_between_spaces():

@@ -4,7 +4,7 @@ import pytest
 
 from portal.models import Question, QuestionKind
 from portal.programmes.rules import answers
-from portal.programmes.rules.conditions import applying, conditions, on_page
+from portal.programmes.rules.conditions import applicable_questions, conditions, on_page
 
 COUNTRIES = [{"code": "no", "en": "Norway", "nb": "Norge"}, {"code": "eu", "en": "EU", "nb": "EU"}]
 
@@ -39,7 +39,7 @@ QUESTIONS = [
     ],
 )
 def test_a_question_is_asked_when_the_answer_it_depends_on_is_given_and_asked(values, expected):
-    assert keys(applying(QUESTIONS, values)) == expected
+    assert keys(applicable_questions(QUESTIONS, values)) == expected
     assert " ".join(answers.frozen_answers(QUESTIONS, values)) == expected
     assert answers.progress(QUESTIONS, values).total == len(expected.split())
 
@@ -52,7 +52,7 @@ def test_a_condition_that_nothing_can_meet_asks_always(depends):
         asked("customers", "yesno"), asked("text"), asked("x", depends=depends),
         asked("later", "yesno"),
     ]  # fmt: skip
-    assert "x" in keys(applying(questions, {}))
+    assert "x" in keys(applicable_questions(questions, {}))
     assert not conditions(questions)
 
 

@@ -118,7 +118,7 @@ def test_there_are_no_more_offers_than_places(offers, free, refused):
 
 @pytest.mark.parametrize("state", ParticipationState)
 def test_who_is_gone_works_on_nothing_more(state):
-    refused = cohort_rules.gone(Thing(state=state)) is not None
+    refused = cohort_rules.not_in_cohort(Thing(state=state)) is not None
     assert refused is (state.value in {"graduated", "finished", "left_early", "terminated"})
 
 

@@ -158,7 +158,7 @@ def test_when_the_opening_stays(state, now, moved, refused):
 @pytest.mark.parametrize("state", CallState)
 def test_what_is_over_is_not_edited(state):
     lives = {"draft", "published"}
-    assert (call_rules.settled(a_call(state)) is None) is (state in lives)
+    assert (call_rules.not_editable(a_call(state)) is None) is (state in lives)
 
 
 def test_an_open_call_is_not_decided():
@@ -184,8 +184,8 @@ def test_a_checklist_is_filled_in_to_the_last_point():
 def test_an_offer_ends_to_the_second():
     call = Thing(zone="Europe/Oslo")
     offer = Thing(expires_at=CLOSES, application=Thing(call=call))
-    assert offer_rules.expired(offer, now=CLOSES - SECOND) is None
-    assert offer_rules.expired(offer, now=CLOSES)
+    assert offer_rules.already_expired(offer, now=CLOSES - SECOND) is None
+    assert offer_rules.already_expired(offer, now=CLOSES)
     assert offer_rules.not_expired(offer, now=CLOSES - SECOND)
     assert offer_rules.not_expired(offer, now=CLOSES) is None
 
@@ -194,7 +194,7 @@ def test_an_offer_ends_to_the_second():
 def test_which_milestones_keep_a_company_from_graduating(state):
     company = Thing(milestones=[Thing(state=MilestoneState.ACHIEVED), Thing(state=state)])
     opened = {"planned", "in_progress", "submitted"}
-    assert bool(cohort_rules.unsettled(company, now=OPENS)) is (state in opened)
+    assert bool(cohort_rules.milestones_still_open(company, now=OPENS)) is (state in opened)
 
 
 def test_a_milestone_is_handed_in_with_something_to_show():
@@ -211,7 +211,7 @@ def test_a_milestone_is_missed_a_week_after_its_day(day, missed):
 
 @pytest.mark.parametrize("state", FormState)
 def test_only_draft_questions_change(state):
-    assert (question_rules.frozen(Thing(state=state)) is None) is (state == "draft")
+    assert (question_rules.not_editable(Thing(state=state)) is None) is (state == "draft")
 
 
 @pytest.mark.parametrize(
@@ -225,7 +225,7 @@ def test_only_draft_questions_change(state):
     ],
 )
 def test_until_when_something_else_may_be_asked(state, now, over):
-    assert bool(question_rules.asked_enough(a_call(state), now=now)) is over
+    assert bool(question_rules.call_closed(a_call(state), now=now)) is over
 
 
 def test_a_call_asks_something_on_every_page():
@@ -273,7 +273,7 @@ KNOWN = [
     ],
 )
 def test_an_option_keeps_its_code(english, codes):
-    made = question_rules.coded(english, english, known=KNOWN)
+    made = question_rules.options_with_codes(english, english, existing=KNOWN)
     assert [option["code"] for option in made] == codes
 
 
@@ -289,25 +289,29 @@ def test_an_option_keeps_its_code(english, codes):
     ],
 )
 def test_an_option_that_says_something_else_is_another(before, after, same):
-    known = question_rules.coded([], [before, "Annet"])
-    made = question_rules.coded([], [after, "Annet"], known=known)
+    known = question_rules.options_with_codes([], [before, "Annet"])
+    made = question_rules.options_with_codes([], [after, "Annet"], existing=known)
     assert (made[0]["code"] == known[0]["code"]) is same
-    translated = question_rules.coded(["Arts", "Other"], [before, "Annet"])
-    made = question_rules.coded(["Arts", "Other"], [after, "Annet"], known=translated)
+    translated = question_rules.options_with_codes(["Arts", "Other"], [before, "Annet"])
+    made = question_rules.options_with_codes(
+        ["Arts", "Other"], [after, "Annet"], existing=translated
+    )
     assert made[0]["code"] == "arts", "one language says that it is the same"
 
 
 def test_an_option_keeps_its_code_when_its_second_language_comes_later():
-    made = question_rules.coded([], ["Norge", "Europa"])
+    made = question_rules.options_with_codes([], ["Norge", "Europa"])
     assert made == [
         {"code": "norge", "en": "", "nb": "Norge"}, {"code": "europa", "en": "", "nb": "Europa"},
     ]  # fmt: skip
-    both = question_rules.coded(["Norway", "Europe"], ["Norge", "Europa"], known=made)
+    both = question_rules.options_with_codes(
+        ["Norway", "Europe"], ["Norge", "Europa"], existing=made
+    )
     assert [option["code"] for option in both] == ["norge", "europa"]
 
 
 def test_new_options_get_codes_of_their_own():
-    made = question_rules.coded(["Ja, ofte", "!", "?"], ["a", "b", "c"])
+    made = question_rules.options_with_codes(["Ja, ofte", "!", "?"], ["a", "b", "c"])
     assert [option["code"] for option in made] == ["ja-ofte", "option", "option-2"]
 
 

@@ -46,7 +46,7 @@ def test_a_cut_through_a_tie_names_the_tied_and_puts_none_of_them_above():
 def test_it_is_told_whose_place_hangs_on_one_reviewer():
     reviews = {A: {ANN: 90.0, BO: 90.0}, B: {ANN: 90.0, BO: 30.0}, C: {BO: 50.0, EVA: 50.0}}
     ranked = [(A, 90.0), (B, 60.0), (C, 50.0)]
-    found = scores.hangs_on(ranked, reviews, places=2)
+    found = scores.reviewer_influence(ranked, reviews, places=2)
     assert (found[ANN], found[EVA]) == ({B, C}, set())
 
 

@@ -9,7 +9,7 @@ from portal.core import clock
 from portal.extensions import db
 from portal.members.privacy.inactive_accounts import select_inactive
 from portal.models import ConflictKind
-from portal.programmes.queries.assignment import ties_found
+from portal.programmes.queries.assignment import detect_ties
 from tests.factories.base import days
 
 
@@ -24,7 +24,7 @@ def test_the_portal_knows_whom_a_reviewer_was_a_mentor_of(
     make.Reviewer(stage=stage, person=ola)
     session.commit()
     with app.app_context():
-        [tie] = ties_found(session.merge(stage))
+        [tie] = detect_ties(session.merge(stage))
     assert (tie.person_id, tie.kind) == (ola.id, ConflictKind.BUSINESS)
 
 

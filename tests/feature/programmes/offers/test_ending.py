@@ -14,7 +14,7 @@ from portal.models import (
     ParticipationState,
 )
 from portal.programmes import jobs
-from portal.programmes.queries.cohorts import miscounted
+from portal.programmes.queries.cohorts import miscounts
 from tests.feature.programmes.offers.records import BEFORE, ENDS
 from tests.feature.programmes.records import actions, adds_up, mails
 
@@ -140,7 +140,7 @@ def test_the_count_of_places_tells_when_it_is_wrong(browser, session, offer):
     offer.cohort.held = 2
     session.commit()
     with browser.app.app_context():
-        [found] = miscounted()
+        [found] = miscounts()
     assert (found.held, found.counted) == (2, 1)
 
 

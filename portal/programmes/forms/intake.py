@@ -11,8 +11,8 @@ from wtforms.validators import InputRequired
 
 from portal.models import Call, Criterion, EligibilityCheck
 from portal.programmes.queries import calls as call_queries
-from portal.programmes.queries import taking_in as queries
-from portal.programmes.service.taking_in import CheckedApplication
+from portal.programmes.queries import intake as queries
+from portal.programmes.service.intake import CheckedApplication
 from portal.web.access import current_actor, request_time
 from portal.web.forms.form import Form
 from portal.web.forms.ticks import TickField
@@ -41,7 +41,7 @@ class TakeInTogetherForm(Form):
         _("Which do you take into assessment?"),
         coerce=read_application,
         validators=[InputRequired(_("Tick at least one application."))],
-        validate_choice=False,  # the deed says what became of those that are not there any more
+        validate_choice=False,  # the service reports applications that are gone
     )
     met = TickField(_("Terms that are met"), coerce=read_term, validate_choice=False)
     criteria: Sequence[Criterion] = ()
@@ -53,8 +53,8 @@ class TakeInTogetherForm(Form):
     @classmethod
     def about(cls, call: Call) -> Self:
         """Offer what was sent and cannot be corrected any more."""
-        found = queries.received(call, actor=current_actor())
-        offered, now = found[: queries.MOST], request_time()
+        received = queries.received_applications(call, actor=current_actor())
+        offered, now = received[: queries.MOST], request_time()
         rows = [row for row in offered if row.correctable_until <= now]
         criteria, checks = call_queries.criteria(call), queries.checks_of([row.id for row in rows])
         boxes = [f"{row.id}:{row.revision}:{version_of(row.id, checks)}" for row in rows]
@@ -70,10 +70,10 @@ class TakeInTogetherForm(Form):
         form.met.choices = [SelectChoice(f"{id}:{term}", "") for id, term in terms]
         form.criteria, form.rows, form.everything = criteria, rows, everything
         form.correctable = [row for row in offered if row.correctable_until > now]
-        form.more = len(found) > len(offered)
+        form.more = len(received) > len(offered)
         return form
 
-    def checked(self) -> Mapping[UUID, CheckedApplication]:
+    def checked_applications(self) -> Mapping[UUID, CheckedApplication]:
         """Return what was ticked, with the terms that each application meets."""
         return {
             id: CheckedApplication(

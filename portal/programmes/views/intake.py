@@ -11,10 +11,10 @@ from portal.core.wording import list_names
 from portal.models import Call
 from portal.platform.language import say
 from portal.programmes import policy
-from portal.programmes.forms.taking_in import TakeInTogetherForm
+from portal.programmes.forms.intake import TakeInTogetherForm
 from portal.programmes.queries import calls as call_queries
-from portal.programmes.service import taking_in as service
-from portal.programmes.service.taking_in import TakenTogether
+from portal.programmes.service import intake as service
+from portal.programmes.service.intake import IntakeResult
 from portal.programmes.views.blueprint import bp
 from portal.web.access import allows, current_actor, request_time
 
@@ -26,29 +26,29 @@ def take_in_together(call: Call, form: TakeInTogetherForm) -> ResponseReturnValu
     if not form.accepted:
         return form.page("programmes/decisions/take_in_together.html", call=call)
     actor, now = current_actor(), request_time()
-    flash_results(service.take_in_together(call, form.checked(), actor=actor, now=now))
+    flash_results(service.take_in_together(call, form.checked_applications(), actor=actor, now=now))
     return redirect(url_for(".call_applications", id=call.id))
 
 
-def flash_results(done: TakenTogether) -> None:
+def flash_results(result: IntakeResult) -> None:
     """Say how many applications are in assessment, and which are not, by the reason why."""
-    if done.number:
+    if result.number:
         text = ngettext(
             "%(num)s application is taken into assessment.",
             "%(num)s applications are taken into assessment.",
-            done.number,
+            result.number,
         )
         flash(text)
-    if done.before:
+    if result.before:
         text = ngettext(
             "%(num)s application was in assessment already.",
             "%(num)s applications were in assessment already.",
-            done.before,
+            result.before,
         )
         flash(text, "info")
     left_out = defaultdict(list)
-    for name, reason in done.left_out:
+    for name, reason in result.left_out:
         left_out[say(reason)].append(name)
     for why, names in left_out.items():
-        given = {"names": say(list_names(names)), "reason": why}
-        flash(_("Not taken in: %(names)s. %(reason)s", **given), "warning")
+        values = {"names": say(list_names(names)), "reason": why}
+        flash(_("Not taken in: %(names)s. %(reason)s", **values), "warning")

@@ -32,7 +32,7 @@ def count_received(call: Call, *, actor: Actor) -> int:
     return count(waiting)
 
 
-def received(call: Call, *, actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
+def received_applications(call: Call, *, actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
     """Return the applications that wait for their checklist, by name, with the newest revision.
 
     One more than `MOST` says that there are others.
@@ -43,7 +43,7 @@ def received(call: Call, *, actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
         .correlate(Application)
         .scalar_subquery()
     )
-    found = (
+    statement = (
         Application.visible_to(actor)
         .where(Application.call_id == call.id, Application.state == ApplicationState.SUBMITTED)
         .where(actor.is_outside(Application.organisation_id))
@@ -56,19 +56,21 @@ def received(call: Call, *, actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
         )
         .order_by(Application.applicant_key, Application.id)
     )  # fmt: skip
-    return db.session.execute(found.limit(MOST + 1)).all()
+    return db.session.execute(statement.limit(MOST + 1)).all()
 
 
 def checks_of(ids: Collection[UUID]) -> Mapping[tuple[UUID, UUID], EligibilityCheck]:
     """Return what was said of the terms, by application and term."""
-    found = select(EligibilityCheck).where(EligibilityCheck.application_id.in_(ids))
-    return {(each.application_id, each.criterion_id): each for each in db.session.scalars(found)}
+    statement = select(EligibilityCheck).where(EligibilityCheck.application_id.in_(ids))
+    return {
+        (each.application_id, each.criterion_id): each for each in db.session.scalars(statement)
+    }
 
 
 def applications(call: Call, ids: Collection[UUID], *, actor: Actor) -> Sequence[Application]:
     """Return some applications to a call, by name, with what rules and letters ask of them."""
-    found = Application.visible_to(actor).where(
+    statement = Application.visible_to(actor).where(
         Application.call_id == call.id, Application.id.in_(ids)
     )
-    whole = found.options(*call_and_organisation())
+    whole = statement.options(*call_and_organisation())
     return db.session.scalars(whole.order_by(Application.applicant_key, Application.id)).all()

@@ -10,7 +10,7 @@ from portal.core.wording import N_, InZone, Sentence
 from portal.extensions import db
 from portal.models import Actor, Application, ApplicationState, Call
 from portal.programmes.queries import decisions as decision_queries
-from portal.programmes.queries import taking_in as queries
+from portal.programmes.queries import intake as queries
 from portal.programmes.rules.answers import not_answerable
 from portal.programmes.service import decisions
 from portal.programmes.service.decisions import Check
@@ -28,7 +28,7 @@ class CheckedApplication:
 
 
 @dataclass
-class TakenTogether:
+class IntakeResult:
     """How many applications were taken in, and why others were not, by the applicant's name.
 
     `before` are those that somebody else, or an earlier press of the button, took in.
@@ -41,24 +41,24 @@ class TakenTogether:
 
 def take_in_together(
     call: Call, checked: Mapping[UUID, CheckedApplication], *, actor: Actor, now: datetime
-) -> TakenTogether:
+) -> IntakeResult:
     """Fill in the checklists and take in what can be; one that cannot does not stop the others."""
     decision_queries.lock_applications(sorted(checked))
-    done = TakenTogether()
+    result = IntakeResult()
     for application in queries.applications(call, checked, actor=actor):
         if application.state is ApplicationState.IN_REVIEW:
-            done.before += 1
+            result.before += 1
             continue
         name, attempt = application.applicant_name, db.session.begin_nested()
         try:
             take_in_checked(application, checked[application.id], actor=actor, now=now)
         except Refused as refusal:
             attempt.rollback()
-            done.left_out.append((name, refusal.reason))
+            result.left_out.append((name, refusal.reason))
         else:
             attempt.commit()
-            done.number += 1
-    return done
+            result.number += 1
+    return result
 
 
 def take_in_checked(
