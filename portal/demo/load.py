@@ -33,6 +33,7 @@ from portal.demo.scenes import (
     news,
     own_data,
     programmes,
+    report,
     reviewing,
     strategy,
     votes,
@@ -114,6 +115,7 @@ def schedule(demo: Demo, *, password_hash: str, locked: str) -> None:
     figures.schedule(demo)
     following.schedule(demo)
     aid.schedule(demo)
+    report.schedule(demo)
     mentors.schedule(demo, password_hash=password_hash)
     events.schedule(demo)
     bodies.schedule(demo)

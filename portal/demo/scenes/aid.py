@@ -1,4 +1,4 @@
-"""What companies were given of public money, and a report that a funder has."""
+"""What companies were given of public money, and what a place brings from now on."""
 
 from datetime import date, datetime
 
@@ -8,21 +8,19 @@ from portal.aid.service.ledger import AidValue, AidWords
 from portal.demo.content import Entry, read
 from portal.demo.scenes.cohorts import GUIDE, participation
 from portal.demo.steps import Demo
-from portal.extensions import db
 from portal.programmes.rules.support import SupportLine
-from portal.programmes.service import funder_reports, programmes
+from portal.programmes.service import programmes
 
 SMALL_AID = "de_minimis"
 
 
 def schedule(demo: Demo) -> None:
-    """Add earlier aid, that staff confirmed it, and the report of a round that is over."""
+    """Add earlier aid, that staff confirmed it, and the package of a cohort to come."""
     script, at = read("aid"), demo.calendar.at
     for grant in script["grant"]:
         demo.add(at(script["staff_confirmed"]), enter, grant)
     for organisation in sorted({grant["organisation"] for grant in script["grant"]}):
         demo.add(at(script["staff_confirmed"]), confirm, organisation)
-    demo.add(at(script["report_handed_over"]), report, script)
     demo.add(at(script["package"]["written"]), write_package, script["package"])
 
 
@@ -61,17 +59,3 @@ def write_package(demo: Demo, script: Entry, *, now: datetime) -> None:
     ]  # fmt: skip
     actor = demo.actor(GUIDE, now=now)
     programmes.write_package(demo.cohorts[script["cohort"]], lines, actor=actor, now=now)
-
-
-def report(demo: Demo, script: Entry, *, now: datetime) -> None:
-    """Make the report on a cohort's time, and hand it over."""
-    cohort, actor = demo.cohorts[script["report_of"]], demo.actor(GUIDE, now=now)
-    made = funder_reports.begin(
-        cohort.programme, cohort.starts_on, cohort.ends_on, actor=actor, now=now
-    )
-    for number in range(funder_reports.STEPS - 1):
-        funder_reports.make_step(made.id, number, now=now)
-    funder_reports.finish(made.id, now=now)
-    db.session.flush()  # the steps of the demo flush when they are told to
-    comment = script["report_comment"]
-    funder_reports.hand_over(made, comment=comment, actor=actor, now=now)

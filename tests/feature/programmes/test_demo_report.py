@@ -1,4 +1,4 @@
-"""The demo's report on the fifth round of Medvind, days -330 to -232, worked out from its files."""
+"""The demo's report on the fifth round of Medvind, days -405 to -232, worked out from its files."""
 
 from sqlalchemy import select
 
@@ -11,20 +11,23 @@ from tests.support.demo_portal import NOW
 
 #: Hours, money and figures are in hundredths.
 NUMBERS = {
-    # calls.toml: this round had its applications by e-mail, and the next opened on day -26.
-    "selection.sent": 0, "selection.accepted": 0, "selection.placed_otherwise": 0,
-    "selection.turned_down": 0, "selection.withdrawn": 0, "selection.open": 0,
-    # medvind-5.toml: Skodde and Nattlys graduated, Glasskartet finished, Lydhaven left, and
+    # applications/medvind-5.toml: Skodde and Nattlys accepted, Prismehagen declined, and Havgapet
+    # was turned down. The programme's other applications were sent after the period.
+    "selection.sent": 4, "selection.accepted": 2, "selection.placed_otherwise": 0,
+    "selection.turned_down": 1, "selection.withdrawn": 1, "selection.open": 0,
+    # cohorts/medvind-5.toml: Skodde and Nattlys graduated, Glasskartet finished, Lydhaven left, and
     # Rundskue had to. Each had a milestone: two were achieved, two missed, and one was dropped.
     "companies.took_part": 5, "companies.places": 5, "companies.joined": 5, "companies.ended": 5,
     "companies.graduated": 2, "companies.finished": 1, "companies.left_early": 1,
     "companies.terminated": 1,
     "milestones.due": 5, "milestones.achieved": 2, "milestones.open": 3, "milestones.ahead": 0,
-    # mentors.toml: Skodde had 90 and 120 minutes.
-    "hours.confirmed": 3_50, "hours.by_one": 0,
-    # aid.toml: Skodde and Nattlys. The programme has no budget.
+    # mentors.toml: Skodde had 90 and 120 minutes, and 45 that the mentor alone confirmed.
+    "hours.confirmed": 3_50, "hours.by_one": 75,
+    # aid.toml: Skodde and Nattlys.
     "aid.companies": 2, "aid.total": 21_400_00 + 19_800_00,
-    "money.budget": None, "money.spent": None,
+    # report.toml: one payment is a refund, and the interpreter was paid after the period.
+    "money.budget": 180_000_00 + 240_000_00,
+    "money.spent": 64_000_00 + 71_500_00 + 212_300_00 - 18_400_00,
     # figures.toml, with 21 days to answer: all five at the start, then Lydhaven (-279) and Rundskue
     # (-261) at their ends. Glasskartet did not answer the first, nor Rundskue the last.
     "answers.asked": 7, "answers.answered": 5, "answers.open": 2,
