@@ -22,7 +22,7 @@ def would_replace(earlier: Resolution | None, *, reads: bool) -> Sequence[Senten
         return ()
     titled = N_("If it is adopted, it replaces resolution %(number)s: “%(title)s”.")
     text = titled if reads else N_("If it is adopted, it replaces resolution %(number)s.")
-    return (Sentence(text, {"number": earlier.number, "title": earlier.title}),)
+    return (Sentence(text, {"number": earlier.number, "title": earlier.titles}),)
 
 
 def write_to_next(

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from sqlalchemy import ColumnElement, Select, String, case, cast, exists, extract, func, select
 
-from portal.core.wording import N_, Sentence
+from portal.core.wording import N_, Bilingual, Sentence
 from portal.governance import desk
 from portal.governance.bodies.queries.seats import has_left
 from portal.governance.desk import Part, columns
@@ -38,6 +38,11 @@ from portal.web.panels import Line
 COMING = timedelta(days=21)
 #: No meeting is longer.
 LONGEST = timedelta(days=2)
+OF_RESOLUTION = {
+    "id": Resolution.id,
+    "name_en": func.coalesce(Resolution.title_en, Resolution.title),
+    "name_nb": func.coalesce(Resolution.title_nb, Resolution.title),
+}
 OF_MEETING = {"id": BodyMeeting.id, "text": BodyMeeting.title, "at": BodyMeeting.starts_at}
 
 
@@ -95,7 +100,7 @@ def line(
 def follow_ups(*, actor: Actor, now: datetime) -> Select[Any]:
     """Select what somebody sees to after resolutions."""
     day = cast(FollowUp.due_on, String)
-    found = select(*columns(id=Resolution.id, text=Resolution.title, slug=day))
+    found = select(*columns(**OF_RESOLUTION, slug=day))
     return (
         found.select_from(FollowUp)
         .join(FollowUp.resolution)
@@ -108,7 +113,7 @@ def follow_up(row: Any) -> Line:
     """Point to a resolution that somebody sees to, until it is done."""
     by = datetime.combine(date.fromisoformat(row.slug), time(22), UTC) if row.slug else None
     return Line(
-        title=Sentence(N_("To do: %(title)s"), {"title": row.text}),
+        title=Sentence(N_("To do: %(title)s"), {"title": Bilingual.of(row, "name")}),
         why=Sentence(N_("You see to this resolution.")),
         endpoint="governance.resolution",
         values={"id": row.id},
@@ -121,7 +126,7 @@ def left_follow_ups(*, actor: Actor, now: datetime) -> Select[Any] | None:
     led = led_by(actor)
     if not led and not policy.office(actor):
         return None
-    found = select(*columns(id=Resolution.id, text=Resolution.title)).select_from(FollowUp)
+    found = select(*columns(**OF_RESOLUTION)).select_from(FollowUp)
     gone = (
         found.join(FollowUp.resolution)
         .join(FollowUp.owner)
@@ -133,7 +138,7 @@ def left_follow_ups(*, actor: Actor, now: datetime) -> Select[Any] | None:
 def left_follow_up(row: Any) -> Line:
     """Point to a resolution that needs somebody else to see to it."""
     return Line(
-        title=Sentence(N_("Choose who sees to “%(title)s”"), {"title": row.text}),
+        title=Sentence(N_("Choose who sees to “%(title)s”"), {"title": Bilingual.of(row, "name")}),
         why=Sentence(N_("Whoever did has left.")),
         endpoint="governance.entrust_resolution",
         values={"id": row.id},

@@ -19,14 +19,14 @@ def init_app() -> None:
 
 
 def documents(ids: Sequence[UUID]) -> Iterator[Document]:
-    """Make documents of resolutions. Nobody says in which language one is: it is found by both."""
+    """Make documents of resolutions. One that was written once is found in both languages."""
     for row in db.session.scalars(select(Resolution).where(Resolution.id.in_(ids))):
         for language in LANGUAGES[:2]:
             yield Document(
                 subject_id=row.id,
                 language=language,
-                title=row.title,
-                text=join_texts(row.number, row.text, between=": "),
+                title=getattr(row.titles, language),
+                text=join_texts(row.number, getattr(row.texts, language), between=": "),
                 address=f"/resolutions/{row.id}",
             )
 

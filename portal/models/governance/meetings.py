@@ -22,6 +22,7 @@ from sqlalchemy import (
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from portal.core import clock
+from portal.core.wording import Bilingual
 from portal.models.actor import Actor
 from portal.models.base import Row, never_changed
 from portal.models.governance.bodies import Body, BodySeat
@@ -239,7 +240,8 @@ never_changed(MeetingMinutes.__table__)  # type: ignore[arg-type]  # typed as Fr
 class Resolution(Row):
     """What a body resolved. Written, never changed: a later one may supersede it.
 
-    `number` counts within the year of the whole cluster: 2026-12.
+    `number` counts within the year of the whole cluster: 2026-12. A body writes `title` and `text`
+    once for all readers; a vote of the members leaves them in each language as well.
     """
 
     __tablename__ = "resolution"
@@ -250,6 +252,10 @@ class Resolution(Row):
     item_id: Mapped[UUID | None] = mapped_column(ForeignKey("agenda_item.id"), index=True)
     title: Mapped[str]
     text: Mapped[str]
+    title_en: Mapped[str | None]
+    title_nb: Mapped[str | None]
+    text_en: Mapped[str | None]
+    text_nb: Mapped[str | None]
     outcome: Mapped[ResolutionOutcome]
     decided_on: Mapped[date]
     audience: Mapped[GovernanceAudience]
@@ -269,6 +275,16 @@ class Resolution(Row):
     named_votes: Mapped[list[WrittenAnswer]] = relationship(
         back_populates="resolution", order_by="WrittenAnswer.id", viewonly=True
     )
+
+    @property
+    def titles(self) -> Bilingual:
+        """The title for readers of either language."""
+        return Bilingual(self.title_en or self.title, self.title_nb or self.title)
+
+    @property
+    def texts(self) -> Bilingual:
+        """The text for readers of either language."""
+        return Bilingual(self.text_en or self.text, self.text_nb or self.text)
 
     @classmethod
     def is_replaced(cls) -> ColumnElement[bool]:

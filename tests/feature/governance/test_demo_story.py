@@ -3,6 +3,7 @@
 import pytest
 from sqlalchemy import select
 
+from portal.core.wording import Bilingual
 from portal.extensions import db
 from portal.models import (
     AgendaItem,
@@ -76,6 +77,14 @@ def test_members_were_heard_before_the_strategy_and_are_asked_again(shown):
     answered = every(ConsultationAnswer, ConsultationAnswer.outcome.is_not(None))
     assert {row.outcome for row in answered} == set(ThoughtOutcome)
     assert all(row.response.told_at and row.reason_en and row.reason_nb for row in answered)
+    # Members write in their own language: each consultation has thoughts in both.
+    for consultation, beginnings in (
+        (first, ("Bring three buyers", "Et lydtett rom")),
+        (second, ("Customs papers", "Vi finner ingen")),
+    ):
+        for words in beginnings:
+            [thought] = every(ConsultationAnswer, ConsultationAnswer.text.startswith(words))
+            assert thought.response.consultation_id == consultation.id
 
 
 def test_what_the_office_wrote_is_there_in_both_languages(shown):
@@ -83,9 +92,11 @@ def test_what_the_office_wrote_is_there_in_both_languages(shown):
         for row in every(model):
             for name in names:
                 assert len({"", getattr(row, f"{name}_en"), getattr(row, f"{name}_nb")}) == 3
-    of_votes = {row.resolution for row in every(Ballot)}  # which lead to a vote in both
+    [vote] = every(Ballot, Ballot.resolution_id.is_not(None))
+    assert vote.resolution.titles == Bilingual.of(vote, "title")
+    assert vote.resolution.texts == Bilingual.of(vote, "text")
     for model, names in SINGLE.items():
-        for row in set(every(model)) - of_votes:
+        for row in set(every(model)) - {vote.resolution}:
             assert " / " in row.title
             texts = [getattr(row, name) for name in names]
             assert all("\n\nIn English: " in text for text in texts if text), row.title
@@ -96,7 +107,11 @@ def test_the_story_is_read_on_its_pages_in_either_language(copy):
         [reader] = every(Person, Person.name == "Ragnhild Tveitnes")
         [budget] = every(BodyMeeting, BodyMeeting.title.contains("on the budget"))
         [thought] = every(ConsultationAnswer, ConsultationAnswer.text.startswith("Bring three"))
-        asked = thought.response.consultation_id
+        [norwegian] = every(ConsultationAnswer, ConsultationAnswer.text.startswith("Et lydtett"))
+        [vote] = every(Ballot, Ballot.resolution_id.is_not(None))
+        consultation_id, assembly = thought.response.consultation_id, vote.body.slug
+    fee = ["Membership fee for the coming year"], ["Medlemskontingent for neste år"]
+    wording = ["The fee stays as it is", *fee[0]], ["Kontingenten er uendret", *fee[1]]
     browser = Browser(copy)
     browser.sign_in(reader)
     story = [
@@ -105,20 +120,27 @@ def test_the_story_is_read_on_its_pages_in_either_language(copy):
         ("minutes", {"id": budget.id},
          ["The year’s budget", "The board adopts the budget", "Stepped out: Anne Grethe Solbakk"],
          ["Budsjett for året", "Styret vedtar budsjettet", "Anne Grethe forlot rommet."]),
-        ("consultation", {"id": asked},
+        ("consultation", {"id": consultation_id},
          ["3.9 of 5 on average", "Shared rooms and machines", "From the fjord to every screen"],
          ["3,9 av 5", "Felles rom og maskiner", "Fra fjorden til alle skjermer"]),
         ("consultation_thought", {"id": thought.id},
          ["Two visits a year cost less", "Invite buyers to Bergen", "Buyers came twice"],
          ["To besøk i året koster mindre", "Inviter innkjøpere", "Innkjøperne kom to ganger"]),
+        ("consultation_thought", {"id": norwegian.id},
+         [norwegian.text, "The old mixing room"], [norwegian.text, "Det gamle mikserommet"]),
+        ("ballot", {"id": vote.id}, *wording),
+        ("resolution", {"id": vote.resolution_id}, *wording),
+        ("resolutions", {"q": "four per cent"}, *fee),
+        ("resolutions", {"q": "fire prosent"}, *fee),
+        ("body", {"slug": assembly}, *fee),
         ("strategy", {},
          ["Sold abroad from the first year", "Buyers came twice"],
          ["Salg i utlandet fra første år", "Innkjøperne kom to ganger"]),
         ("strategy_action", {"id": thought.action_id},
          ["Eleven contracts after the visit"], ["Elleve kontrakter etter besøket"]),
     ]  # fmt: skip
-    for view, where, *said in story:
-        for language, words in zip(("en", "nb"), said, strict=True):
+    for view, where, *expected in story:
+        for language, words in zip(("en", "nb"), expected, strict=True):
             browser.language = language
             text = browser.get(f"governance.{view}", **where).main.text
             assert [each for each in words if each not in text] == [], (view, language)

@@ -11,6 +11,7 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, Length, Optional
 
 from portal.models import Body, BodyKind, GovernanceAudience, Resolution
+from portal.platform.language import localized_text
 from portal.web.forms.fields import DayField, MarkedText, Prose, Trimmed
 from portal.web.forms.words import WordField, choices
 
@@ -83,7 +84,7 @@ def resolution_choices(
     resolutions: Iterable[Resolution], *, also: Resolution | None = None
 ) -> list[SelectChoice]:
     """Return resolutions as choices, after none; `also` one that is told by its number."""
-    offered = {each.id: f"{each.number} {each.title}" for each in resolutions}
+    offered = {each.id: f"{each.number} {localized_text(each.titles)}" for each in resolutions}
     if also:
         offered.setdefault(also.id, also.number)
     return [SelectChoice("", _("No, it is new"))] + [

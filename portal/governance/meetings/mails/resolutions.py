@@ -13,7 +13,7 @@ OPEN = Sentence(N_("Open the resolution"))
 def to_owner(follow_up: FollowUp, owner: Person, *, now: datetime) -> Letter:
     """Tell somebody that they see to a resolution, and by when."""
     resolution = follow_up.resolution
-    values = {"number": resolution.number, "title": resolution.title, "due": follow_up.due_on}
+    values = {"number": resolution.number, "title": resolution.titles, "due": follow_up.due_on}
     by = N_("It is to be done by %(due)s, and stays on your desk until you say that it is.")
     open_ended = N_("It stays on your desk until you say that it is done.")
     return Letter(
@@ -30,7 +30,7 @@ def to_owner(follow_up: FollowUp, owner: Person, *, now: datetime) -> Letter:
 
 def to_former_owner(resolution: Resolution, owner: Person, *, now: datetime) -> Letter:
     """Tell somebody that they do not see to a resolution any more."""
-    values = {"number": resolution.number, "title": resolution.title}
+    values = {"number": resolution.number, "title": resolution.titles}
     text = N_("It is off your desk: somebody else sees to it, or nobody has to any more.")
     return Letter(
         **mail.to(owner),

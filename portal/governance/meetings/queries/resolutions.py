@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Row, Select, select, union
+from sqlalchemy import Row, Select, or_, select, union
 from sqlalchemy.orm import joinedload, selectinload
 
 from portal.core.errors import present
@@ -31,6 +31,11 @@ from portal.platform.language import localized_text
 from portal.platform.paging import Order, PageOfRows, page
 
 NEWEST_FIRST = Order(Resolution.decided_on, Resolution.id, descending=True)
+#: Where the words of a filter are looked for.
+SEARCHED = (
+    Resolution.number, Resolution.title, Resolution.text,
+    Resolution.title_en, Resolution.title_nb, Resolution.text_en, Resolution.text_nb,
+)  # fmt: skip
 #: So many rows fit into a file; beyond it, one filters.
 MOST_IN_FILE = 5_000
 #: So many earlier resolutions can be chosen to be replaced.
@@ -87,11 +92,8 @@ def narrowed(chosen: ResolutionFilter, *, actor: Actor | None) -> Select[Resolut
         of = select(FollowUp.resolution_id).where(FollowUp.state == chosen.state)
         rows = rows.where(Resolution.id.in_(of))
     if chosen.words:
-        found = [
-            column.icontains(chosen.words, autoescape=True)
-            for column in (Resolution.number, Resolution.title, Resolution.text)
-        ]
-        rows = rows.where(found[0] | found[1] | found[2])
+        matches = (column.icontains(chosen.words, autoescape=True) for column in SEARCHED)
+        rows = rows.where(or_(*matches))
     return rows
 
 

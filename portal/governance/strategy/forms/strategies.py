@@ -301,7 +301,8 @@ class AdoptForm(Form):
         found = queries.resolutions(strategy, actor=current_actor())
         form.offered = {each.id: each for each in found}
         form.resolution_id.choices = [SelectChoice("", _("Choose a resolution"))] + [
-            SelectChoice(each.id, f"{each.number} · {each.title}") for each in found
+            SelectChoice(each.id, f"{each.number} · {localized_text(each.titles)}")
+            for each in found
         ]
         return form
 

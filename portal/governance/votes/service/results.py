@@ -202,7 +202,7 @@ def keep_result(
 
 
 def make_resolution(ballot: Ballot, *, replaces_id: UUID | None, now: datetime) -> Resolution:
-    """Return what the assembly resolved by a vote, in the language of the cluster.
+    """Return what the assembly resolved by a vote, in the vote's own words.
 
     What was adopted takes the place of an earlier resolution.
     """
@@ -216,6 +216,10 @@ def make_resolution(ballot: Ballot, *, replaces_id: UUID | None, now: datetime) 
         body=ballot.body,
         title=title,
         text=text,
+        title_en=ballot.title_en,
+        title_nb=ballot.title_nb,
+        text_en=ballot.text_en,
+        text_nb=ballot.text_nb,
         outcome=outcome(ballot.majority, votes, turnout(ballot)),
         decided_on=decided_on,
         audience=GovernanceAudience.MEMBERS,

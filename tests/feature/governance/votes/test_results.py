@@ -15,6 +15,7 @@ from portal.models import (
     BallotState,
     BallotVote,
     BodySeat,
+    FollowUp,
     Resolution,
     ResolutionOutcome,
     SeatRole,
@@ -66,7 +67,7 @@ def test_nobody_reads_what_was_chosen_while_it_is_open(browser, make, office, vo
 
 
 def test_two_certify_and_the_assembly_has_resolved(browser, session, make, office, vote, members):
-    ballot, loser = make.ballot(), members[2]
+    ballot, loser = make.ballot(title_en="A new fee", title_nb="Ny kontingent"), members[2]
     for member, choice in zip(members, ("for", "for", "against"), strict=True):
         vote(ballot, member, choice)
     end(ballot)
@@ -90,6 +91,12 @@ def test_two_certify_and_the_assembly_has_resolved(browser, session, make, offic
     browser.sign_in(office)
     browser.send("governance.certify_ballot", expect=409, id=ballot.id)
     browser.fill("governance.cancel_ballot", {"reason": "No."}, expect=409, id=ballot.id)
+    session.add(FollowUp(resolution_id=made.id, owner_id=office.id))
+    session.commit()
+    for language, title in (("en", ballot.title_en), ("nb", ballot.title_nb)):
+        browser.language = language
+        assert title in browser.get("site.desk").main.text
+        assert title in browser.get("governance.export_resolutions").text
 
 
 def test_the_only_person_of_the_office_reads_who_else_certifies(browser, make, office):
