@@ -6,7 +6,7 @@ Order matters: what happened first has the smaller key and stands lower in every
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Any
+from typing import Any, TypeVar
 from uuid import UUID
 
 from flask_sqlalchemy.session import Session
@@ -41,6 +41,7 @@ from portal.platform.files import Upload
 
 #: Does a step: takes the demo, what was scheduled with it, and the moment as `now`.
 Step = Callable[..., None]
+R = TypeVar("R", bound=Row)
 
 #: What the rights of people are read from.
 RIGHTS = (Affiliation, Body, BodySeat, Membership, Organisation, Person, StaffGrant)
@@ -121,6 +122,6 @@ class RightsWatch:
             self.actors.clear()
 
 
-def one(model: type[Row], **values: object) -> Any:
+def one(model: type[R], **values: object) -> R:
     """Return the one row that has these values."""
     return db.session.scalars(select(model).filter_by(**values)).one()

@@ -28,6 +28,21 @@ def organisations() -> Sequence[Entry]:
     return [entry for file in folder("organisations") for entry in file["organisation"]]
 
 
+def organisation_entry(key: str) -> Entry:
+    """Return one organisation."""
+    return next(entry for entry in organisations() if entry["key"] == key)
+
+
+def first_person(key: str) -> str:
+    """Return the name of the person who is listed first in an organisation, and acts for it."""
+    return str(organisation_entry(key)["people"][0][0])
+
+
+def call_entry(key: str) -> Entry:
+    """Return one call."""
+    return next(entry for entry in read("calls")["call"] if entry["key"] == key)
+
+
 def articles() -> Sequence[Entry]:
     """Return every article."""
     return [entry for file in folder("articles") for entry in file["article"]]
@@ -37,6 +52,12 @@ def applications() -> Sequence[tuple[Entry, Entry]]:
     """Return every application beside the round that it belongs to."""
     rounds = folder("applications")
     return [(round, entry) for round in rounds for entry in round["application"]]
+
+
+def texts(entry: Entry, *names: str) -> dict[str, Any]:
+    """Return texts in both languages as keyword arguments: `title_en`, `title_nb`."""
+    keys = [f"{name}_{language}" for name in names for language in ("en", "nb")]
+    return {key: entry[key].strip() for key in keys}
 
 
 def title_in_both(entry: Entry) -> str:

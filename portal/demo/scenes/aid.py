@@ -5,8 +5,12 @@ from datetime import date, datetime
 from portal.aid.queries.ledger import scheme
 from portal.aid.service import ledger, undertakings
 from portal.aid.service.ledger import AidValue, AidWords
-from portal.demo.content import Entry, read
-from portal.demo.scenes.cohorts import GUIDE, participation
+from portal.demo.content import (
+    Entry,
+    read,
+)
+from portal.demo.scenes.cohorts import participation
+from portal.demo.staff import PROGRAMME_LEAD
 from portal.demo.steps import Demo
 from portal.programmes.rules.support import SupportLine
 from portal.programmes.service import programmes
@@ -37,13 +41,13 @@ def enter(demo: Demo, script: Entry, *, now: datetime) -> None:
     )
     ledger.enter(
         demo.organisations[script["organisation"]], value, words, granted_on=day,
-        declared=bool(grantor), about=place, actor=demo.actor(GUIDE, now=now), now=now,
+        declared=bool(grantor), about=place, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now,
     )  # fmt: skip
 
 
 def confirm(demo: Demo, organisation: str, *, now: datetime) -> None:
     """Say that this is all the company had before."""
-    actor = demo.actor(GUIDE, now=now)
+    actor = demo.actor(PROGRAMME_LEAD, now=now)
     undertakings.confirm_history(demo.organisations[organisation], actor=actor, now=now)
 
 
@@ -57,5 +61,5 @@ def write_package(demo: Demo, script: Entry, *, now: datetime) -> None:
         )
         for line in script["line"]
     ]  # fmt: skip
-    actor = demo.actor(GUIDE, now=now)
+    actor = demo.actor(PROGRAMME_LEAD, now=now)
     programmes.write_package(demo.cohorts[script["cohort"]], lines, actor=actor, now=now)

@@ -5,7 +5,13 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from portal.demo import pictures
-from portal.demo.content import Entry, applications, organisations, read
+from portal.demo.content import (
+    Entry,
+    applications,
+    call_entry,
+    organisation_entry,
+    read,
+)
 from portal.demo.steps import Demo
 from portal.models import PORTAL, QuestionKind
 from portal.platform.files import Upload
@@ -33,14 +39,14 @@ def schedule_application(demo: Demo, call: str, entry: Entry) -> None:
         demo.add(sent, send, call, entry)
     for message in entry.get("messages", ()):
         demo.add(at(message["at"]), write, call, (entry, message))
-    closes = at(next(c for c in read("calls")["call"] if c["key"] == call)["closes"])
+    closes = at(call_entry(call)["closes"])
     for before in REMINDERS:
         reminded = closes - before + timedelta(minutes=1)
         if begun < reminded and (sent is None or reminded < sent):
             demo.add(reminded, tend, (call, entry["organisation"]), applying.remind)
-    if entry["fate"] == "lapsed":
+    if entry["status"] == "lapsed":
         demo.add(closes + timedelta(minutes=1), tend, (call, entry["organisation"]), applying.lapse)
-    if entry["fate"] == "withdrawn":
+    if entry["status"] == "withdrawn":
         demo.add(at(entry["over"]), withdraw, call, entry)
 
 
@@ -48,7 +54,7 @@ def schedule_answers(
     demo: Demo, call: str, entry: Entry, *, begun: datetime, sent: datetime | None
 ) -> None:
     """Add the evenings on which the answers were written, a few at a time."""
-    form = next(c for c in read("calls")["call"] if c["key"] == call)["form"]
+    form = call_entry(call)["form"]
     written = entry["answers"]
     pages = [
         [script["key"] for script in page["question"] if script["key"] in written]
@@ -122,11 +128,10 @@ def withdraw(demo: Demo, call: str, entry: Entry, *, now: datetime) -> None:
 
 def enclosures() -> dict[str, Upload]:
     """Draw what applicants enclose: heavy work, done before anything is written."""
-    by_key = {entry["key"]: entry for entry in organisations()}
     found: dict[str, Upload] = {}
     for _round, entry in applications():
         if "file" in entry["answers"].values():
-            owner = by_key[entry["organisation"]]
+            owner = organisation_entry(entry["organisation"])
             mark, palette = owner["logo"].split()
             words = entry["answers"].get("pitch") or entry["answers"]["product"]
             found[f"deck:{owner['key']}"] = pictures.presentation(

@@ -2,13 +2,16 @@
 
 from datetime import datetime
 from typing import Any
-from uuid import UUID
 
 from uuid_utils.compat import uuid7
 
 from portal.core.errors import present
 from portal.demo import pictures
-from portal.demo.content import Entry, read
+from portal.demo.content import (
+    Entry,
+    read,
+)
+from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.excellence.assessments.queries import assessments as queries
 from portal.excellence.assessments.service import assessments, experts, packs, preparation, results
@@ -25,9 +28,6 @@ from portal.models import (
 )
 from portal.platform.files import Upload
 from portal.platform.newcomers import Invited
-
-#: Who of the staff gets ready.
-OFFICE = "membership"
 
 
 def schedule(demo: Demo, *, locked: str) -> None:
@@ -78,7 +78,7 @@ def begin(demo: Demo, script: Entry, *, now: datetime) -> None:
 
 def said_in(script: Entry) -> dict[int, str]:
     """Return what somebody writes beside their points, by the place of the question."""
-    return {entry["question"]: entry["text"] for entry in script["said"]}
+    return {entry["question"]: entry["text"] for entry in script["comment"]}
 
 
 def freeze(demo: Demo, script: Entry, locked: str, *, now: datetime) -> None:
@@ -125,7 +125,7 @@ def judge(demo: Demo, entry: Entry, *, now: datetime) -> None:
 def ask(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Ask the office what an expert wants to know."""
     about, actor = score_of(entry["question"]).indicator_id, demo.actor(entry["expert"], now=now)
-    experts.ask(under_way(), about, entry["text"], key=fresh_key(), actor=actor, now=now)
+    experts.ask(under_way(), about, entry["text"], key=uuid7(), actor=actor, now=now)
 
 
 def answer(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -162,7 +162,7 @@ def give_task(demo: Demo, entry: Entry, *, now: datetime) -> None:
         TaskWords(title=entry["title"], owner_id=owner.id, due_on=due_on),
         indicator_id=score.indicator_id if score else None,
         recommended=score is None,
-        key=fresh_key(),
+        key=uuid7(),
         actor=demo.actor(OFFICE, now=now),
         now=now,
     )
@@ -179,7 +179,7 @@ def add_document(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Add a document to the evidence."""
     score, upload = score_of(entry["question"]), demo.uploads[f"label:{entry['title']}"]
     actor = demo.actor(OFFICE, now=now)
-    preparation.add_document(score, entry["title"], upload, key=fresh_key(), actor=actor, now=now)
+    preparation.add_document(score, entry["title"], upload, key=uuid7(), actor=actor, now=now)
 
 
 def score_of(position: int) -> AssessmentScore:
@@ -190,8 +190,3 @@ def score_of(position: int) -> AssessmentScore:
 def under_way() -> Assessment:
     """Return the assessment that has no result yet."""
     return present(queries.under_way())
-
-
-def fresh_key() -> UUID:
-    """Return the key that a form would bring."""
-    return uuid7()

@@ -5,8 +5,15 @@ from typing import Any
 
 from sqlalchemy import select
 
-from portal.demo.content import Entry, organisations, read
-from portal.demo.scenes.organisations import YEAR, membership, renew
+from portal.demo.content import (
+    Entry,
+    first_person,
+    organisations,
+    read,
+    texts,
+)
+from portal.demo.scenes.organisations import YEAR, membership, schedule_renewals
+from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.extensions import db
 from portal.members.memberships.service import (
@@ -54,8 +61,8 @@ def schedule_membership(demo: Demo, entry: Entry, script: Entry) -> None:
     at = demo.calendar.at
     if "upgraded" in script:
         demo.add(at(f"{script['upgraded'][0]} 13:20"), upgrade, entry, script["upgraded"][1])
-    if "wish" in script:
-        demo.add(at(f"{script['wish'][0]} 15:10"), ask, entry, script["wish"][1:])
+    if "tier_request" in script:
+        demo.add(at(f"{script['tier_request'][0]} 15:10"), ask, entry, script["tier_request"][1:])
     if "notice" in script:
         demo.add(at(f"{script['notice'][0]} 09:50"), resign, entry, script["notice"][1])
     if "excluded" in script:
@@ -64,28 +71,26 @@ def schedule_membership(demo: Demo, entry: Entry, script: Entry) -> None:
         demo.add(at(f"{day - 4} 10:10"), decide, entry)
     if back := script.get("back"):
         demo.add(at(f"{back} 08:40"), come_back, entry, back)
-        for begins in range(back + YEAR, 1, YEAR):
-            span = (begins, begins + YEAR)
-            demo.add(at(f"{begins - 20} 09:40"), renew, entry, span)
+        schedule_renewals(demo, entry, since=back, before=1)
 
 
 def promise(demo: Demo, entry: Entry, much: tuple[str, int, int], *, now: datetime) -> None:
     """Let a kind of membership promise so much of something, at a place in its list."""
     code, quantity, rank = much
     promised = benefits.Promise(
-        **{name: entry[name] for name in ("label_en", "label_nb", "unit_en", "unit_nb")},
+        **texts(entry, "label", "unit"),
         quantity=quantity,
         year=BenefitYear.of(entry.get("year", "calendar")),
         rank=rank,
     )
-    tier, actor = one(MembershipTier, code=code), demo.actor("membership", now=now)
+    tier, actor = one(MembershipTier, code=code), demo.actor(OFFICE, now=now)
     benefits.add_benefit(tier, entry["key"], promised, actor=actor, now=now)
 
 
 def use(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Note that a member used some of a benefit, and perhaps that it was a mistake."""
-    row = membership(demo, {"key": entry["organisation"]})
-    actor = demo.actor("membership", now=now)
+    row = membership(demo, entry["organisation"])
+    actor = demo.actor(OFFICE, now=now)
     used = benefits.Use(
         used_on=now.date(),
         quantity=entry["quantity"],
@@ -98,12 +103,9 @@ def use(demo: Demo, entry: Entry, *, now: datetime) -> None:
 
 def take_back(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Take back what was noted by mistake."""
-    row = membership(demo, {"key": entry["organisation"]})
-    mistaken = select(BenefitUse).where(
-        BenefitUse.membership_id == row.id, BenefitUse.reference == entry["reference"]
-    )
-    line = db.session.scalars(mistaken).one()
-    benefits.reverse_use(line, actor=demo.actor("membership", now=now), now=now)
+    row = membership(demo, entry["organisation"])
+    line = one(BenefitUse, membership_id=row.id, reference=entry["reference"])
+    benefits.reverse_use(line, actor=demo.actor(OFFICE, now=now), now=now)
 
 
 def benefit_of(membership_id: Any, key: str, *, now: datetime) -> Benefit:
@@ -122,38 +124,38 @@ def benefit_of(membership_id: Any, key: str, *, now: datetime) -> Benefit:
 
 def upgrade(demo: Demo, entry: Entry, code: str, *, now: datetime) -> None:
     """Give a membership another kind from this day on."""
-    tier, actor = one(MembershipTier, code=code), demo.actor("membership", now=now)
-    row = membership(demo, entry)
+    tier, actor = one(MembershipTier, code=code), demo.actor(OFFICE, now=now)
+    row = membership(demo, entry["key"])
     memberships.change_tier(row, tier, from_on=now.date(), actor=actor, now=now)
 
 
 def ask(demo: Demo, entry: Entry, wish: list[str], *, now: datetime) -> None:
     """Let an administrator ask for another year or another kind."""
     code, takes, message = wish
-    tier, actor = one(MembershipTier, code=code), demo.actor(entry["people"][0][0], now=now)
+    tier, actor = one(MembershipTier, code=code), demo.actor(first_person(entry["key"]), now=now)
     wanted = tier_requests.RequestedTier(
         tier=tier, takes=TierRequestTakes.of(takes), message=message
     )
-    tier_requests.request_tier(membership(demo, entry), wanted, actor=actor, now=now)
+    tier_requests.request_tier(membership(demo, entry["key"]), wanted, actor=actor, now=now)
 
 
 def resign(demo: Demo, entry: Entry, why: str, *, now: datetime) -> None:
     """Let an administrator give notice."""
-    actor = demo.actor(entry["people"][0][0], now=now)
-    resignations.resign(membership(demo, entry), why, actor=actor, now=now)
+    actor = demo.actor(first_person(entry["key"]), now=now)
+    resignations.resign(membership(demo, entry["key"]), why, actor=actor, now=now)
 
 
 def propose(demo: Demo, entry: Entry, why: tuple[str, int], *, now: datetime) -> None:
     """Let staff propose to exclude a member."""
     reason, day = why
-    actor, from_on = demo.actor("membership", now=now), demo.calendar.day(day)
-    row = membership(demo, entry)
+    actor, from_on = demo.actor(OFFICE, now=now), demo.calendar.day(day)
+    row = membership(demo, entry["key"])
     exclusions.exclude(row, reason, from_on=from_on, actor=actor, now=now)
 
 
 def decide(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let a second person decide it."""
-    row: Exclusion = one(Exclusion, membership_id=membership(demo, entry).id)
+    row = one(Exclusion, membership_id=membership(demo, entry["key"]).id)
     exclusions.decide(row, actor=demo.actor("app", now=now), now=now)
 
 
@@ -161,13 +163,13 @@ def come_back(demo: Demo, entry: Entry, day: int, *, now: datetime) -> None:
     """Take a lapsed membership up again, with its number."""
     tier = one(MembershipTier, code=entry["membership"]["tier"])
     first, after = demo.calendar.day(day), demo.calendar.day(day + YEAR)
-    row, actor = demo.organisations[entry["key"]], demo.actor("membership", now=now)
+    row, actor = demo.organisations[entry["key"]], demo.actor(OFFICE, now=now)
     memberships.start_membership(row, tier, from_on=first, to_on=after, actor=actor, now=now)
 
 
 def look_ahead(demo: Demo, *, now: datetime) -> None:
     """Let a run of renewals wait for somebody to start it; the changes until now are noted."""
-    actor, day = demo.actor("membership", now=now), demo.calendar.day
+    actor, day = demo.actor(OFFICE, now=now), demo.calendar.day
     run = renewals.begin(day(1), day(AHEAD), tier=None, actor=actor, now=now)
     db.session.flush()
     while renewals.gather(run.id, now=now):

@@ -2,7 +2,11 @@
 
 from datetime import datetime, timedelta
 
-from portal.demo.content import Entry, read
+from portal.demo.content import (
+    Entry,
+    read,
+)
+from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.governance.bodies import rules
 from portal.governance.bodies.service import bodies, joining, seats
@@ -18,8 +22,6 @@ from portal.models import (
 )
 from portal.platform.newcomers import Invited
 
-#: Who of the staff looks after bodies.
-OFFICE = "membership"
 WORDS = {"kind": BodyKind, "audience": GovernanceAudience, "joining": BodyJoining}
 #: What an entry says beside the terms of its body.
 OTHER = {"key", "made", "seats", "joined", "asked"}

@@ -4,17 +4,15 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from sqlalchemy import select
-
-from portal.demo.content import Entry, folder
-from portal.demo.scenes.deciding import PAIR
-from portal.demo.steps import Demo
-from portal.extensions import db
+from portal.demo.content import (
+    Entry,
+    folder,
+)
+from portal.demo.staff import PROGRAMME_LEAD
+from portal.demo.steps import Demo, one
 from portal.models import PORTAL, Milestone, MilestoneState, Participation
 from portal.programmes.service import cohorts, milestones, support
 
-#: Who runs the incubator.
-GUIDE = PAIR[1]
 #: How long after its day the portal counts a milestone as missed, and before it reminds.
 MISSED, REMINDED = timedelta(days=8), timedelta(days=7)
 
@@ -87,14 +85,15 @@ def schedule_milestone(demo: Demo, goal: Goal) -> None:
 def participation(demo: Demo, key: tuple[str, str]) -> Participation:
     """Return a company's part in a cohort."""
     cohort, organisation = demo.cohorts[key[0]], demo.organisations[key[1]]
-    found = select(Participation).filter_by(cohort_id=cohort.id, organisation_id=organisation.id)
-    return db.session.scalars(found).one()
+    return one(Participation, cohort_id=cohort.id, organisation_id=organisation.id)
 
 
 def admit(demo: Demo, key: tuple[str, str], reason: str, *, now: datetime) -> None:
     """Take a company in that came another way."""
     cohort, organisation = demo.cohorts[key[0]], demo.organisations[key[1]]
-    cohorts.admit(cohort, organisation, reason=reason, actor=demo.actor(GUIDE, now=now), now=now)
+    cohorts.admit(
+        cohort, organisation, reason=reason, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now
+    )
 
 
 def sign(demo: Demo, key: tuple[str, str], who: str, *, now: datetime) -> None:
@@ -112,7 +111,7 @@ def name(demo: Demo, key: tuple[str, str], who: str, *, now: datetime) -> None:
 
 def move(demo: Demo, key: tuple[str, str], deed: str, *, now: datetime) -> None:
     """Let a company begin, rest or graduate."""
-    cohorts.move(participation(demo, key), deed, actor=demo.actor(GUIDE, now=now), now=now)
+    cohorts.move(participation(demo, key), deed, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now)
 
 
 def depart(demo: Demo, key: tuple[str, str], entry: Entry, *, now: datetime) -> None:
@@ -122,7 +121,7 @@ def depart(demo: Demo, key: tuple[str, str], entry: Entry, *, now: datetime) -> 
         actor = demo.actor(entry["responsible"], now=now)
         cohorts.leave(row, reason=entry["left_because"], actor=actor, now=now)
     else:
-        actor, reason = demo.actor(GUIDE, now=now), entry["terminated_because"]
+        actor, reason = demo.actor(PROGRAMME_LEAD, now=now), entry["terminated_because"]
         cohorts.terminate(row, reason=reason, actor=actor, now=now)
 
 
@@ -140,9 +139,8 @@ def plan(demo: Demo, goal: Goal, *, now: datetime) -> None:
 
 def milestone(demo: Demo, goal: Goal) -> Milestone:
     """Return a company's milestone by its title."""
-    mine = Milestone.participation_id == participation(demo, goal.company).id
-    found = select(Milestone).where(mine, Milestone.title == goal.script["title"])
-    return db.session.scalars(found).one()
+    place = participation(demo, goal.company)
+    return one(Milestone, participation_id=place.id, title=goal.script["title"])
 
 
 def tend(demo: Demo, goal: Goal, deed: Callable[..., None], *, now: datetime) -> None:
@@ -165,11 +163,11 @@ def hand_in(demo: Demo, goal: Goal, *, now: datetime) -> None:
 
 def judge(demo: Demo, goal: Goal, *, now: datetime) -> None:
     """Let staff count it as achieved."""
-    row, actor = milestone(demo, goal), demo.actor(GUIDE, now=now)
+    row, actor = milestone(demo, goal), demo.actor(PROGRAMME_LEAD, now=now)
     milestones.judge(row, achieved=True, note=goal.script["note"], actor=actor, now=now)
 
 
 def drop(demo: Demo, goal: Goal, *, now: datetime) -> None:
     """Let staff give it up, as agreed with the company."""
-    row, actor = milestone(demo, goal), demo.actor(GUIDE, now=now)
+    row, actor = milestone(demo, goal), demo.actor(PROGRAMME_LEAD, now=now)
     milestones.drop(row, reason=goal.script["note"], actor=actor, now=now)

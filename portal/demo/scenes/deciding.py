@@ -5,15 +5,19 @@ from datetime import datetime, timedelta
 
 from sqlalchemy import select
 
-from portal.demo.content import Entry, applications, read
+from portal.demo.content import (
+    Entry,
+    applications,
+    call_entry,
+    read,
+)
+from portal.demo.staff import PROGRAMME_LEAD, PROGRAMME_MANAGER
 from portal.demo.steps import Demo, one
 from portal.extensions import db
 from portal.models import PORTAL, ApplicationDecision, Offer, OfferState, Outcome
 from portal.programmes.service import calls, offers
 from portal.programmes.service import decisions as deciding
 
-#: Those who decide: one prepares, the other approves.
-PAIR = ("jonas", "programmes")
 OUTCOMES = {
     "accepted": Outcome.OFFER,
     "offered": Outcome.OFFER,
@@ -30,7 +34,7 @@ UNDECIDED, PREPARED, APPROVED = {"in_review"}, {"prepared"}, {"approved"}
 def schedule(demo: Demo) -> None:
     """Add what staff decide in every round, and how applicants answer."""
     for place, (round, entry) in enumerate(applications()):
-        if entry["fate"] in OUTCOMES or entry["fate"] in UNDECIDED | PREPARED | APPROVED:
+        if entry["status"] in OUTCOMES or entry["status"] in UNDECIDED | PREPARED | APPROVED:
             schedule_decision(demo, round, entry, late=timedelta(minutes=7 * (place % 40)))
     for entry in read("calls")["call"]:
         for name, deed in (("decided", calls.decide_call), ("archived", calls.archive_call)):
@@ -40,7 +44,7 @@ def schedule(demo: Demo) -> None:
 
 def schedule_decision(demo: Demo, round: Entry, entry: Entry, *, late: timedelta) -> None:
     """Add the decision about one application, as far as it has come."""
-    at, fate, key = demo.calendar.at, entry["fate"], (round["call"], entry["organisation"])
+    at, fate, key = demo.calendar.at, entry["status"], (round["call"], entry["organisation"])
     dated = {**round, **entry}
     demo.add(at(dated["taken_in"]) + late, take_in, key, fate)
     if "taken_back" in entry:
@@ -62,13 +66,13 @@ def schedule_decision(demo: Demo, round: Entry, entry: Entry, *, late: timedelta
 
 def schedule_publication(demo: Demo, dated: Entry, key: tuple[str, str]) -> None:
     """Add how an applicant heard, and how an offer was answered or left to expire."""
-    at, fate = demo.calendar.at, dated["fate"]
+    at, fate = demo.calendar.at, dated["status"]
     published = at(dated["published"])
     demo.add(published, finish, key, deciding.publish)
     if fate in {"accepted", "declined"}:
         demo.add(at(dated["answered"]), respond, key, dated)
     if OUTCOMES[fate] is Outcome.OFFER:
-        days = next(c for c in read("calls")["call"] if c["key"] == key[0])["offer_days"]
+        days = call_entry(key[0])["offer_days"]
         for day in range(1, days + 2):
             demo.add(published + timedelta(days=day, minutes=1), tend, key)
 
@@ -76,7 +80,7 @@ def schedule_publication(demo: Demo, dated: Entry, key: tuple[str, str]) -> None
 def schedule_mistake(demo: Demo, dated: Entry, key: tuple[str, str], *, late: timedelta) -> None:
     """Add an offer that went to the wrong applicant, and was taken back with an apology."""
     at = demo.calendar.at
-    demo.add(at(dated["decided"]) + late, prepare, key, {**dated, "fate": "offered"})
+    demo.add(at(dated["decided"]) + late, prepare, key, {**dated, "status": "offered"})
     demo.add(at(dated["approved"]) + late, finish, key, deciding.approve)
     demo.add(at(dated["published"]), finish, key, deciding.publish)
     demo.add(at(dated["mistaken"]), apologise, key, dated["apology"])
@@ -84,7 +88,7 @@ def schedule_mistake(demo: Demo, dated: Entry, key: tuple[str, str], *, late: ti
 
 def take_in(demo: Demo, key: tuple[str, str], fate: str, *, now: datetime) -> None:
     """Go through the checklist, and take the application into assessment."""
-    actor = demo.actor(PAIR[0], now=now)
+    actor = demo.actor(PROGRAMME_MANAGER, now=now)
     application = demo.applications[key]
     given = {
         criterion.id: deciding.Check(met=fate != "ineligible" or place > 0)
@@ -96,14 +100,14 @@ def take_in(demo: Demo, key: tuple[str, str], fate: str, *, now: datetime) -> No
 
 def prepare(demo: Demo, key: tuple[str, str], entry: Entry, *, now: datetime) -> None:
     """Prepare a decision, with the words for the applicant."""
-    outcome = OUTCOMES.get(entry["fate"]) or Outcome.of(entry["outcome"])
+    outcome = OUTCOMES.get(entry["status"]) or Outcome.of(entry["outcome"])
     words = deciding.DecisionWords(
         outcome=outcome,
         feedback=entry["feedback"],
         rationale=entry["rationale"],
         waiting_rank=entry.get("rank"),
     )
-    actor = demo.actor(PAIR[0], now=now)
+    actor = demo.actor(PROGRAMME_MANAGER, now=now)
     deciding.prepare(demo.applications[key], words, actor=actor, now=now)
 
 
@@ -116,19 +120,19 @@ def decision(demo: Demo, key: tuple[str, str]) -> ApplicationDecision:
 
 def finish(demo: Demo, key: tuple[str, str], deed: Callable[..., None], *, now: datetime) -> None:
     """Let the other of the two agree to a decision, take it back, or tell the applicant."""
-    deed(decision(demo, key), actor=demo.actor(PAIR[1], now=now), now=now)
+    deed(decision(demo, key), actor=demo.actor(PROGRAMME_LEAD, now=now), now=now)
 
 
 def apologise(demo: Demo, key: tuple[str, str], words: str, *, now: datetime) -> None:
     """Take back an offer that was made by mistake."""
-    actor = demo.actor(PAIR[1], now=now)
+    actor = demo.actor(PROGRAMME_LEAD, now=now)
     offers.take_back(offer_of(demo, key), reason=words, actor=actor, now=now)
 
 
 def respond(demo: Demo, key: tuple[str, str], entry: Entry, *, now: datetime) -> None:
     """Accept an offer, or turn it down with a word of explanation."""
     offer, actor = offer_of(demo, key), demo.actor(entry["by"], now=now)
-    if entry["fate"] == "accepted":
+    if entry["status"] == "accepted":
         offers.accept(offer, name=actor.name, actor=actor, now=now)
     else:
         offers.decline(offer, note=entry["answer"], actor=actor, now=now)
@@ -147,10 +151,9 @@ def tend(demo: Demo, key: tuple[str, str], *, now: datetime) -> None:
 
 def offer_of(demo: Demo, key: tuple[str, str]) -> Offer:
     """Return the one offer to an applicant."""
-    row: Offer = one(Offer, application_id=demo.applications[key].id)
-    return row
+    return one(Offer, application_id=demo.applications[key].id)
 
 
 def close_call(demo: Demo, key: str, deed: Callable[..., None], *, now: datetime) -> None:
     """Close a call as decided, or put it away."""
-    deed(demo.calls[key], actor=demo.actor(PAIR[1], now=now), now=now)
+    deed(demo.calls[key], actor=demo.actor(PROGRAMME_LEAD, now=now), now=now)

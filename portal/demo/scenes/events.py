@@ -5,7 +5,12 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from portal.demo import fairs
-from portal.demo.content import Entry, folder, organisations
+from portal.demo.content import (
+    Entry,
+    folder,
+    organisation_entry,
+    texts,
+)
 from portal.demo.scenes.organisations import address_of
 from portal.demo.steps import Demo, one
 from portal.events.service import (
@@ -32,9 +37,8 @@ from portal.models import (
 
 #: Who looks after events.
 TEAM = "events"
-WORDS = ("title_en", "title_nb", "standfirst_en", "standfirst_nb", "text_en", "text_nb")
-SETTLED = ("show", "place", "address", "country", "zone", "open_to_all", "needs_approval",
-           "max_per_organisation", "offer_hours")  # fmt: skip
+OPTIONAL_TERMS = ("show", "place", "address", "country", "zone", "open_to_all", "needs_approval",
+                  "max_per_organisation", "offer_hours")  # fmt: skip
 #: When coordinators are reminded that registration closes, before it does.
 REMINDED = timedelta(days=3)
 
@@ -67,16 +71,15 @@ def make(demo: Demo, script: Entry, *, now: datetime) -> None:
     terms = EventTerms(
         contact_id=demo.people[TEAM],
         tier_ids=tuple(tiers),
-        **{name: entry[name].strip() for name in WORDS},
-        **{name: entry[name] for name in SETTLED if name in entry},
+        **texts(entry, "title", "standfirst", "text"),
+        **{name: entry[name] for name in OPTIONAL_TERMS if name in entry},
         **fairs.dates(entry, demo.calendar),
     )
     event = events.make_event(terms, actor=actor, now=now)
     demo.events[entry["key"]] = event
     quotas = {}
     for quota in script["quota"]:
-        size = quota.get("size")
-        names = tickets.QuotaTerms(name_en=quota["name_en"], name_nb=quota["name_nb"], size=size)
+        names = tickets.QuotaTerms(**texts(quota, "name"), size=quota.get("size"))
         quotas[quota["key"]] = tickets.add_quota(event, names, actor=actor, now=now).id
     for ticket in script["ticket"]:
         row = tickets.add_ticket(event, ticket_terms(ticket, quotas), actor=actor, now=now)
@@ -87,8 +90,7 @@ def ticket_terms(ticket: Entry, quotas: dict[str, Any]) -> tickets.TicketTerms:
     """Return what a ticket is called, costs, and takes places from."""
     price = ticket.get("price")
     return tickets.TicketTerms(
-        name_en=ticket["name_en"],
-        name_nb=ticket["name_nb"],
+        **texts(ticket, "name"),
         about_en=ticket.get("about_en", ""),
         about_nb=ticket.get("about_nb", ""),
         price_ore=price and price * 100,
@@ -153,8 +155,8 @@ def email_of(demo: Demo, organisation: str, name: str) -> str:
 
 def title_of(organisation: str, name: str) -> str:
     """Return what somebody does at an organisation, where the demo says so already."""
-    entry = next(each for each in organisations() if each["key"] == organisation)
-    return next((title for who, title, *_rest in entry["people"] if who == name), "")
+    people = organisation_entry(organisation)["people"]
+    return next((title for who, title, *_rest in people if who == name), "")
 
 
 def call_off(demo: Demo, entry: Entry, *, now: datetime) -> None:

@@ -5,8 +5,12 @@ from datetime import datetime, timedelta
 
 from sqlalchemy import select
 
-from portal.demo.content import Entry, read
-from portal.demo.scenes.cohorts import GUIDE, participation
+from portal.demo.content import (
+    Entry,
+    read,
+)
+from portal.demo.scenes.cohorts import participation
+from portal.demo.staff import PROGRAMME_LEAD
 from portal.demo.steps import Demo
 from portal.extensions import db
 from portal.models import (
@@ -46,7 +50,7 @@ def plan(demo: Demo, entry: Entry, *, now: datetime) -> None:
     figures = db.session.scalars(select(Figure).where(Figure.key.in_(ASKED)).order_by(Figure.id))
     planned = replace(PLAN, rhythm=FigureRhythm.of(entry["rhythm"]))
     wanted = {figure.id: planned for figure in figures}
-    programme, actor = demo.programmes[entry["programme"]], demo.actor(GUIDE, now=now)
+    programme, actor = demo.programmes[entry["programme"]], demo.actor(PROGRAMME_LEAD, now=now)
     figure_dictionary.plan_figures(
         programme, wanted, version=programme.version, actor=actor, now=now
     )
@@ -64,7 +68,7 @@ def report_figures(demo: Demo, key: tuple[str, str], script: Entry, *, now: date
     place = participation(demo, key)
     newest = select(FigureRequest).where(FigureRequest.participation_id == place.id)
     request = db.session.scalars(newest.order_by(FigureRequest.as_of.desc()).limit(1)).one()
-    told, source = script.get("told", {}), script.get("source", "")
+    told, source = script.get("figures", {}), script.get("source", "")
     given = GivenAnswer(
         figures=[
             GivenFigure(
@@ -80,11 +84,13 @@ def report_figures(demo: Demo, key: tuple[str, str], script: Entry, *, now: date
         version=request.version,
     )
     if source:
-        figure_answers.enter(request, given, actor=demo.actor(GUIDE, now=now), now=now)
+        figure_answers.enter(request, given, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now)
     else:
         figure_answers.answer(request, given, now=now)
 
 
 def accept(demo: Demo, cohort: str, *, now: datetime) -> None:
     """Let staff accept what was told so far."""
-    figure_answers.accept_all(demo.cohorts[cohort], actor=demo.actor(GUIDE, now=now), now=now)
+    figure_answers.accept_all(
+        demo.cohorts[cohort], actor=demo.actor(PROGRAMME_LEAD, now=now), now=now
+    )

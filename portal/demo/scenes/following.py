@@ -5,9 +5,12 @@ from datetime import datetime, timedelta
 from sqlalchemy import select
 from uuid_utils.compat import uuid7
 
-from portal.demo.content import Entry, read
-from portal.demo.scenes.cohorts import GUIDE
-from portal.demo.steps import Demo
+from portal.demo.content import (
+    Entry,
+    read,
+)
+from portal.demo.staff import PROGRAMME_LEAD
+from portal.demo.steps import Demo, one
 from portal.extensions import db
 from portal.members.organisations.service import contact_notes
 from portal.members.organisations.service.contact_notes import TalkWords
@@ -43,19 +46,20 @@ def plan_session(demo: Demo, cohort: str, script: Entry, *, now: datetime) -> No
         place=script["place"],
         text=script.get("text", ""),
     )
-    actor = demo.actor(GUIDE, now=now)
+    actor = demo.actor(PROGRAMME_LEAD, now=now)
     cohort_sessions.plan(demo.cohorts[cohort], words, key=uuid7(), actor=actor, now=now)
 
 
 def save_attendance(demo: Demo, cohort: str, script: Entry, *, now: datetime) -> None:
     """Say who came: all but those who did not."""
     id = demo.cohorts[cohort].id
-    found = select(CohortSession).filter_by(cohort_id=id, title=script["title"])
-    session = db.session.scalars(found).one()
+    session = one(CohortSession, cohort_id=id, title=script["title"])
     absent = {demo.organisations[name].id for name in script.get("absent", ())}
     places = db.session.scalars(select(Participation).filter_by(cohort_id=id))
     came = {place.id for place in places if place.organisation_id not in absent}
-    cohort_sessions.save_attendance(session, came, actor=demo.actor(GUIDE, now=now), now=now)
+    cohort_sessions.save_attendance(
+        session, came, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now
+    )
 
 
 def note_talk(demo: Demo, script: Entry, *, now: datetime) -> None:
@@ -67,13 +71,13 @@ def note_talk(demo: Demo, script: Entry, *, now: datetime) -> None:
         talked_with=script.get("with", ""),
     )
     organisation = demo.organisations[script["organisation"]]
-    actor = demo.actor(GUIDE, now=now)
+    actor = demo.actor(PROGRAMME_LEAD, now=now)
     contact_notes.note_talk(organisation, words, key=uuid7(), actor=actor, now=now)
 
 
 def write_lists(demo: Demo, cohort: str, script: Entry, *, now: datetime) -> None:
     """Write what the programme gives to its cohorts, and asks of companies at the start."""
-    programme, actor = demo.cohorts[cohort].programme, demo.actor(GUIDE, now=now)
+    programme, actor = demo.cohorts[cohort].programme, demo.actor(PROGRAMME_LEAD, now=now)
     for entry in script["milestone"]:
         milestone_templates.add_template(
             programme, TemplateWords(**entry), key=uuid7(), actor=actor, now=now

@@ -3,7 +3,12 @@
 from datetime import datetime
 
 from portal.demo import pictures
-from portal.demo.content import Entry, read
+from portal.demo.content import (
+    Entry,
+    read,
+    texts,
+)
+from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.extensions import db
 from portal.members.accounts.service import accounts, staff_roles
@@ -82,7 +87,7 @@ def welcome(demo: Demo, entry: Entry, password_hash: str, *, now: datetime) -> P
 def prepare(demo: Demo, *, now: datetime) -> None:
     """Write down the kinds of membership and the subjects that organisations choose from."""
     script = read("cluster")
-    actor = demo.actor("membership", now=now)
+    actor = demo.actor(OFFICE, now=now)
     for tier in script["tier"]:
         names = (tier["name_en"], tier["name_nb"])
         rank = tier["rank"]
@@ -95,7 +100,6 @@ def prepare(demo: Demo, *, now: datetime) -> None:
 def rewrite(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let the editor put the cluster's own words on a page."""
     page = one(Page, key=entry["key"])
-    names = ("title_en", "title_nb", "body_en", "body_nb")
-    words = {name: entry[name].strip() for name in names}
+    words = texts(entry, "title", "body")
     actor = demo.actor("editor", now=now)
     site.edit_page(page, words, version=page.version, actor=actor, now=now)

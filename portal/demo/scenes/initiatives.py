@@ -9,8 +9,13 @@ from uuid_utils.compat import uuid7
 from portal.aid.queries import accounts
 from portal.aid.queries.ledger import entries_about, history_of, scheme
 from portal.aid.service import ledger, schemes, undertakings
-from portal.demo.content import Entry, read
+from portal.demo.content import (
+    Entry,
+    read,
+    texts,
+)
 from portal.demo.scenes.aid import SMALL_AID
+from portal.demo.staff import PROGRAMME_LEAD
 from portal.demo.steps import Demo, Step, one
 from portal.initiatives.queries.catalogue import tiers
 from portal.initiatives.queries.requests import RequestedHelp
@@ -30,10 +35,8 @@ from portal.models import (
 )
 from portal.platform.moments import today
 
-TEAM = "programmes"
 #: What a euro cost on every day of the demo, as far as this room asks for it.
 EURO = Decimal("11.6")
-WORDS = ("name_en", "name_nb", "summary_en", "summary_nb", "text_en", "text_nb")
 
 
 def schedule(demo: Demo) -> None:
@@ -42,7 +45,7 @@ def schedule(demo: Demo) -> None:
     centre = script["initiative"]
     demo.add(at(centre["made"]), make, script)
     demo.add(at(centre["published"]), publish)
-    demo.add(at(centre["told"]), choose_stories, centre)
+    demo.add(at(centre["stories_chosen"]), choose_stories, centre)
     for entry in script["request"]:
         demo.add(at(entry["at"]), ask, entry)
         for name in (each for each in ANSWERS if each in entry):
@@ -55,15 +58,14 @@ def schedule(demo: Demo) -> None:
 
 def centre() -> Initiative:
     """Return the AI centre."""
-    found: Initiative = one(Initiative, slug="the-ai-centre")
-    return found
+    return one(Initiative, slug="the-ai-centre")
 
 
 def make(demo: Demo, script: Entry, *, now: datetime) -> None:
     """Begin the centre with its partners and people, and offer what it and the office have."""
-    actor, words = demo.actor(TEAM, now=now), script["initiative"]
+    actor, words = demo.actor(PROGRAMME_LEAD, now=now), script["initiative"]
     made = initiatives.make_initiative(
-        InitiativeWords(**{name: words[name].strip() for name in WORDS}), actor=actor, now=now
+        InitiativeWords(**texts(words, "name", "summary", "text")), actor=actor, now=now
     )
     for entry in script["partner"]:
         ours = entry.get("organisation")
@@ -97,13 +99,15 @@ def terms_of(entry: Entry) -> ItemTerms:
         vat_code=VatCode.STANDARD if price else None, worth_ore=worth and worth * 100,
         scheme_id=scheme(SMALL_AID).id if worth else None, yearly=entry.get("yearly"),
         answer_days=entry.get("answer_days", 5), benefit_key=entry.get("benefit", ""),
-        **{name: entry[name] for name in ("name_en", "name_nb", "about_en", "about_nb")},
+        **texts(entry, "name", "about"),
     )  # fmt: skip
 
 
 def publish(demo: Demo, *, now: datetime) -> None:
     """Open the centre."""
-    initiatives.move_initiative(centre(), "publish", actor=demo.actor(TEAM, now=now), now=now)
+    initiatives.move_initiative(
+        centre(), "publish", actor=demo.actor(PROGRAMME_LEAD, now=now), now=now
+    )
 
 
 def choose_stories(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -113,7 +117,7 @@ def choose_stories(demo: Demo, entry: Entry, *, now: datetime) -> None:
         version=centre().version,
         articles=[demo.articles[key].id for key in entry["articles"]],
         events=[demo.events[key].id for key in entry["events"]],
-        actor=demo.actor(TEAM, now=now),
+        actor=demo.actor(PROGRAMME_LEAD, now=now),
         now=now,
     )
 
@@ -121,9 +125,9 @@ def choose_stories(demo: Demo, entry: Entry, *, now: datetime) -> None:
 def ask(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Ask for something."""
     title = next(each for each in read("initiatives")["item"] if each["key"] == entry["item"])
-    item: CatalogueItem = one(CatalogueItem, name_en=title["name_en"])
+    item = one(CatalogueItem, name_en=title["name_en"])
     company = demo.organisations[entry["organisation"]]
-    wish = RequestedHelp(quantity=entry["quantity"], text=entry["wish"])
+    wish = RequestedHelp(quantity=entry["quantity"], text=entry["message"])
     actor = demo.actor(entry["person"], now=now)
     requests.ask(item, company, wish, key=uuid7(), actor=actor, now=now)
 
@@ -135,26 +139,25 @@ def remind(_demo: Demo, *, now: datetime) -> None:
 
 def request_of(entry: Entry) -> HelpRequest:
     """Return a request by what it says."""
-    found: HelpRequest = one(HelpRequest, wish=entry["wish"])
-    return found
+    return one(HelpRequest, wish=entry["message"])
 
 
 def question(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Ask the company something first."""
     _at, text = entry["question"]
-    requests.question(request_of(entry), text, actor=demo.actor(TEAM, now=now), now=now)
+    requests.question(request_of(entry), text, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now)
 
 
 def decline(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Say no, and why."""
     _at, reason = entry["no"]
-    requests.decline(request_of(entry), reason, actor=demo.actor(TEAM, now=now), now=now)
+    requests.decline(request_of(entry), reason, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now)
 
 
 def agree(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Say yes; where it is aid, the company's earlier aid and the rate of the day are known."""
     _at, quantity, text = entry["yes"]
-    asked, actor = request_of(entry), demo.actor(TEAM, now=now)
+    asked, actor = request_of(entry), demo.actor(PROGRAMME_LEAD, now=now)
     if asked.item.scheme:
         schemes.enter_rate(EURO, source="Norges Bank", now=now)
         if history_of(asked.organisation_id) is None:
@@ -164,7 +167,7 @@ def agree(demo: Demo, entry: Entry, *, now: datetime) -> None:
 
 def register(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Note that the aid of a yes is in the public register."""
-    actor, day = demo.actor(TEAM, now=now), today(now=now)
+    actor, day = demo.actor(PROGRAMME_LEAD, now=now), today(now=now)
     for grant in entries_about(request_of(entry)):
         notice = accounts.notice(grant.id, actor=actor)
         ledger.note_registered(notice, day, reference="OS-3107", actor=actor, now=now)
@@ -178,7 +181,7 @@ def withdraw(demo: Demo, entry: Entry, *, now: datetime) -> None:
 def deliver(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Note what the company got."""
     _at, quantity = entry["delivered"]
-    actor, day = demo.actor(TEAM, now=now), today(now=now)
+    actor, day = demo.actor(PROGRAMME_LEAD, now=now), today(now=now)
     requests.deliver(request_of(entry), quantity, delivered_on=day, actor=actor, now=now)
 
 

@@ -3,11 +3,13 @@
 from datetime import datetime, timedelta
 from typing import Any
 
-from sqlalchemy import select
-
-from portal.demo.content import Entry, organisations, read
+from portal.demo.content import (
+    Entry,
+    first_person,
+    read,
+)
+from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, Step, one
-from portal.extensions import db
 from portal.members.memberships.service import (
     application_handling,
     applications,
@@ -51,7 +53,7 @@ def schedule(demo: Demo) -> None:
 def promise(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Say what is promised to those who would like to join."""
     terms = prices.PromiseTerms(**{name: stripped(value) for name, value in entry.items()})
-    actor = demo.actor("membership", now=now)
+    actor = demo.actor(OFFICE, now=now)
     prices.keep_promise(None, terms, version=None, actor=actor, now=now)
 
 
@@ -62,7 +64,7 @@ def stripped(value: Any) -> Any:
 
 def describe(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Say what a kind of membership gives, and what it costs whom."""
-    tier, actor = one(MembershipTier, code=entry["code"]), demo.actor("membership", now=now)
+    tier, actor = one(MembershipTier, code=entry["code"]), demo.actor(OFFICE, now=now)
     given = {name: entry[name] for name in ("about_en", "about_nb", "votes", "seats")
              if name in entry}  # fmt: skip
     terms = tiers.TierTerms(year=MembershipYear.of(entry.get("year", "calendar")), **given)
@@ -82,16 +84,13 @@ def decide_by_two(demo: Demo, entries: list[Entry], *, now: datetime) -> None:
     """Say for which kinds of membership two have to approve."""
     kinds = {entry["code"] for entry in entries if entry.get("two_approve")}
     chosen = two_person_rule.ByTwo(exclusions=True, applications=False, kinds=kinds)
-    actor, [row] = demo.actor("admin", now=now), db.session.scalars(select(Cluster))
+    row, actor = one(Cluster), demo.actor("admin", now=now)
     two_person_rule.change(row, chosen, actor=actor, now=now)
 
 
 def write(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let an organisation begin an application, and send it unless it is left a draft."""
-    organisation, actor = (
-        demo.organisations[entry["organisation"]],
-        applicant(demo, entry, now=now),
-    )
+    organisation, actor = demo.organisations[entry["organisation"]], applicant(demo, entry, now=now)
     tier = one(MembershipTier, code=entry["tier"])
     row = applications.begin(organisation, tier, actor=actor, now=now)
     draft = applications.Draft(tier=tier, why=entry["why"], billing_email=actor.email)
@@ -102,20 +101,18 @@ def write(demo: Demo, entry: Entry, *, now: datetime) -> None:
 
 def applicant(demo: Demo, entry: Entry, *, now: datetime) -> Actor:
     """Return who applies: whoever is named first in the organisation."""
-    known = next(e for e in organisations() if e["key"] == entry["organisation"])
-    return demo.actor(known["people"][0][0], now=now)
+    return demo.actor(first_person(entry["organisation"]), now=now)
 
 
 def application(demo: Demo, entry: Entry) -> MembershipApplication:
     """Find the application of an organisation; none of them applies twice."""
     organisation = demo.organisations[entry["organisation"]]
-    found: MembershipApplication = one(MembershipApplication, organisation_id=organisation.id)
-    return found
+    return one(MembershipApplication, organisation_id=organisation.id)
 
 
 def ask(demo: Demo, entry: Entry, question: str, *, now: datetime) -> None:
     """Let staff ask something."""
-    actor = demo.actor("membership", now=now)
+    actor = demo.actor(OFFICE, now=now)
     application_handling.ask(application(demo, entry), question, actor=actor, now=now)
 
 
@@ -129,19 +126,19 @@ def defer(demo: Demo, entry: Entry, *said: Any, now: datetime) -> None:
     """Let staff put it off to a day, seen from today, for a reason."""
     until, reason = said
     row, day = application(demo, entry), demo.calendar.day(until)
-    actor = demo.actor("membership", now=now)
+    actor = demo.actor(OFFICE, now=now)
     application_handling.defer(row, day, reason=reason, actor=actor, now=now)
 
 
 def approve(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let staff make the organisation a member from the day after."""
-    row, actor = application(demo, entry), demo.actor("membership", now=now)
+    row, actor = application(demo, entry), demo.actor(OFFICE, now=now)
     application_handling.approve(row, (now + timedelta(days=1)).date(), actor=actor, now=now)
 
 
 def decline(demo: Demo, entry: Entry, reason: str, *, now: datetime) -> None:
     """Let staff say no."""
-    actor = demo.actor("membership", now=now)
+    actor = demo.actor(OFFICE, now=now)
     application_handling.decline(application(demo, entry), reason, actor=actor, now=now)
 
 

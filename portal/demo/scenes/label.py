@@ -2,10 +2,14 @@
 
 from datetime import datetime, timedelta
 
-from sqlalchemy import select
 from uuid_utils.compat import uuid7
 
-from portal.demo.content import Entry, organisations, read
+from portal.demo.content import (
+    Entry,
+    organisation_entry,
+    read,
+)
+from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.excellence.indicators.service import documents, office, readings
 from portal.excellence.indicators.service.documents import DocumentWords
@@ -13,9 +17,6 @@ from portal.excellence.indicators.service.office import PostWords
 from portal.extensions import db
 from portal.members.memberships.service import memberships
 from portal.models import Indicator, Membership, OfficePost
-
-#: Who of the staff looks after the label.
-OFFICE = "membership"
 
 
 def schedule(demo: Demo) -> None:
@@ -26,10 +27,8 @@ def schedule(demo: Demo) -> None:
         demo.add(at(max(post[3], -1460)), employ, post)
     for training in script["trainings"]:
         demo.add(at(training[2] + 1), train, training)
-    joined = {entry["key"]: entry["membership"]["since"] for entry in organisations()
-              if "membership" in entry}  # fmt: skip
     for organisation in script["signed"]:
-        demo.add(at(joined[organisation]), sign, organisation)
+        demo.add(at(organisation_entry(organisation)["membership"]["since"]), sign, organisation)
     for document in script["document"]:
         demo.add(at(document["filed"]), file_document, document)
     for day in script["read"]:
@@ -69,7 +68,7 @@ def sign(demo: Demo, organisation: str, *, now: datetime) -> None:
 
 def file_document(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """File a document, or ask somebody to get it."""
-    indicator = db.session.scalars(select(Indicator).where(Indicator.code == entry["code"])).one()
+    indicator = one(Indicator, code=entry["code"])
     words = DocumentWords(
         title=entry["title"], url=entry.get("url", ""), owner_id=demo.people[entry["owner"]],
         due_on=(now + timedelta(days=entry["until"] - entry["filed"])).date(),

@@ -5,7 +5,13 @@ from datetime import datetime, timedelta
 from uuid_utils.compat import uuid7
 
 from portal.demo import pictures
-from portal.demo.content import Entry, read, text_in_both, title_in_both
+from portal.demo.content import (
+    Entry,
+    read,
+    text_in_both,
+    title_in_both,
+)
+from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.extensions import db
 from portal.governance.meetings.queries import meetings as queries
@@ -32,8 +38,6 @@ from portal.models import (
 )
 from portal.platform.files import Upload
 
-#: Whose secretary prepares the meetings.
-SECRETARY = "membership"
 DAY = timedelta(days=1)
 
 
@@ -41,11 +45,7 @@ def enclosures() -> dict[str, Upload]:
     """Draw the papers of the meetings: heavy work, done before anything is written."""
     titles = [each["paper"] for entry in read("meetings")["meeting"] for each in entry["item"]
               if "paper" in each]  # fmt: skip
-    lines = [
-        "Som i dag / As today",
-        "En mentor til / Another mentor",
-        "En tidel mindre / A tenth less",
-    ]
+    lines = read("meetings")["paper_lines"]
     return {
         f"paper:{title}": pictures.presentation(title, lines, mark="waves", palette="fjord")
         for title in titles
@@ -74,7 +74,7 @@ def schedule(demo: Demo) -> None:
 
 def plan(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Plan a meeting and its agenda."""
-    actor = demo.actor(SECRETARY, now=now)
+    actor = demo.actor(OFFICE, now=now)
     facts = meetings.MeetingFacts(
         title=title_in_both(entry), starts_at=demo.calendar.at(entry["begins"]), minutes=150,
         place=entry["place"],
@@ -92,15 +92,14 @@ def plan(demo: Demo, entry: Entry, *, now: datetime) -> None:
 
 def meeting_of(entry: Entry) -> BodyMeeting:
     """Return the meeting of an entry."""
-    found: BodyMeeting = one(BodyMeeting, title=title_in_both(entry))
-    return found
+    return one(BodyMeeting, title=title_in_both(entry))
 
 
 def call(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Call a meeting in time."""
     meeting = meeting_of(entry)
     db.session.expire(meeting, ["items"])
-    meetings.call(meeting, reason="", actor=demo.actor(SECRETARY, now=now), now=now)
+    meetings.call(meeting, reason="", actor=demo.actor(OFFICE, now=now), now=now)
 
 
 def answer(demo: Demo, entry: Entry, name: str, *, now: datetime) -> None:
@@ -111,11 +110,11 @@ def answer(demo: Demo, entry: Entry, name: str, *, now: datetime) -> None:
 
 def hold(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Say that everybody came, write the minutes, and number what was resolved."""
-    meeting, actor = meeting_of(entry), demo.actor(SECRETARY, now=now)
+    meeting, actor = meeting_of(entry), demo.actor(OFFICE, now=now)
     said = {place.seat.id: Presence.PRESENT for place in queries.places(meeting, now=now)}
     attendance.save_attendance(meeting, said, actor=actor, now=now)
     for told in entry["item"]:
-        item: AgendaItem = one(AgendaItem, meeting_id=meeting.id, title=title_in_both(told))
+        item = one(AgendaItem, meeting_id=meeting.id, title=title_in_both(told))
         for name in told.get("out", ()):
             attendance.step_out(item, demo.people[name], reason="", actor=actor, now=now)
         text = text_in_both(told, "minutes")
@@ -139,7 +138,7 @@ def words_of(demo: Demo, told: Entry) -> resolutions.ResolutionWords:
 
 def send(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Send the minutes to those who were there."""
-    minutes.send(meeting_of(entry), actor=demo.actor(SECRETARY, now=now), now=now)
+    minutes.send(meeting_of(entry), actor=demo.actor(OFFICE, now=now), now=now)
 
 
 def approve(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -154,7 +153,7 @@ def approve(demo: Demo, entry: Entry, *, now: datetime) -> None:
 
 def finish(demo: Demo, item: Entry, *, now: datetime) -> None:
     """Let somebody say that what was resolved is done."""
-    made: Resolution = one(Resolution, title=title_in_both(item))
+    made = one(Resolution, title=title_in_both(item))
     follow_up = resolution_queries.follow_up_of(made)
     if follow_up:
         actor = demo.actor(item["owner"], now=now)
@@ -172,7 +171,7 @@ def propose(demo: Demo, entry: Entry, *, now: datetime) -> None:
         reasons=text_in_both(entry, "text"),
         closes_at=demo.calendar.at(entry["closes"]),
     )
-    actor = demo.actor(SECRETARY, now=now)
+    actor = demo.actor(OFFICE, now=now)
     made = written.propose(
         demo.bodies["board"], proposal, key=uuid7(), paper=None, actor=actor, now=now
     )
@@ -183,5 +182,5 @@ def propose(demo: Demo, entry: Entry, *, now: datetime) -> None:
 
 def close(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Count the answers."""
-    made: WrittenProcedure = one(WrittenProcedure, title=title_in_both(entry))
-    written.close(made, replaces_id=None, actor=demo.actor(SECRETARY, now=now), now=now)
+    made = one(WrittenProcedure, title=title_in_both(entry))
+    written.close(made, replaces_id=None, actor=demo.actor(OFFICE, now=now), now=now)

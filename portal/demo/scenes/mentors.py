@@ -4,9 +4,13 @@ from datetime import datetime, time, timedelta
 
 from sqlalchemy import select
 
-from portal.demo.content import Entry, read
-from portal.demo.scenes.cohorts import GUIDE, participation
+from portal.demo.content import (
+    Entry,
+    read,
+)
+from portal.demo.scenes.cohorts import participation
 from portal.demo.scenes.founding import welcome
+from portal.demo.staff import PROGRAMME_LEAD
 from portal.demo.steps import Demo, one
 from portal.extensions import db
 from portal.models import Mentor, Mentoring, MentorSession, Service, SessionSide, SessionState
@@ -42,13 +46,12 @@ def invite(demo: Demo, entry: Entry, password_hash: str, *, now: datetime) -> No
     if "email" in entry:
         welcome(demo, entry, password_hash, now=now)
     asked = Invited(email=demo.person(entry["name"]).email)
-    mentors.invite(asked, actor=demo.actor(GUIDE, now=now), now=now)
+    mentors.invite(asked, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now)
 
 
 def mentor_of(demo: Demo, name: str) -> Mentor:
     """Return somebody as a mentor."""
-    row: Mentor = one(Mentor, person_id=demo.people[name])
-    return row
+    return one(Mentor, person_id=demo.people[name])
 
 
 def accept(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -72,8 +75,8 @@ def open_hours(demo: Demo, entry: Entry, *, now: datetime) -> None:
         last=time.fromisoformat(last), minutes=60,
     )  # fmt: skip
     actor = demo.actor(entry["name"], now=now)
-    mentor = mentor_of(demo, entry["name"])
-    mentor_sessions.open_hours(mentor, hours, place="Naustet, 2", actor=actor, now=now)
+    mentor, place = mentor_of(demo, entry["name"]), read("mentors")["place"]
+    mentor_sessions.open_hours(mentor, hours, place=place, actor=actor, now=now)
 
 
 def agree(demo: Demo, pair: Entry, *, now: datetime) -> None:
@@ -81,7 +84,7 @@ def agree(demo: Demo, pair: Entry, *, now: datetime) -> None:
     place = participation(demo, (pair["cohort"], pair["organisation"]))
     terms = mentorings.Terms(goal=pair["goal"], hours=pair["hours"])
     mentor = mentor_of(demo, pair["mentor"])
-    mentorings.agree(place, mentor.id, terms, actor=demo.actor(GUIDE, now=now), now=now)
+    mentorings.agree(place, mentor.id, terms, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now)
 
 
 def plan(demo: Demo, pair: Entry, session: Entry, *, now: datetime) -> None:
@@ -92,7 +95,7 @@ def plan(demo: Demo, pair: Entry, session: Entry, *, now: datetime) -> None:
     )
     when = mentor_sessions.Appointment(
         starts_at=demo.calendar.at(session["at"]), minutes=session["minutes"],
-        place="Naustet, 2", topic=session["topic"],
+        place=read("mentors")["place"], topic=session["topic"],
     )  # fmt: skip
     mentor_sessions.plan(mentoring, when, actor=demo.actor(pair["mentor"], now=now), now=now)
 
@@ -100,8 +103,7 @@ def plan(demo: Demo, pair: Entry, session: Entry, *, now: datetime) -> None:
 def session_at(demo: Demo, pair: Entry, session: Entry) -> MentorSession:
     """Return a time by when it was."""
     mentor, begins = mentor_of(demo, pair["mentor"]), demo.calendar.at(session["at"])
-    row: MentorSession = one(MentorSession, mentor_id=mentor.id, starts_at=begins)
-    return row
+    return one(MentorSession, mentor_id=mentor.id, starts_at=begins)
 
 
 def write(demo: Demo, pair: Entry, session: Entry, *, now: datetime) -> None:

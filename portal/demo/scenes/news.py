@@ -3,7 +3,10 @@
 from collections.abc import Callable
 from datetime import datetime
 
-from portal.demo.content import Entry, articles
+from portal.demo.content import (
+    Entry,
+    articles,
+)
 from portal.demo.steps import Demo, Step, one
 from portal.models import Actor, Audience, MembershipTier
 from portal.news.service import articles as writing

@@ -3,8 +3,14 @@
 import unicodedata
 from datetime import datetime, timedelta
 
-from portal.demo.content import Entry, organisations, read
+from portal.demo.content import (
+    Entry,
+    first_person,
+    organisations,
+    read,
+)
 from portal.demo.scenes.founding import welcome
+from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.members.memberships.service import memberships
 from portal.members.organisations.service import affiliations
@@ -78,12 +84,7 @@ def arrive(
 
 def person_of(entry: Entry, name: str, language: str) -> Entry:
     """Return an account for one of an organisation's people, at its own address."""
-    return {"name": name, "language": language, "email": f"{mailbox(name)}@{host(entry)}"}
-
-
-def host(entry: Entry) -> str:
-    """Return an organisation's name on the network, which leads nowhere."""
-    return f"{entry['key']}.example"
+    return {"name": name, "language": language, "email": address_of(name, entry["key"])}
 
 
 def address_of(name: str, organisation: str) -> str:
@@ -134,7 +135,7 @@ def facts_of(entry: Entry) -> organisations_service.Facts:
         kind=OrganisationKind.of(entry["kind"]),
         size=SizeClass.of(entry["size"]),
         place=entry["place"],
-        website=f"https://{host(entry)}",
+        website=f"https://{entry['key']}.example",
         standfirst=entry["standfirst"],
         description=entry["description"].strip(),
         language=entry["language"],
@@ -145,7 +146,7 @@ def facts_of(entry: Entry) -> organisations_service.Facts:
 
 def confirm(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let staff say that an organisation is what it says it is."""
-    actor = demo.actor("membership", now=now)
+    actor = demo.actor(OFFICE, now=now)
     organisations_service.confirm(demo.organisations[entry["key"]], actor=actor, now=now)
 
 
@@ -154,8 +155,7 @@ def join(demo: Demo, guest: Entry, password_hash: str, *, now: datetime) -> None
     person = welcome(demo, guest, password_hash, now=now)
     for key, role, title in guest["belongs"]:
         row = demo.organisations[key]
-        administrator = next(e for e in organisations() if e["key"] == key)["people"][0][0]
-        actor = demo.actor(administrator, now=now)
+        actor = demo.actor(first_person(key), now=now)
         role = AffiliationRole.of(role)
         affiliations.affiliate(person, row, role=role, title=title, actor=actor, now=now)
 
@@ -168,10 +168,7 @@ def schedule_membership(demo: Demo, entry: Entry) -> None:
     approved = demo.calendar.at(f"{min(since - 6, -2)} 11:20")
     first_end = until if until and until - since <= YEAR else since + YEAR
     demo.add(approved, start, entry, (since, first_end))
-    for begins in range(since + YEAR, until - 30 if until else 1, YEAR):
-        span = (begins, begins + YEAR)
-        at = demo.calendar.at(f"{begins - 20} 09:40")
-        demo.add(at, renew, entry, span)
+    schedule_renewals(demo, entry, since=since, before=until - 30 if until else 1)
     if rest := script.get("suspended"):
         at = demo.calendar.at(f"{rest[0] - 3} 14:15")
         demo.add(at, suspend, entry, rest)
@@ -180,11 +177,17 @@ def schedule_membership(demo: Demo, entry: Entry) -> None:
         demo.add(at, leave, entry, end)
 
 
+def schedule_renewals(demo: Demo, entry: Entry, *, since: int, before: int) -> None:
+    """Add a renewal for each further year that begins before a day."""
+    for begins in range(since + YEAR, before, YEAR):
+        demo.add(demo.calendar.at(f"{begins - 20} 09:40"), renew, entry, (begins, begins + YEAR))
+
+
 def start(demo: Demo, entry: Entry, span: tuple[int, int], *, now: datetime) -> None:
     """Make an organisation a member."""
     from_on, to_on = map(demo.calendar.day, span)
     tier = one(MembershipTier, code=entry["membership"]["tier"])
-    row, actor = demo.organisations[entry["key"]], demo.actor("membership", now=now)
+    row, actor = demo.organisations[entry["key"]], demo.actor(OFFICE, now=now)
     member = memberships.start_membership(
         row, tier, from_on=from_on, to_on=to_on, actor=actor, now=now
     )
@@ -195,25 +198,26 @@ def renew(demo: Demo, entry: Entry, span: tuple[int, int], *, now: datetime) -> 
     """Renew a membership."""
     from_on, to_on = map(demo.calendar.day, span)
     tier = one(MembershipTier, code=entry["membership"]["tier"])
-    row, actor = membership(demo, entry), demo.actor("membership", now=now)
+    row, actor = membership(demo, entry["key"]), demo.actor(OFFICE, now=now)
     memberships.renew(row, tier, from_on=from_on, to_on=to_on, actor=actor, now=now)
 
 
 def suspend(demo: Demo, entry: Entry, rest: list[int], *, now: datetime) -> None:
     """Let a membership rest."""
     from_on, to_on = map(demo.calendar.day, rest)
-    actor = demo.actor("membership", now=now)
-    memberships.suspend(membership(demo, entry), from_on, to_on=to_on, actor=actor, now=now)
+    actor = demo.actor(OFFICE, now=now)
+    memberships.suspend(membership(demo, entry["key"]), from_on, to_on=to_on, actor=actor, now=now)
 
 
 def leave(demo: Demo, entry: Entry, end: list[object], *, now: datetime) -> None:
     """End a membership."""
-    actor = demo.actor("membership", now=now)
+    actor = demo.actor(OFFICE, now=now)
     day, reason = demo.calendar.day(int(str(end[0]))), EndReason.of(str(end[1]))
-    memberships.end_membership(membership(demo, entry), day, reason=reason, actor=actor, now=now)
+    memberships.end_membership(
+        membership(demo, entry["key"]), day, reason=reason, actor=actor, now=now
+    )
 
 
-def membership(demo: Demo, entry: Entry) -> Membership:
+def membership(demo: Demo, key: str) -> Membership:
     """Return the membership of an organisation."""
-    row: Membership = one(Membership, organisation_id=demo.organisations[entry["key"]].id)
-    return row
+    return one(Membership, organisation_id=demo.organisations[key].id)

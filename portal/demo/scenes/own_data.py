@@ -2,7 +2,12 @@
 
 from datetime import datetime
 
-from portal.demo.content import Entry, read
+from portal.demo.content import (
+    Entry,
+    organisations,
+    read,
+)
+from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.members.organisations.service import domains as domains_service
 from portal.members.organisations.service import people_visibility
@@ -13,8 +18,13 @@ from portal.models import Field, PrivacyKind, PrivacyRequest, Reach
 def schedule(demo: Demo) -> None:
     """Add choices of what is shown, domains with and without proof, and requests that wait."""
     script, at = read("own_data"), demo.calendar.at
-    for entry in script["shown"]:
-        demo.add(at(entry["at"]), be_seen, entry)
+    usual = script["usual_visibility"]
+    for organisation in organisations():
+        if organisation.get("shows_people"):
+            for name, *_rest in organisation["people"]:
+                demo.add(at(usual["at"]), be_seen, usual, name)
+    for entry in script["visibility"]:
+        demo.add(at(entry["at"]), be_seen, entry, entry["person"])
     for entry in script["domain"]:
         demo.add(at(entry["at"]), name_domain, entry)
     for entry in script["request"]:
@@ -23,10 +33,10 @@ def schedule(demo: Demo) -> None:
             demo.add(at(entry["checked"][0]), check, entry, entry["checked"][1])
 
 
-def be_seen(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def be_seen(demo: Demo, entry: Entry, person: str, *, now: datetime) -> None:
     """Let somebody choose who sees what of them."""
     chosen = {field: Reach.of(entry[field.value]) for field in Field}
-    people_visibility.choose(chosen, actor=demo.actor(entry["person"], now=now), now=now)
+    people_visibility.choose(chosen, actor=demo.actor(person, now=now), now=now)
 
 
 def name_domain(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -39,10 +49,10 @@ def name_domain(demo: Demo, entry: Entry, *, now: datetime) -> None:
 def ask(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let somebody ask something about their own data."""
     actor = demo.actor(entry["person"], now=now)
-    service.request_privacy(PrivacyKind.of(entry["kind"]), entry["wish"], actor=actor, now=now)
+    service.request_privacy(PrivacyKind.of(entry["kind"]), entry["message"], actor=actor, now=now)
 
 
 def check(demo: Demo, entry: Entry, how: str, *, now: datetime) -> None:
     """Let staff make sure who asks."""
-    row: PrivacyRequest = one(PrivacyRequest, person_id=demo.people[entry["person"]])
-    service.check(row, how, actor=demo.actor("membership", now=now), now=now)
+    row = one(PrivacyRequest, person_id=demo.people[entry["person"]])
+    service.check(row, how, actor=demo.actor(OFFICE, now=now), now=now)

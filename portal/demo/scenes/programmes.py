@@ -4,23 +4,23 @@ from collections.abc import Mapping
 from datetime import datetime, timedelta
 from typing import Any
 
-from portal.demo.content import Entry, read
+from portal.demo.content import (
+    Entry,
+    read,
+    texts,
+)
+from portal.demo.staff import PROGRAMME_LEAD
 from portal.demo.steps import Demo, one
 from portal.extensions import db
 from portal.models import (
     Call,
     CompanyFact,
-    FormVersion,
     ProgrammeKind,
     Question,
     QuestionKind,
-    Section,
 )
 from portal.programmes.queries import questions as question_queries
 from portal.programmes.service import calls, programmes, questions
-
-#: Who makes programmes and publishes calls.
-LEADER = "programmes"
 
 
 def schedule(demo: Demo) -> None:
@@ -46,14 +46,8 @@ def make_programme(demo: Demo, entry: Entry, *, now: datetime) -> None:
         retention_months=programmes.RETENTION_MONTHS,
         **texts(entry, "name", "summary", "text"),
     )
-    actor = demo.actor(LEADER, now=now)
+    actor = demo.actor(PROGRAMME_LEAD, now=now)
     demo.programmes[entry["key"]] = programmes.make_programme(words, actor=actor, now=now)
-
-
-def texts(entry: Entry, *names: str) -> dict[str, str]:
-    """Return texts in both languages, as the deeds name them."""
-    keys = [f"{name}_{language}" for name in names for language in ("en", "nb")]
-    return {key: entry[key].strip() for key in keys}
 
 
 def make_cohort(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -65,23 +59,17 @@ def make_cohort(demo: Demo, entry: Entry, *, now: datetime) -> None:
         capacity=entry["capacity"],
         manager_id=demo.people[entry["manager"]],
     )
-    programme, actor = demo.programmes[entry["programme"]], demo.actor(LEADER, now=now)
+    programme, actor = demo.programmes[entry["programme"]], demo.actor(PROGRAMME_LEAD, now=now)
     cohort = programmes.make_cohort(programme, terms, actor=actor, now=now)
     demo.cohorts[entry["key"]] = cohort
     if "agreement_en" in entry:
-        both = texts(entry, "agreement")
-        programmes.write_agreement(
-            cohort,
-            text_en=both["agreement_en"],
-            text_nb=both["agreement_nb"],
-            actor=actor,
-            now=now,
-        )
+        text_en, text_nb = texts(entry, "agreement").values()
+        programmes.write_agreement(cohort, text_en=text_en, text_nb=text_nb, actor=actor, now=now)
 
 
 def move_cohort(demo: Demo, key: str, move: str, *, now: datetime) -> None:
     """Start a cohort on its first day, complete it on its last, or give up the plan."""
-    actor = demo.actor(LEADER, now=now)
+    actor = demo.actor(PROGRAMME_LEAD, now=now)
     programmes.move_cohort(demo.cohorts[key], move, actor=actor, now=now)
 
 
@@ -136,7 +124,7 @@ def write_questions(demo: Demo, entry: Entry, call: Call, *, now: datetime) -> N
         raise RuntimeError("A new call has a draft of its questions")
     asked: dict[str, Any] = {}
     for page in read(f"forms/{entry['form']}")["section"]:
-        section = add_section(form, page, demo=demo, entry=entry, now=now)
+        section = questions.add_section(form, **texts(page, "title"), actor=actor, now=now)
         for script in page["question"]:
             kind, words = QuestionKind.of(script["kind"]), asked_by(script, asked)
             row = questions.add_question(section, kind, words, actor=actor, now=now)
@@ -144,15 +132,6 @@ def write_questions(demo: Demo, entry: Entry, call: Call, *, now: datetime) -> N
             theirs = [option["code"] for option in row.options]
             asked[script["key"]] = (row.key, kind, dict(zip(ours, theirs, strict=True)))
     demo.questions[entry["form"]] = asked
-
-
-def add_section(
-    form: FormVersion, page: Entry, *, demo: Demo, entry: Entry, now: datetime
-) -> Section:
-    """Add a page of questions."""
-    actor = demo.actor(entry["contact"], now=now)
-    titles = texts(page, "title")
-    return questions.add_section(form, **titles, actor=actor, now=now)
 
 
 def asked_by(script: Entry, earlier: Mapping[str, Any]) -> questions.QuestionWords:
@@ -180,7 +159,7 @@ def revise(demo: Demo, entry: Entry, *, now: datetime) -> None:
     call, actor = demo.calls[entry["key"]], demo.actor(entry["contact"], now=now)
     form = questions.draft_form(call, actor=actor, now=now)
     key = demo.questions[entry["form"]][entry["revised"]["question"]][0]
-    row: Question = one(Question, form_version_id=form.id, key=key)
+    row = one(Question, form_version_id=form.id, key=key)
     words = questions.QuestionWords(
         label_en=row.label_en,
         label_nb=row.label_nb,

@@ -2,8 +2,11 @@
 
 from datetime import datetime
 
-from portal.demo.content import Entry, read
-from portal.demo.scenes.cohorts import GUIDE
+from portal.demo.content import (
+    Entry,
+    read,
+)
+from portal.demo.staff import PROGRAMME_LEAD
 from portal.demo.steps import Demo, one
 from portal.extensions import db
 from portal.models import BudgetLine
@@ -22,7 +25,7 @@ def schedule(demo: Demo) -> None:
 
 def plan_spending(demo: Demo, script: Entry, line: Entry, *, now: datetime) -> None:
     """Add a line to the budget of the report's programme."""
-    programme, actor = demo.programmes[script["programme"]], demo.actor(GUIDE, now=now)
+    programme, actor = demo.programmes[script["programme"]], demo.actor(PROGRAMME_LEAD, now=now)
     funder_reports.plan_spending(
         programme, line["title"], now.year, amount=line["kroner"] * 100, actor=actor, now=now
     )
@@ -30,7 +33,7 @@ def plan_spending(demo: Demo, script: Entry, line: Entry, *, now: datetime) -> N
 
 def enter_expense(demo: Demo, line: Entry, expense: Entry, *, now: datetime) -> None:
     """Enter a payment, or a refund, on its day."""
-    row, actor = one(BudgetLine, title=line["title"]), demo.actor(GUIDE, now=now)
+    row, actor = one(BudgetLine, title=line["title"]), demo.actor(PROGRAMME_LEAD, now=now)
     funder_reports.enter_expense(
         row, expense["text"], now.date(), amount=expense["kroner"] * 100, actor=actor, now=now
     )
@@ -38,7 +41,7 @@ def enter_expense(demo: Demo, line: Entry, expense: Entry, *, now: datetime) -> 
 
 def hand_over_report(demo: Demo, script: Entry, *, now: datetime) -> None:
     """Make the report as the worker would, and hand it over."""
-    programme, actor = demo.programmes[script["programme"]], demo.actor(GUIDE, now=now)
+    programme, actor = demo.programmes[script["programme"]], demo.actor(PROGRAMME_LEAD, now=now)
     first, last = demo.calendar.day(script["from"]), demo.calendar.day(script["to"])
     report = funder_reports.begin(programme, first, last, actor=actor, now=now)
     for number in range(funder_reports.STEPS - 1):

@@ -4,7 +4,12 @@ from datetime import datetime, timedelta
 
 from sqlalchemy import select
 
-from portal.demo.content import Entry, read
+from portal.demo.content import (
+    Entry,
+    read,
+    texts,
+)
+from portal.demo.staff import PROGRAMME_MANAGER
 from portal.demo.steps import Demo, one
 from portal.extensions import db
 from portal.models import CallStage, CommentRule, Review, Reviewer, StageKind
@@ -14,9 +19,6 @@ from portal.programmes.queries.stages import stages
 from portal.programmes.rules.assignment import propose
 from portal.programmes.service import assignment, conflicts, reviewers, reviews, rubric
 from portal.programmes.service import stages as planning
-
-#: Who plans the stages and chooses the reviewers.
-LEADER = "jonas"
 
 
 def schedule(demo: Demo) -> None:
@@ -38,12 +40,11 @@ def schedule(demo: Demo) -> None:
 
 def plan(demo: Demo, script: Entry, *, now: datetime) -> None:
     """Plan the stages, and what is scored in the first."""
-    actor, call = demo.actor(LEADER, now=now), demo.calls[script["call"]]
+    actor, call = demo.actor(PROGRAMME_MANAGER, now=now), demo.calls[script["call"]]
     for entry in script["stage"]:
         wanted = planning.StagePlan(
             kind=StageKind.of(entry["kind"]),
-            name_en=entry["name_en"],
-            name_nb=entry["name_nb"],
+            **texts(entry, "name"),
             answer_on=demo.calendar.day(entry["answer"]),
             reviews_due_at=demo.calendar.at(entry["due"]) if "due" in entry else None,
             reviews_wanted=entry["reviews"],
@@ -63,15 +64,14 @@ def first_stage(demo: Demo, script: Entry) -> CallStage:
 
 def invite(demo: Demo, script: Entry, entry: Entry, *, now: datetime) -> None:
     """Ask somebody to read."""
-    person, actor = demo.person(entry["name"]), demo.actor(LEADER, now=now)
+    person, actor = demo.person(entry["name"]), demo.actor(PROGRAMME_MANAGER, now=now)
     asked = Invited(email=person.email)
     reviewers.invite(first_stage(demo, script), asked, actor=actor, now=now)
 
 
 def reviewer_of(demo: Demo, entry: Entry) -> Reviewer:
     """Return somebody as a reviewer."""
-    row: Reviewer = one(Reviewer, person_id=demo.people[entry["name"]])
-    return row
+    return one(Reviewer, person_id=demo.people[entry["name"]])
 
 
 def accept(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -90,7 +90,7 @@ def share_out(demo: Demo, script: Entry, *, now: datetime) -> None:
     stage = first_stage(demo, script)
     pool = pools.pool(stage)
     seen = assignment.fingerprint(propose(pool.readers, pool.needs))
-    assignment.share_out(stage, seen=seen, actor=demo.actor(LEADER, now=now), now=now)
+    assignment.share_out(stage, seen=seen, actor=demo.actor(PROGRAMME_MANAGER, now=now), now=now)
 
 
 def remind(demo: Demo, script: Entry, *, now: datetime) -> None:

@@ -6,7 +6,15 @@ from typing import Any
 from sqlalchemy import select
 
 from portal.core.wording import Bilingual
-from portal.demo.content import Entry, organisations, read, text_in_both, title_in_both
+from portal.demo.content import (
+    Entry,
+    first_person,
+    read,
+    text_in_both,
+    texts,
+    title_in_both,
+)
+from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.extensions import db
 from portal.governance.meetings.service import resolutions
@@ -25,12 +33,9 @@ from portal.models import (
     ThoughtOutcome,
 )
 
-#: Who of the staff looks after the strategy.
-OFFICE = "membership"
 #: So long after one organisation the next one answers.
 APART = timedelta(hours=9, minutes=40)
 YEARS = 4
-TEXTS = ("title_en", "title_nb", "text_en", "text_nb")
 
 
 def schedule(demo: Demo) -> None:
@@ -60,7 +65,7 @@ def draft(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Draft a consultation with its questions, and publish it."""
     day, actor = demo.calendar.day, demo.actor(OFFICE, now=now)
     terms = consultations.ConsultationTerms(
-        **{name: entry[name] for name in TEXTS},
+        **texts(entry, "title", "text"),
         opens_on=day(entry["opens"]),
         closes_on=day(entry["closes"]),
         audience=GovernanceAudience.EVERYBODY,
@@ -81,8 +86,7 @@ def draft(demo: Demo, entry: Entry, *, now: datetime) -> None:
 
 def find(entry: Entry) -> Consultation:
     """Return the consultation that an entry tells of."""
-    found: Consultation = one(Consultation, title_en=entry["title_en"])
-    return found
+    return one(Consultation, title_en=entry["title_en"])
 
 
 def invite(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -101,16 +105,14 @@ def voices(consultation: Consultation) -> list[ConsultationResponse]:
 
 def voice_of(entry: Entry, organisation: Organisation) -> ConsultationResponse:
     """Return the voice of an organisation."""
-    found: ConsultationResponse = one(
+    return one(
         ConsultationResponse, consultation_id=find(entry).id, organisation_id=organisation.id
     )
-    return found
 
 
 def answer(demo: Demo, entry: Entry, given: Entry, *, now: datetime) -> None:
     """Let an organisation answer through the person who is named first in it."""
     key = given["organisation"]
-    person = next(each["people"][0][0] for each in organisations() if each["key"] == key)
     response = voice_of(entry, demo.organisations[key])
     values = [*given["numbers"], given.get("text", "")]
     questions = response.consultation.questions
@@ -118,7 +120,7 @@ def answer(demo: Demo, entry: Entry, given: Entry, *, now: datetime) -> None:
         answers={each.id: value for each, value in zip(questions, values, strict=True)},
         named=given.get("named", False),
     )
-    actor = demo.actor(person, now=now)
+    actor = demo.actor(first_person(key), now=now)
     responses.answer(response, said, version=response.version, actor=actor, now=now)
 
 
@@ -149,22 +151,21 @@ def action_called(key: str) -> StrategyAction:
     """Return the action that the script calls so."""
     aims = read("strategy")["strategy"]["aim"]
     title = next(a["title_en"] for aim in aims for a in aim["action"] if a["key"] == key)
-    found: StrategyAction = one(StrategyAction, title_en=title)
-    return found
+    return one(StrategyAction, title_en=title)
 
 
 def write(demo: Demo, plan: Entry, *, now: datetime) -> None:
     """Write the draft of the strategy."""
     actor, year = demo.actor(OFFICE, now=now), now.year + 1
     terms = strategies.StrategyTerms(
-        **{name: plan[name] for name in TEXTS},
+        **texts(plan, "title", "text"),
         first_year=year,
         last_year=year + YEARS - 1,
         audience=GovernanceAudience.EVERYBODY,
     )
     made = strategies.begin_strategy(terms, actor=actor, now=now)
     for place, aim in enumerate(plan["aim"], start=1):
-        words = strategies.AimTerms(**{name: aim[name] for name in TEXTS}, position=place)
+        words = strategies.AimTerms(**texts(aim, "title", "text"), position=place)
         row = strategies.add_aim(made, words, actor=actor, now=now)
         for position, action in enumerate(aim["action"], start=1):
             given = action_terms(demo, action, position)
@@ -173,9 +174,8 @@ def write(demo: Demo, plan: Entry, *, now: datetime) -> None:
 
 def action_terms(demo: Demo, action: Entry, position: int) -> strategies.ActionTerms:
     """Return what the script says of an action."""
-    names = ("title_en", "title_nb", "measure_en", "measure_nb")
     return strategies.ActionTerms(
-        **{name: action[name] for name in names},
+        **texts(action, "title", "measure"),
         position=position,
         owner_id=demo.people[action["owner"]],
         body_id=demo.bodies[action["body"]].id if "body" in action else None,
@@ -212,12 +212,12 @@ def update(demo: Demo, action: Entry, reading: list[Any], *, now: datetime) -> N
     """Let its owner tell how far an action is."""
     row, (_day, value, note) = action_called(action["key"]), reading
     actor = demo.actor(action["owner"], now=now)
-    told = {"read_on": now.date(), "note": note}
-    strategies.update_action(row, value * 100, **told, actor=actor, now=now)
+    strategies.update_action(row, value * 100, read_on=now.date(), note=note, actor=actor, now=now)
 
 
 def review(demo: Demo, plan: Entry, *, now: datetime) -> None:
     """Say what the year brought."""
-    texts = {"text_en": plan["review_en"], "text_nb": plan["review_nb"]}
-    actor = demo.actor(OFFICE, now=now)
-    strategies.write_review(one(Strategy, number=1), now.year, **texts, actor=actor, now=now)
+    strategy, actor = one(Strategy, number=1), demo.actor(OFFICE, now=now)
+    strategies.write_review(
+        strategy, now.year, **texts(plan["review"], "text"), actor=actor, now=now
+    )

@@ -2,7 +2,13 @@
 
 from datetime import datetime, timedelta
 
-from portal.demo.content import Entry, organisations, read
+from portal.demo.content import (
+    Entry,
+    first_person,
+    read,
+    texts,
+)
+from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.governance.votes.queries import ballots as queries
 from portal.governance.votes.queries import electorate
@@ -10,8 +16,8 @@ from portal.governance.votes.service import ballots, candidates, deputies, lette
 from portal.members.memberships.service import terms as terms_service
 from portal.models import Ballot, BallotMajority, ResignationTakes, VotesCounted
 
-#: Who of the staff looks after votes, and who certifies beside them.
-OFFICE, SECOND = "membership", "app"
+#: Who certifies a vote beside the office.
+SECOND = "app"
 #: So long after one organisation the next one votes.
 APART = timedelta(hours=5, minutes=20)
 CHOICES = ("for", "against", "abstain")
@@ -19,9 +25,9 @@ CHOICES = ("for", "against", "abstain")
 
 def schedule(demo: Demo) -> None:
     """Add every vote: prepared, announced, cast, certified."""
-    at = demo.calendar.at
-    demo.add(at("-290 09:30"), count_by_tier)
-    for entry in read("votes")["vote"]:
+    script, at = read("votes"), demo.calendar.at
+    demo.add(at(script["statutes"]["at"]), count_by_tier, script["statutes"])
+    for entry in script["vote"]:
         demo.add(at(entry["prepared"]), prepare, entry)
         for number, candidate in enumerate(entry.get("candidates", ())):
             demo.add(at(entry["prepared"]) + timedelta(minutes=5 + number), stand, entry, candidate)
@@ -36,13 +42,13 @@ def schedule(demo: Demo) -> None:
             demo.add(at(when), certify, entry, person)
 
 
-def count_by_tier(demo: Demo, *, now: datetime) -> None:
+def count_by_tier(demo: Demo, statutes: Entry, *, now: datetime) -> None:
     """Let the statutes give members as many votes as their kind of membership says."""
     terms = terms_service.Terms(
-        grace_days=60,
-        reinstatement_months=12,
+        grace_days=statutes["grace_days"],
+        reinstatement_months=statutes["reinstatement_months"],
         resignation=ResignationTakes.PERIOD_END,
-        notice_months=3,
+        notice_months=statutes["notice_months"],
         votes_counted=VotesCounted.BY_TIER,
     )
     terms_service.keep_terms(terms, actor=demo.actor(OFFICE, now=now), now=now)
@@ -51,24 +57,22 @@ def count_by_tier(demo: Demo, *, now: datetime) -> None:
 def prepare(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Prepare a vote."""
     day, at = demo.calendar.day, demo.calendar.at
-    names = ("title_en", "title_nb", "text_en", "text_nb", "quorum_percent")
     terms = ballots.BallotTerms(
-        **{name: entry[name].strip() if isinstance(entry[name], str) else entry[name]
-           for name in names},
+        **texts(entry, "title", "text"),
+        quorum_percent=entry["quorum_percent"],
         record_on=day(entry["record"]),
         opens_at=at(entry["opens"]),
         closes_at=at(entry["closes"]),
         majority=BallotMajority.of(entry.get("majority", "simple")),
         seats=entry.get("seats", 1),
         seats_body_id=demo.bodies[entry["elected_to"]].id if "elected_to" in entry else None,
-    )  # fmt: skip
+    )
     ballots.prepare(terms, actor=demo.actor(OFFICE, now=now), now=now)
 
 
 def find(entry: Entry) -> Ballot:
     """Return the vote that an entry tells of."""
-    found: Ballot = one(Ballot, title_en=entry["title_en"])
-    return found
+    return one(Ballot, title_en=entry["title_en"])
 
 
 def stand(demo: Demo, entry: Entry, candidate: list[str], *, now: datetime) -> None:
@@ -100,8 +104,7 @@ def open_vote(demo: Demo, entry: Entry, *, now: datetime) -> None:
 def cast(demo: Demo, entry: Entry, voter: tuple[str, str], *, now: datetime) -> None:
     """Let an organisation vote through the person who is named first in it."""
     key, choice = voter
-    person = next(each["people"][0][0] for each in organisations() if each["key"] == key)
-    actor, ballot = demo.actor(person, now=now), find(entry)
+    actor, ballot = demo.actor(first_person(key), now=now), find(entry)
     right = electorate.right(ballot.id, demo.organisations[key].slug, actor=actor)
     chosen = [option.id for option in ballot.options if option.answer == choice]
     votes.cast(right, chosen, actor=actor, now=now)
@@ -110,8 +113,7 @@ def cast(demo: Demo, entry: Entry, voter: tuple[str, str], *, now: datetime) -> 
 def name_deputy(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let a colleague vote for an organisation this time."""
     key, name, _at = entry["deputy"]
-    person = next(each["people"][0][0] for each in organisations() if each["key"] == key)
-    actor = demo.actor(person, now=now)
+    actor = demo.actor(first_person(key), now=now)
     right = electorate.right(find(entry).id, demo.organisations[key].slug, actor=actor)
     deputies.name_colleague(right, demo.people[name], actor=actor, now=now)
 

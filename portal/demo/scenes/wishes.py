@@ -2,7 +2,10 @@
 
 from datetime import datetime
 
-from portal.demo.content import Entry, read
+from portal.demo.content import (
+    Entry,
+    read,
+)
 from portal.demo.scenes.founding import welcome
 from portal.demo.steps import Demo, one
 from portal.extensions import db

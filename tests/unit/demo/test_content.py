@@ -12,7 +12,7 @@ from portal.demo import content, pictures
 FILES = [
     "cluster", "people", "programmes", "calls", "pages", "joining", "belonging", "own_data",
     "reviews", "aid", "following", "figures", "mentors", "bodies", "meetings",
-    "initiatives", "strategy", "votes", "label", "assessments", "report",
+    "initiatives", "strategy", "votes", "label", "assessments", "report", "change_requests",
     "forms/incubator", "forms/accelerator", "forms/lab", "forms/pilot",
     "cohorts/naust-4", "cohorts/naust-5", "cohorts/medvind-5", "cohorts/langfart-1",
     "applications/lab-1", "applications/medvind-5", "applications/medvind-6",
