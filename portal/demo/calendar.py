@@ -32,7 +32,7 @@ class Calendar:
         return self.at(f"{offset} 09:00")
 
 
-def moved(moment: datetime, days: int, zone: str) -> datetime:
+def shift_moment(moment: datetime, days: int, zone: str) -> datetime:
     """Return a moment so many days later at the same time by the clock, also across summer time."""
     local = moment.astimezone(ZoneInfo(zone)).replace(tzinfo=None) + timedelta(days=days)
     return local.replace(tzinfo=ZoneInfo(zone)).astimezone(UTC)

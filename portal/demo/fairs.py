@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 from portal.demo.calendar import Calendar
 from portal.demo.content import Entry
 
-#: A fair that begins sooner is left to others: the demo shows the one of the year after.
+#: A fair that begins sooner is skipped: the demo shows the one of the year after.
 AHEAD = 24
 #: So many days from today its registration stays open, at least.
 OPEN = 12
@@ -16,17 +16,17 @@ OPEN = 12
 
 def moments(fair: Entry, zone: str, *, today: date) -> Mapping[str, datetime]:
     """Return when the coming fair begins and ends, and when registration for it closes."""
-    first = coming(fair, today=today)
+    first = next_first_day(fair, today=today)
     last = first + timedelta(days=fair["days"] - 1)
     closes = max(first - timedelta(days=fair["closes_before"]), today + timedelta(days=OPEN))
     return {
-        "starts_at": at(first, fair["opens"], zone),
-        "ends_at": at(last, fair["ends"], zone),
-        "registration_closes_at": at(closes, "12:00", zone),
+        "starts_at": local_moment(first, fair["opens"], zone),
+        "ends_at": local_moment(last, fair["ends"], zone),
+        "registration_closes_at": local_moment(closes, "12:00", zone),
     }
 
 
-def coming(fair: Entry, *, today: date) -> date:
+def next_first_day(fair: Entry, *, today: date) -> date:
     """Return the first day of the next fair that one can still prepare for."""
     for year in (today.year, today.year + 1):
         first = nth_weekday(year, fair["month"], weekday=fair["weekday"], which=fair["which"])
@@ -41,7 +41,7 @@ def nth_weekday(year: int, month: int, *, weekday: int, which: int) -> date:
     return first + timedelta(days=(weekday - first.weekday()) % 7 + 7 * (which - 1))
 
 
-def at(day: date, clock: str, zone: str) -> datetime:
+def local_moment(day: date, clock: str, zone: str) -> datetime:
     """Return the moment of a clock time at a place."""
     local = datetime.combine(day, time.fromisoformat(clock), ZoneInfo(zone))
     return local.astimezone(UTC)
@@ -50,9 +50,9 @@ def at(day: date, clock: str, zone: str) -> datetime:
 def dates(entry: Entry, calendar: Calendar) -> Mapping[str, Any]:
     """Return all dates of an event of the demo."""
     if "fair" in entry:
-        found = dict(moments(entry["fair"], entry["zone"], today=calendar.today))
+        times = dict(moments(entry["fair"], entry["zone"], today=calendar.today))
     else:
         names = {"starts_at": "begins", "ends_at": "ends",
                  "registration_closes_at": "registration_closes"}  # fmt: skip
-        found = {name: calendar.at(entry[told]) for name, told in names.items()}
-    return found | {"registration_opens_at": calendar.at(entry["registration_opens"])}
+        times = {name: calendar.at(entry[key]) for name, key in names.items()}
+    return times | {"registration_opens_at": calendar.at(entry["registration_opens"])}

@@ -1,4 +1,4 @@
-"""The pictures beside articles, drawn by code from the scenes that the illustrations file tells."""
+"""The pictures beside articles, drawn by code from the scenes in the illustrations file."""
 
 import math
 import random
@@ -13,7 +13,7 @@ from portal.platform.files import Upload
 if TYPE_CHECKING:
     from PIL.ImageDraw import ImageDraw
 
-#: A scene is told on a sheet of this size and drawn twice as large as it is shown.
+#: A scene is described on a sheet of this size and drawn twice as large as it is shown.
 WIDE, HIGH = 160, 90
 SHOWN = (960, 540)
 FINE = 2
@@ -22,7 +22,7 @@ SMOOTH = 12
 
 
 class Brush(Pen):
-    """Draws on a wide sheet, in as many colours as the scene has; some let light through."""
+    """Draws on a wide sheet, in as many colours as the scene has; some are translucent."""
 
     def __init__(self, draw: "ImageDraw", colours: list[str]) -> None:
         super().__init__(draw, colours, left=0, scale=SHOWN[0] * FINE / WIDE)
@@ -74,7 +74,7 @@ class Brush(Pen):
         self.stroke(path, width, colour)
 
     def stars(self, words: list[str], colour: str) -> None:
-        """Sow stars over the upper part of the sheet: seed number height."""
+        """Scatter stars over the upper part of the sheet: seed number height."""
         seed, number, height = map(int, words)
         dice = random.Random(seed)  # noqa: S311 - the same sky every time, and no secret
         for _ in range(number):

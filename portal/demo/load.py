@@ -13,33 +13,33 @@ from portal.demo.calendar import Calendar
 from portal.demo.content import articles, organisations, read
 from portal.demo.scenes import (
     aid,
-    applying,
+    applications,
     assessments,
-    belonging,
     bodies,
+    change_requests,
+    cluster,
     cohorts,
-    companies,
-    deciding,
+    decisions,
     events,
     factors,
     figures,
-    following,
-    founding,
+    follow_up,
     initiatives,
-    joining,
+    invitations,
     label,
     meetings,
+    membership_applications,
+    memberships,
     mentors,
     news,
-    own_data,
+    privacy,
     programmes,
     report,
-    reviewing,
+    reviews,
     strategy,
     votes,
-    wishes,
 )
-from portal.demo.scenes import organisations as arrivals
+from portal.demo.scenes import organisations as organisations_scene
 from portal.demo.steps import Demo
 from portal.extensions import db
 from portal.members.organisations import jobs
@@ -64,22 +64,22 @@ def load(*, password: str, now: datetime) -> None:
     begin(writing=False)
     require_empty_portal()
     demo = Demo(Calendar.of(read("cluster")["cluster"]["zone"], now=now), now)
-    ours, locked = (
-        passwords.hash_password(password),
-        passwords.hash_password(secrets.token_urlsafe()),
-    )
+    password_hash = passwords.hash_password(password)
+    locked_hash = passwords.hash_password(secrets.token_urlsafe())  # nobody knows its password
     for entry in organisations():
         mark, palette = entry["logo"].split()
         demo.uploads[entry["key"]] = pictures.upload(mark, palette, entry["key"])
-    demo.uploads |= applying.enclosures() | meetings.enclosures() | assessments.documents()
+    demo.uploads |= (
+        applications.draw_decks() | meetings.draw_papers() | assessments.draw_documents()
+    )
     for entry in articles():
         if "picture" in entry:
             demo.uploads[entry["picture"]] = illustrations.upload(entry["picture"])
-    schedule(demo, password_hash=ours, locked=locked)
+    schedule(demo, password_hash=password_hash, locked_hash=locked_hash)
     with transaction():
         require_empty_portal()
         demo.run()
-        file_letters()
+        mark_mail_and_jobs_done()
         db.session.add(Counter(series=DAY, value=demo.calendar.today.toordinal()))
     with clock.at(now):
         ask_registers()
@@ -94,26 +94,26 @@ def ask_registers() -> None:
 
 
 def require_empty_portal() -> None:
-    """Refuse a database that belongs to somebody."""
+    """Refuse a database that has a cluster or a person."""
     if db.session.scalar(select(Cluster.id)) or db.session.scalar(select(Person.id).limit(1)):
         raise Refused(NOT_EMPTY)
 
 
-def schedule(demo: Demo, *, password_hash: str, locked: str) -> None:
+def schedule(demo: Demo, *, password_hash: str, locked_hash: str) -> None:
     """Schedule all that happened."""
-    founding.schedule(demo, password_hash=password_hash)
-    factors.schedule(demo, locked=locked)
-    arrivals.schedule(demo, password_hash=password_hash, locked=locked)
-    wishes.schedule(demo, locked=locked)
-    joining.schedule(demo)
-    belonging.schedule(demo)
+    cluster.schedule(demo, password_hash=password_hash)
+    factors.schedule(demo, locked_hash=locked_hash)
+    organisations_scene.schedule(demo, password_hash=password_hash, locked_hash=locked_hash)
+    invitations.schedule(demo, locked_hash=locked_hash)
+    membership_applications.schedule(demo)
+    memberships.schedule(demo)
     programmes.schedule(demo)
-    applying.schedule(demo)
-    deciding.schedule(demo)
-    reviewing.schedule(demo)
+    applications.schedule(demo)
+    decisions.schedule(demo)
+    reviews.schedule(demo)
     cohorts.schedule(demo)
     figures.schedule(demo)
-    following.schedule(demo)
+    follow_up.schedule(demo)
     aid.schedule(demo)
     report.schedule(demo)
     mentors.schedule(demo, password_hash=password_hash)
@@ -122,17 +122,17 @@ def schedule(demo: Demo, *, password_hash: str, locked: str) -> None:
     strategy.schedule(demo)
     votes.schedule(demo)
     meetings.schedule(demo)
-    assessments.schedule(demo, locked=locked)
+    assessments.schedule(demo, locked_hash=locked_hash)
     news.schedule(demo)
     initiatives.schedule(demo)
-    companies.schedule(demo, locked=locked)
-    own_data.schedule(demo)
+    change_requests.schedule(demo, locked_hash=locked_hash)
+    privacy.schedule(demo)
     label.schedule(demo)  # last, since it looks at all the others
 
 
-def file_letters() -> None:
-    """Take the letters of the past as sent on their day, and the work of the past as done."""
+def mark_mail_and_jobs_done() -> None:
+    """Mark all mail as sent on its day, and all jobs as done."""
     letters = update(OutgoingMail).values(state=MailState.SENT, sent_at=OutgoingMail.created_at)
     db.session.execute(letters)
-    done = update(Job).where(Job.done_at.is_(None)).values(done_at=Job.run_at)
-    db.session.execute(done)
+    open_jobs = update(Job).where(Job.done_at.is_(None)).values(done_at=Job.run_at)
+    db.session.execute(open_jobs)

@@ -21,6 +21,7 @@ from portal.models import (
     Affiliation,
     Application,
     Article,
+    Base,
     Body,
     BodySeat,
     Call,
@@ -32,7 +33,6 @@ from portal.models import (
     Participation,
     Person,
     Programme,
-    Row,
     StaffGrant,
     Tag,
 )
@@ -41,7 +41,7 @@ from portal.platform.files import Upload
 
 #: Does a step: takes the demo, what was scheduled with it, and the moment as `now`.
 Step = Callable[..., None]
-R = TypeVar("R", bound=Row)
+R = TypeVar("R", bound=Base)
 
 #: What the rights of people are read from.
 RIGHTS = (Affiliation, Body, BodySeat, Membership, Organisation, Person, StaffGrant)
@@ -112,7 +112,7 @@ class Demo:
 
 @dataclass(eq=False)
 class RightsWatch:
-    """Forgets who may do what as soon as that may have changed."""
+    """Clears the cached actors when a row changes that rights are read from."""
 
     actors: dict[str, Actor]
 

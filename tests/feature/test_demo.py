@@ -149,8 +149,8 @@ def test_a_cohort_has_a_year_behind_it_with_one_company_sold_and_one_silent(show
     cohort = running_cohort("Langfart, first crew")
     assert cohort.starts_on < date(2025, 11, 23)
     staff = actor_of(db.session.get_one(Person, cohort.manager_id), now=NOW)
-    told = portfolio(cohort, today=NOW.date(), actor=staff)
-    employees = told.rows(told.latest)[0].change
+    overview = portfolio(cohort, today=NOW.date(), actor=staff)
+    employees = overview.rows(overview.latest)[0].change
     # Counted by hand in figures.toml.
     assert employees == Change(
         companies=8, counted=6, before=306_00, now=354_00, sold=1, silent=1
@@ -164,11 +164,11 @@ def test_that_cohort_has_met_all_year_and_its_companies_have_met_their_mentors(
 ) -> None:
     cohort = running_cohort("Langfart, first crew")
     sessions = select(CohortSession).filter_by(cohort_id=cohort.id).order_by("starts_at")
-    *held, coming = db.session.scalars(sessions)
-    # Counted by hand in following.toml and mentors.toml.
-    assert [(NOW.date() - each.starts_at.date()).days for each in held] == [380, 271, 158, 33]
-    assert [sum(not row.came for row in each.attendances) for each in held] == [0, 1, 0, 2]
-    assert all(each.attendances for each in held)
+    *past, coming = db.session.scalars(sessions)
+    # Counted by hand in follow_up.toml and mentors.toml.
+    assert [(NOW.date() - each.starts_at.date()).days for each in past] == [380, 271, 158, 33]
+    assert [sum(not row.came for row in each.attendances) for each in past] == [0, 1, 0, 2]
+    assert all(each.attendances for each in past)
     assert (coming.starts_at > NOW, coming.attendances) == (True, [])
     staff = actor_of(db.session.get_one(Person, cohort.manager_id), now=NOW)
     companies = [line.company for line in all_lines(cohort, CompanyFilter(), actor=staff, now=NOW)]
@@ -187,13 +187,13 @@ def test_a_company_sees_its_year_beside_the_middle_half_of_the_others(shown: Fla
 
 def test_its_companies_told_their_figures_at_the_start_and_since(shown: Flask):
     running = running_cohort("Naust, fourth cohort")
-    told = (
+    answers = (
         select(FigureRequest.moment, func.count())
         .join(FigureRequest.participation)
         .where(Participation.cohort_id == running.id, FigureRequest.answered_at.is_not(None))
         .group_by(FigureRequest.moment)
     )
-    assert {moment.value: number for moment, number in db.session.execute(told)} == {
+    assert {moment.value: number for moment, number in db.session.execute(answers)} == {
         "start": 7, "during": 7,
     }  # fmt: skip
 

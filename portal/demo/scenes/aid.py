@@ -5,10 +5,7 @@ from datetime import date, datetime
 from portal.aid.queries.ledger import scheme
 from portal.aid.service import ledger, undertakings
 from portal.aid.service.ledger import AidValue, AidWords
-from portal.demo.content import (
-    Entry,
-    read,
-)
+from portal.demo.content import Entry, read
 from portal.demo.scenes.cohorts import participation
 from portal.demo.staff import PROGRAMME_LEAD
 from portal.demo.steps import Demo
@@ -22,13 +19,13 @@ def schedule(demo: Demo) -> None:
     """Add earlier aid, that staff confirmed it, and the package of a cohort to come."""
     script, at = read("aid"), demo.calendar.at
     for grant in script["grant"]:
-        demo.add(at(script["staff_confirmed"]), enter, grant)
+        demo.add(at(script["staff_confirmed"]), enter_grant, grant)
     for organisation in sorted({grant["organisation"] for grant in script["grant"]}):
-        demo.add(at(script["staff_confirmed"]), confirm, organisation)
+        demo.add(at(script["staff_confirmed"]), confirm_history, organisation)
     demo.add(at(script["package"]["written"]), write_package, script["package"])
 
 
-def enter(demo: Demo, script: Entry, *, now: datetime) -> None:
+def enter_grant(demo: Demo, script: Entry, *, now: datetime) -> None:
     """Enter a grant of earlier days."""
     day: date = demo.calendar.day(script["day"])
     value = AidValue.of(script["euro"] * 100, "EUR", on=day)
@@ -45,7 +42,7 @@ def enter(demo: Demo, script: Entry, *, now: datetime) -> None:
     )  # fmt: skip
 
 
-def confirm(demo: Demo, organisation: str, *, now: datetime) -> None:
+def confirm_history(demo: Demo, organisation: str, *, now: datetime) -> None:
     """Say that this is all the company had before."""
     actor = demo.actor(PROGRAMME_LEAD, now=now)
     undertakings.confirm_history(demo.organisations[organisation], actor=actor, now=now)

@@ -7,10 +7,7 @@ from uuid_utils.compat import uuid7
 
 from portal.core.errors import present
 from portal.demo import pictures
-from portal.demo.content import (
-    Entry,
-    read,
-)
+from portal.demo.content import Entry, read
 from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.excellence.assessments.queries import assessments as queries
@@ -30,32 +27,32 @@ from portal.platform.files import Upload
 from portal.platform.newcomers import Invited
 
 
-def schedule(demo: Demo, *, locked: str) -> None:
+def schedule(demo: Demo, *, locked_hash: str) -> None:
     """Add the assessment that was passed, and the one that the cluster gets ready for."""
     script, at = read("assessments"), demo.calendar.at
-    won = script["won"]
-    demo.add(at(won["begun"]), begin, won)
-    demo.add(at(won["frozen"]), freeze, won, locked)
-    for entry in won["expert"]:
-        demo.add(at(entry["came_in"]), come_in, entry)
-        demo.add(at(entry["scored"]), judge, entry)
-    for entry in won["asked"]:
-        demo.add(at(entry["at"]), ask, entry)
-        demo.add(at(entry["answered"]), answer, entry)
-    demo.add(at(won["reported"]), report, won)
-    for entry in won["recommended"]:
-        demo.add(at(won["reported"]), give_task, entry)
+    passed_assessment = script["won"]
+    demo.add(at(passed_assessment["begun"]), begin_assessment, passed_assessment)
+    demo.add(at(passed_assessment["frozen"]), freeze_evidence, passed_assessment, locked_hash)
+    for entry in passed_assessment["expert"]:
+        demo.add(at(entry["came_in"]), verify_expert, entry)
+        demo.add(at(entry["scored"]), give_expert_scores, entry)
+    for entry in passed_assessment["asked"]:
+        demo.add(at(entry["at"]), ask_question, entry)
+        demo.add(at(entry["answered"]), answer_question, entry)
+    demo.add(at(passed_assessment["reported"]), enter_result, passed_assessment)
+    for entry in passed_assessment["recommended"]:
+        demo.add(at(passed_assessment["reported"]), give_task, entry)
         demo.add(at(entry["done"]), finish_task, entry)
     renewal = script["renewal"]
-    demo.add(at(renewal["begun"]), begin, renewal)
+    demo.add(at(renewal["begun"]), begin_assessment, renewal)
     for entry in renewal["document"]:
         demo.add(at(renewal["begun"]), add_document, entry)
     for entry in renewal["task"]:
         demo.add(at(renewal["begun"]), give_task, entry)
 
 
-def documents() -> dict[str, Upload]:
-    """Write the documents of the evidence: heavy work, done before anything is written."""
+def draw_documents() -> dict[str, Upload]:
+    """Write the documents of the evidence: slow, so done before the transaction."""
     return {
         f"label:{entry['title']}": pictures.presentation(
             entry["title"], entry["lines"], mark="wind", palette="fjord"
@@ -64,57 +61,57 @@ def documents() -> dict[str, Upload]:
     }
 
 
-def begin(demo: Demo, script: Entry, *, now: datetime) -> None:
+def begin_assessment(demo: Demo, script: Entry, *, now: datetime) -> None:
     """Begin to get ready: plan the visit, and give the own scores."""
     actor, day = demo.actor(OFFICE, now=now), demo.calendar.day
     assessment = assessments.begin(actor=actor, now=now)
     first, last = map(day, script["visit"])
     assessments.plan_visit(assessment, first, last, actor=actor, now=now)
-    notes = said_in(script)
+    notes = comments_of(script)
     for score, points in zip(queries.scores(assessment), script["points"], strict=False):
         note = notes.get(score.indicator.position, "")
         preparation.give_score(score, points, note, version=score.version, actor=actor, now=now)
 
 
-def said_in(script: Entry) -> dict[int, str]:
+def comments_of(script: Entry) -> dict[int, str]:
     """Return what somebody writes beside their points, by the place of the question."""
     return {entry["question"]: entry["text"] for entry in script["comment"]}
 
 
-def freeze(demo: Demo, script: Entry, locked: str, *, now: datetime) -> None:
+def freeze_evidence(demo: Demo, script: Entry, locked_hash: str, *, now: datetime) -> None:
     """Hand the evidence to two experts."""
-    assessment, actor = under_way(), demo.actor(OFFICE, now=now)
+    assessment, actor = current_assessment(), demo.actor(OFFICE, now=now)
     for entry in script["expert"]:
-        invited = Invited(email=entry["email"], name=entry["name"], language="nb")
-        expert = experts.invite(assessment, invited, actor=actor, now=now)
-        expert.person.password_hash = locked
+        invitee = Invited(email=entry["email"], name=entry["name"], language="nb")
+        expert = experts.invite(assessment, invitee, actor=actor, now=now)
+        expert.person.password_hash = locked_hash
         demo.people[entry["name"]] = expert.person.id
     write_values(script["values"], now=now)
     packs.freeze(assessment, actor=actor, now=now)
 
 
 def write_values(values: Entry, *, now: datetime) -> None:
-    """Keep what was known of the cluster before it had this portal."""
-    for calculation, known in values.items():
-        numbers = {name: number for name, number in known.items() if name != "value"}
-        listed = {"numbers": numbers, "counted": [], "missing": [], "totals": [0, 0]}
+    """Store what was known of the cluster before it had this portal."""
+    for calculation, entry in values.items():
+        numbers = {name: number for name, number in entry.items() if name != "value"}
+        details = {"numbers": numbers, "counted": [], "missing": [], "totals": [0, 0]}
         reading = IndicatorReading(
-            calculation=calculation, as_of=now.date(), value=known["value"], listed=listed,
+            calculation=calculation, as_of=now.date(), value=entry["value"], listed=details,
             calculated_at=now,
         )  # fmt: skip
         db.session.add(reading)
     db.session.flush()
 
 
-def come_in(demo: Demo, entry: Entry, *, now: datetime) -> None:
-    """Follow the letter, which proves the address of an expert."""
+def verify_expert(demo: Demo, entry: Entry, *, now: datetime) -> None:
+    """Verify an expert's address, as the link in the invitation does."""
     accounts.verify(demo.person(entry["name"]), now=now)
 
 
-def judge(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def give_expert_scores(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Give an expert's points for every question, with a comment on some."""
-    assessment, actor = under_way(), demo.actor(entry["name"], now=now)
-    comments = said_in(entry)
+    assessment, actor = current_assessment(), demo.actor(entry["name"], now=now)
+    comments = comments_of(entry)
     for score, points in zip(queries.scores(assessment), entry["points"], strict=True):
         comment = comments.get(score.indicator.position, "")
         experts.give_score(
@@ -122,35 +119,35 @@ def judge(demo: Demo, entry: Entry, *, now: datetime) -> None:
         )
 
 
-def ask(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def ask_question(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Ask the office what an expert wants to know."""
     about, actor = score_of(entry["question"]).indicator_id, demo.actor(entry["expert"], now=now)
-    experts.ask(under_way(), about, entry["text"], key=uuid7(), actor=actor, now=now)
+    experts.ask(current_assessment(), about, entry["text"], key=uuid7(), actor=actor, now=now)
 
 
-def answer(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def answer_question(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Answer an expert."""
-    asked, actor = one(ExpertQuestion, question=entry["text"]), demo.actor(OFFICE, now=now)
-    experts.answer(asked, entry["answer"], version=asked.version, actor=actor, now=now)
+    question, actor = one(ExpertQuestion, question=entry["text"]), demo.actor(OFFICE, now=now)
+    experts.answer(question, entry["answer"], version=question.version, actor=actor, now=now)
 
 
-def report(demo: Demo, script: Entry, *, now: datetime) -> None:
+def enter_result(demo: Demo, script: Entry, *, now: datetime) -> None:
     """Enter what the report says, and the certificate."""
-    assessment, actor, day = under_way(), demo.actor(OFFICE, now=now), demo.calendar.day
+    assessment, actor, day = current_assessment(), demo.actor(OFFICE, now=now), demo.calendar.day
     scores = queries.scores(assessment)
     points = {
         score.indicator_id: each for score, each in zip(scores, script["points"], strict=True)
     }
-    who: dict[str, Any] = {"version": assessment.version, "actor": actor, "now": now}
-    results.enter_result(assessment, points, (), note=script["note"], **who)
+    arguments: dict[str, Any] = {"version": assessment.version, "actor": actor, "now": now}
+    results.enter_result(assessment, points, (), note=script["note"], **arguments)
     first, last = map(day, script["valid"])
     words = CertificateWords(
         certificate_name=script["certificate"], certificate_from=first, certificate_to=last,
         on_about=True,
     )  # fmt: skip
     db.session.flush()
-    who["version"] = assessment.version
-    results.enter_certificate(assessment, words, None, **who)
+    arguments["version"] = assessment.version
+    results.enter_certificate(assessment, words, None, **arguments)
 
 
 def give_task(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -183,10 +180,10 @@ def add_document(demo: Demo, entry: Entry, *, now: datetime) -> None:
 
 
 def score_of(position: int) -> AssessmentScore:
-    """Return what is said of a question in the assessment that is under way."""
-    return queries.scores(under_way())[position - 1]
+    """Return the score of a question in the assessment that is under way."""
+    return queries.scores(current_assessment())[position - 1]
 
 
-def under_way() -> Assessment:
+def current_assessment() -> Assessment:
     """Return the assessment that has no result yet."""
     return present(queries.under_way())

@@ -2,10 +2,7 @@
 
 from datetime import datetime, timedelta
 
-from portal.demo.content import (
-    Entry,
-    read,
-)
+from portal.demo.content import Entry, read
 from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.governance.bodies import rules
@@ -31,18 +28,18 @@ def schedule(demo: Demo) -> None:
     """Add every body, and who came to sit in it."""
     at = demo.calendar.at
     for entry in read("bodies")["body"]:
-        demo.add(at(entry["made"]), make, entry)
+        demo.add(at(entry["made"]), make_body, entry)
         for seat in entry["seats"]:
-            demo.add(at(f"{seat[3]} 16:00"), appoint, entry, seat)
+            demo.add(at(f"{seat[3]} 16:00"), appoint_to_seat, entry, seat)
             if entry.get("rivals"):
                 demo.add(at(f"{seat[3]} 16:00") + timedelta(hours=2), accept_rules, entry, seat)
         for name, day in entry.get("joined", ()):
-            demo.add(at(f"{day} 11:30"), ask, entry, (name, ""))
+            demo.add(at(f"{day} 11:30"), join_body, entry, (name, ""))
         for name, day, message in entry.get("asked", ()):
-            demo.add(at(f"{day} 12:40"), ask, entry, (name, message))
+            demo.add(at(f"{day} 12:40"), join_body, entry, (name, message))
 
 
-def make(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def make_body(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Make a body."""
     terms = {name: value for name, value in entry.items() if name not in OTHER}
     terms |= {name: word.of(terms[name]) for name, word in WORDS.items() if name in terms}
@@ -50,33 +47,33 @@ def make(demo: Demo, entry: Entry, *, now: datetime) -> None:
     demo.bodies[entry["key"]] = bodies.make_body(bodies.BodyTerms(**terms), actor=actor, now=now)
 
 
-def appoint(demo: Demo, entry: Entry, seat: list[str], *, now: datetime) -> None:
+def appoint_to_seat(demo: Demo, entry: Entry, seat: list[str], *, now: datetime) -> None:
     """Give somebody a seat, for as long as the body appoints people."""
     name, organisation, role, _day = seat
     body: Body = demo.bodies[entry["key"]]
-    held_for: Organisation | None = demo.organisations[organisation] if organisation else None
+    employer: Organisation | None = demo.organisations[organisation] if organisation else None
     last = rules.last_day_of_term(body, now.date()) if organisation else None
     terms = seats.SeatTerms(
         role=SeatRole.of(role),
         votes=role != "secretary",
-        organisation_id=held_for.id if held_for else None,
+        organisation_id=employer.id if employer else None,
         days=rules.Days(last=last),
     )
-    invited = Invited(email=demo.person(name).email)
-    seats.appoint(body, invited, terms, actor=demo.actor(OFFICE, now=now), now=now)
+    invitee = Invited(email=demo.person(name).email)
+    seats.appoint(body, invitee, terms, actor=demo.actor(OFFICE, now=now), now=now)
 
 
 def accept_rules(demo: Demo, entry: Entry, seat: list[str], *, now: datetime) -> None:
     """Let somebody who sits with rivals accept the rules on competition."""
-    held = one(BodySeat, body_id=demo.bodies[entry["key"]].id, person_id=demo.people[seat[0]])
+    row = one(BodySeat, body_id=demo.bodies[entry["key"]].id, person_id=demo.people[seat[0]])
     actor, standing = demo.actor(seat[0], now=now), standing_rules()
-    shown = standing.id if standing else None
-    seats.accept_rules(held, shown, actor=actor, now=now)
+    rules_id = standing.id if standing else None
+    seats.accept_rules(row, rules_id, actor=actor, now=now)
 
 
-def ask(demo: Demo, entry: Entry, said: tuple[str, str], *, now: datetime) -> None:
+def join_body(demo: Demo, entry: Entry, request: tuple[str, str], *, now: datetime) -> None:
     """Let somebody join, or ask for a seat where that is not open."""
-    name, message = said
+    name, message = request
     body, standing = demo.bodies[entry["key"]], standing_rules()
-    shown = standing.id if standing and body.rivals else None
-    joining.join(body, message, shown=shown, actor=demo.actor(name, now=now), now=now)
+    rules_id = standing.id if standing and body.rivals else None
+    joining.join(body, message, shown=rules_id, actor=demo.actor(name, now=now), now=now)

@@ -5,12 +5,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from portal.demo import fairs
-from portal.demo.content import (
-    Entry,
-    folder,
-    organisation_entry,
-    texts,
-)
+from portal.demo.content import Entry, folder, organisation_entry, texts
 from portal.demo.scenes.organisations import address_of
 from portal.demo.steps import Demo, one
 from portal.events.service import (
@@ -48,23 +43,23 @@ def schedule(demo: Demo) -> None:
     at = demo.calendar.at
     for script in folder("events"):
         entry = script["event"]
-        demo.add(at(entry["made"]), make, script)
+        demo.add(at(entry["made"]), make_event, script)
         if "published" in entry:
-            demo.add(at(entry["published"]), publish, entry["key"])
+            demo.add(at(entry["published"]), publish_event, entry["key"])
         for booking in script.get("booking", ()):
-            demo.add(at(booking["at"]), register, entry["key"], booking)
+            demo.add(at(booking["at"]), register_people, entry["key"], booking)
         for guest in script.get("guest", ()):
-            demo.add(at(guest["at"]), come_alone, entry["key"], guest)
+            demo.add(at(guest["at"]), register_guest, entry["key"], guest)
         for step in script.get("step", ()):
             demo.add(at(step["at"]), STEPS[step["do"]], entry["key"], step)
         closes = fairs.dates(entry, demo.calendar)["registration_closes_at"]
         if "cancelled" in entry:
-            demo.add(at(entry["cancelled"]), call_off, entry)
+            demo.add(at(entry["cancelled"]), cancel_event, entry)
         else:
-            demo.add(closes - REMINDED + timedelta(minutes=10), remind, entry["key"])
+            demo.add(closes - REMINDED + timedelta(minutes=10), remind_of_closing, entry["key"])
 
 
-def make(demo: Demo, script: Entry, *, now: datetime) -> None:
+def make_event(demo: Demo, script: Entry, *, now: datetime) -> None:
     """Draft an event, with its quotas and its tickets."""
     entry, actor = script["event"], demo.actor(TEAM, now=now)
     tiers = [one(MembershipTier, code=code).id for code in entry.get("tiers", ())]
@@ -79,8 +74,8 @@ def make(demo: Demo, script: Entry, *, now: datetime) -> None:
     demo.events[entry["key"]] = event
     quotas = {}
     for quota in script["quota"]:
-        names = tickets.QuotaTerms(**texts(quota, "name"), size=quota.get("size"))
-        quotas[quota["key"]] = tickets.add_quota(event, names, actor=actor, now=now).id
+        quota_terms = tickets.QuotaTerms(**texts(quota, "name"), size=quota.get("size"))
+        quotas[quota["key"]] = tickets.add_quota(event, quota_terms, actor=actor, now=now).id
     for ticket in script["ticket"]:
         row = tickets.add_ticket(event, ticket_terms(ticket, quotas), actor=actor, now=now)
         demo.tickets[entry["key"], ticket["key"]] = row.id
@@ -100,12 +95,12 @@ def ticket_terms(ticket: Entry, quotas: dict[str, Any]) -> tickets.TicketTerms:
     )
 
 
-def publish(demo: Demo, key: str, *, now: datetime) -> None:
+def publish_event(demo: Demo, key: str, *, now: datetime) -> None:
     """Make an event public."""
     events.publish_event(demo.events[key], actor=demo.actor(TEAM, now=now), now=now)
 
 
-def register(demo: Demo, key: str, entry: Entry, *, now: datetime) -> None:
+def register_people(demo: Demo, key: str, entry: Entry, *, now: datetime) -> None:
     """Let an organisation register people."""
     organisation = entry["organisation"]
     people = tuple(
@@ -113,7 +108,7 @@ def register(demo: Demo, key: str, entry: Entry, *, now: datetime) -> None:
         for name, ticket, *rest in entry["people"]
         for title in (rest or [title_of(organisation, name)])
     )
-    wanted = registrations.Booking(
+    booking = registrations.Booking(
         organisation_id=demo.organisations[organisation].id,
         client_token=f"demo {key} {organisation} {entry['at']}",
         people=people,
@@ -121,12 +116,12 @@ def register(demo: Demo, key: str, entry: Entry, *, now: datetime) -> None:
         note=entry.get("note", ""),
     )
     actor = demo.actor(entry["by"], now=now)
-    made = registrations.register(demo.events[key], wanted, actor=actor, now=now)
-    for delegate in db.session.get_one(Registration, made).delegates:
+    registration_id = registrations.register(demo.events[key], booking, actor=actor, now=now)
+    for delegate in db.session.get_one(Registration, registration_id).delegates:
         demo.delegates[key, delegate.name] = delegate
 
 
-def come_alone(demo: Demo, key: str, entry: Entry, *, now: datetime) -> None:
+def register_guest(demo: Demo, key: str, entry: Entry, *, now: datetime) -> None:
     """Let somebody without an account register, and confirm it by the link in the letter."""
     event, email = demo.events[key], entry["email"]
     guest = registrations.Attendee(
@@ -159,7 +154,7 @@ def title_of(organisation: str, name: str) -> str:
     return next((title for who, title, *_rest in people if who == name), "")
 
 
-def call_off(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def cancel_event(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Cancel an event, and tell everybody at once."""
     event: Event = demo.events[entry["key"]]
     actor = demo.actor(TEAM, now=now)
@@ -168,39 +163,47 @@ def call_off(demo: Demo, entry: Entry, *, now: datetime) -> None:
         pass
 
 
-def remind(demo: Demo, key: str, *, now: datetime) -> None:
+def remind_of_closing(demo: Demo, key: str, *, now: datetime) -> None:
     """Let the portal remind of the end of registration."""
     reminders.remind_of_closing(demo.events[key], now=now)
 
 
-def of_delegates(deed: Callable[..., None]) -> Callable[..., None]:
-    """Make a step of a deed: it is done to everybody whom its entry names."""
+def delegate_step(action: Callable[..., None]) -> Callable[..., None]:
+    """Make a step that applies an action to every delegate whom its entry names."""
 
     def step(demo: Demo, key: str, entry: Entry, *, now: datetime) -> None:
         actor = demo.actor(entry["by"], now=now) if "by" in entry else PORTAL
         for name in entry["who"]:
-            deed(demo, demo.delegates[key, name], entry, actor=actor, now=now)
+            action(demo, demo.delegates[key, name], entry, actor=actor, now=now)
 
     return step
 
 
-def end(_demo: Demo, delegate: Delegate, _entry: Entry, *, actor: Any, now: datetime) -> None:
+def expire_offer(
+    _demo: Demo, delegate: Delegate, _entry: Entry, *, actor: Any, now: datetime
+) -> None:
     """Let the portal end an offer that nobody answered."""
     waiting_list.expire_offer(delegate, now=now)
 
 
-def answer(_demo: Demo, delegate: Delegate, entry: Entry, *, actor: Any, now: datetime) -> None:
+def move_delegate(
+    _demo: Demo, delegate: Delegate, entry: Entry, *, actor: Any, now: datetime
+) -> None:
     """Withdraw, accept, decline or approve."""
     getattr(delegates, entry["do"])(delegate, actor=actor, now=now)
 
 
-def refuse(_demo: Demo, delegate: Delegate, entry: Entry, *, actor: Any, now: datetime) -> None:
+def refuse_delegate(
+    _demo: Demo, delegate: Delegate, entry: Entry, *, actor: Any, now: datetime
+) -> None:
     """Reject or cancel, with a reason."""
-    deed = getattr(delegates, entry["do"])
-    deed(delegate, reason=entry["reason"], actor=actor, now=now)
+    action = getattr(delegates, entry["do"])
+    action(delegate, reason=entry["reason"], actor=actor, now=now)
 
 
-def replace(demo: Demo, delegate: Delegate, entry: Entry, *, actor: Any, now: datetime) -> None:
+def substitute_delegate(
+    demo: Demo, delegate: Delegate, entry: Entry, *, actor: Any, now: datetime
+) -> None:
     """Let a colleague come instead."""
     organisation = next(
         key for key, row in demo.organisations.items() if row.id == delegate.organisation_id
@@ -213,7 +216,9 @@ def replace(demo: Demo, delegate: Delegate, entry: Entry, *, actor: Any, now: da
     delegates.substitute(delegate, new, actor=actor, now=now)
 
 
-def change(demo: Demo, delegate: Delegate, entry: Entry, *, actor: Any, now: datetime) -> None:
+def change_ticket(
+    demo: Demo, delegate: Delegate, entry: Entry, *, actor: Any, now: datetime
+) -> None:
     """Give somebody another ticket."""
     key = next(key for key, row in demo.events.items() if row.id == delegate.event_id)
     ticket = demo.tickets[key, entry["ticket"]]
@@ -221,12 +226,12 @@ def change(demo: Demo, delegate: Delegate, entry: Entry, *, actor: Any, now: dat
 
 
 STEPS = {
-    "accept": of_delegates(answer),
-    "approve": of_delegates(answer),
-    "cancel": of_delegates(refuse),
-    "change_ticket": of_delegates(change),
-    "expire": of_delegates(end),
-    "reject": of_delegates(refuse),
-    "substitute": of_delegates(replace),
-    "withdraw": of_delegates(answer),
+    "accept": delegate_step(move_delegate),
+    "approve": delegate_step(move_delegate),
+    "cancel": delegate_step(refuse_delegate),
+    "change_ticket": delegate_step(change_ticket),
+    "expire": delegate_step(expire_offer),
+    "reject": delegate_step(refuse_delegate),
+    "substitute": delegate_step(substitute_delegate),
+    "withdraw": delegate_step(move_delegate),
 }

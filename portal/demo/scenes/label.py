@@ -4,11 +4,7 @@ from datetime import datetime, timedelta
 
 from uuid_utils.compat import uuid7
 
-from portal.demo.content import (
-    Entry,
-    organisation_entry,
-    read,
-)
+from portal.demo.content import Entry, organisation_entry, read
 from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.excellence.indicators.service import documents, office, readings
@@ -22,26 +18,30 @@ from portal.models import Indicator, Membership, OfficePost
 def schedule(demo: Demo) -> None:
     """Add what was kept, and the days on which the indicators were worked out."""
     script, at = read("label"), demo.calendar.morning
-    demo.add(at(-1460), found, script["founded"])
+    demo.add(at(-1460), found_office, script["founded"])
     for post in script["posts"]:
-        demo.add(at(max(post[3], -1460)), employ, post)
+        demo.add(at(max(post[3], -1460)), add_post, post)
     for training in script["trainings"]:
-        demo.add(at(training[2] + 1), train, training)
+        demo.add(at(training[2] + 1), add_training, training)
     for organisation in script["signed"]:
-        demo.add(at(organisation_entry(organisation)["membership"]["since"]), sign, organisation)
+        demo.add(
+            at(organisation_entry(organisation)["membership"]["since"]),
+            note_agreement,
+            organisation,
+        )
     for document in script["document"]:
         demo.add(at(document["filed"]), file_document, document)
     for day in script["read"]:
-        demo.add(at(day), work_out)
-    demo.add(demo.now, work_out)
+        demo.add(at(day), calculate_indicators)
+    demo.add(demo.now, calculate_indicators)
 
 
-def found(demo: Demo, day: int, *, now: datetime) -> None:
+def found_office(demo: Demo, day: int, *, now: datetime) -> None:
     """Say since when there is a cluster management."""
     office.found_office(demo.calendar.day(day), actor=demo.actor(OFFICE, now=now), now=now)
 
 
-def employ(demo: Demo, post: list[str | int], *, now: datetime) -> None:
+def add_post(demo: Demo, post: list[str | int], *, now: datetime) -> None:
     """Enter somebody of the office."""
     name, title, percent, first = post
     words = PostWords(title=str(title), percent=int(percent), from_on=demo.calendar.day(int(first)))
@@ -49,7 +49,7 @@ def employ(demo: Demo, post: list[str | int], *, now: datetime) -> None:
     office.add_post(person, words, key=uuid7(), actor=actor, now=now)
 
 
-def train(demo: Demo, training: list[str | int], *, now: datetime) -> None:
+def add_training(demo: Demo, training: list[str | int], *, now: datetime) -> None:
     """Note training that somebody had."""
     name, title, day, half_days = training
     office.add_training(
@@ -59,11 +59,11 @@ def train(demo: Demo, training: list[str | int], *, now: datetime) -> None:
     )  # fmt: skip
 
 
-def sign(demo: Demo, organisation: str, *, now: datetime) -> None:
+def note_agreement(demo: Demo, organisation: str, *, now: datetime) -> None:
     """Note that a member signed its agreement when it joined."""
-    found = one(Membership, organisation_id=demo.organisations[organisation].id)
-    day, actor = found.approved_at.date(), demo.actor(OFFICE, now=now)
-    memberships.note_agreement(found, day, actor=actor, now=now)
+    membership = one(Membership, organisation_id=demo.organisations[organisation].id)
+    day, actor = membership.approved_at.date(), demo.actor(OFFICE, now=now)
+    memberships.note_agreement(membership, day, actor=actor, now=now)
 
 
 def file_document(demo: Demo, entry: Entry, *, now: datetime) -> None:
@@ -77,7 +77,7 @@ def file_document(demo: Demo, entry: Entry, *, now: datetime) -> None:
     documents.add_document(indicator, words, key=uuid7(), actor=actor, now=now)
 
 
-def work_out(_demo: Demo, *, now: datetime) -> None:
+def calculate_indicators(_demo: Demo, *, now: datetime) -> None:
     """Work out the indicators, as the worker does every hour."""
     db.session.flush()
     readings.save_reading(*readings.work_out(now=now))

@@ -5,12 +5,7 @@ from datetime import datetime, timedelta
 from uuid_utils.compat import uuid7
 
 from portal.demo import pictures
-from portal.demo.content import (
-    Entry,
-    read,
-    text_in_both,
-    title_in_both,
-)
+from portal.demo.content import Entry, read, text_in_both, title_in_both
 from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.extensions import db
@@ -41,8 +36,8 @@ from portal.platform.files import Upload
 DAY = timedelta(days=1)
 
 
-def enclosures() -> dict[str, Upload]:
-    """Draw the papers of the meetings: heavy work, done before anything is written."""
+def draw_papers() -> dict[str, Upload]:
+    """Draw the papers of the meetings: slow, so done before the transaction."""
     titles = [each["paper"] for entry in read("meetings")["meeting"] for each in entry["item"]
               if "paper" in each]  # fmt: skip
     lines = read("meetings")["paper_lines"]
@@ -56,23 +51,23 @@ def schedule(demo: Demo) -> None:
     """Add every meeting from its plan to its approved minutes, and a proposal in writing."""
     for entry in read("meetings")["meeting"]:
         begins = demo.calendar.at(entry["begins"])
-        called = begins - entry.get("notice", 10) * DAY
-        demo.add(called - 2 * DAY, plan, entry)
-        demo.add(called, call, entry)
+        called_at = begins - entry.get("notice", 10) * DAY
+        demo.add(called_at - 2 * DAY, plan_meeting, entry)
+        demo.add(called_at, call_meeting, entry)
         for name in (*entry.get("coming", ()), *entry.get("away", ())):
-            demo.add(called + DAY, answer, entry, name)
-        demo.add(begins + timedelta(hours=3), hold, entry)
-        demo.add(begins + 2 * DAY, send, entry)
-        demo.add(begins + 4 * DAY, approve, entry)
+            demo.add(called_at + DAY, answer_call, entry, name)
+        demo.add(begins + timedelta(hours=3), record_meeting, entry)
+        demo.add(begins + 2 * DAY, send_minutes, entry)
+        demo.add(begins + 4 * DAY, approve_minutes, entry)
         for item in entry["item"]:
             if "done" in item:
-                demo.add(demo.calendar.morning(item["done"]), finish, item)
+                demo.add(demo.calendar.morning(item["done"]), finish_follow_up, item)
     for entry in read("meetings")["written"]:
-        demo.add(demo.calendar.at(entry["asked"]), propose, entry)
-        demo.add(demo.calendar.at(entry["closes"]), close, entry)
+        demo.add(demo.calendar.at(entry["asked"]), propose_in_writing, entry)
+        demo.add(demo.calendar.at(entry["closes"]), close_procedure, entry)
 
 
-def plan(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def plan_meeting(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Plan a meeting and its agenda."""
     actor = demo.actor(OFFICE, now=now)
     facts = meetings.MeetingFacts(
@@ -95,72 +90,72 @@ def meeting_of(entry: Entry) -> BodyMeeting:
     return one(BodyMeeting, title=title_in_both(entry))
 
 
-def call(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def call_meeting(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Call a meeting in time."""
     meeting = meeting_of(entry)
     db.session.expire(meeting, ["items"])
     meetings.call(meeting, reason="", actor=demo.actor(OFFICE, now=now), now=now)
 
 
-def answer(demo: Demo, entry: Entry, name: str, *, now: datetime) -> None:
+def answer_call(demo: Demo, entry: Entry, name: str, *, now: datetime) -> None:
     """Let somebody say whether they come."""
     presence = Presence.COMING if name in entry.get("coming", ()) else Presence.APOLOGIES
     attendance.answer(meeting_of(entry), presence, actor=demo.actor(name, now=now), now=now)
 
 
-def hold(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def record_meeting(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Say that everybody came, write the minutes, and number what was resolved."""
     meeting, actor = meeting_of(entry), demo.actor(OFFICE, now=now)
-    said = {place.seat.id: Presence.PRESENT for place in queries.places(meeting, now=now)}
-    attendance.save_attendance(meeting, said, actor=actor, now=now)
-    for told in entry["item"]:
-        item = one(AgendaItem, meeting_id=meeting.id, title=title_in_both(told))
-        for name in told.get("out", ()):
+    presences = {place.seat.id: Presence.PRESENT for place in queries.places(meeting, now=now)}
+    attendance.save_attendance(meeting, presences, actor=actor, now=now)
+    for item_entry in entry["item"]:
+        item = one(AgendaItem, meeting_id=meeting.id, title=title_in_both(item_entry))
+        for name in item_entry.get("out", ()):
             attendance.step_out(item, demo.people[name], reason="", actor=actor, now=now)
-        text = text_in_both(told, "minutes")
+        text = text_in_both(item_entry, "minutes")
         minutes.write(item, text, version=item.version, actor=actor, now=now)
-        if "outcome" in told:
-            words = words_of(demo, told)
+        if "outcome" in item_entry:
+            words = resolution_words(demo, item_entry)
             resolutions.resolve(item, words, key=uuid7(), replaces=None, actor=actor, now=now)
 
 
-def words_of(demo: Demo, told: Entry) -> resolutions.ResolutionWords:
+def resolution_words(demo: Demo, item_entry: Entry) -> resolutions.ResolutionWords:
     """Return what was resolved about an item."""
     return resolutions.ResolutionWords(
-        title=title_in_both(told),
-        text=text_in_both(told, "proposal"),
-        outcome=ResolutionOutcome.of(told["outcome"]),
+        title=title_in_both(item_entry),
+        text=text_in_both(item_entry, "proposal"),
+        outcome=ResolutionOutcome.of(item_entry["outcome"]),
         audience=GovernanceAudience.MEMBERS,
-        owner_id=demo.people[told["owner"]] if "owner" in told else None,
-        due_on=demo.calendar.day(told["due"]) if "due" in told else None,
+        owner_id=demo.people[item_entry["owner"]] if "owner" in item_entry else None,
+        due_on=demo.calendar.day(item_entry["due"]) if "due" in item_entry else None,
     )
 
 
-def send(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def send_minutes(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Send the minutes to those who were there."""
     minutes.send(meeting_of(entry), actor=demo.actor(OFFICE, now=now), now=now)
 
 
-def approve(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def approve_minutes(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let those who were there approve the minutes: all of them, or those who are named."""
     meeting, names = meeting_of(entry), {id: name for name, id in demo.people.items()}
     waiting = minutes.waiting(meeting, attendances(meeting), now=now)
-    there = [row.seat.person_id for row in waiting]
-    for id in there:
+    person_ids = [row.seat.person_id for row in waiting]
+    for id in person_ids:
         if names[id] in entry.get("approved_by", names.values()):
             minutes.approve(meeting, actor=demo.actor(names[id], now=now), now=now)
 
 
-def finish(demo: Demo, item: Entry, *, now: datetime) -> None:
+def finish_follow_up(demo: Demo, item: Entry, *, now: datetime) -> None:
     """Let somebody say that what was resolved is done."""
-    made = one(Resolution, title=title_in_both(item))
-    follow_up = resolution_queries.follow_up_of(made)
+    resolution = one(Resolution, title=title_in_both(item))
+    follow_up = resolution_queries.follow_up_of(resolution)
     if follow_up:
         actor = demo.actor(item["owner"], now=now)
         resolutions.finish(follow_up, note="", actor=actor, now=now)
 
 
-def propose(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def propose_in_writing(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Send a proposal to be answered in writing, and let everybody answer."""
     words = resolutions.ResolutionWords(
         title=title_in_both(entry), text=text_in_both(entry, "proposal"),
@@ -172,15 +167,15 @@ def propose(demo: Demo, entry: Entry, *, now: datetime) -> None:
         closes_at=demo.calendar.at(entry["closes"]),
     )
     actor = demo.actor(OFFICE, now=now)
-    made = written.propose(
+    procedure = written.propose(
         demo.bodies["board"], proposal, key=uuid7(), paper=None, actor=actor, now=now
     )
     for choice in (WrittenChoice.YES, WrittenChoice.NO):
         for name in entry[choice.value]:
-            written.answer(made, choice, comment="", actor=demo.actor(name, now=now), now=now)
+            written.answer(procedure, choice, comment="", actor=demo.actor(name, now=now), now=now)
 
 
-def close(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def close_procedure(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Count the answers."""
-    made = one(WrittenProcedure, title=title_in_both(entry))
-    written.close(made, replaces_id=None, actor=demo.actor(OFFICE, now=now), now=now)
+    procedure = one(WrittenProcedure, title=title_in_both(entry))
+    written.close(procedure, replaces_id=None, actor=demo.actor(OFFICE, now=now), now=now)

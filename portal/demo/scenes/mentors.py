@@ -4,12 +4,9 @@ from datetime import datetime, time, timedelta
 
 from sqlalchemy import select
 
-from portal.demo.content import (
-    Entry,
-    read,
-)
+from portal.demo.content import Entry, read
+from portal.demo.scenes.cluster import open_account
 from portal.demo.scenes.cohorts import participation
-from portal.demo.scenes.founding import welcome
 from portal.demo.staff import PROGRAMME_LEAD
 from portal.demo.steps import Demo, one
 from portal.extensions import db
@@ -26,27 +23,27 @@ def schedule(demo: Demo, *, password_hash: str) -> None:
     """Add the mentors, and what they do with their companies."""
     script, at = read("mentors"), demo.calendar.at
     for entry in script["mentor"]:
-        demo.add(at(entry["invited"]), invite, entry, password_hash)
-        demo.add(at(entry["invited"]) + timedelta(hours=5), accept, entry)
+        demo.add(at(entry["invited"]), invite_mentor, entry, password_hash)
+        demo.add(at(entry["invited"]) + timedelta(hours=5), accept_invitation, entry)
         if entry["open"]:
             demo.add(at(entry["open"][0]), open_hours, entry)
     for pair in script["pair"]:
-        demo.add(at(pair["agreed"]), agree, pair)
+        demo.add(at(pair["agreed"]), agree_mentoring, pair)
         for session in pair.get("session", ()):
             begins = at(session["at"])
-            demo.add(begins - timedelta(days=6), plan, pair, session)
-            demo.add(begins + WRITTEN, write, pair, session)
-            demo.add(begins + CONFIRMED, confirm, pair, session)
+            demo.add(begins - timedelta(days=6), plan_session, pair, session)
+            demo.add(begins + WRITTEN, report_session, pair, session)
+            demo.add(begins + CONFIRMED, confirm_session, pair, session)
     for booking in script["booking"]:
-        demo.add(at(booking["at"]), book, booking)
+        demo.add(at(booking["at"]), book_hour, booking)
 
 
-def invite(demo: Demo, entry: Entry, password_hash: str, *, now: datetime) -> None:
+def invite_mentor(demo: Demo, entry: Entry, password_hash: str, *, now: datetime) -> None:
     """Ask somebody, who may come from outside, to be a mentor."""
     if "email" in entry:
-        welcome(demo, entry, password_hash, now=now)
-    asked = Invited(email=demo.person(entry["name"]).email)
-    mentors.invite(asked, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now)
+        open_account(demo, entry, password_hash, now=now)
+    invitee = Invited(email=demo.person(entry["name"]).email)
+    mentors.invite(invitee, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now)
 
 
 def mentor_of(demo: Demo, name: str) -> Mentor:
@@ -54,8 +51,8 @@ def mentor_of(demo: Demo, name: str) -> Mentor:
     return one(Mentor, person_id=demo.people[name])
 
 
-def accept(demo: Demo, entry: Entry, *, now: datetime) -> None:
-    """Say yes."""
+def accept_invitation(demo: Demo, entry: Entry, *, now: datetime) -> None:
+    """Let a mentor accept the invitation."""
     profile = mentors.Profile(
         hours_a_month=entry["hours"],
         about=entry["about"],
@@ -68,7 +65,7 @@ def accept(demo: Demo, entry: Entry, *, now: datetime) -> None:
 
 def open_hours(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Open some hours in the days to come."""
-    _done, first, last = entry["open"]
+    _opened_at, first, last = entry["open"]
     day, begins = first.split()
     hours = OfficeHours(
         day=demo.calendar.day(int(day)), first=time.fromisoformat(begins),
@@ -79,7 +76,7 @@ def open_hours(demo: Demo, entry: Entry, *, now: datetime) -> None:
     mentor_sessions.open_hours(mentor, hours, place=place, actor=actor, now=now)
 
 
-def agree(demo: Demo, pair: Entry, *, now: datetime) -> None:
+def agree_mentoring(demo: Demo, pair: Entry, *, now: datetime) -> None:
     """Give a company its mentor."""
     place = participation(demo, (pair["cohort"], pair["organisation"]))
     terms = mentorings.Terms(goal=pair["goal"], hours=pair["hours"])
@@ -87,8 +84,8 @@ def agree(demo: Demo, pair: Entry, *, now: datetime) -> None:
     mentorings.agree(place, mentor.id, terms, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now)
 
 
-def plan(demo: Demo, pair: Entry, session: Entry, *, now: datetime) -> None:
-    """Plan a time together."""
+def plan_session(demo: Demo, pair: Entry, session: Entry, *, now: datetime) -> None:
+    """Plan a session."""
     place = participation(demo, (pair["cohort"], pair["organisation"]))
     mentoring = one(
         Mentoring, participation_id=place.id, mentor_id=mentor_of(demo, pair["mentor"]).id
@@ -101,33 +98,33 @@ def plan(demo: Demo, pair: Entry, session: Entry, *, now: datetime) -> None:
 
 
 def session_at(demo: Demo, pair: Entry, session: Entry) -> MentorSession:
-    """Return a time by when it was."""
+    """Return a session by its start."""
     mentor, begins = mentor_of(demo, pair["mentor"]), demo.calendar.at(session["at"])
     return one(MentorSession, mentor_id=mentor.id, starts_at=begins)
 
 
-def write(demo: Demo, pair: Entry, session: Entry, *, now: datetime) -> None:
+def report_session(demo: Demo, pair: Entry, session: Entry, *, now: datetime) -> None:
     """Let the mentor say how it went."""
     row, actor = session_at(demo, pair, session), demo.actor(pair["mentor"], now=now)
     notes = mentor_reports.Notes(
         notes=session["notes"], agreed=session["agreed_on"], staff_notes=session["staff_notes"]
     )
-    mentor_reports.report(row, absent(session), notes, actor=actor, now=now)
+    mentor_reports.report(row, absent_side(session), notes, actor=actor, now=now)
 
 
-def absent(session: Entry) -> SessionSide | None:
+def absent_side(session: Entry) -> SessionSide | None:
     """Return who did not come."""
     return SessionSide.of(session["absent"]) if "absent" in session else None
 
 
-def confirm(demo: Demo, pair: Entry, session: Entry, *, now: datetime) -> None:
-    """Let the company say the same; who did not come says nothing."""
-    if absent(session) is None and not session["agreed_on"]:
+def confirm_session(demo: Demo, pair: Entry, session: Entry, *, now: datetime) -> None:
+    """Let the company confirm a session, unless somebody was absent or a next step was agreed."""
+    if absent_side(session) is None and not session["agreed_on"]:
         row, actor = session_at(demo, pair, session), demo.actor(pair["contact"], now=now)
         mentor_reports.report(row, None, actor=actor, now=now)
 
 
-def book(demo: Demo, booking: Entry, *, now: datetime) -> None:
+def book_hour(demo: Demo, booking: Entry, *, now: datetime) -> None:
     """Let a company book the next free hour of a mentor."""
     mentor = mentor_of(demo, booking["mentor"])
     free = select(MentorSession).filter_by(mentor_id=mentor.id, state=SessionState.FREE)

@@ -1,17 +1,13 @@
-"""Articles are written, proposed, answered, published, changed and put away."""
+"""Articles are written, proposed, answered, published, changed and archived."""
 
 from collections.abc import Callable
 from datetime import datetime
 
-from portal.demo.content import (
-    Entry,
-    articles,
-)
+from portal.demo.content import Entry, articles
 from portal.demo.steps import Demo, Step, one
 from portal.models import Actor, Audience, MembershipTier
-from portal.news.service import articles as writing
-from portal.news.service import proposals as proposing
-from portal.news.service import publication as publishing
+from portal.news.service import articles as article_service
+from portal.news.service import proposals, publication
 from portal.news.service.articles import Details, Text
 
 #: Who looks after the news.
@@ -23,28 +19,30 @@ def schedule(demo: Demo) -> None:
     """Add every article, from its first words to where it stands now."""
     at = demo.calendar.at
     for entry in articles():
-        begin, first = (propose, "proposed") if "proposed" in entry else (make, "made")
+        begin, first = (
+            (propose_article, "proposed") if "proposed" in entry else (make_article, "made")
+        )
         demo.add(at(entry[first]), begin, entry)
         for name, step in STEPS.items():
             if name in entry:
                 demo.add(at(entry[name]), step, entry)
         for edit in entry.get("edit", ()):
-            demo.add(at(edit["at"]), rewrite, entry, edit)
+            demo.add(at(edit["at"]), edit_article, entry, edit)
             if "published" in edit:
-                demo.add(at(edit["published"]), by_editor(publishing.publish_version), entry)
+                demo.add(at(edit["published"]), editor_step(publication.publish_version), entry)
 
 
-def make(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def make_article(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let the editor begin an article."""
     actor = demo.actor(EDITOR, now=now)
-    row = writing.make_article(text_of(demo, entry), details_of(demo, entry, actor=actor),
+    row = article_service.make_article(text_of(demo, entry), details_of(demo, entry, actor=actor),
                                actor=actor, now=now)  # fmt: skip
     demo.articles[entry["key"]] = row
 
 
-def propose(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def propose_article(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let a member propose news about themselves."""
-    row = proposing.propose(
+    row = proposals.propose(
         demo.organisations[entry["proposed_for"]],
         text_of(demo, entry),
         language=entry["language"],
@@ -56,19 +54,19 @@ def propose(demo: Demo, entry: Entry, *, now: datetime) -> None:
 
 def text_of(demo: Demo, entry: Entry, *, added: str = "") -> Text:
     """Return what an article says, with what was added to it later."""
-    pictured = "picture" in entry
+    has_picture = "picture" in entry
     return Text(
         title=entry["title"],
         standfirst=entry["standfirst"],
         body=entry["body"].strip() + added.rstrip(),
-        picture=demo.uploads[entry["picture"]] if pictured and not added else None,
-        alternative=entry["alternative"] if pictured else "",
-        credit=CREDIT if pictured else "",
+        picture=demo.uploads[entry["picture"]] if has_picture and not added else None,
+        alternative=entry["alternative"] if has_picture else "",
+        credit=CREDIT if has_picture else "",
     )
 
 
 def details_of(demo: Demo, entry: Entry, *, actor: Actor) -> Details:
-    """Return what is said around an article."""
+    """Return an article's language, byline, audience and subjects."""
     tier = one(MembershipTier, code=entry["tier"]).id if "tier" in entry else None
     return Details(
         language=entry["language"],
@@ -81,55 +79,55 @@ def details_of(demo: Demo, entry: Entry, *, actor: Actor) -> Details:
     )
 
 
-def take_up(demo: Demo, entry: Entry, *, now: datetime) -> None:
-    """Let the editor take up what a member proposed, and settle what stands around it."""
+def take_up_proposal(demo: Demo, entry: Entry, *, now: datetime) -> None:
+    """Let the editor take up what a member proposed, and fill in its details."""
     actor, row = demo.actor(EDITOR, now=now), demo.articles[entry["key"]]
-    proposing.take_up(row, actor=actor, now=now)
+    proposals.take_up(row, actor=actor, now=now)
     details = details_of(demo, entry, actor=actor)
-    writing.edit_details(row, details, version=row.version, actor=actor, now=now)
+    article_service.edit_details(row, details, version=row.version, actor=actor, now=now)
 
 
-def decline(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def decline_proposal(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let the editor say why a proposal becomes no article."""
     row, actor = demo.articles[entry["key"]], demo.actor(EDITOR, now=now)
-    proposing.decline(row, entry["answer"], actor=actor, now=now)
+    proposals.decline(row, entry["answer"], actor=actor, now=now)
 
 
-def withdraw(demo: Demo, entry: Entry, *, now: datetime) -> None:
-    """Let whoever proposed it think better of it."""
+def withdraw_proposal(demo: Demo, entry: Entry, *, now: datetime) -> None:
+    """Let the member withdraw a proposal."""
     row, actor = demo.articles[entry["key"]], demo.actor(entry["by"], now=now)
-    proposing.withdraw(row, actor=actor, now=now)
+    proposals.withdraw(row, actor=actor, now=now)
 
 
-def publish(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def publish_article(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let readers see an article, at once or from a later moment on."""
     at = demo.calendar.at(entry["out"]) if "out" in entry else None
     row, actor = demo.articles[entry["key"]], demo.actor(EDITOR, now=now)
-    publishing.publish(row, at=at, zone=demo.calendar.zone, actor=actor, now=now)
+    publication.publish(row, at=at, zone=demo.calendar.zone, actor=actor, now=now)
 
 
-def rewrite(demo: Demo, entry: Entry, edit: Entry, *, now: datetime) -> None:
+def edit_article(demo: Demo, entry: Entry, edit: Entry, *, now: datetime) -> None:
     """Write a new version of an article, which readers do not see yet."""
     row, actor = demo.articles[entry["key"]], demo.actor(EDITOR, now=now)
     text = text_of(demo, entry, added="\n" + edit["added"])
-    writing.edit_text(row, text, version=row.version, actor=actor, now=now)
+    article_service.edit_text(row, text, version=row.version, actor=actor, now=now)
 
 
-def by_editor(deed: Callable[..., None]) -> Step:
-    """Make a step of what the editor does to an article without another word."""
+def editor_step(action: Callable[..., None]) -> Step:
+    """Make a step of an editor's action that takes only the article."""
 
     def step(demo: Demo, entry: Entry, *, now: datetime) -> None:
-        deed(demo.articles[entry["key"]], actor=demo.actor(EDITOR, now=now), now=now)
+        action(demo.articles[entry["key"]], actor=demo.actor(EDITOR, now=now), now=now)
 
     return step
 
 
 #: What happens to an article, by the name of its moment, in this order.
 STEPS = {
-    "taken_up": take_up,
-    "declined": decline,
-    "withdrawn": withdraw,
-    "submitted": by_editor(publishing.submit),
-    "published": publish,
-    "archived": by_editor(publishing.archive),
+    "taken_up": take_up_proposal,
+    "declined": decline_proposal,
+    "withdrawn": withdraw_proposal,
+    "submitted": editor_step(publication.submit),
+    "published": publish_article,
+    "archived": editor_step(publication.archive),
 }

@@ -3,13 +3,8 @@
 import unicodedata
 from datetime import datetime, timedelta
 
-from portal.demo.content import (
-    Entry,
-    first_person,
-    organisations,
-    read,
-)
-from portal.demo.scenes.founding import welcome
+from portal.demo.content import Entry, first_person, organisations, read
+from portal.demo.scenes.cluster import open_account
 from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.members.memberships.service import memberships
@@ -30,31 +25,38 @@ from portal.models import (
 )
 
 YEAR = 365
-#: Letters that do not come apart into a plain one and its accent.
+#: Letters that Unicode does not decompose into a base letter and an accent.
 PLAIN = str.maketrans({"ø": "o", "æ": "ae", "å": "aa", "đ": "d", "ł": "l"})
 
 
-def schedule(demo: Demo, *, locked: str, password_hash: str) -> None:
-    """Add every organisation. Its people have accounts that no password opens: `locked`."""
+def schedule(demo: Demo, *, locked_hash: str, password_hash: str) -> None:
+    """Add every organisation. Its people have accounts that no password opens: `locked_hash`."""
     guests = read("cluster")["guest"]
     for entry in organisations():
         at = demo.calendar.at(f"{entry['since']} 10:{len(entry['key']) + 10}")
         founder = next((g for g in guests if is_founder(g, entry)), None)
-        demo.add(at, arrive, entry, founder, password_hash if founder else locked, locked)
+        demo.add(
+            at,
+            add_organisation,
+            entry,
+            founder,
+            password_hash if founder else locked_hash,
+            locked_hash,
+        )
         if entry.get("confirmed", True):
-            demo.add(at + timedelta(days=1), confirm, entry)
+            demo.add(at + timedelta(days=1), confirm_organisation, entry)
         schedule_membership(demo, entry)
     for guest in guests:
         if all(role != "administrator" for _key, role, _title in guest["belongs"]):
-            demo.add(demo.calendar.at("-100 13:30"), join, guest, password_hash)
+            demo.add(demo.calendar.at("-100 13:30"), add_guest, guest, password_hash)
 
 
 def is_founder(guest: Entry, entry: Entry) -> bool:
-    """Tell whether one of the printed sign-ins is who brought an organisation here."""
+    """Tell whether a guest, whose sign-in is printed at start, registered an organisation."""
     return any(k == entry["key"] and r == "administrator" for k, r, _t in guest["belongs"])
 
 
-def arrive(
+def add_organisation(
     demo: Demo,
     entry: Entry,
     founder: Entry | None,
@@ -65,18 +67,18 @@ def arrive(
 
     `hashes` are of the founder's password and of the colleagues'.
     """
-    own, locked = hashes
+    founder_hash, locked_hash = hashes
     colleagues = list(entry["people"])
     if founder:
-        first, title = welcome(demo, founder, own, now=now), founder["belongs"][0][2]
+        first, title = open_account(demo, founder, founder_hash, now=now), founder["belongs"][0][2]
     else:
         name, title, _role, language = colleagues.pop(0)
-        first = welcome(demo, person_of(entry, name, language), own, now=now)
-    row = register(demo, entry, first, now=now)
+        first = open_account(demo, person_of(entry, name, language), founder_hash, now=now)
+    row = register_organisation(demo, entry, first, now=now)
     affiliation = one(Affiliation, person_id=first.id, organisation_id=row.id)
     affiliation.title = title
     for name, title, role, language in colleagues:
-        person = welcome(demo, person_of(entry, name, language), locked, now=now)
+        person = open_account(demo, person_of(entry, name, language), locked_hash, now=now)
         actor = demo.actor(first.name, now=now)
         role = AffiliationRole.of(role)
         affiliations.affiliate(person, row, role=role, title=title, actor=actor, now=now)
@@ -99,7 +101,9 @@ def mailbox(name: str) -> str:
     return ".".join(word for word in plain.split() if word != "professor")
 
 
-def register(demo: Demo, entry: Entry, first: Person, *, now: datetime) -> Organisation:
+def register_organisation(
+    demo: Demo, entry: Entry, first: Person, *, now: datetime
+) -> Organisation:
     """Create the organisation, with its logo and subjects, and choose what it shows."""
     number = entry.get("number")
     foreign = entry.get("country", "NO") != "NO"
@@ -116,19 +120,19 @@ def register(demo: Demo, entry: Entry, first: Person, *, now: datetime) -> Organ
         registration, facts, tags=tags, logo=demo.uploads[entry["key"]], actor=actor, now=now
     )
     demo.organisations[entry["key"]] = row
-    shown = organisations_service.Shown(
+    visibility = organisations_service.Shown(
         listed=entry.get("listed", True), shows_people=entry.get("shows_people", False)
     )
-    if shown != organisations_service.Shown():
+    if visibility != organisations_service.Shown():
         actor, version = demo.actor(first.name, now=now), row.version
         organisations_service.edit_organisation(
-            row, facts, shown=shown, tags=tags, version=version, actor=actor, now=now
+            row, facts, shown=visibility, tags=tags, version=version, actor=actor, now=now
         )
     return row
 
 
 def facts_of(entry: Entry) -> organisations_service.Facts:
-    """Return what an organisation tells of itself."""
+    """Return an organisation's profile."""
     return organisations_service.Facts(
         legal_name=entry["legal"],
         display_name=entry["name"],
@@ -144,15 +148,15 @@ def facts_of(entry: Entry) -> organisations_service.Facts:
     )
 
 
-def confirm(demo: Demo, entry: Entry, *, now: datetime) -> None:
-    """Let staff say that an organisation is what it says it is."""
+def confirm_organisation(demo: Demo, entry: Entry, *, now: datetime) -> None:
+    """Let staff confirm an organisation."""
     actor = demo.actor(OFFICE, now=now)
     organisations_service.confirm(demo.organisations[entry["key"]], actor=actor, now=now)
 
 
-def join(demo: Demo, guest: Entry, password_hash: str, *, now: datetime) -> None:
+def add_guest(demo: Demo, guest: Entry, password_hash: str, *, now: datetime) -> None:
     """Let somebody sign up and be made part of organisations by their administrators."""
-    person = welcome(demo, guest, password_hash, now=now)
+    person = open_account(demo, guest, password_hash, now=now)
     for key, role, title in guest["belongs"]:
         row = demo.organisations[key]
         actor = demo.actor(first_person(key), now=now)
@@ -161,29 +165,34 @@ def join(demo: Demo, guest: Entry, password_hash: str, *, now: datetime) -> None
 
 
 def schedule_membership(demo: Demo, entry: Entry) -> None:
-    """Add the membership of an organisation: its first period, renewals, rest and end."""
+    """Add the membership of an organisation: its first period, renewals, suspension and end."""
     if not (script := entry.get("membership")):
         return
     since, until = script["since"], script.get("until")
-    approved = demo.calendar.at(f"{min(since - 6, -2)} 11:20")
+    approved_at = demo.calendar.at(f"{min(since - 6, -2)} 11:20")
     first_end = until if until and until - since <= YEAR else since + YEAR
-    demo.add(approved, start, entry, (since, first_end))
+    demo.add(approved_at, start_membership, entry, (since, first_end))
     schedule_renewals(demo, entry, since=since, before=until - 30 if until else 1)
-    if rest := script.get("suspended"):
-        at = demo.calendar.at(f"{rest[0] - 3} 14:15")
-        demo.add(at, suspend, entry, rest)
+    if suspension := script.get("suspended"):
+        at = demo.calendar.at(f"{suspension[0] - 3} 14:15")
+        demo.add(at, suspend_membership, entry, suspension)
     if end := script.get("ended"):
         at = demo.calendar.at(f"{end[0] - 30} 10:50")
-        demo.add(at, leave, entry, end)
+        demo.add(at, end_membership, entry, end)
 
 
 def schedule_renewals(demo: Demo, entry: Entry, *, since: int, before: int) -> None:
     """Add a renewal for each further year that begins before a day."""
     for begins in range(since + YEAR, before, YEAR):
-        demo.add(demo.calendar.at(f"{begins - 20} 09:40"), renew, entry, (begins, begins + YEAR))
+        demo.add(
+            demo.calendar.at(f"{begins - 20} 09:40"),
+            renew_membership,
+            entry,
+            (begins, begins + YEAR),
+        )
 
 
-def start(demo: Demo, entry: Entry, span: tuple[int, int], *, now: datetime) -> None:
+def start_membership(demo: Demo, entry: Entry, span: tuple[int, int], *, now: datetime) -> None:
     """Make an organisation a member."""
     from_on, to_on = map(demo.calendar.day, span)
     tier = one(MembershipTier, code=entry["membership"]["tier"])
@@ -194,7 +203,7 @@ def start(demo: Demo, entry: Entry, span: tuple[int, int], *, now: datetime) -> 
     member.billing_email = f"faktura@{entry['key']}.example"
 
 
-def renew(demo: Demo, entry: Entry, span: tuple[int, int], *, now: datetime) -> None:
+def renew_membership(demo: Demo, entry: Entry, span: tuple[int, int], *, now: datetime) -> None:
     """Renew a membership."""
     from_on, to_on = map(demo.calendar.day, span)
     tier = one(MembershipTier, code=entry["membership"]["tier"])
@@ -202,14 +211,14 @@ def renew(demo: Demo, entry: Entry, span: tuple[int, int], *, now: datetime) -> 
     memberships.renew(row, tier, from_on=from_on, to_on=to_on, actor=actor, now=now)
 
 
-def suspend(demo: Demo, entry: Entry, rest: list[int], *, now: datetime) -> None:
-    """Let a membership rest."""
-    from_on, to_on = map(demo.calendar.day, rest)
+def suspend_membership(demo: Demo, entry: Entry, suspension: list[int], *, now: datetime) -> None:
+    """Suspend a membership."""
+    from_on, to_on = map(demo.calendar.day, suspension)
     actor = demo.actor(OFFICE, now=now)
     memberships.suspend(membership(demo, entry["key"]), from_on, to_on=to_on, actor=actor, now=now)
 
 
-def leave(demo: Demo, entry: Entry, end: list[object], *, now: datetime) -> None:
+def end_membership(demo: Demo, entry: Entry, end: list[object], *, now: datetime) -> None:
     """End a membership."""
     actor = demo.actor(OFFICE, now=now)
     day, reason = demo.calendar.day(int(str(end[0]))), EndReason.of(str(end[1]))

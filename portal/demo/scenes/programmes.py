@@ -1,24 +1,14 @@
-"""Programmes are founded, cohorts planned, calls written, looked at, published and put away."""
+"""Programmes are founded, cohorts planned, calls written, looked at, published and archived."""
 
 from collections.abc import Mapping
 from datetime import datetime, timedelta
 from typing import Any
 
-from portal.demo.content import (
-    Entry,
-    read,
-    texts,
-)
+from portal.demo.content import Entry, read, texts
 from portal.demo.staff import PROGRAMME_LEAD
 from portal.demo.steps import Demo, one
 from portal.extensions import db
-from portal.models import (
-    Call,
-    CompanyFact,
-    ProgrammeKind,
-    Question,
-    QuestionKind,
-)
+from portal.models import Call, CompanyFact, ProgrammeKind, Question, QuestionKind
 from portal.programmes.queries import questions as question_queries
 from portal.programmes.service import calls, programmes, questions
 
@@ -78,17 +68,17 @@ def schedule_call(demo: Demo, entry: Entry) -> None:
     at = demo.calendar.at
     demo.add(at(entry["made"]), make_call, entry)
     if not entry.get("draft") and "cancelled" not in entry:
-        out = at(entry["published"]) if "published" in entry else at(entry["opens"])
-        demo.add(out - timedelta(days=2), act, entry, "preview")
-        demo.add(out - timedelta(days=1), act, entry, "publish")
+        published_at = at(entry["published"]) if "published" in entry else at(entry["opens"])
+        demo.add(published_at - timedelta(days=2), move_call, entry, "preview")
+        demo.add(published_at - timedelta(days=1), move_call, entry, "publish")
     if "cancelled" in entry:
-        demo.add(at(entry["cancelled"]), act, entry, "cancel")
+        demo.add(at(entry["cancelled"]), move_call, entry, "cancel")
     if "revised" in entry:
-        demo.add(at(entry["revised"]["at"]), revise, entry)
+        demo.add(at(entry["revised"]["at"]), revise_question, entry)
 
 
 def make_call(demo: Demo, entry: Entry, *, now: datetime) -> None:
-    """Draft a call: the first with its questions shows them to those that follow."""
+    """Draft a call; later calls with the same form copy the questions of the first."""
     terms = calls.CallTerms(
         **texts(entry, "title", "summary", "text"),
         contact_id=demo.people[entry["contact"]],
@@ -122,19 +112,23 @@ def write_questions(demo: Demo, entry: Entry, call: Call, *, now: datetime) -> N
     form = question_queries.newest_form(call, actor=actor)
     if form is None:
         raise RuntimeError("A new call has a draft of its questions")
-    asked: dict[str, Any] = {}
+    by_key: dict[str, Any] = {}
     for page in read(f"forms/{entry['form']}")["section"]:
         section = questions.add_section(form, **texts(page, "title"), actor=actor, now=now)
         for script in page["question"]:
-            kind, words = QuestionKind.of(script["kind"]), asked_by(script, asked)
+            kind, words = QuestionKind.of(script["kind"]), question_terms(script, by_key)
             row = questions.add_question(section, kind, words, actor=actor, now=now)
-            ours = [code for code, _en, _nb in script.get("options", ())]
-            theirs = [option["code"] for option in row.options]
-            asked[script["key"]] = (row.key, kind, dict(zip(ours, theirs, strict=True)))
-    demo.questions[entry["form"]] = asked
+            demo_codes = [code for code, _en, _nb in script.get("options", ())]
+            stored_codes = [option["code"] for option in row.options]
+            by_key[script["key"]] = (
+                row.key,
+                kind,
+                dict(zip(demo_codes, stored_codes, strict=True)),
+            )
+    demo.questions[entry["form"]] = by_key
 
 
-def asked_by(script: Entry, earlier: Mapping[str, Any]) -> questions.QuestionWords:
+def question_terms(script: Entry, earlier: Mapping[str, Any]) -> questions.QuestionWords:
     """Return what one question asks, perhaps only of those who said yes to an earlier one."""
     options, source = script.get("options", ()), script.get("if_yes")
     return questions.QuestionWords(
@@ -154,8 +148,8 @@ def asked_by(script: Entry, earlier: Mapping[str, Any]) -> questions.QuestionWor
     )
 
 
-def revise(demo: Demo, entry: Entry, *, now: datetime) -> None:
-    """Explain one question better in an open call: a new version of them all."""
+def revise_question(demo: Demo, entry: Entry, *, now: datetime) -> None:
+    """Explain one question better in an open call: a new version of the form."""
     call, actor = demo.calls[entry["key"]], demo.actor(entry["contact"], now=now)
     form = questions.draft_form(call, actor=actor, now=now)
     key = demo.questions[entry["form"]][entry["revised"]["question"]][0]
@@ -173,12 +167,12 @@ def revise(demo: Demo, entry: Entry, *, now: datetime) -> None:
     questions.publish_form(call, actor=actor, now=now)
 
 
-def act(demo: Demo, entry: Entry, deed: str, *, now: datetime) -> None:
-    """Do with a call what staff do with it on a day."""
+def move_call(demo: Demo, entry: Entry, move: str, *, now: datetime) -> None:
+    """Preview, publish or cancel a call."""
     call, actor = demo.calls[entry["key"]], demo.actor(entry["contact"], now=now)
-    if deed == "cancel":
+    if move == "cancel":
         calls.cancel_call(call, reason=entry["reason"], actor=actor, now=now)
-    elif deed == "preview":
+    elif move == "preview":
         calls.preview_call(call, actor=actor, now=now)
     else:
         calls.publish_call(call, actor=actor, now=now)

@@ -2,10 +2,7 @@
 
 from datetime import datetime
 
-from portal.demo.content import (
-    Entry,
-    read,
-)
+from portal.demo.content import Entry, read
 from portal.demo.staff import PROGRAMME_LEAD
 from portal.demo.steps import Demo, one
 from portal.extensions import db

@@ -2,12 +2,7 @@
 
 from datetime import datetime, timedelta
 
-from portal.demo.content import (
-    Entry,
-    first_person,
-    read,
-    texts,
-)
+from portal.demo.content import Entry, first_person, read, texts
 from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.governance.votes.queries import ballots as queries
@@ -28,18 +23,19 @@ def schedule(demo: Demo) -> None:
     script, at = read("votes"), demo.calendar.at
     demo.add(at(script["statutes"]["at"]), count_by_tier, script["statutes"])
     for entry in script["vote"]:
-        demo.add(at(entry["prepared"]), prepare, entry)
+        demo.add(at(entry["prepared"]), prepare_vote, entry)
         for number, candidate in enumerate(entry.get("candidates", ())):
-            demo.add(at(entry["prepared"]) + timedelta(minutes=5 + number), stand, entry, candidate)
-        demo.add(at(entry["prepared"]) + timedelta(hours=2), announce, entry)
+            added_at = at(entry["prepared"]) + timedelta(minutes=5 + number)
+            demo.add(added_at, add_candidate, entry, candidate)
+        demo.add(at(entry["prepared"]) + timedelta(hours=2), announce_vote, entry)
         demo.add(at(entry["opens"]), open_vote, entry)
         voters = [(key, choice) for choice in CHOICES for key in entry.get(choice, ())]
         for number, voter in enumerate(sorted(voters), start=1):
-            demo.add(at(entry["opens"]) + number * APART, cast, entry, voter)
+            demo.add(at(entry["opens"]) + number * APART, cast_vote, entry, voter)
         if "deputy" in entry:
             demo.add(at(entry["deputy"][2]), name_deputy, entry)
         for person, when in zip((OFFICE, SECOND), entry.get("certified", ()), strict=False):
-            demo.add(at(when), certify, entry, person)
+            demo.add(at(when), certify_vote, entry, person)
 
 
 def count_by_tier(demo: Demo, statutes: Entry, *, now: datetime) -> None:
@@ -54,7 +50,7 @@ def count_by_tier(demo: Demo, statutes: Entry, *, now: datetime) -> None:
     terms_service.keep_terms(terms, actor=demo.actor(OFFICE, now=now), now=now)
 
 
-def prepare(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def prepare_vote(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Prepare a vote."""
     day, at = demo.calendar.day, demo.calendar.at
     terms = ballots.BallotTerms(
@@ -70,16 +66,16 @@ def prepare(demo: Demo, entry: Entry, *, now: datetime) -> None:
     ballots.prepare(terms, actor=demo.actor(OFFICE, now=now), now=now)
 
 
-def find(entry: Entry) -> Ballot:
-    """Return the vote that an entry tells of."""
+def ballot_of(entry: Entry) -> Ballot:
+    """Return the vote of an entry."""
     return one(Ballot, title_en=entry["title_en"])
 
 
-def stand(demo: Demo, entry: Entry, candidate: list[str], *, now: datetime) -> None:
+def add_candidate(demo: Demo, entry: Entry, candidate: list[str], *, now: datetime) -> None:
     """Put somebody on the list of an election."""
     name, key, about = candidate
     candidates.add_candidate(
-        find(entry),
+        ballot_of(entry),
         demo.person(name).email,
         organisation=demo.organisations[key],
         about=about,
@@ -88,37 +84,37 @@ def stand(demo: Demo, entry: Entry, candidate: list[str], *, now: datetime) -> N
     )
 
 
-def announce(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def announce_vote(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Tell members of a vote."""
-    ballots.schedule(find(entry), actor=demo.actor(OFFICE, now=now), now=now)
+    ballots.schedule(ballot_of(entry), actor=demo.actor(OFFICE, now=now), now=now)
 
 
 def open_vote(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Write down who may vote, and write to them."""
-    ballot = find(entry)
+    ballot = ballot_of(entry)
     ballots.note_times(ballot, now=now)
     while letters.write_to_some(ballot.id, reminding=False, now=now):
         pass
 
 
-def cast(demo: Demo, entry: Entry, voter: tuple[str, str], *, now: datetime) -> None:
+def cast_vote(demo: Demo, entry: Entry, voter: tuple[str, str], *, now: datetime) -> None:
     """Let an organisation vote through the person who is named first in it."""
     key, choice = voter
-    actor, ballot = demo.actor(first_person(key), now=now), find(entry)
+    actor, ballot = demo.actor(first_person(key), now=now), ballot_of(entry)
     right = electorate.right(ballot.id, demo.organisations[key].slug, actor=actor)
-    chosen = [option.id for option in ballot.options if option.answer == choice]
-    votes.cast(right, chosen, actor=actor, now=now)
+    option_ids = [option.id for option in ballot.options if option.answer == choice]
+    votes.cast(right, option_ids, actor=actor, now=now)
 
 
 def name_deputy(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let a colleague vote for an organisation this time."""
     key, name, _at = entry["deputy"]
     actor = demo.actor(first_person(key), now=now)
-    right = electorate.right(find(entry).id, demo.organisations[key].slug, actor=actor)
+    right = electorate.right(ballot_of(entry).id, demo.organisations[key].slug, actor=actor)
     deputies.name_colleague(right, demo.people[name], actor=actor, now=now)
 
 
-def certify(demo: Demo, entry: Entry, person: str, *, now: datetime) -> None:
+def certify_vote(demo: Demo, entry: Entry, person: str, *, now: datetime) -> None:
     """Let one of the two certify the protocol."""
     actor = demo.actor(person, now=now)
-    results.certify(queries.ballot(find(entry).id, actor=actor), actor=actor, now=now)
+    results.certify(queries.ballot(ballot_of(entry).id, actor=actor), actor=actor, now=now)

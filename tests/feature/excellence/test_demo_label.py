@@ -29,11 +29,11 @@ def test_two_experts_scored_commented_and_got_answers(shown):
         assert won.visit_starts_at < score.created_at < won.visit_ends_at
     assert (len(scores), points) == (62, {ANA: 113, VIDAR: 116})
     assert Counter(each.expert.person.name for each in scores if each.comment) == {ANA: 3, VIDAR: 2}
-    asked = packs.asked(won)
-    assert {each.expert.person.name: each.indicator.code for each in asked} == {
+    questions = packs.asked(won)
+    assert {each.expert.person.name: each.indicator.code for each in questions} == {
         ANA: "1.1", VIDAR: "3.2",
     }  # fmt: skip
-    for each in asked:
+    for each in questions:
         assert won.frozen_at < each.created_at < each.answered_at < won.visit_ends_at
 
 

@@ -10,8 +10,8 @@ from stdnum.no import orgnr
 from portal.demo import content, pictures
 
 FILES = [
-    "cluster", "people", "programmes", "calls", "pages", "joining", "belonging", "own_data",
-    "reviews", "aid", "following", "figures", "mentors", "bodies", "meetings",
+    "cluster", "people", "programmes", "calls", "pages", "membership_applications", "benefits",
+    "privacy", "reviews", "aid", "follow_up", "figures", "mentors", "bodies", "meetings",
     "initiatives", "strategy", "votes", "label", "assessments", "report", "change_requests",
     "forms/incubator", "forms/accelerator", "forms/lab", "forms/pilot",
     "cohorts/naust-4", "cohorts/naust-5", "cohorts/medvind-5", "cohorts/langfart-1",
@@ -122,10 +122,10 @@ def test_a_logo_passes_the_checks_of_every_upload() -> None:
 @pytest.mark.parametrize("name", ["incubator", "accelerator", "pilot"])
 def test_a_call_asks_twelve_to_nineteen_questions_of_every_kind(name: str) -> None:
     pages = content.read(f"forms/{name}")["section"]
-    asked = [question for page in pages for question in page["question"]]
+    questions = [question for page in pages for question in page["question"]]
     assert 4 <= len(pages) <= 5
-    assert 12 <= len(asked) <= 19
-    assert {question["kind"] for question in asked} == QUESTION_KINDS
+    assert 12 <= len(questions) <= 19
+    assert {question["kind"] for question in questions} == QUESTION_KINDS
 
 
 def test_every_address_is_invented() -> None:

@@ -25,7 +25,7 @@ NAB = content.read("events/nab")["event"]
 def test_the_fair_in_amsterdam_begins_on_the_second_friday_of_september(
     today: date, first: date
 ) -> None:
-    assert fairs.coming(IBC["fair"], today=today) == first
+    assert fairs.next_first_day(IBC["fair"], today=today) == first
 
 
 def test_the_fair_in_amsterdam_lasts_four_days_by_the_clock_there() -> None:

@@ -1,17 +1,11 @@
-"""What membership brings and what was used of it; kinds that changed, notice, exclusion, return."""
+"""Benefits and their use, changes of tier, notice, exclusion and readmission."""
 
 from datetime import datetime
 from typing import Any
 
 from sqlalchemy import select
 
-from portal.demo.content import (
-    Entry,
-    first_person,
-    organisations,
-    read,
-    texts,
-)
+from portal.demo.content import Entry, first_person, organisations, read, texts
 from portal.demo.scenes.organisations import YEAR, membership, schedule_renewals
 from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
@@ -42,66 +36,71 @@ AHEAD = 75
 
 
 def schedule(demo: Demo) -> None:
-    """Add what is promised and used, then what became of memberships beside their years."""
-    script, at = read("belonging"), demo.calendar.at
+    """Add what is promised and used, then the changes to memberships."""
+    script, at = read("benefits"), demo.calendar.at
     for rank, entry in enumerate(script["benefit"], start=1):
         for code, quantity in entry["quantity"].items():
-            demo.add(at(f"{SINCE} 11:00"), promise, entry, (code, quantity, rank))
+            demo.add(at(f"{SINCE} 11:00"), add_benefit, entry, (code, quantity, rank))
     for entry in script["use"]:
-        demo.add(at(entry["at"]), use, entry)
+        demo.add(at(entry["at"]), use_benefit, entry)
         if "taken_back" in entry:
-            demo.add(at(entry["taken_back"]), take_back, entry)
+            demo.add(at(entry["taken_back"]), reverse_use, entry)
     for entry in organisations():
         schedule_membership(demo, entry, entry.get("membership") or {})
-    demo.add(at("-1 14:05"), look_ahead)
+    demo.add(at("-1 14:05"), prepare_renewals)
 
 
 def schedule_membership(demo: Demo, entry: Entry, script: Entry) -> None:
     """Add what became of one membership."""
     at = demo.calendar.at
     if "upgraded" in script:
-        demo.add(at(f"{script['upgraded'][0]} 13:20"), upgrade, entry, script["upgraded"][1])
+        demo.add(at(f"{script['upgraded'][0]} 13:20"), change_tier, entry, script["upgraded"][1])
     if "tier_request" in script:
-        demo.add(at(f"{script['tier_request'][0]} 15:10"), ask, entry, script["tier_request"][1:])
+        demo.add(
+            at(f"{script['tier_request'][0]} 15:10"),
+            request_tier,
+            entry,
+            script["tier_request"][1:],
+        )
     if "notice" in script:
-        demo.add(at(f"{script['notice'][0]} 09:50"), resign, entry, script["notice"][1])
+        demo.add(at(f"{script['notice'][0]} 09:50"), give_notice, entry, script["notice"][1])
     if "excluded" in script:
         day, reason = script["excluded"]
-        demo.add(at(f"{day - 12} 15:30"), propose, entry, (reason, day))
-        demo.add(at(f"{day - 4} 10:10"), decide, entry)
+        demo.add(at(f"{day - 12} 15:30"), propose_exclusion, entry, (reason, day))
+        demo.add(at(f"{day - 4} 10:10"), decide_exclusion, entry)
     if back := script.get("back"):
-        demo.add(at(f"{back} 08:40"), come_back, entry, back)
+        demo.add(at(f"{back} 08:40"), restart_membership, entry, back)
         schedule_renewals(demo, entry, since=back, before=1)
 
 
-def promise(demo: Demo, entry: Entry, much: tuple[str, int, int], *, now: datetime) -> None:
-    """Let a kind of membership promise so much of something, at a place in its list."""
-    code, quantity, rank = much
-    promised = benefits.Promise(
+def add_benefit(demo: Demo, entry: Entry, details: tuple[str, int, int], *, now: datetime) -> None:
+    """Add a benefit to a tier, with its quantity and rank."""
+    code, quantity, rank = details
+    terms = benefits.Promise(
         **texts(entry, "label", "unit"),
         quantity=quantity,
         year=BenefitYear.of(entry.get("year", "calendar")),
         rank=rank,
     )
     tier, actor = one(MembershipTier, code=code), demo.actor(OFFICE, now=now)
-    benefits.add_benefit(tier, entry["key"], promised, actor=actor, now=now)
+    benefits.add_benefit(tier, entry["key"], terms, actor=actor, now=now)
 
 
-def use(demo: Demo, entry: Entry, *, now: datetime) -> None:
-    """Note that a member used some of a benefit, and perhaps that it was a mistake."""
+def use_benefit(demo: Demo, entry: Entry, *, now: datetime) -> None:
+    """Note that a member used some of a benefit."""
     row = membership(demo, entry["organisation"])
     actor = demo.actor(OFFICE, now=now)
-    used = benefits.Use(
+    usage = benefits.Use(
         used_on=now.date(),
         quantity=entry["quantity"],
         reference=entry["reference"],
         goodwill=entry.get("goodwill", False),
     )
-    promised = benefit_of(row.id, entry["key"], now=now)
-    benefits.use_benefit(row, promised, used, actor=actor, now=now)
+    benefit = benefit_of(row.id, entry["key"], now=now)
+    benefits.use_benefit(row, benefit, usage, actor=actor, now=now)
 
 
-def take_back(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def reverse_use(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Take back what was noted by mistake."""
     row = membership(demo, entry["organisation"])
     line = one(BenefitUse, membership_id=row.id, reference=entry["reference"])
@@ -122,44 +121,44 @@ def benefit_of(membership_id: Any, key: str, *, now: datetime) -> Benefit:
     ).one()
 
 
-def upgrade(demo: Demo, entry: Entry, code: str, *, now: datetime) -> None:
+def change_tier(demo: Demo, entry: Entry, code: str, *, now: datetime) -> None:
     """Give a membership another kind from this day on."""
     tier, actor = one(MembershipTier, code=code), demo.actor(OFFICE, now=now)
     row = membership(demo, entry["key"])
     memberships.change_tier(row, tier, from_on=now.date(), actor=actor, now=now)
 
 
-def ask(demo: Demo, entry: Entry, wish: list[str], *, now: datetime) -> None:
+def request_tier(demo: Demo, entry: Entry, details: list[str], *, now: datetime) -> None:
     """Let an administrator ask for another year or another kind."""
-    code, takes, message = wish
+    code, takes, message = details
     tier, actor = one(MembershipTier, code=code), demo.actor(first_person(entry["key"]), now=now)
-    wanted = tier_requests.RequestedTier(
+    request = tier_requests.RequestedTier(
         tier=tier, takes=TierRequestTakes.of(takes), message=message
     )
-    tier_requests.request_tier(membership(demo, entry["key"]), wanted, actor=actor, now=now)
+    tier_requests.request_tier(membership(demo, entry["key"]), request, actor=actor, now=now)
 
 
-def resign(demo: Demo, entry: Entry, why: str, *, now: datetime) -> None:
+def give_notice(demo: Demo, entry: Entry, reason: str, *, now: datetime) -> None:
     """Let an administrator give notice."""
     actor = demo.actor(first_person(entry["key"]), now=now)
-    resignations.resign(membership(demo, entry["key"]), why, actor=actor, now=now)
+    resignations.resign(membership(demo, entry["key"]), reason, actor=actor, now=now)
 
 
-def propose(demo: Demo, entry: Entry, why: tuple[str, int], *, now: datetime) -> None:
+def propose_exclusion(demo: Demo, entry: Entry, details: tuple[str, int], *, now: datetime) -> None:
     """Let staff propose to exclude a member."""
-    reason, day = why
+    reason, day = details
     actor, from_on = demo.actor(OFFICE, now=now), demo.calendar.day(day)
     row = membership(demo, entry["key"])
     exclusions.exclude(row, reason, from_on=from_on, actor=actor, now=now)
 
 
-def decide(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def decide_exclusion(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let a second person decide it."""
     row = one(Exclusion, membership_id=membership(demo, entry["key"]).id)
     exclusions.decide(row, actor=demo.actor("app", now=now), now=now)
 
 
-def come_back(demo: Demo, entry: Entry, day: int, *, now: datetime) -> None:
+def restart_membership(demo: Demo, entry: Entry, day: int, *, now: datetime) -> None:
     """Take a lapsed membership up again, with its number."""
     tier = one(MembershipTier, code=entry["membership"]["tier"])
     first, after = demo.calendar.day(day), demo.calendar.day(day + YEAR)
@@ -167,7 +166,7 @@ def come_back(demo: Demo, entry: Entry, day: int, *, now: datetime) -> None:
     memberships.start_membership(row, tier, from_on=first, to_on=after, actor=actor, now=now)
 
 
-def look_ahead(demo: Demo, *, now: datetime) -> None:
+def prepare_renewals(demo: Demo, *, now: datetime) -> None:
     """Let a run of renewals wait for somebody to start it; the changes until now are noted."""
     actor, day = demo.actor(OFFICE, now=now), demo.calendar.day
     run = renewals.begin(day(1), day(AHEAD), tier=None, actor=actor, now=now)

@@ -3,11 +3,7 @@
 from datetime import datetime, timedelta
 from typing import Any
 
-from portal.demo.content import (
-    Entry,
-    first_person,
-    read,
-)
+from portal.demo.content import Entry, first_person, read
 from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, Step, one
 from portal.members.memberships.service import (
@@ -35,39 +31,39 @@ SINCE = -700
 
 def schedule(demo: Demo) -> None:
     """Add prices and promises, then every application with what became of it."""
-    script, at = read("joining"), demo.calendar.at
-    demo.add(at(f"{SINCE} 10:00"), promise, script["promise"])
+    script, at = read("membership_applications"), demo.calendar.at
+    demo.add(at(f"{SINCE} 10:00"), save_promise, script["promise"])
     for entry in script["tier"]:
-        demo.add(at(f"{SINCE} 10:30"), describe, entry)
-    demo.add(at(f"{SINCE} 10:35"), decide_by_two, script["tier"])
+        demo.add(at(f"{SINCE} 10:30"), describe_tier, entry)
+    demo.add(at(f"{SINCE} 10:35"), require_two_approvers, script["tier"])
     for entry in script["application"]:
-        demo.add(at(entry.get("begun") or entry["at"]), write, entry)
+        demo.add(at(entry.get("begun") or entry["at"]), write_application, entry)
         for outcome in OUTCOMES:
             if outcome in entry:
-                moment, *said = (
+                moment, *details = (
                     [entry[outcome]] if isinstance(entry[outcome], str) else entry[outcome]
                 )
-                demo.add(at(moment), STEPS[outcome], entry, *said)
+                demo.add(at(moment), STEPS[outcome], entry, *details)
 
 
-def promise(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def save_promise(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Say what is promised to those who would like to join."""
-    terms = prices.PromiseTerms(**{name: stripped(value) for name, value in entry.items()})
+    terms = prices.PromiseTerms(**{name: strip_text(value) for name, value in entry.items()})
     actor = demo.actor(OFFICE, now=now)
     prices.keep_promise(None, terms, version=None, actor=actor, now=now)
 
 
-def stripped(value: Any) -> Any:
-    """Return a text without the lines around it, and anything else as it is."""
+def strip_text(value: Any) -> Any:
+    """Return a text without surrounding whitespace, and anything else as it is."""
     return value.strip() if isinstance(value, str) else value
 
 
-def describe(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def describe_tier(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Say what a kind of membership gives, and what it costs whom."""
     tier, actor = one(MembershipTier, code=entry["code"]), demo.actor(OFFICE, now=now)
-    given = {name: entry[name] for name in ("about_en", "about_nb", "votes", "seats")
+    details = {name: entry[name] for name in ("about_en", "about_nb", "votes", "seats")
              if name in entry}  # fmt: skip
-    terms = tiers.TierTerms(year=MembershipYear.of(entry.get("year", "calendar")), **given)
+    terms = tiers.TierTerms(year=MembershipYear.of(entry.get("year", "calendar")), **details)
     names = (tier.name_en, tier.name_nb)
     tiers.keep_tier(tier, tier.code, names=names, rank=tier.rank, terms=terms, actor=actor, now=now)
     for band, kroner in entry["prices"].items():
@@ -80,15 +76,15 @@ def describe(demo: Demo, entry: Entry, *, now: datetime) -> None:
         prices.add_price(tier, price, actor=actor, now=now)
 
 
-def decide_by_two(demo: Demo, entries: list[Entry], *, now: datetime) -> None:
+def require_two_approvers(demo: Demo, entries: list[Entry], *, now: datetime) -> None:
     """Say for which kinds of membership two have to approve."""
     kinds = {entry["code"] for entry in entries if entry.get("two_approve")}
-    chosen = two_person_rule.ByTwo(exclusions=True, applications=False, kinds=kinds)
+    rule = two_person_rule.ByTwo(exclusions=True, applications=False, kinds=kinds)
     row, actor = one(Cluster), demo.actor("admin", now=now)
-    two_person_rule.change(row, chosen, actor=actor, now=now)
+    two_person_rule.change(row, rule, actor=actor, now=now)
 
 
-def write(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def write_application(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let an organisation begin an application, and send it unless it is left a draft."""
     organisation, actor = demo.organisations[entry["organisation"]], applicant(demo, entry, now=now)
     tier = one(MembershipTier, code=entry["tier"])
@@ -110,49 +106,49 @@ def application(demo: Demo, entry: Entry) -> MembershipApplication:
     return one(MembershipApplication, organisation_id=organisation.id)
 
 
-def ask(demo: Demo, entry: Entry, question: str, *, now: datetime) -> None:
+def ask_question(demo: Demo, entry: Entry, question: str, *, now: datetime) -> None:
     """Let staff ask something."""
     actor = demo.actor(OFFICE, now=now)
     application_handling.ask(application(demo, entry), question, actor=actor, now=now)
 
 
-def answer(demo: Demo, entry: Entry, text: str, *, now: datetime) -> None:
+def answer_question(demo: Demo, entry: Entry, text: str, *, now: datetime) -> None:
     """Let the applicants answer."""
     actor = applicant(demo, entry, now=now)
     applications.answer(application(demo, entry), text, actor=actor, now=now)
 
 
-def defer(demo: Demo, entry: Entry, *said: Any, now: datetime) -> None:
+def defer_application(demo: Demo, entry: Entry, *details: Any, now: datetime) -> None:
     """Let staff put it off to a day, seen from today, for a reason."""
-    until, reason = said
+    until, reason = details
     row, day = application(demo, entry), demo.calendar.day(until)
     actor = demo.actor(OFFICE, now=now)
     application_handling.defer(row, day, reason=reason, actor=actor, now=now)
 
 
-def approve(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def approve_application(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let staff make the organisation a member from the day after."""
     row, actor = application(demo, entry), demo.actor(OFFICE, now=now)
     application_handling.approve(row, (now + timedelta(days=1)).date(), actor=actor, now=now)
 
 
-def decline(demo: Demo, entry: Entry, reason: str, *, now: datetime) -> None:
+def decline_application(demo: Demo, entry: Entry, reason: str, *, now: datetime) -> None:
     """Let staff say no."""
     actor = demo.actor(OFFICE, now=now)
     application_handling.decline(application(demo, entry), reason, actor=actor, now=now)
 
 
-def withdraw(demo: Demo, entry: Entry, reason: str, *, now: datetime) -> None:
-    """Let the applicants think better of it."""
+def withdraw_application(demo: Demo, entry: Entry, reason: str, *, now: datetime) -> None:
+    """Let the applicants withdraw."""
     actor = applicant(demo, entry, now=now)
     applications.withdraw(application(demo, entry), reason, actor=actor, now=now)
 
 
 STEPS: dict[str, Step] = {
-    "asked": ask,
-    "answered": answer,
-    "deferred": defer,
-    "approved": approve,
-    "declined": decline,
-    "withdrawn": withdraw,
+    "asked": ask_question,
+    "answered": answer_question,
+    "deferred": defer_application,
+    "approved": approve_application,
+    "declined": decline_application,
+    "withdrawn": withdraw_application,
 }

@@ -3,12 +3,8 @@
 from dataclasses import replace
 from datetime import datetime
 
-from portal.demo.content import (
-    Entry,
-    first_person,
-    read,
-)
-from portal.demo.scenes.founding import welcome
+from portal.demo.content import Entry, first_person, read
+from portal.demo.scenes.cluster import open_account
 from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.members.merges import service
@@ -16,13 +12,13 @@ from portal.members.organisations.service import affiliations, identity_proposal
 from portal.models import Affiliation, Person
 
 
-def schedule(demo: Demo, *, locked: str) -> None:
+def schedule(demo: Demo, *, locked_hash: str) -> None:
     """Add what waits for staff and for companies."""
     script, at = read("change_requests"), demo.calendar.at
     duplicate = script["duplicate"]
     demo.add(at(script["name_change"]["at"]), propose_name, script["name_change"])
     demo.add(at(script["departure"]["at"]), end_affiliation, script["departure"])
-    demo.add(at(duplicate["at"]), sign_up_twice, duplicate, locked)
+    demo.add(at(duplicate["at"]), sign_up_twice, duplicate, locked_hash)
     demo.add(at(duplicate["merge_proposed"]), propose_merge, duplicate)
 
 
@@ -41,10 +37,10 @@ def end_affiliation(demo: Demo, entry: Entry, *, now: datetime) -> None:
     affiliations.end_affiliation(row, actor=demo.actor(first_person(key), now=now), now=now)
 
 
-def sign_up_twice(demo: Demo, entry: Entry, locked: str, *, now: datetime) -> None:
+def sign_up_twice(demo: Demo, entry: Entry, locked_hash: str, *, now: datetime) -> None:
     """Let somebody open a second account; their name still stands for the first."""
     at_work = demo.people[entry["name"]]
-    welcome(demo, entry, locked, now=now)
+    open_account(demo, entry, locked_hash, now=now)
     demo.people[entry["name"]] = at_work
 
 

@@ -1,12 +1,9 @@
-"""What people want of organisations and of the cluster: to join, to be invited, to be called."""
+"""Requests to join an organisation, invitations to one, and enquiries about membership."""
 
 from datetime import datetime
 
-from portal.demo.content import (
-    Entry,
-    read,
-)
-from portal.demo.scenes.founding import welcome
+from portal.demo.content import Entry, read
+from portal.demo.scenes.cluster import open_account
 from portal.demo.steps import Demo, one
 from portal.extensions import db
 from portal.members.accounts.service import staff_roles
@@ -24,33 +21,38 @@ from portal.models import (
 MOVES = {"taken": "take", "answered": "answer", "closed": "close"}
 
 
-def schedule(demo: Demo, *, locked: str) -> None:
+def schedule(demo: Demo, *, locked_hash: str) -> None:
     """Add requests to join, invitations and enquiries, answered and not."""
     script, at = read("people"), demo.calendar.at
     for entry in script["join_request"]:
-        demo.add(at(entry["at"]), ask, entry, locked)
-        for name, step in (("answered", reply), ("blocked", block)):
+        demo.add(at(entry["at"]), ask_to_join, entry, locked_hash)
+        for name, step in (("answered", answer_join_request), ("blocked", block_person)):
             if name in entry:
                 demo.add(at(entry[name]), step, entry)
     for entry in script["invitation"]:
-        demo.add(at(entry["at"]), invite, entry)
+        demo.add(at(entry["at"]), invite_colleague, entry)
         for name in ("accepted", "declined", "revoked"):
             if name in entry:
-                demo.add(at(entry[name]), revoke if name == "revoked" else respond, entry, locked)
+                demo.add(
+                    at(entry[name]),
+                    revoke_invitation if name == "revoked" else answer_invitation,
+                    entry,
+                    locked_hash,
+                )
     for entry in script["enquiry"]:
         schedule_enquiry(demo, entry)
 
 
-def ask(demo: Demo, entry: Entry, locked: str, *, now: datetime) -> None:
+def ask_to_join(demo: Demo, entry: Entry, locked_hash: str, *, now: datetime) -> None:
     """Let somebody sign up and ask to belong to an organisation that is here."""
-    person = welcome(demo, entry, locked, now=now)
+    person = open_account(demo, entry, locked_hash, now=now)
     organisation = demo.organisations[entry["organisation"]]
     actor = demo.actor(person.name, now=now)
     join_requests.ask_to_join(organisation, entry["message"], actor=actor, now=now)
 
 
-def reply(demo: Demo, entry: Entry, *, now: datetime) -> None:
-    """Let an administrator of the organisation answer, or who asked think better of it."""
+def answer_join_request(demo: Demo, entry: Entry, *, now: datetime) -> None:
+    """Let an administrator of the organisation answer, or the requester withdraw."""
     row = one(JoinRequest, person_id=demo.people[entry["name"]])
     if entry["answer"] == "withdrawn":
         join_requests.withdraw_request(row, actor=demo.actor(entry["name"], now=now), now=now)
@@ -66,14 +68,14 @@ def reply(demo: Demo, entry: Entry, *, now: datetime) -> None:
         join_requests.decline_request(row, actor=actor, now=now)
 
 
-def block(demo: Demo, entry: Entry, *, now: datetime) -> None:
-    """Let an administrator keep somebody out who would not take no for an answer."""
+def block_person(demo: Demo, entry: Entry, *, now: datetime) -> None:
+    """Let an administrator block somebody's account."""
     staff_roles.block(demo.person(entry["name"]), actor=demo.actor("admin", now=now), now=now)
 
 
-def invite(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def invite_colleague(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let somebody invite a colleague."""
-    wish = invitations.Invitee(
+    invitee = invitations.Invitee(
         email=entry["email"],
         role=AffiliationRole.of(entry["role"]),
         message=entry["message"],
@@ -81,18 +83,18 @@ def invite(demo: Demo, entry: Entry, *, now: datetime) -> None:
     )
     organisation = demo.organisations[entry["organisation"]]
     actor = demo.actor(entry["by"], now=now)
-    invitations.invite(organisation, wish, actor=actor, now=now)
+    invitations.invite(organisation, invitee, actor=actor, now=now)
 
 
-def revoke(demo: Demo, entry: Entry, _locked: str, *, now: datetime) -> None:
-    """Let whoever invited somebody think better of it."""
+def revoke_invitation(demo: Demo, entry: Entry, _locked_hash: str, *, now: datetime) -> None:
+    """Let the sender revoke an invitation."""
     row = one(Invitation, email=entry["email"])
     invitations.revoke(row, actor=demo.actor(entry["by"], now=now), now=now)
 
 
-def respond(demo: Demo, entry: Entry, locked: str, *, now: datetime) -> None:
+def answer_invitation(demo: Demo, entry: Entry, locked_hash: str, *, now: datetime) -> None:
     """Let somebody who was invited sign up, and say yes or no."""
-    person = welcome(demo, entry, locked, now=now)
+    person = open_account(demo, entry, locked_hash, now=now)
     row, actor = one(Invitation, email=entry["email"]), demo.actor(person.name, now=now)
     if "accepted" in entry:
         invitations.accept_invitation(row, actor=actor, now=now)
@@ -101,15 +103,15 @@ def respond(demo: Demo, entry: Entry, locked: str, *, now: datetime) -> None:
 
 
 def schedule_enquiry(demo: Demo, entry: Entry) -> None:
-    """Add somebody's wish to join the cluster, and what staff made of it."""
+    """Add an enquiry about membership, and how staff handled it."""
     at = demo.calendar.at
-    demo.add(at(entry["at"]), enquire, entry)
+    demo.add(at(entry["at"]), send_enquiry, entry)
     for name, move in MOVES.items():
         if name in entry:
-            demo.add(at(entry[name]), handle, entry, move)
+            demo.add(at(entry[name]), handle_enquiry, entry, move)
 
 
-def enquire(_demo: Demo, entry: Entry, *, now: datetime) -> None:
+def send_enquiry(_demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let somebody write to the cluster."""
     enquiry = enquiries.Enquiry(
         organisation_name=entry["organisation"],
@@ -122,7 +124,7 @@ def enquire(_demo: Demo, entry: Entry, *, now: datetime) -> None:
     enquiries.enquire(enquiry, now=now)
 
 
-def handle(demo: Demo, entry: Entry, move: str, *, now: datetime) -> None:
+def handle_enquiry(demo: Demo, entry: Entry, move: str, *, now: datetime) -> None:
     """Let staff take, answer or close an enquiry."""
     row = one(MembershipEnquiry, email=entry["email"])
     note = entry.get("note", "") if move != "take" else ""

@@ -1,13 +1,9 @@
-"""The cluster comes to be: its first administrator, staff, kinds of membership, subjects, pages."""
+"""The cluster is set up: its first administrator, staff, kinds of membership, subjects, pages."""
 
 from datetime import datetime
 
 from portal.demo import pictures
-from portal.demo.content import (
-    Entry,
-    read,
-    texts,
-)
+from portal.demo.content import Entry, read, texts
 from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.extensions import db
@@ -21,16 +17,16 @@ def schedule(demo: Demo, *, password_hash: str) -> None:
     """Add the founding, and all that staff put in order in the first days."""
     script = read("cluster")
     first = demo.calendar.morning(script["cluster"]["since"])
-    demo.add(first, found, password_hash)
+    demo.add(first, found_cluster, password_hash)
     for entry in script["staff"][1:]:
-        demo.add(first, hire, entry, password_hash)
-    demo.add(first, prepare)
+        demo.add(first, add_staff, entry, password_hash)
+    demo.add(first, add_tiers_and_tags)
     for entry in read("pages")["page"]:
-        demo.add(demo.calendar.at(entry["at"]), rewrite, entry)
+        demo.add(demo.calendar.at(entry["at"]), edit_page, entry)
 
 
-def found(demo: Demo, password_hash: str, *, now: datetime) -> None:
-    """Make the first administrator, who is nobody's guest, and the cluster."""
+def found_cluster(demo: Demo, password_hash: str, *, now: datetime) -> None:
+    """Make the first administrator and the cluster."""
     script = read("cluster")
     cluster, admin = script["cluster"], script["staff"][0]
     person = Person(
@@ -58,15 +54,15 @@ def found(demo: Demo, password_hash: str, *, now: datetime) -> None:
     site.found_cluster(details, actor=actor, now=now, logo=logo, demo=True)
 
 
-def hire(demo: Demo, entry: Entry, password_hash: str, *, now: datetime) -> None:
+def add_staff(demo: Demo, entry: Entry, password_hash: str, *, now: datetime) -> None:
     """Give somebody an account and their roles in the staff."""
-    person = welcome(demo, entry, password_hash, now=now)
+    person = open_account(demo, entry, password_hash, now=now)
     for role in entry["roles"]:
         actor = demo.actor("admin", now=now)
         staff_roles.give_grant(person, StaffRole.of(role), actor=actor, now=now)
 
 
-def welcome(demo: Demo, entry: Entry, password_hash: str, *, now: datetime) -> Person:
+def open_account(demo: Demo, entry: Entry, password_hash: str, *, now: datetime) -> Person:
     """Open an account whose owner has shown that the address is theirs."""
     account = accounts.Account(
         name=entry["name"],
@@ -84,7 +80,7 @@ def welcome(demo: Demo, entry: Entry, password_hash: str, *, now: datetime) -> P
     return person
 
 
-def prepare(demo: Demo, *, now: datetime) -> None:
+def add_tiers_and_tags(demo: Demo, *, now: datetime) -> None:
     """Write down the kinds of membership and the subjects that organisations choose from."""
     script = read("cluster")
     actor = demo.actor(OFFICE, now=now)
@@ -97,7 +93,7 @@ def prepare(demo: Demo, *, now: datetime) -> None:
         db.session.add(demo.tags[key])
 
 
-def rewrite(demo: Demo, entry: Entry, *, now: datetime) -> None:
+def edit_page(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let the editor put the cluster's own words on a page."""
     page = one(Page, key=entry["key"])
     words = texts(entry, "title", "body")

@@ -1,14 +1,11 @@
-"""How the team follows a cohort: sessions, talks, and what its programme keeps for all cohorts."""
+"""The follow-up of cohorts: sessions, talks, milestone templates and start requirements."""
 
 from datetime import datetime, timedelta
 
 from sqlalchemy import select
 from uuid_utils.compat import uuid7
 
-from portal.demo.content import (
-    Entry,
-    read,
-)
+from portal.demo.content import Entry, read
 from portal.demo.staff import PROGRAMME_LEAD
 from portal.demo.steps import Demo, one
 from portal.extensions import db
@@ -26,12 +23,14 @@ LISTED = "-120 10:00"
 
 def schedule(demo: Demo) -> None:
     """Add sessions and who came, talks that staff noted, and the lists of the programme."""
-    script, at = read("following"), demo.calendar.at
+    script, at = read("follow_up"), demo.calendar.at
     cohort = script["cohort"]
     for session in script["session"]:
-        whose = session.get("cohort", cohort)
-        demo.add(at(session["planned"]), plan_session, whose, session)
-        demo.add(at(session["starts"]) + timedelta(hours=3), save_attendance, whose, session)
+        session_cohort = session.get("cohort", cohort)
+        demo.add(at(session["planned"]), plan_session, session_cohort, session)
+        demo.add(
+            at(session["starts"]) + timedelta(hours=3), save_attendance, session_cohort, session
+        )
     for talk in script["talk"]:
         demo.add(at(talk["held"]), note_talk, talk)
     demo.add(at(LISTED), write_lists, cohort, script)
@@ -51,14 +50,14 @@ def plan_session(demo: Demo, cohort: str, script: Entry, *, now: datetime) -> No
 
 
 def save_attendance(demo: Demo, cohort: str, script: Entry, *, now: datetime) -> None:
-    """Say who came: all but those who did not."""
-    id = demo.cohorts[cohort].id
-    session = one(CohortSession, cohort_id=id, title=script["title"])
+    """Save attendance: every company but those listed as absent."""
+    cohort_id = demo.cohorts[cohort].id
+    session = one(CohortSession, cohort_id=cohort_id, title=script["title"])
     absent = {demo.organisations[name].id for name in script.get("absent", ())}
-    places = db.session.scalars(select(Participation).filter_by(cohort_id=id))
-    came = {place.id for place in places if place.organisation_id not in absent}
+    places = db.session.scalars(select(Participation).filter_by(cohort_id=cohort_id))
+    present_ids = {place.id for place in places if place.organisation_id not in absent}
     cohort_sessions.save_attendance(
-        session, came, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now
+        session, present_ids, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now
     )
 
 
@@ -76,7 +75,7 @@ def note_talk(demo: Demo, script: Entry, *, now: datetime) -> None:
 
 
 def write_lists(demo: Demo, cohort: str, script: Entry, *, now: datetime) -> None:
-    """Write what the programme gives to its cohorts, and asks of companies at the start."""
+    """Write the programme's milestone templates and start requirements."""
     programme, actor = demo.cohorts[cohort].programme, demo.actor(PROGRAMME_LEAD, now=now)
     for entry in script["milestone"]:
         milestone_templates.add_template(
