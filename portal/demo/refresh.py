@@ -6,7 +6,7 @@ from datetime import date, datetime
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import Connection, Date, Row, Table, bindparam, select, text, update
+from sqlalchemy import Connection, Date, RowMapping, Table, bindparam, select, text, update
 
 from portal.core.errors import Refused
 from portal.core.slugs import slug
@@ -86,17 +86,19 @@ def move_table(
     if table.name in REAL_TIME_TABLES or not date_columns:
         return
     keys = list(table.primary_key.columns)
-    rows = connection.execute(select(*keys, *date_columns)).all()
+    rows = connection.execute(select(*keys, *date_columns)).mappings().all()
     names = [column.name for column in date_columns]
     # Later days first, when they move ahead: two periods of one membership never meet on a day.
-    sorted_rows = sorted(rows, key=lambda row: latest_date(row[len(keys) :]), reverse=days > 0)
+    sorted_rows = sorted(
+        rows, key=lambda row: latest_date([row[n] for n in names]), reverse=days > 0
+    )
     values = []
     for row in sorted_rows:
         future = future_columns(table, row)
-        old_keys = {f"old_{column.name}": old for column, old in zip(keys, row, strict=False)}
+        old_keys = {f"old_{column.name}": row[column] for column in keys}
         new_dates = {
-            name: shift_date(old, days, zone=zone, most=None if name in future else now)
-            for name, old in zip(names, row[len(keys) :], strict=True)
+            name: shift_date(row[name], days, zone=zone, most=None if name in future else now)
+            for name in names
         }
         values.append(old_keys | new_dates)
     if values:
@@ -105,9 +107,8 @@ def move_table(
         rewrite_rows(connection, table, change, values=values)
 
 
-def future_columns(table: Table, row: Row[Any]) -> set[str]:
+def future_columns(table: Table, values: RowMapping) -> set[str]:
     """Return the columns of a row that may lie ahead."""
-    values = row._mapping
     edited_at = values.get("edited_at")
     deadlines = {name for name in values if {name, f"{table.name}.{name}"} & FUTURE_COLUMNS}
     publications = {

@@ -15,6 +15,7 @@ from portal.models import (
     AidHold,
     AidKind,
     AidNotice,
+    AidScheme,
     AuditEvent,
     ControlLink,
     ExchangeRate,
@@ -351,7 +352,7 @@ def test_the_programme_team_gets_a_letter_about_a_grant_to_correct_in_the_regist
 def test_what_was_entered_late_may_exceed_the_ceiling_and_sisters_count(
     browser, session, make, company, staff
 ):
-    scheme = session.scalars(select(make.AidScheme._meta.model)).one()
+    scheme = session.scalars(select(AidScheme)).one()
     mother = make.Organisation(display_name="Fjord Holding")
     sister = make.Organisation(display_name="Havlyd")
     for child in (company, sister):

@@ -195,9 +195,11 @@ def test_who_may_not_any_more_does_not_even_where_the_subject_is_looked_up_once(
 
 
 def test_a_page_for_everyone_asks_nobody_who_they_are(app, session):
-    with app.test_request_context() as context:
-        assert everyone(lambda: "hello")().data == b"hello"
-        assert context._session.accessed is False
+    with app.test_request_context():
+        app.preprocess_request()
+        response = app.process_response(everyone(lambda: "hello")())
+    assert response.data == b"hello"
+    assert response.cache_control.public  # not so once the session was read
 
 
 def test_a_separate_transaction_never_begins_inside_one_that_writes(app, session):

@@ -92,7 +92,7 @@ def test_who_is_next_in_line_is_asked_about_in_time(browser, session, company, w
 
 
 def spend(session, make, company, cents, on=-100):
-    scheme = session.scalar(select(make.AidScheme._meta.model).limit(1))
+    scheme = session.scalar(select(AidScheme).limit(1))
     make.AidEntry(organisation=company, scheme=scheme, cents=cents, granted_on=days(on).date())
     session.commit()
 

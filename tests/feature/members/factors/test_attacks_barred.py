@@ -3,7 +3,6 @@
 from datetime import timedelta
 
 import pytest
-from werkzeug.routing.converters import NumberConverter
 
 from portal.extensions import db
 from portal.models import Cluster, Person
@@ -13,9 +12,9 @@ from tests.feature.members.conftest import path_in
 from tests.feature.members.factors.conftest import NOON
 from tests.feature.members.factors.test_half_sessions import pages
 from tests.support.browser import Browser
+from tests.support.routes import placeholder_values
 
 NEW = "second@example.org"
-ID = "00000000-0000-7000-8000-000000000000"
 
 
 @pytest.fixture
@@ -66,10 +65,7 @@ def deeds(app):
     adapter = app.url_map.bind("localhost")
     for rule in app.url_map.iter_rules():
         if "POST" in rule.methods:
-            parts = {}
-            for name, kind in rule._converters.items():
-                counts = isinstance(kind, NumberConverter)
-                parts[name] = min(getattr(kind, "items", None) or [1 if counts else ID])
+            parts = placeholder_values(rule)
             yield rule.endpoint, adapter.build(rule.endpoint, parts, method="POST")
 
 

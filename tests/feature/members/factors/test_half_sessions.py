@@ -3,16 +3,15 @@
 from datetime import timedelta
 
 import pytest
-from werkzeug.routing.converters import NumberConverter
 
 from portal.models import LoginSession
 from tests.feature.members.factors.conftest import NOON, code_at, enter
 from tests.support.browser import Browser
+from tests.support.routes import placeholder_values
 
 #: What somebody half way may open: nothing else differs from what a stranger is shown.
 OWN = {"members.second_step", "members.lost_factors", "members.passkey_challenge"}
 LATER = NOON + timedelta(minutes=1)
-ID = "00000000-0000-7000-8000-000000000000"
 
 
 def pages(app):
@@ -22,11 +21,7 @@ def pages(app):
         for rule in app.url_map.iter_rules():
             if "GET" not in rule.methods or rule.endpoint in OWN | {"static", "bootstrap.static"}:
                 continue
-            parts = {}
-            for name, converter in rule._converters.items():
-                items = getattr(converter, "items", None)
-                counts = isinstance(converter, NumberConverter)
-                parts[name] = min(items) if items else 1 if counts else ID
+            parts = placeholder_values(rule)
             yield rule.endpoint, adapter.build(rule.endpoint, parts)
 
 
