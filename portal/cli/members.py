@@ -15,15 +15,23 @@ from portal.cli.retention import retention
 from portal.core import clock
 from portal.core.errors import Refused
 from portal.extensions import db
-from portal.members.imports import batches, queries, rules, service
-from portal.members.imports.columns import find_header
-from portal.members.imports.fields import IDENTIFYING, LABELS
-from portal.members.imports.people_below import ABOVE, NOBODY, fill_down, find_people_below
-from portal.members.imports.plan import Plan
-from portal.members.imports.preview import preview_row
-from portal.members.imports.reader import read_table
-from portal.members.imports.register import look_up, mark_of
-from portal.members.imports.values import Finding, read_row
+from portal.members.imports import apply, queries, rules, service
+from portal.members.imports.plan.preview import preview_row
+from portal.members.imports.plan.row_plan import Plan
+from portal.members.imports.plan.rows import plan_rows
+from portal.members.imports.reader.company_register import look_up, mark_of
+from portal.members.imports.reader.fields import IDENTIFYING, LABELS
+from portal.members.imports.reader.layout import (
+    ABOVE,
+    NOBODY,
+    fill_down,
+    find_header,
+    find_people_below,
+    guess_columns,
+    read_headings,
+    read_table,
+)
+from portal.members.imports.reader.values import Finding, read_row
 from portal.models import (
     Actor,
     ImportState,
@@ -107,7 +115,7 @@ def renew_members(
 def check_headings(table: Table) -> None:
     """Say how the columns are understood; stop when they mean nothing."""
     header = find_header(table.rows)
-    columns = service.guess_columns(table.rows, header)
+    columns = guess_columns(table.rows, header)
     if not IDENTIFYING & columns.keys():
         raise click.ClickException(
             "No heading of this list names an organisation, its number or an e-mail address."
@@ -115,7 +123,7 @@ def check_headings(table: Table) -> None:
         )
     click.echo(f"The headings are in row {header}:")
     means = {column: key for key, column in columns.items()}
-    for column, heading in enumerate(service.read_headings(table.rows, header)):
+    for column, heading in enumerate(read_headings(table.rows, header)):
         meaning = translate(LABELS[means[column]]) if column in means else "left out"
         click.echo(f"  {heading or '(no heading)'}: {meaning}")
 
@@ -124,7 +132,7 @@ def read_list(table: Table) -> tuple[Mapping[str, int], Rows]:
     """Return which column holds what, and the rows below the headings."""
     header = find_header(table.rows)
     rows = [(number, cells) for number, cells in table.rows if number > header]
-    return service.guess_columns(table.rows, header), rows
+    return guess_columns(table.rows, header), rows
 
 
 def check_people(table: Table, people_below: str | None) -> None:
@@ -150,7 +158,7 @@ def preview(table: Table, people_below: str | None) -> None:
     ]
     look_up(values)
     with transaction(writing=False):
-        plans = list(service.plan_rows(values, defaults, now=clock.now()))
+        plans = list(plan_rows(values, defaults, now=clock.now()))
     for plan in plans:
         if plan.steps or plan.findings:
             say_plan(plan)
@@ -222,7 +230,7 @@ def write(id: UUID) -> None:
     more, reported = True, 0
     while more:
         with transaction():
-            more = batches.write_batch(id, now=clock.now())
+            more = apply.write_batch(id, now=clock.now())
             row = db.session.get_one(MemberImport, id)
             handled, total = row.handled, rules.rows_to_write(row)
         if handled - reported >= 500 or (not more and handled):

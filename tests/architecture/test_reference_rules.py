@@ -1,6 +1,6 @@
 """Every key to a person or an organisation: somebody decided what becomes of it in a merge."""
 
-from portal.members.merges.reference_rules import CALLED, RULES, ReferenceRule
+from portal.members.merges.reference_rules import RULES, TABLE_LABELS, ReferenceRule
 from portal.models import Base
 
 #: What must never move from one account to another: it opens something.
@@ -40,4 +40,4 @@ def test_append_only_rows_stay():
     kept = {table.name for table in Base.metadata.sorted_tables if table.info.get("append_only")}
     moved = {key for key, rule in RULES.items() if rule is not ReferenceRule.STAYS}
     assert {key for key in moved if key.partition(".")[0] in kept} == set()
-    assert set(CALLED) <= set(Base.metadata.tables)
+    assert set(TABLE_LABELS) <= set(Base.metadata.tables)

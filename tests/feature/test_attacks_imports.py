@@ -7,7 +7,7 @@ from io import BytesIO
 import pytest
 from sqlalchemy import func, select
 
-from portal.members.imports.reader import read_table
+from portal.members.imports.reader.layout import read_table
 from portal.models import (
     Affiliation,
     ImportRow,

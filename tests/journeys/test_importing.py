@@ -2,7 +2,7 @@
 
 import pytest
 
-from portal.members.imports import batches
+from portal.members.imports import apply
 from portal.models import Affiliation, Organisation, Person
 from portal.platform import jobs
 
@@ -34,7 +34,7 @@ def worker(app):
 
 
 def test_a_messy_list_is_brought_in(settled, make, known, visitors, worker, monkeypatch):
-    monkeypatch.setattr(batches, "BATCH", 1)
+    monkeypatch.setattr(apply, "BATCH", 1)
     make.staff("membership", name="Marit Lund", email=STAFF, **known)
     settled.commit()
     visitor = visitors()

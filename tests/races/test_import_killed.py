@@ -9,9 +9,9 @@ from sqlalchemy import func, select
 
 from portal.core import clock
 from portal.extensions import db
-from portal.members.imports import apply, batches, service
+from portal.members.imports import apply, service
 from portal.members.imports import jobs as imports_jobs
-from portal.members.imports.reader import read_table
+from portal.members.imports.reader.layout import read_table
 from portal.models import AuditEvent, MemberImport, Organisation, Person
 from portal.platform import jobs
 from portal.platform.auth.who import actor_of
@@ -39,11 +39,11 @@ def within_a_batch(monkey):
         if len(done) == 13:
             die()
 
-    monkey(batches, "apply_plan", one_more)
+    monkey(apply, "apply_plan", one_more)
 
 
 def after_a_batch_is_kept(monkey):
-    write, done = batches.write_batch, []
+    write, done = apply.write_batch, []
 
     def again(*given, **more):
         done.append(1)
@@ -60,7 +60,7 @@ def after_the_lease(monkey):
 
 def be_a_worker(url, folder, dies):
     app = patient_portal(url, folder)
-    batches.BATCH = 5
+    apply.BATCH = 5
     dies(lambda place, name, value: setattr(place, name, value))
     with app.app_context():
         jobs.drain()

@@ -1,4 +1,7 @@
-"""Lists of members that staff bring in: read, matched, previewed, confirmed, written."""
+"""Importing lists of members, in three steps: `reader`, `plan` and `apply`.
+
+`service` runs the first two for the preview; a job runs all three once staff have confirmed it.
+"""
 
 from portal.core.wording import N_
 from portal.members.accounts.policy import membership_staff

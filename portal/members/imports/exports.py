@@ -1,7 +1,7 @@
 """The list of all organisations, people and memberships, as it can be imported again."""
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from typing import Any
 
 from sqlalchemy import Select, func, select
@@ -9,14 +9,13 @@ from sqlalchemy import Select, func, select
 from portal.core.vocabulary import Word
 from portal.extensions import db
 from portal.members.accounts.rules.display import day_before
-from portal.members.imports.fields import FIELDS
-from portal.members.imports.people_below import fill_down
-from portal.members.imports.preview import preview_row
+from portal.members.imports.plan.preview import preview_row
 from portal.members.imports.queries import organisations_above, refused_rows
+from portal.members.imports.reader.fields import FIELDS
+from portal.members.imports.reader.layout import fill_down
 from portal.models import (
     Actor,
     Affiliation,
-    ImportRow,
     MemberImport,
     Membership,
     MembershipPeriod,
@@ -97,18 +96,13 @@ def names_of_tiers() -> dict[str, str]:
 
 
 def refused_cells(of: MemberImport) -> Iterator[list[Any]]:
-    """Return the rows that were not written, each with the organisation that it shares."""
+    """Return the rows that were not written, each with its number and what is wrong with it."""
     above = organisations_above(of)
     for row in refused_rows(of):
         cells = fill_down(row.cells, above.get(row.number, ()), of.columns)
-        yield with_reasons(cells, row, of)
-
-
-def with_reasons(cells: Sequence[str], row: ImportRow, of: MemberImport) -> list[Any]:
-    """Return the cells of a row, then its number and what is wrong with it, by column."""
-    width = len(of.headings)
-    reasons = " ".join(
-        f"{heading}: {say(finding.reason)}" if heading else say(finding.reason)
-        for heading, finding in preview_row(row, of).findings
-    )
-    return [*cells, *[""] * (width - len(cells)), row.number, reasons]
+        padding = [""] * (len(of.headings) - len(cells))
+        reasons = " ".join(
+            f"{heading}: {say(finding.reason)}" if heading else say(finding.reason)
+            for heading, finding in preview_row(row, of).findings
+        )
+        yield [*cells, *padding, row.number, reasons]

@@ -16,12 +16,12 @@ from wtforms.widgets import CheckboxInput, ListWidget
 
 from portal.core.dates import ASK, DAY_FIRST, MONTH_FIRST
 from portal.core.wording import N_
-from portal.members.imports import queries, reader
-from portal.members.imports.fields import FIELDS, IDENTIFYING
-from portal.members.imports.membership_planning import unknown_tiers
-from portal.members.imports.people_below import ABOVE, NOBODY
-from portal.members.imports.planning import FIRST, OTHERS, SAME
-from portal.members.imports.sizes import (
+from portal.members.imports import queries
+from portal.members.imports.plan.memberships import unknown_tiers
+from portal.members.imports.plan.rows import FIRST, OTHERS, SAME
+from portal.members.imports.reader.fields import FIELDS, IDENTIFYING
+from portal.members.imports.reader.layout import ABOVE, NOBODY, cells_in_column, read_table
+from portal.members.imports.reader.sizes import (
     ASK_CODES,
     ASK_OCTOBER,
     CODES,
@@ -71,7 +71,7 @@ class ListField(UploadField):
 
     def pre_validate(self, form: Form) -> None:
         """Read the sheet that was chosen beside it."""
-        read = partial(reader.read_table, title=form.sheet.data or "")
+        read = partial(read_table, title=form.sheet.data or "")
         self.check = read  # type: ignore[assignment]  # a table is no file to keep
         super().pre_validate(form)
 
@@ -105,7 +105,7 @@ class ColumnsForm(Form):
 
     samples: ClassVar[Sequence[Any]] = ()
     headings: ClassVar[Sequence[str]] = ()
-    kept_header: ClassVar[int] = 0
+    stored_header: ClassVar[int] = 0
     meaning = ""
     tier_words: ClassVar[Mapping[str, str]] = {}
 
@@ -183,7 +183,7 @@ class ColumnsForm(Form):
             name_of(column): SelectField(heading or str(column + 1), choices=offered)
             for column, heading in enumerate(row.headings)
         }
-        shown = {"headings": row.headings, "kept_header": row.header, "samples": samples(row)}
+        shown = {"headings": row.headings, "stored_header": row.header, "samples": samples(row)}
         made: type[Self] = type(cls.__name__, (cls,), asked | shown)
         answers = {name_of(column): means.get(column, "") for column in range(len(row.headings))}
         first, days = row.defaults.get("from_on"), row.defaults.get("days", "")
@@ -291,7 +291,7 @@ class ColumnsForm(Form):
     @property
     def moves_header(self) -> bool:
         """Whether another row is to be taken for the headings."""
-        return isinstance(self.header.data, int) and self.header.data != self.kept_header
+        return isinstance(self.header.data, int) and self.header.data != self.stored_header
 
     def chosen(self) -> list[str]:
         """Return what was chosen for each column."""
@@ -328,10 +328,7 @@ def field_choices() -> list[SelectChoice]:
 def samples(row: MemberImport) -> list[list[str]]:
     """Return some cells of each column below its heading."""
     below = [cells for number, cells in queries.first_rows(row, row.header) if number > row.header]
-    return [
-        [cells[column] for cells in below if column < len(cells) and cells[column]][:EXAMPLES]
-        for column in range(len(row.headings))
-    ]
+    return [cells_in_column(below, column)[:EXAMPLES] for column in range(len(row.headings))]
 
 
 class ConfirmForm(Edited, Form):

@@ -1,35 +1,14 @@
 """What the worker does with lists: it checks and writes them, and invites the people in them."""
 
-import time
-from collections.abc import Callable
 from datetime import timedelta
 from uuid import UUID
 
 from portal.core import clock
-from portal.members.imports import invitations, service
-from portal.members.imports.batches import write_batch
+from portal.members.batch_jobs import run_batches
+from portal.members.imports import service
+from portal.members.imports.apply import write_batch
 from portal.platform import jobs
 from portal.platform.database import transaction
-
-#: So many seconds a list is written before other work has its turn: letters wait no longer.
-TURN = 10.0
-
-
-def work_in_turns(do_some: Callable[[], bool], ask_again: Callable[[], None]) -> None:
-    """Do some of a work at a time until all is done or the turn is over, and ask for the next one.
-
-    Where a worker was killed, the next goes on: what was done and that it was are kept together.
-    """
-    until = time.monotonic() + TURN
-    more = True
-    while more:
-        with transaction():
-            more = do_some()
-            over = more and time.monotonic() >= until
-            if over:
-                ask_again()
-        if over:
-            return
 
 
 @jobs.job(service.CHECK)
@@ -41,18 +20,18 @@ def check_import(list_id: str, round: int) -> None:
 @jobs.job(service.WRITE)
 def write_import(list_id: str, part: int) -> None:
     """Write a confirmed list."""
-    work_in_turns(
+    run_batches(
         lambda: write_batch(UUID(list_id), now=clock.now()),
         lambda: service.enqueue_writing(UUID(list_id), part + 1),
     )
 
 
-@jobs.job(invitations.INVITE)
+@jobs.job(service.INVITE)
 def invite_people(actor_id: str) -> None:
     """Invite everybody whom staff added to choose a password."""
-    work_in_turns(
-        lambda: invitations.invite_batch(UUID(actor_id), now=clock.now()),
-        lambda: invitations.enqueue_inviting(UUID(actor_id)),
+    run_batches(
+        lambda: service.invite_batch(UUID(actor_id), now=clock.now()),
+        lambda: service.enqueue_inviting(UUID(actor_id)),
     )
 
 

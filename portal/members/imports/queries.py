@@ -10,7 +10,7 @@ from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
 from portal.extensions import db
-from portal.members.imports.people_below import ABOVE, NAMING, find_people_below
+from portal.members.imports.reader.layout import ABOVE, NAMING, find_people_below
 from portal.models import (
     Actor,
     Affiliation,
@@ -52,12 +52,17 @@ def imports(mark: str | None, *, actor: Actor) -> PageOfRows:
     return page(rows, order, mark)
 
 
+def select_rows(row: MemberImport) -> Select[ImportRow]:
+    """Select the rows of a list below its headings."""
+    return select(ImportRow).where(ImportRow.import_id == row.id, ImportRow.number > row.header)
+
+
 def rows(row: MemberImport, show: str, mark: str | None) -> PageOfRows:
     """Return a page of the rows of a list, perhaps those of one verdict or outcome alone.
 
     MARKED shows those that the register of companies marked.
     """
-    found = select(ImportRow).where(ImportRow.import_id == row.id, ImportRow.number > row.header)
+    found = select_rows(row)
     if show in {verdict.value for verdict in ImportVerdict}:
         found = found.where(ImportRow.verdict == ImportVerdict.of(show))
     elif show in {outcome.value for outcome in ImportOutcome}:
@@ -92,9 +97,7 @@ def first_rows(row: MemberImport, header: int) -> Sequence[Any]:
 
 def column_cells(row: MemberImport, column: int) -> Sequence[str]:
     """Return what stands in a column below its heading, each text once."""
-    found = select(ImportRow.cells[column].as_string()).where(
-        ImportRow.import_id == row.id, ImportRow.number > row.header
-    )
+    found = select_rows(row).with_only_columns(ImportRow.cells[column].as_string())
     return [cell for cell in db.session.scalars(found.distinct()) if cell]
 
 
@@ -102,9 +105,7 @@ def people_below(
     row: MemberImport, columns: Mapping[str, int], among: Sequence[ImportRow] = ()
 ) -> Iterator[tuple[int, Sequence[str]]]:
     """Find the people below an organisation whose rows name none, in the list or `among` some."""
-    found = select(ImportRow.number, ImportRow.cells).where(
-        ImportRow.import_id == row.id, ImportRow.number > row.header
-    )
+    found = select_rows(row).with_only_columns(ImportRow.number, ImportRow.cells)
     if among:
         first = nearest_organisation(row, columns, among[0].number)
         found = found.where(ImportRow.number.between(first, among[-1].number))

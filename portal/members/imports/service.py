@@ -1,7 +1,7 @@
-"""What is done with a list: uploaded, its columns matched, checked, confirmed, written, or not."""
+"""What staff do with a list: upload, match columns, check, confirm, discard, invite its people."""
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from uuid import UUID
 
@@ -12,18 +12,23 @@ from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts import policy
+from portal.members.accounts.service.accounts import one_time
 from portal.members.accounts.service.staff_roles import people_who_work_on
 from portal.members.imports import mails, queries
 from portal.members.imports.audit_actions import ImportAction
-from portal.members.imports.columns import find_header, match_columns
-from portal.members.imports.plan import Plan
-from portal.members.imports.planning import FIRST, plan_row, take
+from portal.members.imports.plan.preview import keep_preview
+from portal.members.imports.plan.row_plan import Plan
+from portal.members.imports.plan.rows import FIRST, plan_rows
 from portal.members.imports.policy import imports as may_import
-from portal.members.imports.preview import keep_preview
-from portal.members.imports.records import load_records
-from portal.members.imports.register import look_up, mark_of
-from portal.members.imports.sizes import find_meaning
-from portal.members.imports.values import Settings, Values, read_rows
+from portal.members.imports.reader.company_register import look_up, mark_of
+from portal.members.imports.reader.layout import (
+    cells_in_column,
+    find_header,
+    guess_columns,
+    read_headings,
+)
+from portal.members.imports.reader.sizes import find_meaning
+from portal.members.imports.reader.values import Settings, read_rows
 from portal.members.imports.workflow import IMPORT
 from portal.members.memberships.queries.two_person_rule import requires_two
 from portal.models import (
@@ -33,19 +38,22 @@ from portal.models import (
     ImportState,
     MemberImport,
     OrganisationKind,
+    Person,
     StaffRole,
+    TokenPurpose,
 )
 from portal.platform import audit, jobs, mail
 from portal.platform.approvals import still_counts
 from portal.platform.audit import About
+from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
-from portal.platform.spreadsheets import LOOKED_AT, MOST_COLUMNS, Rows, Table
+from portal.platform.spreadsheets import MOST_COLUMNS, Rows, Table
 
 CHECK, WRITE = "members.check_import", "members.write_import"
 #: So many verdicts are kept at once: others who write wait no longer than for these.
 PART = 1_000
 #: What an uploaded list holds of people is needed no longer than this.
-KEPT = timedelta(days=30)
+RETENTION = timedelta(days=30)
 
 #: What is taken where a list says nothing, until somebody chooses otherwise.
 DEFAULTS = {
@@ -61,6 +69,11 @@ MEANWHILE = Sentence(
 )
 ANOTHER = Sentence(N_("You have confirmed this already. Somebody else has to confirm it too."))
 NO_ROWS = Sentence(N_("This row is empty, or there is none below it."))
+
+INVITE = "members.invite_people"
+#: So many invitations are queued at once.
+INVITATION_BATCH = 20
+INVITATION_VALID = timedelta(days=14)
 
 
 def upload(table: Table, *, actor: Actor, now: datetime) -> MemberImport:
@@ -90,23 +103,9 @@ def upload(table: Table, *, actor: Actor, now: datetime) -> MemberImport:
     return row
 
 
-def read_headings(rows: Rows, header: int) -> list[str]:
-    """Return the headings in a row, and an empty one for each column that has none."""
-    found = next((cells for number, cells in rows if number == header), ())
-    width = max(len(cells) for number, cells in rows if number >= header)
-    return [*found, *[""] * (width - len(found))]
-
-
-def guess_columns(rows: Rows, header: int) -> dict[str, int]:
-    """Guess what stands in which column."""
-    below = [cells for number, cells in rows if number > header]
-    return match_columns(read_headings(rows, header), below[:LOOKED_AT])
-
-
 def guess_settings(rows: Rows, columns: Mapping[str, int]) -> Settings:
     """Guess how days and sizes are written; the rest is taken as usual."""
-    column = columns.get("size", MOST_COLUMNS)
-    sizes = [cells[column] for _number, cells in rows if column < len(cells)]
+    sizes = cells_in_column((cells for _number, cells in rows), columns.get("size", MOST_COLUMNS))
     days = find_day_order(cell for _number, cells in rows for cell in cells)
     return DEFAULTS | {"days": days, "sizes": find_meaning(sizes)}
 
@@ -152,16 +151,6 @@ def match(
     audit.record(ImportAction.MATCHED, row, actor=actor, now=now, about=About(step=step))
 
 
-def plan_rows(rows: Sequence[Values], defaults: Settings, *, now: datetime) -> Iterator[Plan]:
-    """Say what each row would do, after those before it. Nothing is written."""
-    records = load_records(rows, now=now)
-    for row in rows:
-        plan = plan_row(row, records, defaults=defaults)
-        if not plan.findings:
-            take(plan)
-        yield plan
-
-
 def check(list_id: UUID, round: int, *, now: datetime) -> None:
     """Find the verdict of every row, and keep them part by part; nothing else is written.
 
@@ -171,10 +160,7 @@ def check(list_id: UUID, round: int, *, now: datetime) -> None:
         row = db.session.get(MemberImport, list_id)
         if row is None or not is_checking(row, round):
             return
-        found = select(ImportRow).where(
-            ImportRow.import_id == list_id, ImportRow.number > row.header
-        )
-        every = db.session.scalars(found.order_by(ImportRow.number))
+        every = db.session.scalars(queries.select_rows(row).order_by(ImportRow.number))
         rows = read_rows(every, row, queries.organisations_above(row))
     silent = look_up(rows)
     with transaction(writing=False):
@@ -280,10 +266,38 @@ def forget_rows(row: MemberImport) -> None:
 def forget(*, now: datetime) -> None:
     """Remove what lists of long ago hold, and throw away those that nobody confirmed."""
     old = select(MemberImport).where(
-        MemberImport.moved_at < now - KEPT, MemberImport.state != ImportState.DISCARDED
+        MemberImport.moved_at < now - RETENTION, MemberImport.state != ImportState.DISCARDED
     )
     for row in db.session.scalars(old):
         if row.state is ImportState.DONE:
             forget_rows(row)
         elif row.state is not ImportState.WRITING:
             discard(row, actor=PORTAL, now=now)
+
+
+def invite_people(*, actor: Actor) -> None:
+    """Have everybody invited who was added and never was here."""
+    if not policy.membership_staff(actor):
+        raise NotAllowed
+    enqueue_inviting(actor.id)
+
+
+def enqueue_inviting(actor_id: UUID) -> None:
+    """Ask for the next letters."""
+    jobs.enqueue(INVITE, {"actor_id": str(actor_id)})
+
+
+def invite_batch(actor_id: UUID, *, now: datetime) -> bool:
+    """Invite the next people, in the unit of whoever calls. Return whether there may be more."""
+    actor = actor_of(db.session.get_one(Person, actor_id), now=now)
+    if not policy.membership_staff(actor):
+        return False
+    found = queries.select_uninvited().order_by(Person.id).limit(INVITATION_BATCH)
+    people = db.session.scalars(found.with_for_update(skip_locked=True)).all()
+    for person in people:
+        organisation, person.invited_at = queries.organisation_of(person), now
+        token = one_time(person, TokenPurpose.RESET, valid=INVITATION_VALID, now=now)
+        mail.queue(mails.choose_password(person, organisation, token))
+        about = About(organisation_id=organisation.id)
+        audit.record(ImportAction.PERSON_INVITED, person, actor=actor, now=now, about=about)
+    return bool(people)

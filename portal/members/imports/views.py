@@ -8,11 +8,11 @@ from portal.members.accounts import policy as accounts_policy
 from portal.members.accounts.first_of_two import kept_as_first
 from portal.members.blueprint import bp
 from portal.members.imports import exports as imports_exports
-from portal.members.imports import invitations, queries, rules, service
 from portal.members.imports import policy as imports_policy
-from portal.members.imports.columns import find_other_contacts, find_unused_names
+from portal.members.imports import queries, rules, service
 from portal.members.imports.forms import ColumnsForm, ConfirmForm, ImportForm
-from portal.members.imports.preview import preview_row
+from portal.members.imports.plan.preview import preview_row
+from portal.members.imports.reader.layout import find_other_contacts, find_unused_names
 from portal.members.imports.workflow import BEFORE_WRITING
 from portal.members.memberships.queries.two_person_rule import requires_two
 from portal.models import ImportState, MemberImport
@@ -127,7 +127,7 @@ def import_refused(row: MemberImport) -> ResponseReturnValue:
 def invite_people(form: Form) -> ResponseReturnValue:
     """Invite everybody whom staff added to choose a password, after saying how many that are."""
     if form.accepted:
-        invitations.invite_people(actor=current_actor())
+        service.invite_people(actor=current_actor())
         flash(_("The invitations are on their way."))
         return redirect(url_for(".imports"))
     return form.page(

@@ -1,11 +1,11 @@
 """What the worker does for those who would like to join, when a day has come."""
 
-import time
 from datetime import datetime, timedelta
 from typing import Protocol
 from uuid import UUID
 
 from portal.core import clock
+from portal.members.batch_jobs import run_batches
 from portal.members.memberships.service import (
     application_reminders,
     lapse_reminders,
@@ -17,9 +17,6 @@ from portal.members.organisations.queries import organisations
 from portal.platform import jobs
 from portal.platform.database import transaction
 
-#: So many seconds a run is worked on before other work has its turn: letters wait no longer.
-SECONDS_PER_JOB = 10.0
-
 
 class Part(Protocol):
     """A part of some work on a run."""
@@ -29,19 +26,11 @@ class Part(Protocol):
 
 
 def run_in_parts(run_id: str, name: str, part: Part) -> None:
-    """Do one part after another until the turn is over, and ask for the next turn.
-
-    Where a worker was killed, the next goes on: every part is kept with how far it came.
-    """
-    until, more = time.monotonic() + SECONDS_PER_JOB, True
-    while more:
-        with transaction():
-            more = part(UUID(run_id), now=clock.now())
-            over = more and time.monotonic() >= until
-            if over:
-                renewals.go_on(renewals.lock_run(UUID(run_id)), name)
-        if over:
-            return
+    """Work on a run part by part; a new job of this name does what is left."""
+    run_batches(
+        lambda: part(UUID(run_id), now=clock.now()),
+        lambda: renewals.go_on(renewals.lock_run(UUID(run_id)), name),
+    )
 
 
 @jobs.job(renewals.GATHER)

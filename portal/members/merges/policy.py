@@ -28,8 +28,7 @@ def may_propose(actor: Actor, row: MergeRecord) -> bool:
 
 def approves(actor: Actor, row: MergeRecord) -> bool:
     """A second member of the membership staff whom it does not concern."""
-    second = membership_staff(actor) and actor.id != row.proposed_by_id
-    return second and not concerns(actor, row)
+    return may_propose(actor, row) and actor.id != row.proposed_by_id
 
 
 def declines(actor: Actor, row: MergeRecord) -> bool:

@@ -9,9 +9,13 @@ from sqlalchemy import func, select
 from portal.core.numbers import in_threes
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
-from portal.members.merges.organisations import rows_that_stay, second_membership
-from portal.members.merges.reference_rules import CALLED, RULES, ReferenceRule, count_references
-from portal.members.merges.registrations import shared_events
+from portal.members.merges.organisations import rows_that_stay, second_membership, shared_events
+from portal.members.merges.reference_rules import (
+    RULES,
+    TABLE_LABELS,
+    ReferenceRule,
+    count_references,
+)
 from portal.members.merges.roles import live_roles
 from portal.models import (
     AffiliationRole,
@@ -80,7 +84,7 @@ def moving_rows(row: MergeRecord) -> dict[tuple[str, ReferenceRule], int]:
     """Return how many rows move or end, by what people call them."""
     found: Counter[tuple[str, ReferenceRule]] = Counter()
     for key, number in row.counted.get("rows", {}).items():
-        name, rule = CALLED.get(key.partition(".")[0]), RULES.get(key, ReferenceRule.STAYS)
+        name, rule = TABLE_LABELS.get(key.partition(".")[0]), RULES.get(key, ReferenceRule.STAYS)
         if name and rule is not ReferenceRule.STAYS:
             found[name, rule] += number
     return dict(sorted(found.items()))
@@ -88,7 +92,7 @@ def moving_rows(row: MergeRecord) -> dict[tuple[str, ReferenceRule], int]:
 
 def sentences(clashes: Iterable[Clash]) -> list[Sentence]:
     """Say each clash in a sentence."""
-    return [Sentence(TOLD[clash["what"]], sentence_values(clash)) for clash in clashes]
+    return [Sentence(CLASH_TEXTS[clash["what"]], sentence_values(clash)) for clash in clashes]
 
 
 def sentence_values(clash: Clash) -> dict[str, object]:
@@ -100,14 +104,14 @@ def sentence_values(clash: Clash) -> dict[str, object]:
     if "event_en" in clash:
         values["event"] = Bilingual(clash["event_en"], clash["event_nb"])
     if "table" in clash:
-        values["table"] = Sentence(CALLED[clash["table"]])
+        values["table"] = Sentence(TABLE_LABELS[clash["table"]])
     for side in ("kept", "lost"):
         if clash.get(side):
             values[side] = AffiliationRole.of(clash[side])
     return values
 
 
-TOLD: Mapping[str, str] = {
+CLASH_TEXTS: Mapping[str, str] = {
     "role_stays": N_("%(name)s: both belong to it. The account that is kept stays “%(kept)s”;"
                      " “%(lost)s” of the other ends."),
     "role_asked": N_("%(name)s: the account that is kept does not belong to it. “%(lost)s” of the"

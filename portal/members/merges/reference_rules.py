@@ -154,9 +154,8 @@ RULES: Mapping[str, ReferenceRule] = {
 }
 
 #: What the tables hold, as a preview names it; tables without a line are named by none.
-CALLED: Mapping[str, str] = {
+TABLE_LABELS: Mapping[str, str] = {
     "affiliation": N_("Roles in organisations, as history"),
-    "aid_entry": N_("Aid that it got"),
     "aid_hold": N_("Aid that it is offered"),
     "application": N_("Applications to programmes"),
     "article": N_("Proposed stories"),

@@ -10,6 +10,7 @@ from sqlalchemy.orm import joinedload
 from portal.extensions import db
 from portal.members.organisations.mails.organisations import asked_to_join
 from portal.members.organisations.service import affiliations
+from portal.members.organisations.service.join_requests import has_open_request
 from portal.members.organisations.service.successions import COVERS
 from portal.members.organisations.workflow import REQUEST
 from portal.models import Actor, Affiliation, JoinRequest, Person, RequestState
@@ -55,7 +56,7 @@ def ask_to_join(person: Person, organisation_id: UUID, *, writes: bool, now: dat
     Where a whole company comes, its people wait on the desks of the administrators without a letter
     for each.
     """
-    if person.verified_at is None or asks_already(person, organisation_id):
+    if person.verified_at is None or has_open_request(person.id, organisation_id):
         return
     request = JoinRequest(
         organisation_id=organisation_id, person_id=person.id, message="", created_at=now
@@ -64,16 +65,6 @@ def ask_to_join(person: Person, organisation_id: UUID, *, writes: bool, now: dat
     db.session.flush()
     if writes:
         mail.queue(*asked_to_join(request, affiliations.administrators_of(organisation_id)))
-
-
-def asks_already(person: Person, organisation_id: UUID) -> bool:
-    """Tell whether a request of somebody to join an organisation waits for an answer."""
-    asked = select(JoinRequest.id).where(
-        JoinRequest.person_id == person.id,
-        JoinRequest.organisation_id == organisation_id,
-        JoinRequest.state == RequestState.OPEN,
-    )
-    return db.session.scalar(asked) is not None
 
 
 def lapse_requests(kept: Mergeable, lost: Mergeable, *, actor: Actor, now: datetime) -> None:
@@ -86,6 +77,6 @@ def lapse_requests(kept: Mergeable, lost: Mergeable, *, actor: Actor, now: datet
         person, organisation_id = pair_after(row, kept)
         unproven = person is kept and person.verified_at is None
         belongs = affiliations.live(person.id, organisation_id)
-        if unproven or belongs or asks_already(person, organisation_id):
+        if unproven or belongs or has_open_request(person.id, organisation_id):
             REQUEST.make("lapse", row, actor=actor, now=now)
             row.answered_at, row.answered_by_id = now, actor.id

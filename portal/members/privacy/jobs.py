@@ -1,6 +1,5 @@
 """What the worker does with copies and clearings."""
 
-import time
 from datetime import timedelta
 from uuid import UUID
 
@@ -8,13 +7,11 @@ from sqlalchemy import delete, select
 
 from portal.core import clock
 from portal.extensions import db
+from portal.members.batch_jobs import run_batches
 from portal.members.privacy import data_exports, erasure, retention_runs
 from portal.models import MailState, OutgoingMail, Person
 from portal.platform import jobs
 from portal.platform.database import transaction
-
-#: So many seconds a clearing runs before other work has its turn.
-TURN = 10.0
 
 
 @jobs.job(data_exports.MAKE, patience=timedelta(days=2))
@@ -25,20 +22,12 @@ def make_copy(copy: str) -> None:
 
 @jobs.job(retention_runs.CLEAR)
 def clear(run: str, part: int) -> None:
-    """Clear batch by batch until the turn is over, and ask for the next one."""
-    until = time.monotonic() + TURN
-    more = True
-    while more:
-        with transaction():
-            more = retention_runs.go_on(UUID(run), now=clock.now())
-            over = more and time.monotonic() >= until
-            if over:
-                next_part = {"run": run, "part": part + 1}
-                jobs.enqueue(
-                    retention_runs.CLEAR, next_part, key=f"{retention_runs.CLEAR}:{run}:{part + 1}"
-                )
-        if over:
-            return
+    """Carry out a retention run batch by batch; a new job does what is left."""
+    name, next_part = retention_runs.CLEAR, {"run": run, "part": part + 1}
+    run_batches(
+        lambda: retention_runs.go_on(UUID(run), now=clock.now()),
+        lambda: jobs.enqueue(name, next_part, key=f"{name}:{run}:{part + 1}"),
+    )
 
 
 @jobs.job(erasure.FORGET)

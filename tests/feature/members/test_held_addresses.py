@@ -6,8 +6,8 @@ from sqlalchemy import func, select
 from portal.core import clock
 from portal.extensions import db
 from portal.members.accounts.service import staff_roles
-from portal.members.imports.records import load_records
-from portal.members.imports.values import Values
+from portal.members.imports.plan.existing_records import load_records
+from portal.members.imports.reader.values import Values
 from portal.models import EmailAddress, Person
 from portal.platform import signals
 from portal.platform.auth.who import actor_of

@@ -5,7 +5,7 @@ from io import BytesIO
 import pytest
 from sqlalchemy import select
 
-from portal.members.imports import batches
+from portal.members.imports import apply
 from portal.models import (
     Affiliation,
     ImportRow,
@@ -186,7 +186,7 @@ def test_people_below_their_company_are_its_own_if_somebody_says_so(browser, ses
 def test_a_company_far_above_its_people_is_found_when_they_are_written(
     browser, session, work, monkeypatch
 ):
-    monkeypatch.setattr(batches, "BATCH", 2)
+    monkeypatch.setattr(apply, "BATCH", 2)
     people = "".join(f";Person {at};person{at}@a.example\n" for at in range(5))
     rows = f"Company;Contact;E-mail\nFjord;;\n{people}Skog;;\n"
     written(browser, session, work, rows.encode(), unnamed="above")

@@ -8,7 +8,8 @@ from openpyxl import load_workbook
 from sqlalchemy import func, select
 
 from portal.extensions import db
-from portal.members.imports import apply, batches, jobs, service
+from portal.members import batch_jobs
+from portal.members.imports import apply, jobs, service
 from portal.models import (
     AuditEvent,
     ImportRow,
@@ -228,8 +229,8 @@ def test_whoever_lost_the_role_writes_nothing_any_more(browser, session, work, s
 def test_a_list_is_written_in_turns_and_goes_on_where_it_stopped(
     app, browser, session, work, monkeypatch
 ):
-    monkeypatch.setattr(batches, "BATCH", 2)
-    monkeypatch.setattr(jobs, "TURN", 0)
+    monkeypatch.setattr(apply, "BATCH", 2)
+    monkeypatch.setattr(batch_jobs, "SECONDS_PER_JOB", 0)
     lines = [[f"Firma {n}", "", "Oslo", f"Person {n}", f"p{n}@a.example", ""] for n in range(7)]
     row = checked(browser, session, work, csv(HEADINGS, *lines))
     browser.press("members.member_import", "Write 7 rows", id=row.id)
@@ -259,7 +260,7 @@ def test_a_batch_that_breaks_leaves_nothing_and_is_done_whole_the_next_time(
             raise OSError("the machine went away")
         perform(*given, **more)
 
-    monkeypatch.setattr(batches, "apply_plan", breaks_at_the_second)
+    monkeypatch.setattr(apply, "apply_plan", breaks_at_the_second)
     with app.app_context(), pytest.raises(OSError, match="went away"):
         jobs.write_import(str(row.id), 1)
     assert (count(session, Organisation), count(session, Person)) == (0, 1)

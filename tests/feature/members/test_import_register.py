@@ -127,7 +127,7 @@ def test_a_silent_register_leaves_the_list_as_it_was_and_is_asked_again(
 
 
 def test_a_long_list_is_asked_about_in_parts(browser, session, work, answers, monkeypatch):
-    monkeypatch.setattr("portal.members.imports.register.TOGETHER", 2)
+    monkeypatch.setattr("portal.members.imports.reader.company_register.TOGETHER", 2)
     answer(answers, told(LYD, "A AS"), told(LYS, "B AS"), told(SHOP, "C AS"), told(SKOG, "D"))
     lines = [["", number, "", ""] for number in (LYD, LYS, SHOP, SKOG, LYD)]
     assert checked(browser, session, work, csv(HEADINGS, *lines)).tallies == {"new": 4, "same": 1}

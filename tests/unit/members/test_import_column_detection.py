@@ -3,13 +3,13 @@
 import pytest
 
 from portal.core.dates import find_day_order
-from portal.members.imports.columns import (
+from portal.members.imports.reader.fields import FIELDS
+from portal.members.imports.reader.layout import (
     find_header,
     find_other_contacts,
     find_unused_names,
     match_columns,
 )
-from portal.members.imports.fields import FIELDS
 
 
 @pytest.mark.parametrize(

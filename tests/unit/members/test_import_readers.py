@@ -8,7 +8,7 @@ import pytest
 from openpyxl import Workbook
 
 from portal.core.errors import Refused
-from portal.members.imports.reader import read_table
+from portal.members.imports.reader.layout import read_table
 from portal.platform import spreadsheets
 
 

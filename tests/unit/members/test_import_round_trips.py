@@ -6,7 +6,7 @@ from io import StringIO
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from portal.members.imports.reader import read_table
+from portal.members.imports.reader.layout import read_table
 from portal.web.exports import as_csv, as_xlsx
 
 HEADINGS = ("Bedrift", "Poststed", "Kontaktperson")

@@ -5,7 +5,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from portal.core.errors import Refused
-from portal.members.imports.sizes import find_meaning, read_size
+from portal.members.imports.reader.sizes import find_meaning, read_size
 
 PEOPLE = [3, 9, 10, 12, 49, 50, 249, 250, 1200]
 CLASSES = ["micro", "micro", "small", "small", "small", "medium", "medium", "large", "large"]

@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 
 from portal.config import ROOT
 from portal.core.phones import split_phone
-from portal.members.imports.people_below import find_people_below
-from portal.members.imports.values import read_row
+from portal.members.imports.reader.layout import find_people_below
+from portal.members.imports.reader.values import read_row
 from portal.models import AffiliationRole, OrganisationKind, SizeClass
 
 
@@ -21,7 +21,7 @@ def read(key, text, **more):
     columns = {name: at for at, name in enumerate(typed)}
     values = read_row(list(typed.values()), columns, {})
     wrong = [finding.reason for finding in values.findings if finding.field == key]
-    told = values.given | (values.people[0] if values.people else {})
+    told = values.fields | (values.people[0] if values.people else {})
     return wrong[0].text % dict(wrong[0].values) if wrong else told.get(key)
 
 
@@ -248,7 +248,7 @@ def test_first_and_last_name_make_a_name():
 
 def test_a_short_row_and_empty_cells_say_nothing():
     values = read_row(["Fjord", ""], {"display_name": 0, "place": 1, "email": 5}, {})
-    assert set(values.given) == {"display_name", "country"}
+    assert set(values.fields) == {"display_name", "country"}
     assert values.findings == []
 
 

@@ -1,6 +1,7 @@
 """Asking to belong to an organisation that is already here."""
 
 from datetime import datetime
+from uuid import UUID
 
 from sqlalchemy import select
 
@@ -31,6 +32,16 @@ ASKED = Sentence(
 BELONG = Sentence(N_("You belong to this organisation already."))
 
 
+def has_open_request(person_id: UUID, organisation_id: UUID) -> bool:
+    """Tell whether a request of somebody to join an organisation waits for an answer."""
+    statement = select(JoinRequest.id).where(
+        JoinRequest.person_id == person_id,
+        JoinRequest.organisation_id == organisation_id,
+        JoinRequest.state == RequestState.OPEN,
+    )
+    return db.session.scalar(statement) is not None
+
+
 def ask_to_join(
     organisation: Organisation, message: str, *, actor: Actor, now: datetime
 ) -> JoinRequest:
@@ -40,12 +51,7 @@ def ask_to_join(
     if actor.belongs_to(organisation.id):
         raise Refused(BELONG)
     affiliations.lock(organisation.id)
-    asked = select(JoinRequest.id).where(
-        JoinRequest.organisation_id == organisation.id,
-        JoinRequest.person_id == actor.id,
-        JoinRequest.state == RequestState.OPEN,
-    )
-    if db.session.scalar(asked):
+    if has_open_request(actor.id, organisation.id):
         raise Refused(ASKED)
     row = JoinRequest(
         organisation=organisation,

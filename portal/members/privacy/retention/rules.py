@@ -296,7 +296,7 @@ RULES = (
                 MemberImport.state != ImportState.DONE,
                 exists().where(ImportRow.import_id == MemberImport.id),
             ),
-            when=older(MemberImport.moved_at, than=service.KEPT),
+            when=older(MemberImport.moved_at, than=service.RETENTION),
         ),
         clear=forget_lists,
         nightly=True,

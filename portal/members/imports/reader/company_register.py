@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from portal.core.alphabet import organisation_key
-from portal.members.imports.values import NORWAY, Values
+from portal.members.imports.reader.values import NORWAY, Values
 from portal.members.organisations.service.registered_companies import facts_of
 from portal.models import OrganisationKind, RegisterMark, SizeClass
 from portal.platform.database import transaction
@@ -40,10 +40,10 @@ def ask(register: Register, rows: Iterable[Values]) -> int:
     """Ask for so long, a hundred at a time; who was asked about before is known."""
     asked: dict[str, list[Values]] = defaultdict(list)
     for row in rows:
-        number = row.given.get("number", "")
+        number = row.fields.get("number", "")
         if row.registered.get("number") != number:
             row.registered = {}
-            if number and row.given["country"] == NORWAY:
+            if number and row.fields["country"] == NORWAY:
                 asked[number].append(row)
     left, until = list(asked), time.monotonic() + LONGEST
     try:
@@ -81,7 +81,7 @@ def added_facts(row: Values) -> Mapping[str, Any]:
     return {
         name: words[name].of(row.registered[name]) if name in words else row.registered[name]
         for name in ADDED
-        if name in row.registered and not row.given.keys() & {name, GOES_BY.get(name)}
+        if name in row.registered and not row.fields.keys() & {name, GOES_BY.get(name)}
     }
 
 
@@ -92,8 +92,7 @@ def mark_of(row: Values) -> RegisterMark | None:
     """
     if ended := row.registered.get("ended"):
         return RegisterMark.of(ended)
-    names = [row.given[name] for name in ("display_name", "legal_name") if name in row.given]
     words = set(organisation_key(row.registered.get("legal_name", "")).split())
-    called = [set(organisation_key(name).split()) for name in names]
+    called = [set(organisation_key(name).split()) for name in row.names]
     same = any(each <= words or words <= each for each in called)
     return RegisterMark.RENAMED if called and not same else None

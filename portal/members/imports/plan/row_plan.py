@@ -8,9 +8,14 @@ from typing import Any
 
 from portal.core.alphabet import name_key, organisation_key
 from portal.core.wording import N_, Sentence
-from portal.members.imports.fields import LABELS
-from portal.members.imports.records import OrganisationRecord, Period, PersonRecord, Records
-from portal.members.imports.values import Finding, Settings, Values
+from portal.members.imports.plan.existing_records import (
+    OrganisationRecord,
+    Period,
+    PersonRecord,
+    Records,
+)
+from portal.members.imports.reader.fields import LABELS
+from portal.members.imports.reader.values import Finding, Settings, Values
 from portal.models import AffiliationRole, ImportVerdict
 
 #: What outweighs what, where a row does several things.
@@ -22,11 +27,11 @@ FILLED = N_("%(whose)s, %(field)s: “%(after)s”")
 
 @dataclass(kw_only=True)
 class PersonPlan:
-    """What a row would do about a person: `facts` are to be written, `told` is all that it says."""
+    """What a row would do about a person: `fields` is all it says, `facts` what is written."""
 
     record: PersonRecord
     facts: dict[str, Any]
-    told: Mapping[str, Any]
+    fields: Mapping[str, Any]
     role: tuple[AffiliationRole, str] | None = None
 
 

@@ -7,10 +7,10 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 
 from portal.core.amounts import read_number
+from portal.core.dates import MONTHS
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
-from portal.members.imports.days import MONTHS
-from portal.members.imports.vocabulary import SIZES, read_word
+from portal.members.imports.reader.vocabulary import SIZES, read_word
 from portal.models import SizeClass
 
 #: What 1 to 4 are in a column that holds nothing else, and ASK_CODES where nobody said so yet.

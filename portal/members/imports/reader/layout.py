@@ -1,14 +1,15 @@
-"""Which row of a list holds its headings, and which column holds what.
+"""The layout of an uploaded table: its header row, its columns, people below their organisation.
 
-These are guesses that people see and correct before anything is read by them.
+These are guesses that staff see and correct before any row is read by them.
 """
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from portal.members.imports.fields import FIELDS, PERSON
-from portal.members.imports.vocabulary import holds_titles
-from portal.platform.spreadsheets import LOOKED_AT, MOST_COLUMNS, heading_key
+from portal.members.imports.reader.fields import FIELDS, PERSON
+from portal.members.imports.reader.vocabulary import holds_titles
+from portal.platform import spreadsheets
+from portal.platform.spreadsheets import LOOKED_AT, MOST_COLUMNS, Rows, Table, heading_key, is_total
 
 #: A heading that could be an organisation's or a person's name.
 NAMES = {"name", "navn", "displayname"}
@@ -22,6 +23,28 @@ CONTENT = {
     "number": re.compile(r"(?:NO ?)?[89]\d\d[ .]?\d{3}[ .]?\d{3}(?: ?MVA)?"),
 }
 
+#: Whose people they are: the organisation's that stands above them, or nobody's.
+ABOVE, NOBODY = "above", "nobody"
+#: What names an organisation, and what it is found by.
+NAMING = ("display_name", "legal_name", "number")
+FOUND_BY = (*NAMING, "country")
+PEOPLE = ("email", "person_name", "given_name", "family_name")
+
+
+def read_table(content: bytes, name: str, *, title: str = "") -> Table:
+    """Read a CSV file or a workbook; the headings that we know tell how it is delimited."""
+    return spreadsheets.read_table(content, name, title=title, count_known=count_known)
+
+
+def cells_by_field(cells: Sequence[str], columns: Mapping[str, int]) -> dict[str, str]:
+    """Return the cells of a row by the field that their column holds."""
+    return {key: cells[at] for key, at in columns.items() if at < len(cells)}
+
+
+def cells_in_column(rows: Iterable[Sequence[str]], column: int) -> list[str]:
+    """Return the cells of a column that are not empty."""
+    return [row[column] for row in rows if column < len(row) and row[column]]
+
 
 def count_known(cells: Sequence[object]) -> int:
     """Count the different headings in a row that we know."""
@@ -34,7 +57,7 @@ def first_key(heading: str) -> str:
     return key if key in KNOWN else key.removesuffix("1")
 
 
-def find_header(rows: Sequence[tuple[int, Sequence[str]]]) -> int:
+def find_header(rows: Rows) -> int:
     """Return the number of the row that holds the headings; 0 where the list has none.
 
     It is the one with the most headings that we know; without any, the first that is as wide as
@@ -49,31 +72,44 @@ def find_header(rows: Sequence[tuple[int, Sequence[str]]]) -> int:
     return 0 if any(what.fullmatch(cell) for what in CONTENT.values() for cell in cells) else header
 
 
+def read_headings(rows: Rows, header: int) -> list[str]:
+    """Return the headings in a row, and an empty one for each column that has none."""
+    found = next((cells for number, cells in rows if number == header), ())
+    width = max(len(cells) for number, cells in rows if number >= header)
+    return [*found, *[""] * (width - len(found))]
+
+
+def guess_columns(rows: Rows, header: int) -> dict[str, int]:
+    """Guess what stands in which column."""
+    below = [cells for number, cells in rows if number > header]
+    return match_columns(read_headings(rows, header), below[:LOOKED_AT])
+
+
 def match_columns(headings: Sequence[str], rows: Sequence[Sequence[str]] = ()) -> dict[str, int]:
     """Return the column of each field: by its heading, else by what stands in some rows below."""
     keys = [first_key(heading) for heading in headings]
-    found: dict[str, int] = {}
-    for field in FIELDS:
-        fit = [(field.names.index(key), at) for at, key in enumerate(keys) if key in field.names]
-        if fit:
-            found[field.key] = min(fit)[1]
+    found = columns_by_heading(keys)
     for field_key, what in CONTENT.items():
         for column in set(range(len(keys))) - set(found.values()):
-            cells = [row[column] for row in rows if column < len(row) and row[column]]
+            cells = cells_in_column(rows, column)
             if field_key not in found and cells and all(what.fullmatch(cell) for cell in cells):
                 found[field_key] = column
     for column in (at for at, key in enumerate(keys) if key in NAMES):
         found.setdefault(whose_name(found), column)
-    take_titles(found, rows)
+    roles = cells_in_column(rows, found.get("role", MOST_COLUMNS))
+    if "title" not in found and holds_titles(roles):
+        found["title"] = found.pop("role")
     return found
 
 
-def take_titles(found: dict[str, int], rows: Sequence[Sequence[str]]) -> None:
-    """Take a column of roles for job titles where it holds none of our roles."""
-    column = found.get("role", MOST_COLUMNS)
-    cells = [row[column] for row in rows if column < len(row)]
-    if "title" not in found and holds_titles(cells):
-        found["title"] = found.pop("role")
+def columns_by_heading(keys: Sequence[str]) -> dict[str, int]:
+    """Return for each field the column with the surest of its headings."""
+    columns = {}
+    for field in FIELDS:
+        fit = [(field.names.index(key), at) for at, key in enumerate(keys) if key in field.names]
+        if fit:
+            columns[field.key] = min(fit)[1]
+    return columns
 
 
 def whose_name(found: Mapping[str, int]) -> str:
@@ -104,3 +140,33 @@ def find_unused_names(samples: Sequence[Sequence[str]], columns: Mapping[str, in
     left = (at for at in range(len(samples)) if at not in columns.values())
     return next((at for at in left if samples[at] and all(map(FULL_NAME.fullmatch, samples[at]))),
                 None)  # fmt: skip
+
+
+def find_people_below(
+    rows: Iterable[tuple[int, Sequence[str]]], columns: Mapping[str, int]
+) -> Iterator[tuple[int, Sequence[str]]]:
+    """Yield the number of each row with a person alone, and the row above with an organisation.
+
+    Some lists name an organisation once, with its people below it. Nothing tells those from people
+    who belong to none, so staff are asked.
+    """
+    above: Sequence[str] = ()
+    for number, cells in rows:
+        filled = {key for key, text in cells_by_field(cells, columns).items() if text}
+        if is_total(cells):
+            above = ()
+        elif filled.intersection(NAMING):
+            above = cells
+        elif above and filled.intersection(PEOPLE):
+            yield number, above
+
+
+def fill_down(
+    cells: Sequence[str], above: Sequence[str], columns: Mapping[str, int]
+) -> Sequence[str]:
+    """Write the organisation of a row above into a row that has none."""
+    filled = [*cells, *[""] * (len(above) - len(cells))]
+    for at in (columns[key] for key in FOUND_BY if key in columns):
+        if at < len(above):
+            filled[at] = filled[at] or above[at]
+    return filled

@@ -4,7 +4,7 @@ import re
 from calendar import monthrange
 from datetime import date, timedelta
 
-from portal.core.dates import ASK, MONTH_FIRST
+from portal.core.dates import ASK, MONTH_FIRST, MONTHS
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 
@@ -12,11 +12,6 @@ from portal.core.wording import N_, Sentence
 FIRST_SERIAL, LAST_SERIAL, EPOCH = 20_000, 80_000, date(1899, 12, 30)
 #: A year of two figures up to this is of our century.
 PIVOT = 69
-#: The months by their first letters, in English and in Norwegian.
-MONTHS = {
-    "jan": 1, "feb": 2, "mar": 3, "apr": 4, "may": 5, "mai": 5, "jun": 6, "jul": 7, "aug": 8,
-    "sep": 9, "oct": 10, "okt": 10, "nov": 11, "dec": 12, "des": 12,
-}  # fmt: skip
 TIME = re.compile(
     r"[t ,]+\d\d?[:.]\d\d(?:[:.]\d\d(?:\.\d+)?)?(?: ?[ap]\.?m\.?)?(?: ?z|[+-]\d\d:?\d\d)?\Z"
 )

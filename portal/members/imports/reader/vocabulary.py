@@ -43,12 +43,18 @@ LANGUAGES = {"en": "en|english|engelsk|eng", "nb": "nb|no|nn|norsk|norwegian|bok
              "nynorsk|nor|nob"}  # fmt: skip
 
 
-def read_word(text: str, names: Mapping[W, str]) -> W:
-    """Read one of our words: as it is kept, by its label, or as people call it."""
-    wanted = text.casefold()
-    for word, called in names.items():
-        if wanted in (word.value, word.label.casefold(), *called.split("|")):
+def find_word(text: str, names: Mapping[W, str]) -> W | None:
+    """Find one of our words by its stored value, its label or a synonym."""
+    for word, synonyms in names.items():
+        if text.casefold() in (word.value, word.label.casefold(), *synonyms.split("|")):
             return word
+    return None
+
+
+def read_word(text: str, names: Mapping[W, str]) -> W:
+    """Read one of our words, or refuse with the list of them."""
+    if word := find_word(text, names):
+        return word
     words = listed([Sentence(word.label) for word in names])
     raise Refused(Sentence(NO_SUCH_WORD, {"words": words}))
 
@@ -70,10 +76,8 @@ def read_role(text: str) -> AffiliationRole:
 
 def holds_titles(cells: Iterable[str]) -> bool:
     """Tell whether a column of roles holds none of ours: then these are job titles."""
-    words = {name for role, called in ROLES.items()
-             for name in (role.value, role.label.casefold(), *called.split("|"))}  # fmt: skip
-    said = {" ".join(cell.split()).casefold() for cell in cells} - {""}
-    return bool(said) and not said & words
+    texts = {" ".join(cell.split()) for cell in cells} - {""}
+    return bool(texts) and not any(find_word(text, ROLES) for text in texts)
 
 
 def read_language(text: str) -> str:

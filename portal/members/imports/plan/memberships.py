@@ -5,11 +5,11 @@ from datetime import date, timedelta
 
 from portal.core.alphabet import name_key
 from portal.core.wording import N_, Bilingual, Sentence
-from portal.members.imports.fields import INVOICE_FIELDS
-from portal.members.imports.plan import Plan
-from portal.members.imports.records import OrganisationRecord, Period
-from portal.members.imports.values import NOTHING
-from portal.members.imports.vocabulary import listed
+from portal.members.imports.plan.existing_records import OrganisationRecord, Period
+from portal.members.imports.plan.row_plan import Plan
+from portal.members.imports.reader.fields import INVOICE_FIELDS
+from portal.members.imports.reader.values import NOTHING
+from portal.members.imports.reader.vocabulary import listed
 from portal.members.memberships.rules.applications import first_period
 from portal.models import ImportVerdict, MembershipTier
 
@@ -47,7 +47,7 @@ LEAVES = N_("%(organisation)s resigned: its last day as a member is %(last)s")
 
 def plan_membership(plan: Plan) -> None:
     """See which periods of membership a row would add, and whether it ends one."""
-    given, company = plan.values.given, plan.company
+    given, company = plan.values.fields, plan.company
     stated = STATED & given.keys()
     if company is None:
         if stated and not plan.findings:
@@ -67,7 +67,7 @@ def plan_membership(plan: Plan) -> None:
 def plan_invoices(plan: Plan, company: OrganisationRecord) -> None:
     """See whether the invoices of a member would go elsewhere."""
     for key in INVOICE_FIELDS:
-        before, told = company.invoices.get(key, ""), plan.values.given.get(key)
+        before, told = company.invoices.get(key, ""), plan.values.fields.get(key)
         if told and told != before:
             plan.invoices[key] = told
             plan.changes(company.name, key, before, after=told)
@@ -82,7 +82,7 @@ def plan_resignation(plan: Plan, company: OrganisationRecord, last: date) -> Non
 
 def plan_periods(plan: Plan, company: OrganisationRecord) -> None:
     """See which periods are not here yet. Without a last day, who is a member stays one."""
-    given, defaults, today = plan.values.given, plan.defaults, plan.records.today
+    given, defaults, today = plan.values.fields, plan.defaults, plan.records.today
     last = given.get("left_on") or given.get("last_on")
     running = [each for each in company.periods if each.live and each.to_on > today]
     if running and not last and "tier" not in given:

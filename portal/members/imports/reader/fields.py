@@ -28,13 +28,12 @@ TABLE = (
     (
         "display_name", N_("Name of the organisation"), ORGANISATION,
         "navn på virksomheten|navn på organisasjonen|company|company name|organisation|"
-        "organization|"
-        "organisation name|"
-        "organization name|organization 1 name|person organization|account name|account|"
-        "business name|employer|current employer|associated company|member company|member name|"
-        "customer name|customer|bedrift|bedriftsnavn|bedriftens navn|firma|firmanavn|selskap|"
-        "selskapsnavn|virksomhet|organisasjon|organisasjonsnavn|organisasjonens navn|kunde|"
-        "kundenavn|medlemsbedrift|medlemsnavn|arbeidsgiver|medlem|member",
+        "organization|organisation name|organization name|organization 1 name|person organization|"
+        "account name|account|business name|employer|current employer|associated company|"
+        "member company|member name|customer name|customer|bedrift|bedriftsnavn|bedriftens navn|"
+        "firma|firmanavn|selskap|selskapsnavn|virksomhet|organisasjon|organisasjonsnavn|"
+        "organisasjonens navn|kunde|kundenavn|medlemsbedrift|medlemsnavn|arbeidsgiver|medlem|"
+        "member",
     ),
     (
         "legal_name", N_("Full legal name"), ORGANISATION,
@@ -42,21 +41,21 @@ TABLE = (
     ),
     (
         "number", N_("Organisation number"), ORGANISATION,
-        "organisasjonsnummer|organization number|organisation no|organization no|org number|org no|"
-        "registration number|company number|company registration number|company gov no|vat number|"
-        "vat no|org nr|orgnummer|organisasjonsnr|foretaksnummer|mva nr|mva nummer",
+        "organisasjonsnummer|organization number|organisation no|organization no|org number|"
+        "org no|registration number|company number|company registration number|company gov no|"
+        "vat number|vat no|org nr|orgnummer|organisasjonsnr|foretaksnummer|mva nr|mva nummer",
     ),
     (
         "country", N_("Country"), ORGANISATION,
-        "land|forretningsadresse land|country code|country region|company country|business country|"
-        "business country region|billing country|mailing country|landkode|postadresse land",
+        "land|forretningsadresse land|country code|country region|company country|"
+        "business country|business country region|billing country|mailing country|landkode|"
+        "postadresse land",
     ),
     (
         "kind", N_("Kind of organisation"), ORGANISATION,
         "type virksomhet|slags organisasjon|organisation type|organization type|company type|"
-        "type of organisation|"
-        "organisasjonsform kode|organisasjonsform|selskapsform|type organisasjon|organisasjonstype|"
-        "slag organisasjon|kind|type",
+        "type of organisation|organisasjonsform kode|organisasjonsform|selskapsform|"
+        "type organisasjon|organisasjonstype|slag organisasjon|kind|type",
     ),
     (
         "size", N_("How many people work there"), ORGANISATION,
@@ -81,8 +80,7 @@ TABLE = (
     (
         "person_name", N_("Name of the person"), PERSON,
         "navnet på personen|full name|contact name|contact person|primary contact|person name|"
-        "person|"
-        "contact|fullt navn|kontaktperson|kontaktnavn|personens navn|hovedkontakt|kontakt|"
+        "person|contact|fullt navn|kontaktperson|kontaktnavn|personens navn|hovedkontakt|kontakt|"
         "representant|ansatt|navn på personen|daglig leder|leder|ceo|managing director|"
         "kontakt hos medlem",
     ),
@@ -112,15 +110,14 @@ TABLE = (
     (
         "title", N_("Job title"), PERSON,
         "stilling|stillingstittel|position|organization title|organization 1 title|"
-        "person job title|"
-        "person title|jobbtittel|tittel|title",
+        "person job title|person title|jobbtittel|tittel|title",
     ),
     ("language", N_("Language"), PERSON, "språk|preferred language|målform"),
     (
         "tier", N_("Kind of membership"), MEMBERSHIP,
         "medlemskategori|membership level|membership type|membership tier|membership category|"
-        "member type|membership|tier|level|medlemskap|medlemstype|medlemsnivå|"
-        "slags medlemskap|type medlemskap|nivå|kategori",
+        "member type|membership|tier|level|medlemskap|medlemstype|medlemsnivå|slags medlemskap|"
+        "type medlemskap|nivå|kategori",
     ),
     (
         "from_on", N_("First day of membership"), MEMBERSHIP,
@@ -132,9 +129,9 @@ TABLE = (
     (
         "last_on", N_("Last day of membership"), MEMBERSHIP,
         "siste dag som medlem|medlem til|medlem til og med|medlemskap til|member until|"
-        "membership end date|valid until|valid to|expiry date|"
-        "expiration date|expires|paid until|end date|last day|until|to|end|gyldig til|utløper|"
-        "utløpsdato|betalt til|til dato|til og med|sluttdato|siste dag|til",
+        "membership end date|valid until|valid to|expiry date|expiration date|expires|paid until|"
+        "end date|last day|until|to|end|gyldig til|utløper|utløpsdato|betalt til|til dato|"
+        "til og med|sluttdato|siste dag|til",
     ),
     (
         "left_on", N_("Last day, for those who resigned"), MEMBERSHIP,
@@ -144,8 +141,8 @@ TABLE = (
     (
         "billing_email", N_("E-mail for invoices"), MEMBERSHIP,
         "e-post for fakturaer|invoice email|invoicing email|billing email|invoice e-mail|"
-        "accounts email|faktura e-post|fakturaepost|e-post faktura|e-post til faktura|faktura mail|"
-        "fakturamottaker e-post|regnskap e-post",
+        "accounts email|faktura e-post|fakturaepost|e-post faktura|e-post til faktura|"
+        "faktura mail|fakturamottaker e-post|regnskap e-post",
     ),
     (
         "invoice_reference", N_("Reference on invoices"), MEMBERSHIP,

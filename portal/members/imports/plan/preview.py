@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from portal.core.vocabulary import Word
 from portal.core.wording import Bilingual, Sentence
-from portal.members.imports.plan import Plan
-from portal.members.imports.register import mark_of
-from portal.members.imports.values import Finding
+from portal.members.imports.plan.row_plan import Plan
+from portal.members.imports.reader.company_register import mark_of
+from portal.members.imports.reader.layout import cells_by_field
+from portal.members.imports.reader.values import Finding
 from portal.models import ImportRow, MemberImport
 
 #: A row is known to people by the first of these that it has, of its person and its organisation.
@@ -63,39 +63,30 @@ def from_json(kept: Any) -> Any:
 
 @dataclass(frozen=True, kw_only=True)
 class PreviewRow:
-    """A row as people see it; each finding comes with the heading of its column.
+    """A row with its stored texts decoded; each finding comes with the heading of its column."""
 
-    `mark` is what the register of companies says against it, which has it under `registered_name`.
-    """
-
-    number: int
+    row: ImportRow
     name: str
-    sign: Word | None
     steps: Sequence[Sentence]
     findings: Sequence[tuple[str, Finding]]
-    mark: Word | None
-    registered_name: str
 
 
 def preview_row(row: ImportRow, of: MemberImport) -> PreviewRow:
     """Read a row as it is kept: who it is about, what it does, what is wrong in which column."""
-    cells = {key: row.cells[at] for key, at in of.columns.items() if at < len(row.cells)}
+    cells = cells_by_field(row.cells, of.columns)
     names = (
         next(filter(None, (" ".join(filter(None, map(cells.get, keys))) for keys in ways)), "")
         for ways in KNOWN_BY
     )
-    headings = {key: of.headings[at] for key, at in of.columns.items() if at < len(of.headings)}
+    headings = cells_by_field(of.headings, of.columns)
     first = next((cell for cell in row.cells if cell), "")
     findings = (
         Finding(field=each["field"], typed=each["typed"], reason=from_json(each["reason"]))
         for each in row.findings
     )
     return PreviewRow(
-        number=row.number,
+        row=row,
         name=", ".join(filter(None, names)) or first,
-        sign=row.outcome or row.verdict,
         steps=[from_json(step) for step in row.steps],
         findings=[(headings.get(each.field, ""), each) for each in findings],
-        mark=row.mark,
-        registered_name=row.registered.get("legal_name", ""),
     )

@@ -1,17 +1,24 @@
 """What a row would do: found by comparing what it says with what is here, without doing it."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import datetime
 from typing import Any
 
 from portal.core.alphabet import name_key
 from portal.core.wording import N_, Sentence
-from portal.members.imports.fields import INVOICE_FIELDS, ORGANISATION_FACTS, PERSON_FACTS
-from portal.members.imports.membership_planning import plan_membership
-from portal.members.imports.plan import PersonPlan, Plan, differs, in_sentence
-from portal.members.imports.records import ACTING, OrganisationRecord, PersonRecord, Records
-from portal.members.imports.register import added_facts
-from portal.members.imports.values import Settings, Values
-from portal.members.imports.vocabulary import listed
+from portal.members.imports.plan.existing_records import (
+    ACTING,
+    OrganisationRecord,
+    PersonRecord,
+    Records,
+    load_records,
+)
+from portal.members.imports.plan.memberships import plan_membership
+from portal.members.imports.plan.row_plan import PersonPlan, Plan, differs, in_sentence
+from portal.members.imports.reader.company_register import added_facts
+from portal.members.imports.reader.fields import INVOICE_FIELDS, ORGANISATION_FACTS, PERSON_FACTS
+from portal.members.imports.reader.values import Settings, Values
+from portal.members.imports.reader.vocabulary import listed
 from portal.models import AffiliationRole, ImportVerdict
 
 #: The role by which each member has somebody who can act for it.
@@ -48,9 +55,19 @@ OWN_ADDRESS = N_("%(email)s becomes the address of %(name)s itself")
 JOINS = N_("%(name)s joins %(organisation)s: %(role)s")
 
 
+def plan_rows(rows: Sequence[Values], defaults: Settings, *, now: datetime) -> Iterator[Plan]:
+    """Say what each row would do, after those before it. Nothing is written."""
+    records = load_records(rows, now=now)
+    for row in rows:
+        plan = plan_row(row, records, defaults=defaults)
+        if not plan.findings:
+            take(plan)
+        yield plan
+
+
 def plan_row(values: Values, records: Records, *, defaults: Settings) -> Plan:
     """Say what a row would do. Nothing is taken for done yet: that is for `take`."""
-    left_out = values.given.get("number") in defaults.get("left_out", ())
+    left_out = values.fields.get("number") in defaults.get("left_out", ())
     plan = Plan(values=values, records=records, defaults=defaults, findings=list(values.findings))
     if values.is_total or left_out:
         plan.verdict, plan.steps = None, [LEFT_OUT if left_out else TOTAL]
@@ -73,7 +90,7 @@ def plan_row(values: Values, records: Records, *, defaults: Settings) -> Plan:
 def find_contradictions(plan: Plan) -> None:
     """Note where a row says something else than one before it."""
     for about, value in statements(plan):
-        row, other = plan.records.said.get(about, (0, value))
+        row, other = plan.records.stated.get(about, (0, value))
         if differs(about[-1], other, value):
             told = {"row": row, "other": in_sentence(other)}
             plan.miss(about[-1], Sentence(CONTRADICTS, told))
@@ -96,16 +113,16 @@ def take(plan: Plan) -> None:
             company.roles[person.record.email] = person.role
             company.is_represented |= acts(person, company)
     for about, value in statements(plan):
-        records.said.setdefault(about, (plan.values.number, value))
+        records.stated.setdefault(about, (plan.values.number, value))
 
 
 def statements(plan: Plan) -> Iterator[tuple[tuple[Any, ...], Any]]:
     """Return what a row says of whom: whom it is about, the field, the value."""
     if plan.company:
-        for key in (ORGANISATION_FACTS + INVOICE_FIELDS) & plan.values.given.keys():
-            yield (plan.company, key), plan.values.given[key]
+        for key in (ORGANISATION_FACTS + INVOICE_FIELDS) & plan.values.fields.keys():
+            yield (plan.company, key), plan.values.fields[key]
     for person in plan.people:
-        for key, value in person.told.items():
+        for key, value in person.fields.items():
             if key in PERSON_FACTS and not person.record.own:
                 yield (person.record, key), value
             elif key in ("role", "title"):
@@ -114,7 +131,7 @@ def statements(plan: Plan) -> Iterator[tuple[tuple[Any, ...], Any]]:
 
 def plan_organisation(plan: Plan) -> None:
     """Find the organisation by its number, or else by its name, or make it; see what changes."""
-    given = plan.values.given
+    given = plan.values.fields
     number = given.get("number")
     found = plan.records.find_by_number(given["country"], number) if number else None
     found = found or find_by_name(plan)
@@ -127,7 +144,7 @@ def plan_organisation(plan: Plan) -> None:
 
 def add_organisation(plan: Plan) -> None:
     """Put a new organisation together: from the row, then the register, then what was chosen."""
-    given, added = plan.values.given, added_facts(plan.values)
+    given, added = plan.values.fields, added_facts(plan.values)
     chosen = {**plan.defaults, **added, **given}
     facts = {key: chosen.get(key, "") for key in ORGANISATION_FACTS}
     facts["size"] = facts["size"] or None
@@ -151,11 +168,9 @@ def find_by_name(plan: Plan) -> OrganisationRecord | None:
 
     Where AS or the like makes the difference, it is the same or not as somebody said, or a miss.
     """
-    given, alike = plan.values.given, plan.defaults.get("alike")
-    names = [given[key] for key in ("display_name", "legal_name") if key in given]
-    called = [
-        each for each in plan.records.find_by_name(names) if not ("number" in given and each.number)
-    ]
+    names, alike = plan.values.names, plan.defaults.get("alike")
+    has_number = "number" in plan.values.fields
+    called = [each for each in plan.records.find_by_name(names) if not (has_number and each.number)]
     found = [each for each in called if each.name_keys & {name_key(name) for name in names}]
     if called and not found and alike != OTHERS:
         if alike != SAME:
@@ -169,7 +184,7 @@ def find_by_name(plan: Plan) -> OrganisationRecord | None:
 
 def plan_changes(plan: Plan, company: OrganisationRecord) -> None:
     """See what a row says else of an organisation that is here."""
-    given = plan.values.given
+    given = plan.values.fields
     for key in ORGANISATION_FACTS:
         if key not in given or not differs(key, company.facts[key], given[key]):
             continue
@@ -211,7 +226,7 @@ def add_person(plan: Plan, told: Mapping[str, Any]) -> PersonPlan | None:
     if facts["phone"]:
         plan.changes(name, "phone", "", after=facts["phone"])
     record = PersonRecord(email=told["email"], facts=dict(facts))
-    return PersonPlan(record=record, facts=facts, told=told)
+    return PersonPlan(record=record, facts=facts, fields=told)
 
 
 def change_person(plan: Plan, record: PersonRecord, told: Mapping[str, Any]) -> PersonPlan | None:
@@ -229,7 +244,7 @@ def change_person(plan: Plan, record: PersonRecord, told: Mapping[str, Any]) -> 
         if key in told and not record.own and differs(key, record.facts[key], told[key]):
             facts[key] = told[key]
             plan.changes(here, key, record.facts[key], after=told[key])
-    return PersonPlan(record=record, facts=facts, told=told)
+    return PersonPlan(record=record, facts=facts, fields=told)
 
 
 def may_be_one(one: str, other: str) -> bool:
@@ -257,8 +272,8 @@ def plan_role(plan: Plan, company: OrganisationRecord, person: PersonPlan) -> No
     """See what a person would be in the organisation."""
     had = company.roles.get(person.record.email)
     before, title_before = had or (None, "")
-    role = AffiliationRole.of(person.told.get("role") or before or usual_role(plan, company))
-    title = person.told.get("title", title_before)
+    role = AffiliationRole.of(person.fields.get("role") or before or usual_role(plan, company))
+    title = person.fields.get("title", title_before)
     if (role, title) == had:
         return
     if not person.record.active:

@@ -17,8 +17,8 @@ from sqlalchemy.orm import selectinload
 
 from portal.core.alphabet import name_key, organisation_key
 from portal.extensions import db
-from portal.members.imports.fields import INVOICE_FIELDS, ORGANISATION_FACTS
-from portal.members.imports.values import Values
+from portal.members.imports.reader.fields import INVOICE_FIELDS, ORGANISATION_FACTS
+from portal.members.imports.reader.values import Values
 from portal.members.organisations.queries.organisations import today
 from portal.models import (
     Affiliation,
@@ -102,7 +102,7 @@ class Period:
 class Records:
     """Everything that the rows in hand speak of.
 
-    `said` is what rows said so far: of whom and what, in which row.
+    `stated` is what earlier rows stated: by subject and field, the row number and the value.
     """
 
     today: date
@@ -110,7 +110,7 @@ class Records:
     by_number: dict[tuple[str, str], OrganisationRecord] = field(default_factory=dict)
     by_name: dict[str, list[OrganisationRecord]] = field(default_factory=dict)
     people: dict[str, PersonRecord] = field(default_factory=dict)
-    said: dict[tuple[Any, ...], tuple[int, Any]] = field(default_factory=dict)
+    stated: dict[tuple[Any, ...], tuple[int, Any]] = field(default_factory=dict)
 
     def add(self, company: OrganisationRecord) -> None:
         """Take in an organisation, by its number and by its names."""
@@ -162,13 +162,8 @@ def load_records(rows: Sequence[Values], *, now: datetime) -> Records:
 
 def select_organisations(rows: Sequence[Values]) -> Iterator[Organisation]:
     """Find the organisations by their numbers and by their names."""
-    numbers = {each for row in rows for each in number_spellings(row.given.get("number", ""))}
-    names = {
-        organisation_key(row.given[key])
-        for row in rows
-        for key in ("display_name", "legal_name")
-        if key in row.given
-    }
+    numbers = {each for row in rows for each in number_spellings(row.fields.get("number", ""))}
+    names = {organisation_key(name) for row in rows for name in row.names}
     here = select(Organisation).where(Organisation.merged_into_id.is_(None))
     for column, wanted in (
         (Organisation.number, numbers - {""}),

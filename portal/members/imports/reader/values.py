@@ -13,11 +13,11 @@ from portal.core.errors import Refused
 from portal.core.legible import WEB_ADDRESS
 from portal.core.phones import split_phone
 from portal.core.wording import N_, Sentence
-from portal.members.imports.days import read_day
-from portal.members.imports.fields import FIELDS, PERSON
-from portal.members.imports.people_below import fill_down
-from portal.members.imports.sizes import read_size
-from portal.members.imports.vocabulary import KINDS, read_language, read_role, read_word
+from portal.members.imports.reader.days import read_day
+from portal.members.imports.reader.fields import FIELDS, PERSON
+from portal.members.imports.reader.layout import cells_by_field, fill_down
+from portal.members.imports.reader.sizes import read_size
+from portal.members.imports.reader.vocabulary import KINDS, read_language, read_role, read_word
 from portal.members.organisations.rules import organisations
 from portal.models import ImportRow, MemberImport, NumberKind
 from portal.platform.spreadsheets import is_total
@@ -104,18 +104,23 @@ class Noted(NamedTuple):
 class Values:
     """What a row says, by field; what it does not say is not there.
 
-    `number` is that of the row in its file. `people` are those whom it names, each by the fields of
-    a person. `notes` tell what of a cell is left out. `registered` is what the register of
-    companies tells of its organisation.
+    `number` is that of the row in its file. `fields` are those of its organisation and membership,
+    `people` those of each person. `notes` tell what of a cell is left out. `registered` is what the
+    register of companies has on its organisation.
     """
 
     number: int = 0
-    given: dict[str, Any] = field(default_factory=dict)
+    fields: dict[str, Any] = field(default_factory=dict)
     people: list[dict[str, Any]] = field(default_factory=list)
     findings: list[Finding] = field(default_factory=list)
     notes: list[Sentence] = field(default_factory=list)
     is_total: bool = False
     registered: Mapping[str, Any] = field(default_factory=dict)
+
+    @property
+    def names(self) -> list[str]:
+        """The names that the row gives its organisation."""
+        return [self.fields[key] for key in ("display_name", "legal_name") if key in self.fields]
 
 
 def read_rows(
@@ -139,13 +144,13 @@ def read_row(
     """Read the cells of a row that have a meaning."""
     if is_total(cells):
         return Values(number=number, is_total=True)
-    typed = {key: cells[at] for key, at in columns.items() if at < len(cells)}
+    typed = cells_by_field(cells, columns)
     typed = {key: text for key, text in typed.items() if text and text.casefold() not in NOTHING}
-    values = Values(number=number, given={"country": defaults.get("country", NORWAY)})
-    values.given |= read_cells(typed, ["country"], defaults, of=values)
-    settings = {**defaults, "country": values.given["country"]}
-    values.given |= read_cells(typed, OF_ORGANISATION, settings, of=values)
-    settings["names"] = [values.given.get(key) for key in ("display_name", "legal_name")]
+    values = Values(number=number, fields={"country": defaults.get("country", NORWAY)})
+    values.fields |= read_cells(typed, ["country"], defaults, of=values)
+    settings = {**defaults, "country": values.fields["country"]}
+    values.fields |= read_cells(typed, OF_ORGANISATION, settings, of=values)
+    settings["names"] = values.names
     for person in split_people(typed):
         told = read_cells(person, OF_PERSON, settings, of=values)
         names = [told.pop(key, "") for key in ("given_name", "middle_name", "family_name")]
