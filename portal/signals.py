@@ -19,7 +19,7 @@ RECEIVERS: tuple[tuple[list[Any], Callable[..., None]], ...] = (
     (signals.ACCOUNT_ENDED, departures.end_with_account),
     (signals.ACCOUNT_ENDED, mentors.end_with_account),
     (signals.ADDRESS_PROVEN, place_owners.claim_places),
-    (signals.ADDRESS_UNREACHABLE, successions.unreachable),
+    (signals.ADDRESS_UNREACHABLE, successions.on_unreachable),
     (signals.AFFILIATION_ENDED, place_owners.give_up_places),
     (signals.AFFILIATION_ENDED, cohorts.release_tasks),
     (signals.AFFILIATION_ENDED, figure_requests.release_contact),
@@ -29,7 +29,7 @@ RECEIVERS: tuple[tuple[list[Any], Callable[..., None]], ...] = (
     (signals.CLUSTER_FOUNDED, schemes.write_first_schemes),
     (signals.CLUSTER_FOUNDED, figure_dictionary.write_first_figures),
     (signals.CLUSTER_FOUNDED, first_set.write_first_set),
-    (signals.HELP_GIVEN, benefits.note_given),
+    (signals.HELP_GIVEN, benefits.record_help),
     (signals.SEAT_GIVEN, meetings.call_newcomer),
 )
 

@@ -70,7 +70,7 @@ def work(run_id: UUID, total: int) -> None:
     more, reported = True, 0
     while more:
         with transaction():
-            more = renewal_runs.renew_lot(run_id, now=clock.now())
+            more = renewal_runs.renew_batch(run_id, now=clock.now())
             run = db.session.get_one(RenewalRun, run_id)
             handled, tallies = run.handled, run.tallies
         if handled - reported >= EVERY or (not more and handled > reported):

@@ -41,13 +41,13 @@ def clear_in_batches(keys: list[str]) -> dict[str, dict[str, int]]:
     """Count and clear, batch by batch, and return how much of what."""
     with transaction():
         now = clock.now()
-        row = retention_runs.begun(keys, actor=PORTAL, now=now)
+        row = retention_runs.create_run(keys, actor=PORTAL, now=now)
         retention_runs.start(row, actor=PORTAL, now=now)
         id = row.id
     more = True
     while more:
         with transaction():
-            more = retention_runs.go_on(id, now=clock.now())
+            more = retention_runs.clear_next_batch(id, now=clock.now())
     with transaction(writing=False):
         return dict(db.session.get_one(RetentionRun, id).tallies)
 

@@ -16,7 +16,7 @@ from portal.demo.calendar import shift_moment
 from portal.demo.content import folder
 from portal.demo.load import DAY
 from portal.extensions import db
-from portal.members.memberships.service.status_changes import TOLD
+from portal.members.memberships.service.status_changes import LAST_DAY_COUNTER
 from portal.models import (
     Base,
     Cluster,
@@ -69,7 +69,7 @@ def refresh(*, now: datetime) -> None:
         if days:
             zone, connection = cluster.zone, db.session.connection()
             day.value = today.toordinal()
-            if announced_until := db.session.get(Counter, TOLD):
+            if announced_until := db.session.get(Counter, LAST_DAY_COUNTER):
                 announced_until.value += days
             db.session.flush()
             db.session.expire_all()

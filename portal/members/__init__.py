@@ -29,7 +29,7 @@ T = TypeVar("T")
 
 
 def init_app(app: Flask) -> None:
-    """Open the room."""
+    """Register the blueprint and all that the members package adds to the app."""
     app.register_blueprint(bp)
     audit.learn(MemberAction)
     accounts.init_app(app)

@@ -1,11 +1,11 @@
-"""What is done in the members' room, as the audit keeps it and timelines tell it."""
+"""The audit actions that all subjects of the members package share."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction
 
 
 class MemberAction(AuditAction):
-    """Every deed of this room."""
+    """Audit actions about people, organisations and memberships."""
 
     SIGNED_UP = "person.signed_up", N_("Signed up")
     SIGNED_UP_AGAIN = "person.signed_up_again", N_("Somebody tried to sign up with this address")

@@ -1,4 +1,4 @@
-"""The one blueprint of the room."""
+"""The blueprint that all pages of the members package share."""
 
 from flask import Blueprint
 

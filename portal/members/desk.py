@@ -1,4 +1,4 @@
-"""What waits for somebody: one statement for all that has a name, one for memberships."""
+"""The tasks on a person's desk: one statement for all kinds, and one for memberships."""
 
 from collections.abc import Collection, Iterator, Sequence
 from datetime import date, datetime, timedelta
@@ -19,7 +19,7 @@ from portal.members.memberships.queries import (
     renewals,
 )
 from portal.members.organisations.queries import domain_tasks, staff_tasks
-from portal.members.privacy.queries import owed_answers
+from portal.members.privacy.queries import open_requests
 from portal.models import (
     Actor,
     Affiliation,
@@ -76,7 +76,7 @@ def tasks_of_staff(actor: Actor, *, now: datetime) -> Iterator[Select[*tuple[Any
         yield staff_tasks.select_proposals()
         yield staff_tasks.select_register_news()
         yield staff_tasks.select_merges(actor.id)
-        yield owed_answers.select_open_requests(actor.id)
+        yield open_requests.select_open_requests(actor.id)
         yield domain_tasks.select_unverified()
         yield proposed_exclusions.select_to_decide(actor.id)
         yield pending_tier_requests.select_to_answer(actor.id)
@@ -96,14 +96,14 @@ def first_steps(person_id: UUID, *, now: datetime) -> Iterator[Select[*tuple[Any
         COLLEAGUES: or_(others, Cluster.created_at <= now - ALONE),
         MEMBERS: exists(Membership.id),
     }
-    for kind, found in there.items():
+    for kind, statement in there.items():
         yield select(
             literal(kind).label("kind"),
             Cluster.id,
             Cluster.name.label("name"),
             literal("").label("slug"),
             Cluster.created_at.label("at"),
-        ).where(~found)
+        ).where(~statement)
 
 
 def own_tasks(actor: Actor, *, now: datetime) -> Iterator[Select[*tuple[Any, ...]]]:
@@ -209,7 +209,7 @@ def own_join_requests(person_id: UUID) -> Select[*tuple[Any, ...]]:
 
 def without_organisation(person_id: UUID, *, now: datetime) -> Select[*tuple[Any, ...]]:
     """Select somebody who came for no other reason than to bring an organisation, and has not."""
-    asked = exists().where(
+    has_request = exists().where(
         JoinRequest.person_id == person_id, JoinRequest.state == RequestState.OPEN
     )
     return select(
@@ -218,7 +218,7 @@ def without_organisation(person_id: UUID, *, now: datetime) -> Select[*tuple[Any
         Person.name.label("name"),
         literal("").label("slug"),
         Person.created_at.label("at"),
-    ).where(Person.id == person_id, ~asked, ~helps_here(person_id, now=now))
+    ).where(Person.id == person_id, ~has_request, ~helps_here(person_id, now=now))
 
 
 def invitations(person_id: UUID, *, now: datetime) -> Select[*tuple[Any, ...]]:
@@ -244,7 +244,7 @@ def invitations(person_id: UUID, *, now: datetime) -> Select[*tuple[Any, ...]]:
 def last_periods(*, actor: Actor, until: date, now: datetime) -> Sequence[Any]:
     """Return the memberships of this person's organisations that run out by a day."""
     last_day = func.max(MembershipPeriod.to_on)
-    asked = exists().where(
+    has_request = exists().where(
         TierRequest.membership_id == Membership.id, TierRequest.state == TierRequestState.ASKED
     )
     rows = (
@@ -252,7 +252,7 @@ def last_periods(*, actor: Actor, until: date, now: datetime) -> Sequence[Any]:
             Organisation.display_name.label("name"),
             Organisation.slug,
             last_day.label("to_on"),
-            asked.label("has_asked"),
+            has_request.label("has_asked"),
         )
         .join(Membership, Membership.organisation_id == Organisation.id)
         .join(MembershipPeriod, MembershipPeriod.membership_id == Membership.id)

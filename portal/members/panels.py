@@ -1,4 +1,4 @@
-"""What this room says on pages of others: the desk, the public home, the sitemap."""
+"""What the members package adds to the desk, the public home and the sitemap."""
 
 from collections.abc import Callable, Iterator
 from datetime import date, datetime, time, timedelta
@@ -19,7 +19,7 @@ from portal.members.memberships.queries import (
 )
 from portal.members.organisations.queries import directory, domain_tasks, organisations, staff_tasks
 from portal.members.organisations.rules.memberships import RENEWAL_NOTICE
-from portal.members.privacy.queries import owed_answers
+from portal.members.privacy.queries import open_requests
 from portal.models import Actor
 from portal.platform import cluster, language
 from portal.web.panels import Line, Panel
@@ -166,11 +166,11 @@ def own_application_line(title: str, why: str, *, waits: bool, due: bool) -> Cal
 
 
 def day_of(moment: datetime) -> date:
-    """Return the day that it is where the cluster is, at a moment that was promised."""
+    """Return the date of a moment in the cluster's time zone."""
     return organisations.today(now=moment)
 
 
-#: What people read of the application of their organisation, by its state.
+#: What applicants read on their desk, by the state of the application.
 GOING = {
     "draft": own_application_line(
         N_("Finish the application of %(name)s for membership"),
@@ -276,7 +276,7 @@ LINES = {
     ),
     **GOING,
     pending_applications.DECIDE: application_line,
-    owed_answers.OWED: privacy_request_line,
+    open_requests.OWED: privacy_request_line,
     staff_tasks.SUCCEED: succession_line,
     staff_tasks.LOOK_OVER: identity_proposal_line,
     staff_tasks.IN_REGISTER: line_for(
@@ -319,24 +319,24 @@ def renewal_lines(*, actor: Actor, now: datetime) -> Iterator[Line]:
     """Tell an organisation's people when its membership runs out."""
     today = organisations.today(now=now)
     for row in desk.last_periods(actor=actor, until=today + RENEWAL_NOTICE, now=now):
-        gone = row.to_on <= today
+        is_over = row.to_on <= today
         yield Line(
             title=Sentence(N_("The membership of %(name)s is due for renewal"), {"name": row.name}),
             why=Sentence(
-                what_to_do(gone=gone, has_asked=row.has_asked),
+                what_to_do(is_over=is_over, has_asked=row.has_asked),
                 {"day": row.to_on - timedelta(days=1), "lapse": row.to_on + cluster.grace()},
             ),
             endpoint="members.membership",
             values={"slug": row.slug},
-            waits=gone and not row.has_asked,
+            waits=is_over and not row.has_asked,
         )
 
 
-def what_to_do(*, gone: bool, has_asked: bool) -> str:
-    """Say what people do about a membership that runs out, or is `gone` and not renewed."""
+def what_to_do(*, is_over: bool, has_asked: bool) -> str:
+    """Say what people do about a membership that runs out, or `is_over` and not renewed."""
     if has_asked:
         return N_("You have asked us about it already. We owe you the answer; you need do nothing.")
-    if gone:
+    if is_over:
         return N_("The last period ended on %(day)s. Renew it before it lapses on %(lapse)s.")
     return N_("It runs until %(day)s. You need do nothing but tell us if it should end.")
 

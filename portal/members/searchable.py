@@ -1,4 +1,4 @@
-"""What of the members' room can be found: organisations and the people in them."""
+"""What the search finds of the members package: organisations and their people."""
 
 from collections.abc import Iterator, Sequence
 from uuid import UUID

@@ -16,7 +16,7 @@ from portal.extensions import db
 from portal.members.accounts.queries import sign_in_links as sign_in_links_queries
 from portal.members.accounts.service import factor_proofs
 from portal.members.accounts.service import sign_in_links as sign_in_links_service
-from portal.members.accounts.service.factor_proofs import Shown
+from portal.members.accounts.service.factor_proofs import FactorProof
 from portal.members.accounts.service.sessions import Visitor
 from portal.models import (
     AuthenticatorApp,
@@ -44,14 +44,14 @@ def show(half_id: UUID, kind: str, code_id: UUID) -> str:
     with transaction():
         half = db.session.get_one(LoginSession, half_id)
         given = {"kind": FactorKind(kind), "person_id": half.person_id, "id": code_id}
-        factor_proofs.finish(half, Shown(**given, number=NEXT), VISITOR, now=clock.now())
+        factor_proofs.finish(half, FactorProof(**given, number=NEXT), VISITOR, now=clock.now())
     return "in"
 
 
 def follow(secret: str, browser: str) -> str:
     """Press the button behind a link."""
     with transaction():
-        row = sign_in_links_service.usable(
+        row = sign_in_links_service.require_usable_link(
             sign_in_links_queries.sign_in_link(secret), browser=browser, now=clock.now()
         )
         sign_in_links_service.enter_by_link(row, visitor=VISITOR, now=clock.now())
@@ -70,7 +70,7 @@ def with_a_pause(_everybody: Barrier) -> None:
 
     for kind in (FactorKind.APP, FactorKind.RECOVERY):
         factor_proofs.CONSUMERS[kind] = hesitating(factor_proofs.CONSUMERS[kind])
-    sign_in_links_service.use_up = hesitating(sign_in_links_service.use_up)
+    sign_in_links_service.consume_link = hesitating(sign_in_links_service.consume_link)
 
 
 def look_then_leap(everybody: Barrier) -> None:
@@ -86,12 +86,12 @@ def look_then_leap(everybody: Barrier) -> None:
         db.session.execute(select(Person.id).where(Person.id == person_id).with_for_update())
         db.session.execute(statement, execution_options={"synchronize_session": False})
 
-    def app(shown: Shown, *, now) -> None:
+    def app(shown: FactorProof, *, now) -> None:
         mine = AuthenticatorApp.id == shown.id
         assert db.session.scalar(select(AuthenticatorApp.last_step).where(mine)) == LAST
         leap(shown.person_id, update(AuthenticatorApp).where(mine).values(last_step=shown.number))
 
-    def paper(shown: Shown, *, now) -> None:
+    def paper(shown: FactorProof, *, now) -> None:
         mine = RecoveryCode.id == shown.id
         assert db.session.scalar(select(RecoveryCode.used_at).where(mine)) is None
         leap(shown.person_id, update(RecoveryCode).where(mine).values(used_at=now))
@@ -101,7 +101,7 @@ def look_then_leap(everybody: Barrier) -> None:
         leap(row.person_id, update(SignInLink).where(mine).values(used_at=now))
 
     factor_proofs.CONSUMERS.update({FactorKind.APP: app, FactorKind.RECOVERY: paper})
-    sign_in_links_service.use_up = link
+    sign_in_links_service.consume_link = link
 
 
 @pytest.fixture

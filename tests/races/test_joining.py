@@ -13,7 +13,7 @@ from portal.core.errors import Refused
 from portal.core.wording import Sentence
 from portal.extensions import db
 from portal.members.memberships.service import (
-    application_handling,
+    application_review,
     applications,
     memberships,
     prices,
@@ -42,7 +42,7 @@ def approve(id: UUID, who: UUID) -> str:
     """Approve an application as one of the staff."""
     with transaction():
         row = db.session.get(MembershipApplication, id)
-        done = application_handling.approve(row, today(), actor=acting(who), now=clock.now())
+        done = application_review.approve(row, today(), actor=acting(who), now=clock.now())
     return "member" if done else "first"
 
 
@@ -91,13 +91,13 @@ def begun(id: UUID, tier: UUID, who: UUID) -> None:
 
 def with_a_pause(_everybody: Barrier) -> None:
     """Let the portal do as it does, but hesitate once an application was read."""
-    locked = application_handling.lock_application
+    locked = application_review.lock_application
 
     def hesitate(row: MembershipApplication) -> None:
         sleep(PAUSE)
         locked(row)
 
-    application_handling.lock_application = hesitate
+    application_review.lock_application = hesitate
 
 
 def look_then_leap(everybody: Barrier) -> None:
@@ -113,7 +113,7 @@ def look_then_leap(everybody: Barrier) -> None:
         again.state = seen[0]
         row.__dict__.update(again.__dict__)
 
-    application_handling.lock_application = careless
+    application_review.lock_application = careless
 
 
 def counting_by_looking(everybody: Barrier) -> None:

@@ -87,7 +87,7 @@ def add_tiers_and_tags(demo: Demo, *, now: datetime) -> None:
     for tier in script["tier"]:
         names = (tier["name_en"], tier["name_nb"])
         rank = tier["rank"]
-        tiers.keep_tier(None, tier["code"], names=names, rank=rank, actor=actor, now=now)
+        tiers.save_tier(None, tier["code"], names=names, rank=rank, actor=actor, now=now)
     for key, (english, norwegian) in script["tags"].items():
         demo.tags[key] = Tag(key=key, label_en=english, label_nb=norwegian)
         db.session.add(demo.tags[key])

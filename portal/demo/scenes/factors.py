@@ -41,7 +41,7 @@ def set_up_app(demo: Demo, entry: Entry, *, now: datetime) -> None:
     app = factors.app_to_confirm(actor.id)
     if app is None:
         raise RuntimeError("The demo's authenticator app is not there")
-    step = one_time_codes.now_in_steps(now=now)
+    step = one_time_codes.time_step(now=now)
     authenticator_apps.confirm_app(step, app.salt, actor=actor, now=now)
 
 

@@ -7,7 +7,7 @@ from portal.demo.content import Entry, first_person, read
 from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, Step, one
 from portal.members.memberships.service import (
-    application_handling,
+    application_review,
     applications,
     prices,
     tiers,
@@ -50,7 +50,7 @@ def save_promise(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Say what is promised to those who would like to join."""
     terms = prices.PromiseTerms(**{name: strip_text(value) for name, value in entry.items()})
     actor = demo.actor(OFFICE, now=now)
-    prices.keep_promise(None, terms, version=None, actor=actor, now=now)
+    prices.save_promise(None, terms, version=None, actor=actor, now=now)
 
 
 def strip_text(value: Any) -> Any:
@@ -65,7 +65,7 @@ def describe_tier(demo: Demo, entry: Entry, *, now: datetime) -> None:
              if name in entry}  # fmt: skip
     terms = tiers.TierTerms(year=MembershipYear.of(entry.get("year", "calendar")), **details)
     names = (tier.name_en, tier.name_nb)
-    tiers.keep_tier(tier, tier.code, names=names, rank=tier.rank, terms=terms, actor=actor, now=now)
+    tiers.save_tier(tier, tier.code, names=names, rank=tier.rank, terms=terms, actor=actor, now=now)
     for band, kroner in entry["prices"].items():
         price = prices.PriceTerms(
             band=PriceBand.of(band),
@@ -109,7 +109,7 @@ def application(demo: Demo, entry: Entry) -> MembershipApplication:
 def ask_question(demo: Demo, entry: Entry, question: str, *, now: datetime) -> None:
     """Let staff ask something."""
     actor = demo.actor(OFFICE, now=now)
-    application_handling.ask(application(demo, entry), question, actor=actor, now=now)
+    application_review.ask(application(demo, entry), question, actor=actor, now=now)
 
 
 def answer_question(demo: Demo, entry: Entry, text: str, *, now: datetime) -> None:
@@ -123,19 +123,19 @@ def defer_application(demo: Demo, entry: Entry, *details: Any, now: datetime) ->
     until, reason = details
     row, day = application(demo, entry), demo.calendar.day(until)
     actor = demo.actor(OFFICE, now=now)
-    application_handling.defer(row, day, reason=reason, actor=actor, now=now)
+    application_review.defer(row, day, reason=reason, actor=actor, now=now)
 
 
 def approve_application(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let staff make the organisation a member from the day after."""
     row, actor = application(demo, entry), demo.actor(OFFICE, now=now)
-    application_handling.approve(row, (now + timedelta(days=1)).date(), actor=actor, now=now)
+    application_review.approve(row, (now + timedelta(days=1)).date(), actor=actor, now=now)
 
 
 def decline_application(demo: Demo, entry: Entry, reason: str, *, now: datetime) -> None:
     """Let staff say no."""
     actor = demo.actor(OFFICE, now=now)
-    application_handling.decline(application(demo, entry), reason, actor=actor, now=now)
+    application_review.decline(application(demo, entry), reason, actor=actor, now=now)
 
 
 def withdraw_application(demo: Demo, entry: Entry, reason: str, *, now: datetime) -> None:

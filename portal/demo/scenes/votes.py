@@ -47,7 +47,7 @@ def count_by_tier(demo: Demo, statutes: Entry, *, now: datetime) -> None:
         notice_months=statutes["notice_months"],
         votes_counted=VotesCounted.BY_TIER,
     )
-    terms_service.keep_terms(terms, actor=demo.actor(OFFICE, now=now), now=now)
+    terms_service.save_terms(terms, actor=demo.actor(OFFICE, now=now), now=now)
 
 
 def prepare_vote(demo: Demo, entry: Entry, *, now: datetime) -> None:

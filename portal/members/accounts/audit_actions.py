@@ -1,11 +1,11 @@
-"""What is done with second factors, as the audit keeps it and timelines tell it."""
+"""Audit actions about addresses, sign-in methods and second factors."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction
 
 
 class AddressAction(AuditAction):
-    """Every deed about somebody's addresses. The address itself is never kept here."""
+    """Audit actions about e-mail addresses. The address itself is never logged."""
 
     CLAIMED = "address.claimed", N_("Asked to add an e-mail address")
     DROPPED = "address.dropped", N_("Did not add the e-mail address after all")
@@ -17,7 +17,7 @@ class AddressAction(AuditAction):
 
 
 class SignInAction(AuditAction):
-    """Deeds about links that sign people in, and about others who vouch for them."""
+    """Audit actions about sign-in links and OpenID Connect identities."""
 
     LINK_ASKED = "sign_in_link.asked", N_("Asked for an e-mail with a link to sign in")
     LINKED = "issuer_identity.linked", N_("Linked an account of another provider")
@@ -25,7 +25,7 @@ class SignInAction(AuditAction):
 
 
 class SecondFactorAction(AuditAction):
-    """Every deed about what people show besides a password."""
+    """Audit actions about second factors."""
 
     REFUSED = "person.factor_refused", N_("A second factor was refused")
     CONFIRMED = "person.confirmed_themselves", N_("Confirmed that it is them")

@@ -1,7 +1,7 @@
-"""What issuers call themselves: to the letter as the settings have it, but for what two document.
+"""Issuer identifiers: they match the settings exactly, but for two documented exceptions.
 
 An address of Microsoft Entra may name a tenant by one of its domains, or several tenants at once.
-Its documents and tokens name the one tenant by its number; documents for several have a gap there,
+Its metadata and tokens name the one tenant by its id; metadata for several has a placeholder there,
 which the token fills. Google’s tokens may leave “https://” out.
 """
 
@@ -17,7 +17,7 @@ SHORTER = {"https://accounts.google.com": "accounts.google.com"}
 
 
 def is_name_of(configured: str, name: object) -> bool:
-    """Tell whether the issuer at the address that the settings name may call itself so."""
+    """Tell whether an identifier fits the issuer address in the settings."""
     if not isinstance(name, str):
         return False
     if name.rstrip("/") == configured.rstrip("/"):
@@ -29,8 +29,8 @@ def is_name_of(configured: str, name: object) -> bool:
     return NUMBER.fullmatch(theirs["tenant"]) is not None or (several and theirs["tenant"] == GAP)
 
 
-def filled_in(name: str, claims: Mapping[str, Any]) -> str | None:
-    """Return a name with the tenant of a token in its gap; None if the token names none."""
+def fill_tenant(name: str, claims: Mapping[str, Any]) -> str | None:
+    """Fill the token's tenant into an identifier's placeholder; None if it names none."""
     if GAP not in name:
         return name
     tenant = claims.get("tid")
@@ -39,6 +39,6 @@ def filled_in(name: str, claims: Mapping[str, Any]) -> str | None:
 
 
 def issuer_of_token(name: str, claims: Mapping[str, Any]) -> str | None:
-    """Return whose token it is, if it is of the issuer that calls itself so in its documents."""
-    whole, said = filled_in(name, claims), claims.get("iss")
-    return whole if whole is not None and said in {whole, SHORTER.get(whole, whole)} else None
+    """Return the token's issuer, if it matches the identifier in the metadata."""
+    whole, claimed = fill_tenant(name, claims), claims.get("iss")
+    return whole if whole is not None and claimed in {whole, SHORTER.get(whole, whole)} else None

@@ -1,8 +1,8 @@
-"""Others who vouch for people: OpenID Connect, by code with PKCE, state and nonce.
+"""Sign-in by OpenID Connect: the code flow with PKCE, state and nonce.
 
-We ask nobody but the issuers that the settings name, over HTTPS, and follow no redirects of theirs.
-What an issuer says counts when it is signed with a key of its own, meant for us, for this very
-attempt, and not over. How strongly it checked somebody is not asked: it counts as one factor.
+Only configured issuers are called, over HTTPS, without following redirects. An ID token counts when
+its signature, audience, nonce and expiry are right. It counts as one factor, however the issuer
+authenticated the person.
 """
 
 import time
@@ -42,8 +42,8 @@ WHOLE = 10.0
 MOST_AT_ONCE = 16
 #: Characters of the longest header of a token: some bring certificates along.
 LONGEST_HEADER = 16 * 1024
-#: Seconds for which we remember what an issuer says of itself, and that it did not answer.
-KEPT, KEPT_DOWN = 3600.0, 15.0
+#: Seconds for which an issuer's metadata is cached, and its failure to answer.
+CACHE_SECONDS, DOWN_SECONDS = 3600.0, 15.0
 #: How far its clock may be from ours.
 LEEWAY = timedelta(seconds=60)
 
@@ -78,7 +78,7 @@ class Attempt:
     after: str = ""
 
     @classmethod
-    def begun(
+    def begin(
         cls, issuer: Issuer, *, now: datetime, person: str = "", after: str = ""
     ) -> "Attempt":
         """Begin to sign in at an issuer."""
@@ -93,12 +93,12 @@ class Attempt:
         )
 
     @classmethod
-    def kept(cls, values: object) -> "Attempt | None":
-        """Read an attempt that a browser kept."""
+    def from_session(cls, values: object) -> "Attempt | None":
+        """Read an attempt from the browser's session."""
         return cls(**values) if isinstance(values, dict) else None
 
-    def to_keep(self) -> dict[str, Any]:
-        """Return what the browser keeps."""
+    def to_session(self) -> dict[str, Any]:
+        """Return the attempt as the browser's session stores it."""
         return asdict(self)
 
     def is_over(self, *, now: datetime) -> bool:
@@ -108,7 +108,7 @@ class Attempt:
 
 @dataclass(frozen=True, kw_only=True)
 class IssuerClaims:
-    """What an issuer says of somebody. Its subject alone says who; the rest is hearsay."""
+    """The claims of an ID token. Only the subject identifies; the rest is not trusted."""
 
     issuer: str
     subject: str
@@ -117,29 +117,29 @@ class IssuerClaims:
 
 
 class CachedMetadata:
-    """What issuers say of themselves, for an hour; and that one is down, for a moment."""
+    """A cache of issuers' documents for an hour, and of their failures for a moment."""
 
     def __init__(self) -> None:
         self.answers: dict[str, tuple[float, Any]] = {}
         self.lock = Lock()
 
     def ask(self, url: str, issuer: Issuer, *, again: bool = False) -> Mapping[str, Any]:
-        """Return a document of an issuer. Raises Unanswered."""
+        """Return a document of an issuer. Raises IssuerUnavailable."""
         until, answer = self.answers.get(url, (0.0, None))
         if time.monotonic() >= until or again:
             try:
                 answer = fetch_json(url, issuer)
             except IssuerUnavailable:
-                self.keep(url, None, KEPT_DOWN)
+                self.store(url, None, DOWN_SECONDS)
                 raise
-            self.keep(url, answer, KEPT)
+            self.store(url, answer, CACHE_SECONDS)
         if answer is None:
             refuse_down(issuer)
-        found: Mapping[str, Any] = answer
-        return found
+        document: Mapping[str, Any] = answer
+        return document
 
-    def keep(self, url: str, answer: Any, seconds: float) -> None:
-        """Remember an answer."""
+    def store(self, url: str, answer: Any, seconds: float) -> None:
+        """Cache a document."""
         with self.lock:
             self.answers[url] = time.monotonic() + seconds, answer
 
@@ -161,19 +161,19 @@ def finish_in_time(work: Callable[[], Found], issuer: Issuer) -> Found:
     def run() -> None:
         try:
             outcome.put((work(), None))
-        except Exception as error:  # whatever it is belongs to who waits for it
+        except Exception as error:  # raised again in the waiting thread
             outcome.put((None, error))
         finally:
             places.release()
 
     Thread(target=run, name="issuer", daemon=True).start()
     try:
-        found, error = outcome.get(timeout=WHOLE)
+        result, error = outcome.get(timeout=WHOLE)
     except Empty:
         refuse_down(issuer)
     if error:
         raise error
-    return cast("Found", found)
+    return cast("Found", result)
 
 
 def refuse_down(issuer: Issuer) -> NoReturn:
@@ -202,10 +202,10 @@ def fetch_json(url: str, issuer: Issuer) -> Mapping[str, Any]:
                 refuse_down(issuer)
             import json  # noqa: PLC0415 - as above
 
-            found = json.loads(body)
+            document = json.loads(body)
     except (requests.RequestException, OSError, ValueError) as error:
         raise IssuerUnavailable(Sentence(DOWN, {"issuer": issuer.name})) from error
-    return found if isinstance(found, dict) else refuse_down(issuer)
+    return document if isinstance(document, dict) else refuse_down(issuer)
 
 
 def require_https(url: object, issuer: Issuer) -> str:
@@ -218,7 +218,7 @@ def require_https(url: object, issuer: Issuer) -> str:
 
 
 def fetch_metadata(issuer: Issuer) -> Mapping[str, Any]:
-    """Return what an issuer says of itself. Its name must fit the address in the settings."""
+    """Return an issuer's discovery document. Its identifier must fit the settings."""
     address = f"{issuer.url.rstrip('/')}/.well-known/openid-configuration"
     found = REMEMBERED.ask(address, issuer)
     if not issuer_names.is_name_of(issuer.url, found.get("issuer")):
@@ -236,13 +236,13 @@ def authorisation_url(issuer: Issuer, attempt: Attempt, *, back: str) -> str:
     return str(address)
 
 
-def client(issuer: Issuer, back: str, found: Mapping[str, Any]) -> Any:
-    """Return what speaks the protocol for us."""
+def client(issuer: Issuer, back: str, metadata: Mapping[str, Any]) -> Any:
+    """Return the OAuth client for an issuer."""
     from authlib.integrations.requests_client import (  # type: ignore[import-untyped]  # noqa: PLC0415 - as above
         OAuth2Session,
     )
 
-    methods = found.get("token_endpoint_auth_methods_supported") or ["client_secret_basic"]
+    methods = metadata.get("token_endpoint_auth_methods_supported") or ["client_secret_basic"]
     basic = "client_secret_basic" in methods
     secret = "client_secret_basic" if basic else "client_secret_post"
     return OAuth2Session(
@@ -258,7 +258,7 @@ def client(issuer: Issuer, back: str, found: Mapping[str, Any]) -> Any:
 def exchange_code(
     issuer: Issuer, attempt: Attempt, code: str, *, back: str, now: datetime
 ) -> IssuerClaims:
-    """Exchange a code for what the issuer says of somebody, within some seconds."""
+    """Exchange a code for the claims about a person, within some seconds."""
     work = partial(fetch_claims, issuer, attempt, code, back=back, now=now)
     return finish_in_time(work, issuer)
 
@@ -267,28 +267,28 @@ def fetch_claims(
     issuer: Issuer, attempt: Attempt, code: str, *, back: str, now: datetime
 ) -> IssuerClaims:
     """Ask an issuer who somebody is, and check every part of the answer."""
-    found = fetch_metadata(issuer)
+    metadata = fetch_metadata(issuer)
     answer = fetch_tokens(issuer, attempt, code, back=back)
     id_token = str(answer.get("id_token", ""))
-    name, told = validate_token(issuer, found, id_token, nonce=attempt.nonce, now=now)
-    proven = told.get("email_verified") is True
+    name, claims = validate_token(issuer, metadata, id_token, nonce=attempt.nonce, now=now)
+    proven = claims.get("email_verified") is True
     return IssuerClaims(
         issuer=name,
-        subject=str(told["sub"]),
-        name=str(told.get("name") or "")[:120],
-        email=str(told.get("email") or "").strip().lower()[:254] if proven else "",
+        subject=str(claims["sub"]),
+        name=str(claims.get("name") or "")[:120],
+        email=str(claims.get("email") or "").strip().lower()[:254] if proven else "",
     )
 
 
 def fetch_tokens(issuer: Issuer, attempt: Attempt, code: str, *, back: str) -> Mapping[str, Any]:
-    """Ask an issuer for what its code stands for."""
+    """Exchange an authorisation code for tokens."""
     import requests  # noqa: PLC0415 - as above
     from authlib.common.errors import AuthlibBaseError  # type: ignore[import-untyped]  # noqa: PLC0415 - as above
 
-    found = fetch_metadata(issuer)
-    endpoint = require_https(found.get("token_endpoint"), issuer)
+    metadata = fetch_metadata(issuer)
+    endpoint = require_https(metadata.get("token_endpoint"), issuer)
     try:
-        answer = client(issuer, back, found).fetch_token(
+        answer = client(issuer, back, metadata).fetch_token(
             endpoint,
             grant_type="authorization_code",
             code=code,
@@ -304,36 +304,36 @@ def fetch_tokens(issuer: Issuer, attempt: Attempt, code: str, *, back: str) -> M
 
 
 def validate_token(
-    issuer: Issuer, found: Mapping[str, Any], id_token: str, *, nonce: str, now: datetime
+    issuer: Issuer, metadata: Mapping[str, Any], id_token: str, *, nonce: str, now: datetime
 ) -> tuple[str, Mapping[str, Any]]:
-    """Return whose token it is and its claims, once the signature and all that matters fit."""
+    """Validate an ID token; return its issuer and its claims."""
     from authlib.oidc.core import CodeIDToken  # type: ignore[import-untyped]  # noqa: PLC0415 - as above
     from joserfc.errors import JoseError  # noqa: PLC0415 - as above
 
     try:
-        read, key = decode_token(issuer, found, id_token)
+        read, key = decode_token(issuer, metadata, id_token)
         checked = {"nonce": nonce, "client_id": issuer.client_id}
-        told = CodeIDToken(read.claims, read.header, params=checked)
-        told.validate(now=int(now.timestamp()), leeway=int(LEEWAY.total_seconds()))
+        claims = CodeIDToken(read.claims, read.header, params=checked)
+        claims.validate(now=int(now.timestamp()), leeway=int(LEEWAY.total_seconds()))
     except (JoseError, ValueError, TypeError, KeyError) as error:
         raise InvalidAnswer(Sentence(DOUBTFUL, {"issuer": issuer.name})) from error
-    meant_for = told["aud"] if isinstance(told["aud"], list) else [told["aud"]]
-    name = issuer_names.issuer_of_token(found["issuer"], told)
+    meant_for = claims["aud"] if isinstance(claims["aud"], list) else [claims["aud"]]
+    name = issuer_names.issuer_of_token(metadata["issuer"], claims)
     right = (
         name is not None
-        and issuer_names.filled_in(key.get("issuer") or name, told) == name
+        and issuer_names.fill_tenant(key.get("issuer") or name, claims) == name
         and issuer.client_id in meant_for
-        and told.get("nonce") == nonce
-        and isinstance(told["sub"], str)
-        and 0 < len(told["sub"]) <= 255
+        and claims.get("nonce") == nonce
+        and isinstance(claims["sub"], str)
+        and 0 < len(claims["sub"]) <= 255
     )
     if not right:
         refuse_doubtful(issuer)
-    return str(name), dict(told)
+    return str(name), dict(claims)
 
 
 def decode_token(
-    issuer: Issuer, found: Mapping[str, Any], id_token: str
+    issuer: Issuer, metadata: Mapping[str, Any], id_token: str
 ) -> tuple["Token", Mapping[str, Any]]:
     """Check a signature; where the issuer may have made new keys, with its new ones.
 
@@ -346,21 +346,21 @@ def decode_token(
 
     registry = JWSRegistry(algorithms=ALGORITHMS, strict_check_header=False)
     registry.max_header_length = LONGEST_HEADER
-    keys = keys_of(issuer, found)
+    keys = keys_of(issuer, metadata)
     try:
         read = jwt.decode(id_token, keys, registry=registry)
     except (JoseError, ValueError):
-        keys = keys_of(issuer, found, again=True)
+        keys = keys_of(issuer, metadata, again=True)
         read = jwt.decode(id_token, keys, registry=registry)
     return read, keys.get_by_kid(read.header.get("kid")).as_dict(private=False)
 
 
-def keys_of(issuer: Issuer, found: Mapping[str, Any], *, again: bool = False) -> "KeySet":
+def keys_of(issuer: Issuer, metadata: Mapping[str, Any], *, again: bool = False) -> "KeySet":
     """Return the public keys of an issuer, but for those of a kind that we do not know."""
     from joserfc.errors import JoseError  # noqa: PLC0415 - as above
     from joserfc.jwk import KeySet, import_key  # noqa: PLC0415 - as above
 
-    address = require_https(found.get("jwks_uri"), issuer)
+    address = require_https(metadata.get("jwks_uri"), issuer)
     keys = []
     for key in REMEMBERED.ask(address, issuer, again=again).get("keys") or ():
         with suppress(JoseError, ValueError, TypeError, KeyError, AttributeError):

@@ -1,4 +1,4 @@
-"""What the worker does for this room."""
+"""Background jobs of accounts."""
 
 from datetime import timedelta
 from uuid import UUID
@@ -28,10 +28,10 @@ def send_link(email: str, *, browser: str, after: str, key: str = "") -> None:
 
 
 @jobs.job("members.forget_ways_in", every=timedelta(days=1))
-def forget_ways_in() -> None:
-    """Remove links and answers that are over."""
+def forget_expired_links() -> None:
+    """Remove expired sign-in links and issuer responses."""
     with transaction():
-        sign_in_links.forget(now=clock.now())
+        sign_in_links.forget_expired(now=clock.now())
 
 
 @jobs.job(SEND_RESET)

@@ -1,4 +1,4 @@
-"""Codes that people type: those of an authenticator app, and those on paper."""
+"""One-time codes: TOTP of authenticator apps, and recovery codes."""
 
 import hmac
 import re
@@ -15,7 +15,7 @@ from portal.platform import tokens
 STEP = 30
 #: How far a clock may be off for us to say so, in steps.
 FAR = 20
-#: How many codes stand on a sheet, and how many bytes of chance are in each: 64 bits.
+#: How many recovery codes are made at once, and the random bytes in each: 64 bits.
 SHEET, BYTES = 8, 8
 #: What the signature of a salt is for.
 SALT = "authenticator-app-salt"
@@ -23,8 +23,8 @@ OF_APP = re.compile(r"[0-9]{6}")
 ON_PAPER = re.compile(r"[0-9a-f]{16}")
 
 
-def tidy(typed: str | None) -> str:
-    """Write a code as it is compared, once and for all: without spaces and dashes."""
+def normalise_code(typed: str | None) -> str:
+    """Normalise a typed code: without spaces and dashes."""
     return "".join((typed or "").replace("-", "").split()).casefold()
 
 
@@ -34,49 +34,49 @@ def secret_of(salt: str, *, key: str) -> str:
     It follows from a salt that we keep and the portal's own key, which is no part of the database:
     a copy of that alone makes no codes.
     """
-    told = hmac.new(key.encode(), f"authenticator app|{bare(salt)}".encode(), sha256)
-    return b32encode(told.digest()[:20]).decode()
+    mac = hmac.new(key.encode(), f"authenticator app|{unsigned_salt(salt)}".encode(), sha256)
+    return b32encode(mac.digest()[:20]).decode()
 
 
-def bare(salt: str) -> str:
+def unsigned_salt(salt: str) -> str:
     """Return a salt without its signature; those of earlier versions had none."""
     return salt.partition(".")[0]
 
 
-def signed(salt: str) -> str:
+def sign_salt(salt: str) -> str:
     """Return a salt with a signature, by which we notice that the portal has another key."""
-    return tokens.signer(SALT).sign(bare(salt)).decode()
+    return tokens.signer(SALT).sign(unsigned_salt(salt)).decode()
 
 
 def is_readable(salt: str) -> bool:
     """Tell whether the portal still has the key with which an app was set up, as far as we know."""
-    return bare(salt) == salt or tokens.is_signed(salt, purpose=SALT)
+    return unsigned_salt(salt) == salt or tokens.is_signed(salt, purpose=SALT)
 
 
-def address_of(secret: str, *, account: str, issuer: str) -> str:
-    """Return what an app reads from the picture."""
+def provisioning_uri(secret: str, *, account: str, issuer: str) -> str:
+    """Return the otpauth URI that the QR code holds."""
     return TOTP(secret).provisioning_uri(name=account, issuer_name=issuer)
 
 
-def now_in_steps(*, now: datetime) -> int:
-    """Count the half minutes since 1970."""
+def time_step(*, now: datetime) -> int:
+    """Return the TOTP time step of a moment."""
     return int(now.timestamp()) // STEP
 
 
 def step_of(code: str, secret: str, *, now: datetime) -> int | None:
-    """Return the half minute that a code belongs to: this one, the one before or the next."""
-    return among(code, secret, now_in_steps(now=now), reach=1)
+    """Return the time step that a code belongs to: this one, the one before or the next."""
+    return find_step_near(code, secret, time_step(now=now), reach=1)
 
 
 def minutes_off(code: str, secret: str, *, now: datetime) -> int:
     """Return by how many minutes the clock of an app seems to be off; 0 for a wrong code."""
-    at = now_in_steps(now=now)
-    step = among(code, secret, at, reach=FAR)
+    at = time_step(now=now)
+    step = find_step_near(code, secret, at, reach=FAR)
     return 0 if step is None else max(1, round(abs(step - at) * STEP / 60))
 
 
-def among(code: str, secret: str, at: int, *, reach: int) -> int | None:
-    """Find the half minute near another that a code belongs to; all are tried, right or not."""
+def find_step_near(code: str, secret: str, at: int, *, reach: int) -> int | None:
+    """Find the time step of a code near another; all are tried, so that timing tells nothing."""
     app = TOTP(secret)
     found = [
         step
@@ -86,8 +86,8 @@ def among(code: str, secret: str, at: int, *, reach: int) -> int | None:
     return found[0] if found else None
 
 
-def sheet() -> list[str]:
-    """Make the codes of a sheet, as they are written on paper."""
+def new_recovery_codes() -> list[str]:
+    """Generate a set of recovery codes, formatted for printing."""
     return [in_groups(secrets.token_hex(BYTES)) for _ in range(SHEET)]
 
 

@@ -1,4 +1,4 @@
-"""Passkeys, as the standard has it: what a browser is asked, and whether its answer is right.
+"""WebAuthn: the options sent to a browser, and the verification of its response.
 
 A challenge is bound to the browser by its cookie, good for five minutes, and used once: the answer
 to it is counted in the table of throttles, where a second one finds the first.
@@ -31,8 +31,8 @@ TOO_LATE = Sentence(N_("That took too long. Try your passkey again."))
 UNFIT = Sentence(N_("Your passkey could not be read. Try it again."))
 
 
-class Unfit(Exception):
-    """An answer that is not right, and why, for the person who gave it."""
+class InvalidCredential(Exception):
+    """A response that fails verification, with the reason for the user."""
 
     def __init__(self, reason: Sentence = UNFIT) -> None:
         super().__init__(reason.text)
@@ -53,43 +53,42 @@ class Registration:
 
 @dataclass(frozen=True, kw_only=True)
 class Assertion:
-    """A right answer: what the device counts now, and whether the key was copied to a backup."""
+    """A verified assertion: the signature counter, and whether the key is backed up."""
 
     sign_count: int
     backed_up: bool
 
 
 def encode_bytes(raw: bytes) -> str:
-    """Write bytes as text that is safe in an address."""
+    """Encode bytes as base64url."""
     return urlsafe_b64encode(raw).rstrip(b"=").decode()
 
 
 def decode_bytes(text: str) -> bytes:
-    """Read such a text."""
+    """Decode base64url."""
     return urlsafe_b64decode(text + "=" * (-len(text) % 4))
 
 
-def our_name() -> str:
-    """Return whom passkeys are made for: the host of our address.
+def relying_party_id() -> str:
+    """Return the relying party id: the host of the portal's address.
 
-    Passkeys are made for names. A portal that is reached by the number of this machine alone, as
-    the demo is, is reached by the name of this machine as well.
+    It must be a name, so a portal at the loopback address, as the demo is, uses “localhost”.
     """
     host = urlsplit(str(current_app.config["BASE_URL"])).hostname or LOCAL
     return LOCAL if is_loopback(host) else host
 
 
 def origin() -> str:
-    """Return where our pages are for passkeys, as browsers write it."""
+    """Return the origin that passkey responses must name."""
     address = urlsplit(str(current_app.config["BASE_URL"]))
     port = f":{address.port}" if address.port else ""
-    return f"{address.scheme}://{our_name()}{port}"
+    return f"{address.scheme}://{relying_party_id()}{port}"
 
 
 def passkeys_elsewhere() -> str:
     """Return where passkeys work, for whoever reaches us by another name; else nothing."""
     reached = request.host.rpartition(":")[0] or request.host
-    return "" if reached == our_name() or request.host == our_name() else origin()
+    return "" if reached == relying_party_id() or request.host == relying_party_id() else origin()
 
 
 def new_challenge(*, now: datetime) -> bytes:
@@ -100,31 +99,31 @@ def new_challenge(*, now: datetime) -> bytes:
 
 
 def challenge_of_browser(*, now: datetime) -> bytes:
-    """Return the challenge that this browser was given, once. Raises Unfit."""
-    kept, at = session.pop(CHALLENGE, None) or ("", 0)
-    if not kept or now.timestamp() - at >= VALID.total_seconds():
-        raise Unfit(TOO_LATE)
-    return decode_bytes(str(kept))
+    """Return the challenge that this browser was given, once. Raises InvalidCredential."""
+    challenge, at = session.pop(CHALLENGE, None) or ("", 0)
+    if not challenge or now.timestamp() - at >= VALID.total_seconds():
+        raise InvalidCredential(TOO_LATE)
+    return decode_bytes(str(challenge))
 
 
-def use_up(challenge: bytes) -> None:
-    """Let nobody use a challenge again, whoever kept a copy of the cookie. Raises Unfit."""
+def consume_challenge(challenge: bytes) -> None:
+    """Mark a challenge as used, also for copies of the cookie. Raises InvalidCredential."""
     if not throttle.LIMITER.hit(
         throttle.item(ONCE), CHALLENGE, tokens.digest(encode_bytes(challenge))
     ):
-        raise Unfit(TOO_LATE)
+        raise InvalidCredential(TOO_LATE)
 
 
 def creation_options(
-    person_id: UUID, *, email: str, name: str, held: Sequence[Any], now: datetime
+    person_id: UUID, *, email: str, name: str, passkeys: Sequence[Any], now: datetime
 ) -> dict[str, Any]:
-    """Return what a browser is asked to make a passkey: discoverable, and not without its owner."""
+    """Return the options to create a passkey: discoverable, with user verification."""
     import webauthn  # noqa: PLC0415 - heavy, and needed where passkeys are, only
     from webauthn.helpers import structs  # noqa: PLC0415 - as above
 
     options = webauthn.generate_registration_options(
-        rp_id=our_name(),
-        rp_name=our_name(),
+        rp_id=relying_party_id(),
+        rp_name=relying_party_id(),
         user_id=person_id.bytes,
         user_name=email,
         user_display_name=name,
@@ -135,28 +134,28 @@ def creation_options(
             require_resident_key=True,
             user_verification=structs.UserVerificationRequirement.REQUIRED,
         ),
-        exclude_credentials=[credential_descriptor(row) for row in held],
+        exclude_credentials=[credential_descriptor(row) for row in passkeys],
     )
     return options_as_dict(webauthn.options_to_json(options))
 
 
-def request_options(held: Sequence[Any] = (), *, now: datetime) -> dict[str, Any]:
-    """Return what a browser is asked to sign; without keys that are held, it offers all it has."""
+def request_options(passkeys: Sequence[Any] = (), *, now: datetime) -> dict[str, Any]:
+    """Return the options to sign in; without `passkeys` the browser offers all it has."""
     import webauthn  # noqa: PLC0415 - as above
     from webauthn.helpers import structs  # noqa: PLC0415 - as above
 
     options = webauthn.generate_authentication_options(
-        rp_id=our_name(),
+        rp_id=relying_party_id(),
         challenge=new_challenge(now=now),
         timeout=int(VALID.total_seconds() * 1000),
-        allow_credentials=[credential_descriptor(row) for row in held] or None,
+        allow_credentials=[credential_descriptor(row) for row in passkeys] or None,
         user_verification=structs.UserVerificationRequirement.REQUIRED,
     )
     return options_as_dict(webauthn.options_to_json(options))
 
 
 def credential_descriptor(row: Any) -> Any:
-    """Name a passkey to a browser."""
+    """Return the descriptor of a passkey for a browser."""
     from webauthn.helpers import structs  # noqa: PLC0415 - as above
 
     known = {transport.value: transport for transport in structs.AuthenticatorTransport}
@@ -167,41 +166,41 @@ def credential_descriptor(row: Any) -> Any:
 
 
 def options_as_dict(text: str) -> dict[str, Any]:
-    """Read what the library writes."""
+    """Turn the library's options into a dictionary."""
     read: dict[str, Any] = json.loads(text)
     return read
 
 
-def answer_of(sent: str | None) -> dict[str, Any]:
-    """Read what a browser sends. Raises Unfit."""
+def answer_of(response: str | None) -> dict[str, Any]:
+    """Read what a browser sends. Raises InvalidCredential."""
     try:
-        answer = json.loads(sent or "") if len(sent or "") <= LONGEST else None
+        answer = json.loads(response or "") if len(response or "") <= LONGEST else None
     except (ValueError, RecursionError):
         answer = None
     if not isinstance(answer, dict) or not isinstance(answer.get("response"), dict):
-        raise Unfit
+        raise InvalidCredential
     return answer
 
 
-def name_in(answer: dict[str, Any]) -> str:
-    """Return which passkey an answer is from."""
+def credential_id_of(answer: dict[str, Any]) -> str:
+    """Return the credential id of a response."""
     name = answer.get("id")
     return name if isinstance(name, str) and len(name) <= 2000 else ""
 
 
-def owner_in(answer: dict[str, Any]) -> UUID | None:
-    """Return whose passkey the device says that it is. Raises Unfit for what is no key of ours."""
+def owner_id_of(answer: dict[str, Any]) -> UUID | None:
+    """Return the person id in a response's user handle. Raises InvalidCredential."""
     handle = answer["response"].get("userHandle")
     if not handle:
         return None
     try:
         return UUID(bytes=decode_bytes(str(handle)))
     except ValueError:
-        raise Unfit from None
+        raise InvalidCredential from None
 
 
 def verify_registration(answer: dict[str, Any], *, now: datetime) -> Registration:
-    """Check the passkey that a device made. Raises Unfit."""
+    """Check the passkey that a device made. Raises InvalidCredential."""
     import webauthn  # noqa: PLC0415 - as above
     from webauthn.helpers import exceptions, structs  # noqa: PLC0415 - as above
 
@@ -210,28 +209,30 @@ def verify_registration(answer: dict[str, Any], *, now: datetime) -> Registratio
         new = webauthn.verify_registration_response(
             credential=answer,
             expected_challenge=challenge,
-            expected_rp_id=our_name(),
+            expected_rp_id=relying_party_id(),
             expected_origin=origin(),
             require_user_verification=True,
         )
     except (exceptions.WebAuthnException, ValueError, KeyError, TypeError) as error:
-        raise Unfit from error
-    use_up(challenge)
-    told = answer["response"].get("transports")
+        raise InvalidCredential from error
+    consume_challenge(challenge)
+    transports = answer["response"].get("transports")
     return Registration(
         credential_id=encode_bytes(new.credential_id),
         public_key=encode_bytes(new.credential_public_key),
         sign_count=new.sign_count,
-        transports=[str(way)[:20] for way in told[:8]] if isinstance(told, list) else [],
+        transports=[str(way)[:20] for way in transports[:8]]
+        if isinstance(transports, list)
+        else [],
         synced=new.credential_device_type is structs.CredentialDeviceType.MULTI_DEVICE,
         backed_up=new.credential_backed_up,
     )
 
 
 def verify_assertion(answer: dict[str, Any], public_key: str, *, now: datetime) -> Assertion:
-    """Check what a device signed. Raises Unfit.
+    """Verify an assertion. Raises InvalidCredential.
 
-    What it counts is for the caller to judge: the library would not tell a copy from a forgery.
+    The caller judges the signature counter: the library would not tell a clone from a forgery.
     """
     import webauthn  # noqa: PLC0415 - as above
     from webauthn.helpers import exceptions  # noqa: PLC0415 - as above
@@ -241,13 +242,13 @@ def verify_assertion(answer: dict[str, Any], public_key: str, *, now: datetime) 
         right = webauthn.verify_authentication_response(
             credential=answer,
             expected_challenge=challenge,
-            expected_rp_id=our_name(),
+            expected_rp_id=relying_party_id(),
             expected_origin=origin(),
             credential_public_key=decode_bytes(public_key),
             credential_current_sign_count=0,
             require_user_verification=True,
         )
     except (exceptions.WebAuthnException, ValueError, KeyError, TypeError) as error:
-        raise Unfit from error
-    use_up(challenge)
+        raise InvalidCredential from error
+    consume_challenge(challenge)
     return Assertion(sign_count=right.new_sign_count, backed_up=right.credential_backed_up)

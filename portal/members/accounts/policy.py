@@ -18,7 +18,7 @@ from portal.models import (
 )
 
 
-def keeps_address(actor: Actor, address: EmailAddress) -> bool:
+def owns_address(actor: Actor, address: EmailAddress) -> bool:
     """The person whose address it is."""
     return actor.verified and address.person_id == actor.id
 
@@ -48,7 +48,7 @@ def sets_up_factors(actor: Actor) -> bool:
     return actor.verified
 
 
-def keeps_passkey(actor: Actor, passkey: Passkey) -> bool:
+def owns_passkey(actor: Actor, passkey: Passkey) -> bool:
     """The person whose passkey it is."""
     return passkey.person_id == actor.id
 
@@ -99,7 +99,7 @@ def ends_session(actor: Actor, session: LoginSession) -> bool:
     return session.person_id == actor.id or administrator(actor)
 
 
-def runs_account(actor: Actor, person: Person) -> bool:
+def manages_account(actor: Actor, person: Person) -> bool:
     """Administrators of the portal, for anybody's account but their own."""
     return administrator(actor) and person.id != actor.id
 

@@ -56,13 +56,13 @@ PERSON: Workflow[Person, Actor] = Workflow(
         label=N_("Block"),
         sources=(PersonState.ACTIVE,),
         target=PersonState.BLOCKED,
-        may=accounts_policy.runs_account,
+        may=accounts_policy.manages_account,
     ),
     Move(
         name="unblock",
         label=N_("Unblock"),
         sources=(PersonState.BLOCKED,),
         target=PersonState.ACTIVE,
-        may=accounts_policy.runs_account,
+        may=accounts_policy.manages_account,
     ),
 )

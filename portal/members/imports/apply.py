@@ -20,9 +20,9 @@ from portal.members.accounts.service import staff_roles
 from portal.members.audit_actions import MemberAction
 from portal.members.imports.audit_actions import ImportAction
 from portal.members.imports.plan.existing_records import OrganisationRecord, Records, load_records
-from portal.members.imports.plan.preview import keep_findings, to_json
+from portal.members.imports.plan.preview import store_findings, to_json
 from portal.members.imports.plan.row_plan import PersonPlan, Plan
-from portal.members.imports.plan.rows import plan_row, take
+from portal.members.imports.plan.rows import plan_row, update_records
 from portal.members.imports.queries import organisations_above
 from portal.members.imports.reader.values import Finding, Values, number_kind, read_rows
 from portal.members.imports.workflow import IMPORT
@@ -61,7 +61,7 @@ CLASH = Sentence(N_("Somebody saved the same at the same moment. Import the row 
 
 
 def write_batch(list_id: UUID, *, now: datetime) -> bool:
-    """Write the next rows of a list, in the unit of whoever calls. Return whether there is more."""
+    """Write the next rows in the caller's transaction. Return whether there is more."""
     row = db.session.get_one(MemberImport, list_id, with_for_update=True)
     if row.state is not ImportState.WRITING:
         return False
@@ -76,12 +76,12 @@ def write_batch(list_id: UUID, *, now: datetime) -> bool:
         about = About(step=step, note=row.name, details=dict(row.tallies))
         audit.record(ImportAction.FINISHED, row, actor=actor, now=now, about=about)
         return False
-    values = read_rows(waiting, row, organisations_above(row, waiting))
-    records, refused = load_records(values, now=now), 0
-    for one, said in zip(waiting, values, strict=True):
-        findings = write_row(one, said, records, of=row, actor=actor, now=now)
+    row_values = read_rows(waiting, row, organisations_above(row, waiting))
+    records, refused = load_records(row_values, now=now), 0
+    for one, values in zip(waiting, row_values, strict=True):
+        findings = write_row(one, values, records, of=row, actor=actor, now=now)
         one.outcome = ImportOutcome.REFUSED if findings else ImportOutcome.WRITTEN
-        keep_findings(one, findings)
+        store_findings(one, findings)
         refused += bool(findings)
     row.reached, row.moved_at = waiting[-1].number, now
     row.handled += len(waiting)
@@ -128,12 +128,12 @@ def write_row(
         return [Finding(field=getattr(refusal, "field", ""), reason=refusal.reason)]
     except (IntegrityError, DataError, StaleDataError):
         return [Finding(field="", reason=CLASH)]
-    take(plan)
+    update_records(plan)
     return ()
 
 
 def apply_plan(plan: Plan, *, listed: bool = True, actor: Actor, now: datetime) -> None:
-    """Do what a row would do. Nobody gets a letter of it."""
+    """Carry out the plan of a row. No e-mail is sent."""
     memberships.require_membership_staff(actor=actor)
     organisation = plan.company and apply_organisation(
         plan, plan.company, listed=listed, actor=actor, now=now
@@ -161,11 +161,11 @@ def apply_organisation(
         db.session.flush()
     if plan.facts or plan.number:
         facts = {name: getattr(row, name) for name in organisations.Facts.__annotations__}
-        shown = {name: getattr(row, name) for name in organisations.Shown.__annotations__}
+        visibility = {name: getattr(row, name) for name in organisations.Shown.__annotations__}
         organisations.edit_organisation(
             row,
             organisations.Facts(**facts | plan.facts),
-            shown=organisations.Shown(**shown),
+            shown=organisations.Shown(**visibility),
             tags=row.tags,
             version=row.version,
             actor=actor,
@@ -217,7 +217,7 @@ def apply_role(
     now: datetime,
 ) -> None:
     """Give a person their place in an organisation; another that they had there ends."""
-    before = affiliations.live(person.id, organisation.id)
+    before = affiliations.live_affiliation(person.id, organisation.id)
     if before is None:
         affiliations.affiliate(person, organisation, role=role, title=title, actor=actor, now=now)
         return
@@ -230,7 +230,7 @@ def apply_role(
 
 
 def change_title(before: Affiliation, title: str, *, actor: Actor, now: datetime) -> Affiliation:
-    """Replace what somebody is by the same under another title."""
+    """Replace an affiliation by one with the same role and another title."""
     affiliations.lock(before.organisation_id)
     affiliations.close(before, actor=actor, now=now)
     row = Affiliation(

@@ -1,11 +1,11 @@
-"""What is done with lists, as the audit keeps it and timelines tell it."""
+"""Audit actions about imported lists."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction
 
 
 class ImportAction(AuditAction):
-    """Every deed about a list as a whole; what it does to each row is told by the row’s own."""
+    """Audit actions about a list as a whole; each row's changes have their own."""
 
     UPLOADED = "member_import.uploaded", N_("Uploaded a list of members")
     MATCHED = "member_import.matched", N_("Matched the columns of a list of members")

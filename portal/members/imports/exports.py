@@ -41,10 +41,10 @@ def export_rows(*, actor: Actor) -> Iterator[list[Any]]:
     """Return a row for each person in each organisation, with the organisation's membership."""
     names = names_of_tiers()
     for row in db.session.execute(select_export(actor=actor)).mappings():
-        told = dict(row) | {"language": NAMES.get(row["speaks"] or "", "")}
-        told["tier"] = names.get(row["code"] or "", "")
-        told["last_on"] = row["to_on"] and day_before(row["to_on"])
-        yield [cell_text(told.get(field.key)) for field in EVERY_FIELD]
+        values = dict(row) | {"language": NAMES.get(row["speaks"] or "", "")}
+        values["tier"] = names.get(row["code"] or "", "")
+        values["last_on"] = row["to_on"] and day_before(row["to_on"])
+        yield [cell_text(values.get(field.key)) for field in EVERY_FIELD]
 
 
 def select_export(*, actor: Actor) -> Select[*tuple[Any, ...]]:
@@ -85,12 +85,12 @@ def cell_text(value: Any) -> Any:
 
 def names_of_tiers() -> dict[str, str]:
     """Return what each kind of membership is called; by its code where two are called alike."""
-    found = db.session.execute(
+    tiers = db.session.execute(
         select(MembershipTier.code, MembershipTier.name_en, MembershipTier.name_nb)
     ).all()
-    own = {row.code: row.name_nb if current() == "nb" else row.name_en for row in found}
+    own = {row.code: row.name_nb if current() == "nb" else row.name_en for row in tiers}
     every = Counter(
-        name for row in found for name in {row.name_en.casefold(), row.name_nb.casefold()}
+        name for row in tiers for name in {row.name_en.casefold(), row.name_nb.casefold()}
     )
     return {code: name if every[name.casefold()] == 1 else code for code, name in own.items()}
 

@@ -1,4 +1,4 @@
-"""The forms of an import: the file, what stands in its columns, and yes."""
+"""The forms of an import: the upload, the columns, the confirmation."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date
@@ -57,6 +57,9 @@ UNANSWERED = {
     "sizes": _("Say what the sizes in this list mean."),
     "unnamed": _("Say whose people they are."),
 }
+NOBODY_NAMED = _(
+    "Say in which column the organisation’s name or number is, or the person’s e-mail."
+)
 ROLES = (AffiliationRole.MEMBER, AffiliationRole.REPRESENTATIVE, AffiliationRole.ADMINISTRATOR)
 #: A column with more words than these for kinds of membership holds something else.
 MOST_WORDS = 20
@@ -179,12 +182,16 @@ class ColumnsForm(Form):
         """Make a question for each column, and answer it with the guess or the last choice."""
         means = {column: key for key, column in row.columns.items()}
         offered = field_choices()
-        asked = {
+        questions = {
             name_of(column): SelectField(heading or str(column + 1), choices=offered)
             for column, heading in enumerate(row.headings)
         }
-        shown = {"headings": row.headings, "stored_header": row.header, "samples": samples(row)}
-        made: type[Self] = type(cls.__name__, (cls,), asked | shown)
+        attributes = {
+            "headings": row.headings,
+            "stored_header": row.header,
+            "samples": samples(row),
+        }
+        form_class: type[Self] = type(cls.__name__, (cls,), questions | attributes)
         answers = {name_of(column): means.get(column, "") for column in range(len(row.headings))}
         first, days = row.defaults.get("from_on"), row.defaults.get("days", "")
         answers |= row.defaults | {
@@ -192,9 +199,9 @@ class ColumnsForm(Form):
             "from_on": date.fromisoformat(first) if first else None,
             "days": "" if days == ASK else days,
         }
-        form: Self = made(data=answers)
+        form: Self = form_class(data=answers)
         if "tier" in form.columns():
-            form = made.asking_tiers(row, form.columns()["tier"])(data=answers)
+            form = form_class.with_tier_questions(row, form.columns()["tier"])(data=answers)
         form.tier.choices = [SelectChoice("", _("None"))]
         form.tier.choices += [SelectChoice(tier.code, says(tier, "name")) for tier in tiers()]
         if not days:
@@ -205,24 +212,24 @@ class ColumnsForm(Form):
         return form
 
     @classmethod
-    def asking_tiers(cls, row: MemberImport, column: int) -> type[Self]:
+    def with_tier_questions(cls, row: MemberImport, column: int) -> type[Self]:
         """Ask which kind of membership each word of a column means that is none of ours."""
-        ours, said = tiers(), row.defaults.get("tiers", {})
+        ours, answers = tiers(), row.defaults.get("tiers", {})
         words = unknown_tiers(queries.column_cells(row, column), ours)
         if not ours or len(words) > MOST_WORDS:
             return cls
         choices = [SelectChoice("", _("Leave such rows out, and show them to me"))]
         choices += [SelectChoice(tier.code, says(tier, "name")) for tier in ours]
         names = {key: f"tier_{column}_{number}" for number, key in enumerate(words)}
-        asked = {
+        questions = {
             names[key]: SelectField(
                 gettext("Which kind of membership is “%(word)s”?", word=word),
-                default=said.get(key, ""),
+                default=answers.get(key, ""),
                 choices=choices,
             )
             for key, word in words.items()
         }
-        return type(cls.__name__, (cls,), asked | {"tier_words": names})
+        return type(cls.__name__, (cls,), questions | {"tier_words": names})
 
     def ask_sizes(self, row: MemberImport) -> None:
         """Ask what the sizes mean where the column chosen for them does not say it."""
@@ -255,36 +262,37 @@ class ColumnsForm(Form):
         super().read()
         if self.moves_header or not self.headings:
             return
-        taken: dict[str, int] = {}
-        for column, key in enumerate(self.chosen()):
-            if key in taken:
-                self.wrong(name_of(column), _("You chose this for another column already."))
+        columns: dict[str, int] = {}
+        for column, key in enumerate(self.chosen_fields()):
+            if key in columns:
+                self.add_error(name_of(column), _("You chose this for another column already."))
             elif key:
-                taken[key] = column
-        self.find_gaps(taken)
+                columns[key] = column
+        self.find_gaps(columns)
 
-    def find_gaps(self, taken: Mapping[str, int]) -> None:
+    def find_gaps(self, columns: Mapping[str, int]) -> None:
         """Ask once for what the list says in no column."""
-        if not IDENTIFYING & taken.keys():
-            self.wrong(name_of(0), _("Say in which column the organisation’s name or number is, or"
-                                     " the person’s e-mail."))  # fmt: skip
+        if not IDENTIFYING & columns.keys():
+            self.add_error(name_of(0), NOBODY_NAMED)
         for name, reason in UNANSWERED.items():
             if name in self and not self[name].data:
-                self.wrong(name, reason)
+                self.add_error(name, reason)
         for name in self.tier_words.values():
             if not self[name].raw_data:  # the column was chosen just then
-                self.wrong(name, _("Say which kind of membership it is."))
-        if {"from_on", "last_on", "left_on"} & taken.keys() and not self.has("tier", taken):
-            self.wrong("tier", _("The list does not say which kind of membership it is."))
-        if self.has("tier", taken) and not self.has("from_on", taken):
-            self.wrong("from_on", _("The list does not say on which day the memberships begin."))
+                self.add_error(name, _("Say which kind of membership it is."))
+        if {"from_on", "last_on", "left_on"} & columns.keys() and not self.has("tier", columns):
+            self.add_error("tier", _("The list does not say which kind of membership it is."))
+        if self.has("tier", columns) and not self.has("from_on", columns):
+            self.add_error(
+                "from_on", _("The list does not say on which day the memberships begin.")
+            )
 
-    def has(self, key: str, taken: Mapping[str, int]) -> bool:
+    def has(self, key: str, columns: Mapping[str, int]) -> bool:
         """Tell whether a column or an answer says something of all rows."""
-        return key in taken or bool(self[key].data)
+        return key in columns or bool(self[key].data)
 
-    def wrong(self, name: str, reason: Any) -> None:
-        """Say what is wrong with an answer."""
+    def add_error(self, name: str, reason: Any) -> None:
+        """Refuse the form with an error at a field."""
         self.accepted = False
         self[name].errors = [reason]
 
@@ -293,23 +301,23 @@ class ColumnsForm(Form):
         """Whether another row is to be taken for the headings."""
         return isinstance(self.header.data, int) and self.header.data != self.stored_header
 
-    def chosen(self) -> list[str]:
+    def chosen_fields(self) -> list[str]:
         """Return what was chosen for each column."""
         return [self[name_of(column)].data or "" for column in range(len(self.headings))]
 
     def columns(self) -> dict[str, int]:
         """Return the column of each field that was chosen."""
-        return {key: column for column, key in enumerate(self.chosen()) if key}
+        return {key: column for column, key in enumerate(self.chosen_fields()) if key}
 
     def defaults(self) -> Mapping[str, Any]:
         """Return what is taken where the list says nothing, and how it is read."""
         names = ("tier", "alike", "kind", "size", "country", "role", "language", "listed", "days",
                  "sizes", "unnamed", "left_out")  # fmt: skip
         first = self.from_on.data
-        meant = {key: self[name].data for key, name in self.tier_words.items()}
-        told: dict[str, Any] = {"sizes": self.meaning, "tiers": meant}
-        told |= {name: self[name].data for name in names if name in self}
-        return told | {"from_on": first.isoformat() if first else ""}
+        tier_codes = {key: self[name].data for key, name in self.tier_words.items()}
+        answers: dict[str, Any] = {"sizes": self.meaning, "tiers": tier_codes}
+        answers |= {name: self[name].data for name in names if name in self}
+        return answers | {"from_on": first.isoformat() if first else ""}
 
 
 def name_of(column: int) -> str:
@@ -332,4 +340,4 @@ def samples(row: MemberImport) -> list[list[str]]:
 
 
 class ConfirmForm(Edited, Form):
-    """Yes to the preview that was on the screen."""
+    """Confirm the version of the preview that was on the screen."""

@@ -11,8 +11,8 @@ TASK = Sentence(N_("You get this e-mail because you look after membership."))
 
 
 def to_confirm(row: MemberImport, first: str, readers: Iterable[Person]) -> list[Letter]:
-    """Ask colleagues for the second word about a list, where two have to make members."""
-    told = {"who": first, "list": row.name}
+    """Ask colleagues for the second confirmation of a list."""
+    values = {"who": first, "list": row.name}
     return [
         Letter(
             **mail.to(person),
@@ -20,7 +20,7 @@ def to_confirm(row: MemberImport, first: str, readers: Iterable[Person]) -> list
             paragraphs=(
                 Sentence(N_("%(who)s has confirmed the list “%(list)s”. It makes members of a kind"
                             " that two have to approve: look at what it would do, and confirm it"
-                            " as the second, or throw it away."), told),
+                            " as the second, or throw it away."), values),
             ),
             button=(Sentence(N_("Open the list")), mail.link(f"/admin/imports/{row.id}")),
             why=TASK,
@@ -31,20 +31,20 @@ def to_confirm(row: MemberImport, first: str, readers: Iterable[Person]) -> list
 
 def choose_password(person: Person, organisation: Organisation, token: str) -> Letter:
     """Invite somebody whom staff added to choose a password, and tell what for."""
-    told = {"organisation": organisation.display_name, "name": person.name}
+    values = {"organisation": organisation.display_name, "name": person.name}
     return Letter(
         **mail.to(person),
-        subject=Sentence(N_("Choose a password to work here for %(organisation)s"), told),
+        subject=Sentence(N_("Choose a password to work here for %(organisation)s"), values),
         paragraphs=(
-            Sentence(N_("Hello %(name)s,"), told),
+            Sentence(N_("Hello %(name)s,"), values),
             Sentence(N_("This is the portal where we and our members work together: news, events,"
                         " programmes and boards. %(organisation)s is there already, and you belong"
-                        " to it. All that you need is a password."), told),
+                        " to it. All that you need is a password."), values),
             Sentence(N_("The button works once, and for two weeks. After that, ask for a new one on"
                         " the page where you sign in.")),
         ),
         button=(Sentence(N_("Choose a password")), mail.link(f"/reset/{token}")),
         secret=True,
         why=Sentence(N_("You get this e-mail because our list of members says that you belong to"
-                        " %(organisation)s."), told),
+                        " %(organisation)s."), values),
     )  # fmt: skip

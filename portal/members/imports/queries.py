@@ -1,4 +1,4 @@
-"""What the pages of an import find, and what is here of what a list speaks of."""
+"""What the pages and jobs of an import read."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
@@ -62,19 +62,19 @@ def rows(row: MemberImport, show: str, mark: str | None) -> PageOfRows:
 
     MARKED shows those that the register of companies marked.
     """
-    found = select_rows(row)
+    statement = select_rows(row)
     if show in {verdict.value for verdict in ImportVerdict}:
-        found = found.where(ImportRow.verdict == ImportVerdict.of(show))
+        statement = statement.where(ImportRow.verdict == ImportVerdict.of(show))
     elif show in {outcome.value for outcome in ImportOutcome}:
-        found = found.where(ImportRow.outcome == ImportOutcome.of(show))
+        statement = statement.where(ImportRow.outcome == ImportOutcome.of(show))
     elif show == MARKED:
-        found = found.where(ImportRow.mark.is_not(None))
-    return page(found, Order(ImportRow.number, ImportRow.id), mark)
+        statement = statement.where(ImportRow.mark.is_not(None))
+    return page(statement, Order(ImportRow.number, ImportRow.id), mark)
 
 
 def marked_organisations(row: MemberImport) -> Mapping[str, tuple[str, RegisterMark]]:
     """Return whom the register of companies marked, by number: the name in the list, the mark."""
-    found = (
+    statement = (
         select(ImportRow.cells, ImportRow.registered, ImportRow.mark)
         .where(ImportRow.import_id == row.id, ImportRow.mark.is_not(None))
         .order_by(ImportRow.number)
@@ -82,60 +82,60 @@ def marked_organisations(row: MemberImport) -> Mapping[str, tuple[str, RegisterM
     )
     column = row.columns.get("display_name", row.columns.get("legal_name", -1))
     return {
-        told["number"]: (dict(enumerate(cells)).get(column) or told["legal_name"], mark)
-        for cells, told, mark in db.session.execute(found)
+        registered["number"]: (dict(enumerate(cells)).get(column) or registered["legal_name"], mark)
+        for cells, registered, mark in db.session.execute(statement)
     }
 
 
 def first_rows(row: MemberImport, header: int) -> Sequence[Any]:
     """Return the heading row and some after it, to match columns by."""
-    found = select(ImportRow.number, ImportRow.cells).where(
+    statement = select(ImportRow.number, ImportRow.cells).where(
         ImportRow.import_id == row.id, ImportRow.number >= header
     )
-    return db.session.execute(found.order_by(ImportRow.number).limit(LOOKED_AT + 1)).all()
+    return db.session.execute(statement.order_by(ImportRow.number).limit(LOOKED_AT + 1)).all()
 
 
 def column_cells(row: MemberImport, column: int) -> Sequence[str]:
     """Return what stands in a column below its heading, each text once."""
-    found = select_rows(row).with_only_columns(ImportRow.cells[column].as_string())
-    return [cell for cell in db.session.scalars(found.distinct()) if cell]
+    statement = select_rows(row).with_only_columns(ImportRow.cells[column].as_string())
+    return [cell for cell in db.session.scalars(statement.distinct()) if cell]
 
 
 def people_below(
     row: MemberImport, columns: Mapping[str, int], among: Sequence[ImportRow] = ()
 ) -> Iterator[tuple[int, Sequence[str]]]:
     """Find the people below an organisation whose rows name none, in the list or `among` some."""
-    found = select_rows(row).with_only_columns(ImportRow.number, ImportRow.cells)
+    statement = select_rows(row).with_only_columns(ImportRow.number, ImportRow.cells)
     if among:
         first = nearest_organisation(row, columns, among[0].number)
-        found = found.where(ImportRow.number.between(first, among[-1].number))
-    rows = db.session.execute(found.order_by(ImportRow.number))
+        statement = statement.where(ImportRow.number.between(first, among[-1].number))
+    rows = db.session.execute(statement.order_by(ImportRow.number))
     return find_people_below(((number, cells) for number, cells in rows), columns)
 
 
 def nearest_organisation(row: MemberImport, columns: Mapping[str, int], number: int) -> int:
     """Return the nearest row that names an organisation: this one or one above it, if any does."""
     cells = (ImportRow.cells[columns[key]].as_string() for key in NAMING if key in columns)
-    found = select(ImportRow.number).where(
+    statement = select(ImportRow.number).where(
         ImportRow.import_id == row.id,
         ImportRow.number.between(row.header + 1, number),
         or_(false(), *(cell != "" for cell in cells)),
     )
-    return db.session.scalar(found.order_by(ImportRow.number.desc()).limit(1)) or number
+    return db.session.scalar(statement.order_by(ImportRow.number.desc()).limit(1)) or number
 
 
 def organisations_above(
     row: MemberImport, among: Sequence[ImportRow] = ()
 ) -> Mapping[int, Sequence[str]]:
-    """Return, by the rows of such people, the one with their organisation, if somebody said so."""
-    said = row.defaults.get("unnamed") == ABOVE
-    return dict(people_below(row, row.columns, among)) if said else {}
+    """Return for each such row the one above with its organisation, if staff chose so."""
+    belong_above = row.defaults.get("unnamed") == ABOVE
+    return dict(people_below(row, row.columns, among)) if belong_above else {}
 
 
 def count_below(row: MemberImport, number: int) -> int:
     """Count the rows below one, which are at most as many as a list may have."""
-    found = select(func.count()).where(ImportRow.import_id == row.id, ImportRow.number > number)
-    return db.session.scalar(found) or 0
+    statement = select(func.count()).where(ImportRow.import_id == row.id, ImportRow.number > number)
+    return db.session.scalar(statement) or 0
 
 
 def refused_rows(row: MemberImport) -> Sequence[ImportRow]:
@@ -143,8 +143,8 @@ def refused_rows(row: MemberImport) -> Sequence[ImportRow]:
     wrong = or_(
         ImportRow.verdict == ImportVerdict.WRONG, ImportRow.outcome == ImportOutcome.REFUSED
     )
-    found = select(ImportRow).where(ImportRow.import_id == row.id, wrong)
-    return db.session.scalars(found.order_by(ImportRow.number)).all()
+    statement = select(ImportRow).where(ImportRow.import_id == row.id, wrong)
+    return db.session.scalars(statement.order_by(ImportRow.number)).all()
 
 
 def select_uninvited() -> Select[Person]:
@@ -177,9 +177,9 @@ def select_to_invite(*, now: datetime) -> Select[*tuple[Any, ...]]:
 
 
 def count_uninvited() -> int:
-    """Count them, up to one more than anybody reads."""
-    found = select_uninvited().with_only_columns(Person.id).limit(MOST_COUNTED + 1)
-    return db.session.scalar(select(func.count()).select_from(found.subquery())) or 0
+    """Count the people to invite, up to one more than MOST_COUNTED."""
+    statement = select_uninvited().with_only_columns(Person.id).limit(MOST_COUNTED + 1)
+    return db.session.scalar(select(func.count()).select_from(statement.subquery())) or 0
 
 
 def organisation_of(person: Person) -> Organisation:

@@ -12,11 +12,11 @@ from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts import policy
-from portal.members.accounts.service.accounts import one_time
+from portal.members.accounts.service.accounts import issue_token
 from portal.members.accounts.service.staff_roles import people_who_work_on
 from portal.members.imports import mails, queries
 from portal.members.imports.audit_actions import ImportAction
-from portal.members.imports.plan.preview import keep_preview
+from portal.members.imports.plan.preview import store_preview
 from portal.members.imports.plan.row_plan import Plan
 from portal.members.imports.plan.rows import FIRST, plan_rows
 from portal.members.imports.policy import imports as may_import
@@ -97,8 +97,8 @@ def upload(table: Table, *, actor: Actor, now: datetime) -> MemberImport:
     )
     db.session.add(row)
     audit.record(ImportAction.UPLOADED, row, actor=actor, now=now, about=About(note=row.name))
-    kept = {"import_id": row.id, "created_at": now, "version": 1, "steps": [], "findings": []}
-    lines = [kept | {"number": number, "cells": list(cells)} for number, cells in table.rows]
+    common = {"import_id": row.id, "created_at": now, "version": 1, "steps": [], "findings": []}
+    lines = [common | {"number": number, "cells": list(cells)} for number, cells in table.rows]
     db.session.execute(insert(ImportRow), lines)
     return row
 
@@ -126,7 +126,7 @@ def move_header(
 
 
 def reset_progress(row: MemberImport, *, now: datetime) -> None:
-    """Let go of what was found before: a check that still runs is no longer wanted."""
+    """Discard the results so far; a check that still runs becomes stale."""
     row.round += 1
     row.reached = row.handled = 0
     row.tallies, row.kinds, row.moved_at = {}, [], now
@@ -152,7 +152,7 @@ def match(
 
 
 def check(list_id: UUID, round: int, *, now: datetime) -> None:
-    """Find the verdict of every row, and keep them part by part; nothing else is written.
+    """Plan every row and store the verdicts part by part; nothing else is written.
 
     The register of companies is asked before, while no transaction is open.
     """
@@ -167,7 +167,7 @@ def check(list_id: UUID, round: int, *, now: datetime) -> None:
         plans = list(plan_rows(rows, row.defaults, now=now))
     for start in range(0, len(plans), PART):
         with transaction():
-            if not keep_verdicts(list_id, round, plans, start=start, silent=silent, now=now):
+            if not store_verdicts(list_id, round, plans, start=start, silent=silent, now=now):
                 return
 
 
@@ -176,7 +176,7 @@ def is_checking(row: MemberImport, round: int) -> bool:
     return row.state is ImportState.CHECKING and row.round == round
 
 
-def keep_verdicts(
+def store_verdicts(
     list_id: UUID,
     round: int,
     plans: Sequence[Plan],
@@ -185,7 +185,7 @@ def keep_verdicts(
     silent: int,
     now: datetime,
 ) -> bool:
-    """Keep some verdicts, and after the last show the preview. Return whether to go on."""
+    """Store some verdicts, and after the last show the preview. Return whether to go on."""
     row = db.session.get_one(MemberImport, list_id, with_for_update=True)
     if not is_checking(row, round):
         return False
@@ -194,7 +194,7 @@ def keep_verdicts(
         ImportRow.import_id == list_id, ImportRow.number.between(min(part), max(part))
     )
     for one in db.session.scalars(rows):
-        keep_preview(one, part[one.number])
+        store_preview(one, part[one.number])
     row.reached, row.handled, row.moved_at = max(part), start + len(part), now
     if row.handled == len(plans):
         tallies = Counter(plan.verdict.value for plan in plans if plan.verdict)
@@ -214,10 +214,10 @@ def count_unrepresented(plans: Sequence[Plan]) -> int:
 
 
 def confirm(row: MemberImport, version: int | None, *, actor: Actor, now: datetime) -> bool:
-    """Have a list written as its preview says; return whether it is. Nothing else is written.
+    """Have a list written as its preview says; return whether writing has begun.
 
-    Where it makes members of a kind that takes two, the first word is kept, and the second, who is
-    somebody else, has it written.
+    Where it makes members of a tier that takes two approvals, the first confirmation is only
+    recorded, and a second person's starts the writing.
     """
     ready = row.state is ImportState.READY
     if ready and row.version != version:
@@ -237,7 +237,7 @@ def confirm(row: MemberImport, version: int | None, *, actor: Actor, now: dateti
 
 
 def confirm_first(row: MemberImport, *, actor: Actor, now: datetime) -> None:
-    """Keep what the first of two says, and ask the others for the second word."""
+    """Record the first of two confirmations, and ask colleagues for the second."""
     step = IMPORT.make("confirm_first", row, actor=actor, now=now)
     row.first_confirmed_by_id, row.moved_at = actor.id, now
     staff = people_who_work_on(StaffRole.MEMBERSHIP, now=now)
@@ -246,7 +246,7 @@ def confirm_first(row: MemberImport, *, actor: Actor, now: datetime) -> None:
 
 
 def enqueue_writing(list_id: UUID, part: int) -> None:
-    """Ask for the next part of the writing."""
+    """Enqueue the job for the next part of the writing."""
     jobs.enqueue(WRITE, {"list_id": str(list_id), "part": part}, key=f"{WRITE}:{list_id}:{part}")
 
 
@@ -283,20 +283,20 @@ def invite_people(*, actor: Actor) -> None:
 
 
 def enqueue_inviting(actor_id: UUID) -> None:
-    """Ask for the next letters."""
+    """Enqueue the job for the next invitations."""
     jobs.enqueue(INVITE, {"actor_id": str(actor_id)})
 
 
 def invite_batch(actor_id: UUID, *, now: datetime) -> bool:
-    """Invite the next people, in the unit of whoever calls. Return whether there may be more."""
+    """Invite the next people in the caller's transaction. Return whether there may be more."""
     actor = actor_of(db.session.get_one(Person, actor_id), now=now)
     if not policy.membership_staff(actor):
         return False
-    found = queries.select_uninvited().order_by(Person.id).limit(INVITATION_BATCH)
-    people = db.session.scalars(found.with_for_update(skip_locked=True)).all()
+    statement = queries.select_uninvited().order_by(Person.id).limit(INVITATION_BATCH)
+    people = db.session.scalars(statement.with_for_update(skip_locked=True)).all()
     for person in people:
         organisation, person.invited_at = queries.organisation_of(person), now
-        token = one_time(person, TokenPurpose.RESET, valid=INVITATION_VALID, now=now)
+        token = issue_token(person, TokenPurpose.RESET, valid=INVITATION_VALID, now=now)
         mail.queue(mails.choose_password(person, organisation, token))
         about = About(organisation_id=organisation.id)
         audit.record(ImportAction.PERSON_INVITED, person, actor=actor, now=now, about=about)

@@ -5,7 +5,7 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.members.accounts import policy as accounts_policy
-from portal.members.accounts.first_of_two import kept_as_first
+from portal.members.accounts.approval_messages import first_approval_message
 from portal.members.blueprint import bp
 from portal.members.imports import exports as imports_exports
 from portal.members.imports import policy as imports_policy
@@ -74,7 +74,7 @@ def member_import(row: MemberImport, form: ConfirmForm) -> ResponseReturnValue:
     if row.state is ImportState.MATCHING:
         return redirect(url_for(".import_columns", id=row.id))
     show = request.args.get("show", "")
-    found = queries.rows(row, show, request.args.get("mark"))
+    page = queries.rows(row, show, request.args.get("mark"))
     first, now = row.first_confirmed_by, request_time()
     counts = still_counts(row.first_confirmed_by_id, imports_policy.imports, row, now=now)
     return render_template(
@@ -82,8 +82,8 @@ def member_import(row: MemberImport, form: ConfirmForm) -> ResponseReturnValue:
         row=row,
         form=form,
         show=show,
-        found=found,
-        rows=[preview_row(each, row) for each in found.rows],
+        found=page,
+        rows=[preview_row(each, row) for each in page.rows],
         to_write=rules.rows_to_write(row),
         two=row.state is ImportState.READY and requires_two(row.kinds),
         first=first if counts else None,  # whoever may not any more did not
@@ -100,7 +100,7 @@ def confirm_import(row: MemberImport, form: ConfirmForm) -> ResponseReturnValue:
     if not service.confirm(
         row, form.edited_version.data, actor=current_actor(), now=request_time()
     ):
-        flash(kept_as_first(before))
+        flash(first_approval_message(before))
     return redirect(url_for(".member_import", id=row.id))
 
 

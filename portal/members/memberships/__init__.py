@@ -11,7 +11,7 @@ from portal.members.memberships.audit_actions import (
     MembershipApplicationAction,
 )
 from portal.members.memberships.views import (
-    application_handling,
+    application_review,
     applications,
     benefits,
     enquiries,
@@ -35,7 +35,7 @@ from portal.web.panels import AdminEntry
 __all__ = [
     "ENTRIES",
     "ITEM",
-    "application_handling",
+    "application_review",
     "applications",
     "benefits",
     "enquiries",

@@ -1,20 +1,20 @@
-"""What is done on the way to membership, as the audit keeps it and timelines tell it."""
+"""Audit actions about applications, memberships and the two-person rule."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction
 
 
 class AgreementAction(AuditAction):
-    """Deeds about what two have to agree on."""
+    """Audit actions about the two-person rule."""
 
     CHANGED = "decided_by_two.changed", N_("Changed what two people have to agree on")
 
 
 class MembershipAction(AuditAction):
-    """Every deed of this part of the room; those about the membership itself are the room’s."""
+    """Audit actions about benefits, exclusions, tier requests and renewals."""
 
     TERMS_CHANGED = "membership_terms.changed", N_("Changed the terms of membership")
-    #: As it stands in timelines of before; what is asked for now has a state of its own.
+    #: Found in older audit lines only.
     ASKED = "membership.asked", N_("Asked about the membership")
     REQUEST_SENT = "tier_request.sent", N_("Asked for another year or another kind of membership")
     REQUEST_FIRST = "tier_request.first_approved", N_("Agreed as the first of two")
@@ -45,7 +45,7 @@ class MembershipAction(AuditAction):
 
 
 class MembershipApplicationAction(AuditAction):
-    """Every deed of joining."""
+    """Audit actions about applications for membership, and prices."""
 
     PRICE_ADDED = "tier_price.added", N_("Set a price")
     PRICE_ENDED = "tier_price.ended", N_("Let a price end")

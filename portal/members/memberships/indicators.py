@@ -166,15 +166,15 @@ def members_stayed(at: AsOf) -> Reading:
     merged = select(Membership.organisation_id).where(
         Membership.end_reason == EndReason.MERGED, Membership.ends_on <= at.today
     )
-    found = members(at.earlier, still.label("stayed"))
-    rows = db.session.execute(found.where(or_(still, Organisation.id.not_in(merged)))).all()
+    statement = members(at.earlier, still.label("stayed"))
+    rows = db.session.execute(statement.where(or_(still, Organisation.id.not_in(merged)))).all()
     stayed = [ListedRow(name=row.display_name) for row in rows if row.stayed]
-    left = [ListedRow(name=row.display_name) for row in rows if not row.stayed]
+    leavers = [ListedRow(name=row.display_name) for row in rows if not row.stayed]
     return Reading(
         value=percent(len(stayed), len(rows)),
         numbers={"stayed": len(stayed), "members": len(rows)},
         counted=stayed,
-        missing=left,
+        missing=leavers,
     )
 
 

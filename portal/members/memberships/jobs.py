@@ -1,4 +1,4 @@
-"""What the worker does for those who would like to join, when a day has come."""
+"""Background jobs of memberships: renewal runs, status changes, reminders."""
 
 from datetime import datetime, timedelta
 from typing import Protocol
@@ -29,7 +29,7 @@ def run_in_parts(run_id: str, name: str, part: Part) -> None:
     """Work on a run part by part; a new job of this name does what is left."""
     run_batches(
         lambda: part(UUID(run_id), now=clock.now()),
-        lambda: renewals.go_on(renewals.lock_run(UUID(run_id)), name),
+        lambda: renewals.enqueue_next_part(renewals.lock_run(UUID(run_id)), name),
     )
 
 
@@ -42,12 +42,12 @@ def gather_renewals(run_id: str) -> None:
 @jobs.job(renewals.RENEW)
 def run_renewals(run_id: str) -> None:
     """Renew the members of a run that was started."""
-    run_in_parts(run_id, renewals.RENEW, renewal_runs.renew_lot)
+    run_in_parts(run_id, renewals.RENEW, renewal_runs.renew_batch)
 
 
 @jobs.job("members.tell_turns", every=timedelta(hours=1))
 def announce_status_changes() -> None:
-    """Tell what became of memberships since the last day that was told. Done again, it is quiet."""
+    """Announce status changes since the last announced day. Safe to repeat."""
     with transaction(writing=False):
         days = status_changes.days_to_announce(today=organisations.today(now=clock.now()))
     for day in days:
@@ -70,7 +70,7 @@ ROUNDS = (
 
 @jobs.job("members.joining", every=timedelta(hours=1))
 def look_after_applications() -> None:
-    """Remind, give up waiting, take up again: each application or member by itself."""
+    """Send reminders, lapse and resume applications; each in its own transaction."""
     now = clock.now()
     for find, do in ROUNDS:
         with transaction(writing=False):

@@ -15,7 +15,9 @@ def organisation_benefits(
     promised = [row for row in rows if row.quantity]
     if not promised:
         return None
-    return Panel(template="members/belonging/brings.html", rank=10, context={"promised": promised})
+    return Panel(
+        template="members/memberships/brings.html", rank=10, context={"promised": promised}
+    )
 
 
 def own_benefits(*, actor: Actor, now: datetime) -> Panel | None:
@@ -30,4 +32,4 @@ def own_benefits(*, actor: Actor, now: datetime) -> Panel | None:
         return None
     promised = [row for row in rows if row.quantity]
     context = {"member": rows[0], "promised": promised, "slug": actor.acting.slug}
-    return Panel(template="members/belonging/on_desk.html", rank=40, context=context)
+    return Panel(template="members/memberships/on_desk.html", rank=40, context=context)

@@ -35,12 +35,12 @@ def takes_back(actor: Actor, use: BenefitUse) -> bool:
     return records_use(actor, use.membership)
 
 
-def keeps_benefits(actor: Actor, _tier: MembershipTier) -> bool:
+def manages_benefits(actor: Actor, _tier: MembershipTier) -> bool:
     """Staff who look after membership."""
     return policy.membership_staff(actor)
 
 
-def keeps_benefit(actor: Actor, _benefit: Benefit) -> bool:
+def manages_benefit(actor: Actor, _benefit: Benefit) -> bool:
     """Staff who look after membership."""
     return policy.membership_staff(actor)
 
@@ -110,12 +110,12 @@ def is_the_portal(actor: Actor, _row: MembershipApplication) -> bool:
     return actor is PORTAL
 
 
-def keeps_prices(actor: Actor, _tier: MembershipTier) -> bool:
+def manages_prices(actor: Actor, _tier: MembershipTier) -> bool:
     """Staff who look after membership."""
     return membership_staff(actor)
 
 
-def keeps_price(actor: Actor, _price: TierPrice) -> bool:
+def manages_price(actor: Actor, _price: TierPrice) -> bool:
     """Staff who look after membership."""
     return membership_staff(actor)
 
@@ -135,7 +135,7 @@ def resigns(actor: Actor, membership: Membership) -> bool:
     return actor.represents(membership.organisation_id) or changes_membership(actor, membership)
 
 
-def keeps_tier(actor: Actor, _tier: MembershipTier) -> bool:
+def manages_tier(actor: Actor, _tier: MembershipTier) -> bool:
     """Staff who look after membership."""
     return membership_staff(actor)
 

@@ -122,7 +122,7 @@ JOINING: Workflow[MembershipApplication, Actor] = Workflow(
         sources=(S.DRAFT,),
         target=S.SUBMITTED,
         may=policy.speaks_for_applicant,
-        unless=applications.unsendable,
+        unless=applications.cannot_send,
     ),
     Move(
         name="approve_first",
@@ -186,7 +186,7 @@ JOINING: Workflow[MembershipApplication, Actor] = Workflow(
         sources=(S.ASKED,),
         target=S.WITHDRAWN,
         may=policy.is_the_portal,
-        unless=applications.still_time,
+        unless=applications.cannot_lapse,
     ),
 )
 

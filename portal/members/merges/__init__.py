@@ -1,4 +1,7 @@
-"""People and organisations that are here twice, brought together by two of the staff."""
+"""Merging duplicate people and organisations: one of the staff proposes, another approves.
+
+The duplicate becomes a part of the survivor; the tables call them `lost` and `kept`.
+"""
 
 from portal.core.wording import N_
 from portal.members.accounts.policy import membership_staff

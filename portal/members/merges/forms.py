@@ -1,4 +1,4 @@
-"""Forms about what is here twice."""
+"""Forms to propose and to decline a merge."""
 
 from collections.abc import Mapping
 from typing import Self
@@ -32,22 +32,22 @@ class MergeForm(Form):
     )
 
     @classmethod
-    def offering(cls, likely: Mapping[UUID, str]) -> Self:
+    def with_choices(cls, likely: Mapping[UUID, str]) -> Self:
         """Offer those that are likely to be the same."""
         form = cls()
         choices = [(str(id), name) for id, name in likely.items()]
         form.other.choices = [("", gettext("Choose one that looks the same")), *choices]
         return form
 
-    def kept(self) -> Person | Organisation | None:
+    def survivor(self) -> Person | Organisation | None:
         """Return the one that is kept: chosen, or written out."""
         raise NotImplementedError
 
     def validate_called(self, field: Field) -> None:
-        """Insist on one way, and that it leads to somebody."""
+        """Require either a choice or a search text that finds something."""
         if bool(field.data) == bool(self.other.data):
             raise StopValidation(_("Choose one from the list, or write which one you mean."))
-        if field.data and self.kept() is None:
+        if field.data and self.survivor() is None:
             raise StopValidation(_("Nothing is found by this. Check how it is written."))
 
 
@@ -62,9 +62,9 @@ class MergePersonForm(MergeForm):
     def about(cls, person: Person) -> Self:
         """Offer the other accounts of the same name."""
         likely = queries.similar_people(person, actor=current_actor())
-        return cls.offering({row.id: f"{row.name}, {row.email}" for row in likely})
+        return cls.with_choices({row.id: f"{row.name}, {row.email}" for row in likely})
 
-    def kept(self) -> Person | None:
+    def survivor(self) -> Person | None:
         """Return the account that is chosen, or has the address."""
         if self.other.data:
             return db.session.get(Person, UUID(self.other.data))
@@ -76,33 +76,35 @@ class MergeOrganisationForm(MergeForm):
 
     called = line_field(_("Find it by its name, its number or the address of its page"), most=200)
     took_over = BooleanField(_("One of these companies has taken over the other"))
-    lost: Organisation
+    duplicate: Organisation
 
     @classmethod
     def about(cls, organisation: Organisation) -> Self:
         """Offer those that have something in common with it."""
         likely = queries.similar_organisations(organisation, actor=current_actor())
-        told = {row.id: (row.display_name, row.number, row.country) for row in likely}
-        form = cls.offering({id: ", ".join(filter(None, parts)) for id, parts in told.items()})
-        form.lost = organisation
+        labels = {row.id: (row.display_name, row.number, row.country) for row in likely}
+        form = cls.with_choices(
+            {id: ", ".join(filter(None, parts)) for id, parts in labels.items()}
+        )
+        form.duplicate = organisation
         return form
 
     def validate_took_over(self, field: Field) -> None:
-        """Insist on a word for it where two registered companies would become one."""
+        """Require the box where two registered companies would become one."""
         if field.data or self.other.errors or self.called.errors:
             return
-        kept = self.kept()
-        if kept and have_own_numbers(kept, self.lost):
+        survivor = self.survivor()
+        if survivor and have_own_numbers(survivor, self.duplicate):
             raise StopValidation(
                 gettext(
                     "%(lost)s and %(kept)s are two registered companies, each with a number of its"
                     " own. Go on only if one has taken over the other.",
-                    lost=self.lost.display_name,
-                    kept=kept.display_name,
+                    lost=self.duplicate.display_name,
+                    kept=survivor.display_name,
                 )
             )
 
-    def kept(self) -> Organisation | None:
+    def survivor(self) -> Organisation | None:
         """Return the one that is chosen, or is called so."""
         if self.other.data:
             return db.session.get(Organisation, UUID(self.other.data))

@@ -12,14 +12,14 @@ BELONGED = Sentence(N_("You get this e-mail because you belonged to this organis
 HAD = Sentence(N_("You get this e-mail because this address had an account here."))
 
 
-def accounts_merged(kept: Person, lost: Person) -> list[Letter]:
+def accounts_merged(survivor: Person, duplicate: Person) -> list[Letter]:
     """Tell the addresses of both accounts. Neither letter names the other address."""
     return [
         Letter(
-            **mail.to(kept),
+            **mail.to(survivor),
             subject=Sentence(N_("Your two accounts are one now")),
             paragraphs=(
-                Sentence(N_("Hello %(name)s,"), {"name": kept.name}),
+                Sentence(N_("Hello %(name)s,"), {"name": survivor.name}),
                 Sentence(N_("We found a second account of yours and brought the two together. You"
                             " sign in as before. Where the other account belonged to an"
                             " organisation and this one did not, we asked to join in your name.")),
@@ -30,12 +30,12 @@ def accounts_merged(kept: Person, lost: Person) -> list[Letter]:
             why=WHY,
         ),
         Letter(
-            address=lost.email,
-            language=lost.language,
-            name=lost.name,
+            address=duplicate.email,
+            language=duplicate.language,
+            name=duplicate.name,
             subject=Sentence(N_("Your account is closed: it is a part of another now")),
             paragraphs=(
-                Sentence(N_("Hello %(name)s,"), {"name": lost.name}),
+                Sentence(N_("Hello %(name)s,"), {"name": duplicate.name}),
                 Sentence(N_("We hold this account and another one to be yours, and kept the other."
                             " Nobody can sign in with this one any more. If this is wrong, write"
                             " to us at once.")),
@@ -47,10 +47,10 @@ def accounts_merged(kept: Person, lost: Person) -> list[Letter]:
 
 
 def organisations_merged(
-    kept: Organisation, lost: Organisation, people: Iterable[Person]
+    survivor: Organisation, duplicate: Organisation, people: Iterable[Person]
 ) -> list[Letter]:
     """Tell the people of the one that goes what became of it, and of their roles."""
-    words = {"kept": kept.display_name, "lost": lost.display_name}
+    words = {"kept": survivor.display_name, "lost": duplicate.display_name}
     return [
         Letter(
             **mail.to(person),

@@ -1,4 +1,4 @@
-"""What a merge would do: worked out and kept when it is proposed, and told in words later."""
+"""The preview of a merge: stored when it is proposed, and put into sentences when shown."""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
@@ -33,22 +33,22 @@ Clash = Mapping[str, Any]
 T = TypeVar("T", Person, Organisation)
 
 
-def preview_merge(kept: T, lost: T) -> dict[str, Any]:
-    """Return how many rows point to the one that goes, by column, and where the two clash."""
-    if isinstance(kept, Person):
-        clashes = clashes_of_people(kept, lost)
+def preview_merge(survivor: T, duplicate: T) -> dict[str, Any]:
+    """Return how many rows point to the duplicate, by column, and where the two clash."""
+    if isinstance(survivor, Person):
+        clashes = clashes_of_people(survivor, duplicate)
     else:
-        clashes = clashes_of_organisations(kept, lost)
+        clashes = clashes_of_organisations(survivor, duplicate)
     return {
-        "rows": count_references(lost),
+        "rows": count_references(duplicate),
         "clashes": [clash for clash in clashes if clash.get("number") != 0],
     }
 
 
-def clashes_of_people(kept: Person, lost: Person) -> Iterator[Clash]:
+def clashes_of_people(survivor: Person, duplicate: Person) -> Iterator[Clash]:
     """Yield each role of the account that goes, with what the other is there; then staff roles."""
-    own = {row.organisation_id: row.role.value for row in live_roles(kept)}
-    for row in sorted(live_roles(lost), key=lambda row: row.organisation.name_key):
+    own = {row.organisation_id: row.role.value for row in live_roles(survivor)}
+    for row in sorted(live_roles(duplicate), key=lambda row: row.organisation.name_key):
         role = own.get(row.organisation_id)
         yield {
             "what": "role_stays" if role else "role_asked",
@@ -57,27 +57,30 @@ def clashes_of_people(kept: Person, lost: Person) -> Iterator[Clash]:
             "kept": role,
         }
     grants = select(func.count()).where(
-        StaffGrant.person_id == lost.id, StaffGrant.ends_at.is_(None)
+        StaffGrant.person_id == duplicate.id, StaffGrant.ends_at.is_(None)
     )
     yield {"what": "grants_end", "number": db.session.scalar(grants)}
 
 
-def clashes_of_organisations(kept: Organisation, lost: Organisation) -> Iterator[Clash]:
+def clashes_of_organisations(survivor: Organisation, duplicate: Organisation) -> Iterator[Clash]:
     """Yield what the two both have, and how many people are asked for afresh."""
-    ours, theirs = ({row.person_id for row in live_roles(each)} for each in (kept, lost))
+    ours, theirs = ({row.person_id for row in live_roles(each)} for each in (survivor, duplicate))
     yield {"what": "people_stay", "number": len(theirs & ours)}
     yield {"what": "people_asked", "number": len(theirs - ours)}
-    if second_membership(kept, lost):
+    if second_membership(survivor, duplicate):
         yield {"what": "membership_ends"}
-    for event, outcome in shared_events(kept, lost).items():
+    for event, outcome in shared_events(survivor, duplicate).items():
         yield {"what": outcome.value, "event_en": event.title_en, "event_nb": event.title_nb}
     for model in (Application, Participation):
-        stays = rows_that_stay(kept)[model.__tablename__]
-        rows = select(func.count()).where(model.organisation_id == lost.id, stays)
+        stays = rows_that_stay(survivor)[model.__tablename__]
+        rows = select(func.count()).where(model.organisation_id == duplicate.id, stays)
         yield {"what": "rows_stay", "table": model.__tablename__, "number": db.session.scalar(rows)}
-    if lost.number and (lost.country, lost.number) != (kept.country, kept.number):
-        what = "number_stays" if kept.number else "number_moves"
-        yield {"what": what, "number": lost.number}
+    if duplicate.number and (duplicate.country, duplicate.number) != (
+        survivor.country,
+        survivor.number,
+    ):
+        what = "number_stays" if survivor.number else "number_moves"
+        yield {"what": what, "number": duplicate.number}
 
 
 def moving_rows(row: MergeRecord) -> dict[tuple[str, ReferenceRule], int]:

@@ -1,4 +1,4 @@
-"""What becomes of every row that points to what is merged away: a table, and the step that does it.
+"""What a merge does with each foreign key to the duplicate: a table, and the step that does it.
 
 A test compares it with the models: a new key to a person or an organisation needs a line here. Only
 keys to who did something (`…by_id`) have none: they always stay as history.
@@ -41,7 +41,7 @@ class ReferenceRule(Word):
 MOVES, REMOVED, ENDS, STAYS = ReferenceRule
 
 RULES: Mapping[str, ReferenceRule] = {
-    # Keys to people. What gives access never moves: roles are asked for afresh, ways in end, and a
+    # Keys to people. What gives access never moves: roles are asked for afresh, sign-ins end, and a
     # place at an event is found again by whoever proves its address.
     "address_claim.person_id": REMOVED,
     "affiliation.person_id": MOVES,
@@ -222,15 +222,15 @@ def count_references(row: Mergeable) -> dict[str, int]:
 
 
 def apply_rules(
-    kept: Mergeable, lost: Mergeable, *, stay: Mapping[str, ColumnElement[bool]]
+    survivor: Mergeable, duplicate: Mergeable, *, stay: Mapping[str, ColumnElement[bool]]
 ) -> None:
-    """Move or remove what points to the one that goes, but for the rows of a table that `stay`."""
+    """Move or remove the rows that point to the duplicate, but for those that `stay`."""
     db.session.flush()
-    for column in columns_to(lost):
-        table, theirs = column.table, column == lost.id
+    for column in columns_to(duplicate):
+        table, theirs = column.table, column == duplicate.id
         rule = RULES.get(str(column))
         if rule is ReferenceRule.MOVES:
-            values: dict[str, Any] = {column.name: kept.id}
+            values: dict[str, Any] = {column.name: survivor.id}
             if "version" in table.c:
                 values["version"] = table.c.version + 1
             moves = update(table).where(theirs, ~stay.get(table.name, false()))

@@ -1,4 +1,4 @@
-"""Roles in organisations once two are one: none comes along, and who had one asks to join."""
+"""Roles after a merge: none is inherited, and who had one asks to join."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -31,23 +31,23 @@ def live_roles(of: Mergeable) -> Sequence[Affiliation]:
     return db.session.scalars(rows.order_by(Affiliation.organisation_id).options(*whole)).all()
 
 
-def pair_after(row: Affiliation | JoinRequest, kept: Mergeable) -> tuple[Person, UUID]:
-    """Return who would belong where by this row, were it of the one that is kept."""
-    if isinstance(kept, Person):
-        return kept, row.organisation_id
-    return row.person, kept.id
+def pair_after(row: Affiliation | JoinRequest, survivor: Mergeable) -> tuple[Person, UUID]:
+    """Return the person and the organisation that this row would join after the merge."""
+    if isinstance(survivor, Person):
+        return survivor, row.organisation_id
+    return row.person, survivor.id
 
 
-def end_roles(kept: Mergeable, lost: Mergeable, *, actor: Actor, now: datetime) -> None:
-    """End every role of the one that goes. Whoever is nothing in its place asks to join."""
-    for row in live_roles(lost):
+def end_roles(survivor: Mergeable, duplicate: Mergeable, *, actor: Actor, now: datetime) -> None:
+    """End every role of the duplicate; who has none at the survivor asks to join."""
+    for row in live_roles(duplicate):
         affiliations.lock(row.organisation_id)
-        person, organisation_id = pair_after(row, kept)
-        own = affiliations.live(person.id, organisation_id)
-        covered = organisation_id == kept.id or (own and row.role in COVERS[own.role])
+        person, organisation_id = pair_after(row, survivor)
+        own = affiliations.live_affiliation(person.id, organisation_id)
+        covered = organisation_id == survivor.id or (own and row.role in COVERS[own.role])
         affiliations.part(row, actor=actor, now=now, reason=REASON, succeeds=not covered)
         if own is None:
-            ask_to_join(person, organisation_id, writes=person is kept, now=now)
+            ask_to_join(person, organisation_id, writes=person is survivor, now=now)
 
 
 def ask_to_join(person: Person, organisation_id: UUID, *, writes: bool, now: datetime) -> None:
@@ -67,16 +67,18 @@ def ask_to_join(person: Person, organisation_id: UUID, *, writes: bool, now: dat
         mail.queue(*asked_to_join(request, affiliations.administrators_of(organisation_id)))
 
 
-def lapse_requests(kept: Mergeable, lost: Mergeable, *, actor: Actor, now: datetime) -> None:
+def lapse_requests(
+    survivor: Mergeable, duplicate: Mergeable, *, actor: Actor, now: datetime
+) -> None:
     """Take back the requests to join that nobody needs, or may make, once the two are one."""
-    asked = select(JoinRequest).where(
-        or_(JoinRequest.person_id == lost.id, JoinRequest.organisation_id == lost.id),
+    requests = select(JoinRequest).where(
+        or_(JoinRequest.person_id == duplicate.id, JoinRequest.organisation_id == duplicate.id),
         JoinRequest.state == RequestState.OPEN,
     )
-    for row in db.session.scalars(asked).all():
-        person, organisation_id = pair_after(row, kept)
-        unproven = person is kept and person.verified_at is None
-        belongs = affiliations.live(person.id, organisation_id)
+    for row in db.session.scalars(requests).all():
+        person, organisation_id = pair_after(row, survivor)
+        unproven = person is survivor and person.verified_at is None
+        belongs = affiliations.live_affiliation(person.id, organisation_id)
         if unproven or belongs or has_open_request(person.id, organisation_id):
             REQUEST.make("lapse", row, actor=actor, now=now)
             row.answered_at, row.answered_by_id = now, actor.id

@@ -1,4 +1,4 @@
-"""Bringing together what is here twice: one of the staff proposes, another agrees."""
+"""Merges: one of the staff proposes, another approves."""
 
 from datetime import datetime
 from uuid import UUID
@@ -9,7 +9,7 @@ from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts.policy import administrator
-from portal.members.accounts.queries.email_owners import works_here
+from portal.members.accounts.queries.email_owners import has_staff_role
 from portal.members.audit_actions import MemberAction
 from portal.members.merges import organisations, people
 from portal.members.merges import policy as merges_policy
@@ -33,30 +33,30 @@ WORKS_HERE = Sentence(
 YOURS = Sentence(N_("You are one of the two, or belong to one. A colleague decides."))
 
 
-def propose(kept: T, lost: T, reason: str, *, actor: Actor, now: datetime) -> MergeRecord:
+def propose(survivor: T, duplicate: T, reason: str, *, actor: Actor, now: datetime) -> MergeRecord:
     """Propose that one becomes a part of another. What would move is counted and kept."""
-    if kept.id == lost.id:
+    if survivor.id == duplicate.id:
         raise Mistake("called", SAME)
-    lock_rows(kept.id, lost.id)
-    if waiting_for(kept.id, lost.id):
+    lock_rows(survivor.id, duplicate.id)
+    if waiting_for(survivor.id, duplicate.id):
         raise Refused(WAITS)
-    kind = "person" if isinstance(kept, Person) else "organisation"
-    pair = {f"kept_{kind}_id": kept.id, f"lost_{kind}_id": lost.id}
+    kind = "person" if isinstance(survivor, Person) else "organisation"
+    pair = {f"kept_{kind}_id": survivor.id, f"lost_{kind}_id": duplicate.id}
     row = MergeRecord(**pair, reason=reason, proposed_by_id=actor.id, created_at=now, moved={})
     if not merges_policy.may_propose(actor, row):
         raise NotAllowed(YOURS)
-    check(kept, lost)
-    row.counted = preview_merge(kept, lost)
+    check(survivor, duplicate)
+    row.counted = preview_merge(survivor, duplicate)
     db.session.add(row)
-    about = About(internal=True, details={"kept": str(kept.id)})
+    about = About(internal=True, details={"kept": str(survivor.id)})
     audit.record(MemberAction.MERGE_PROPOSED, row, actor=actor, now=now, about=about)
     return row
 
 
 def lock_rows(*ids: UUID) -> None:
-    """Let nobody else change these people or organisations until the deed is kept.
+    """Lock these people or organisations until the transaction ends.
 
-    Where people belong is held first: whoever gives a role holds the organisation, then the person.
+    Organisations come first, in the order in which granting a role locks them.
     """
     where = select(Affiliation.organisation_id).where(
         Affiliation.person_id.in_(ids), Affiliation.ends_at.is_(None)
@@ -68,11 +68,11 @@ def lock_rows(*ids: UUID) -> None:
     db.session.execute(rows.with_for_update()).all()
 
 
-def check(kept: Mergeable, lost: Mergeable) -> None:
+def check(survivor: Mergeable, duplicate: Mergeable) -> None:
     """Refuse what cannot be brought together now."""
-    if kept.merged_into_id or lost.merged_into_id:
+    if survivor.merged_into_id or duplicate.merged_into_id:
         raise Refused(GONE)
-    (people if isinstance(kept, Person) else organisations).check(kept, lost)
+    (people if isinstance(survivor, Person) else organisations).check(survivor, duplicate)
 
 
 def approve(row: MergeRecord, *, actor: Actor, now: datetime) -> bool:
@@ -82,20 +82,20 @@ def approve(row: MergeRecord, *, actor: Actor, now: datetime) -> bool:
     """
     if merges_policy.concerns(actor, row):
         raise NotAllowed(YOURS)
-    kept, lost = row.kept, row.lost
-    lock_rows(kept.id, lost.id)
-    for each in (row, kept, lost):
+    survivor, duplicate = row.kept, row.lost
+    lock_rows(survivor.id, duplicate.id)
+    for each in (row, survivor, duplicate):
         db.session.refresh(each)
-    if row.of_people and works_here(lost.id, now=now) and not administrator(actor):
+    if row.of_people and has_staff_role(duplicate.id, now=now) and not administrator(actor):
         raise NotAllowed(WORKS_HERE)
     if not still_counts(row.proposed_by_id, merges_policy.may_propose, row, now=now):
         propose_anew(row, actor=actor, now=now)
         return False
     answer(row, "approve", MemberAction.MERGED, actor=actor, now=now)
-    check(kept, lost)
-    before = {"kept": count_references(kept), "lost": count_references(lost)}
-    (people if row.of_people else organisations).merge(kept, lost, actor=actor, now=now)
-    after = {"kept": count_references(kept), "lost": count_references(lost)}
+    check(survivor, duplicate)
+    before = {"kept": count_references(survivor), "lost": count_references(duplicate)}
+    (people if row.of_people else organisations).merge(survivor, duplicate, actor=actor, now=now)
+    after = {"kept": count_references(survivor), "lost": count_references(duplicate)}
     row.moved = {"before": before, "after": after}
     return True
 
@@ -121,7 +121,7 @@ def withdraw(row: MergeRecord, *, actor: Actor, now: datetime) -> None:
 def answer(
     row: MergeRecord,
     move: str,
-    deed: MemberAction,
+    action: MemberAction,
     *,
     note: str = "",
     actor: Actor,
@@ -131,4 +131,4 @@ def answer(
     step = MERGE.make(move, row, actor=actor, now=now)
     row.answer, row.answered_at, row.answered_by_id = note, now, actor.id
     about = About(organisation_id=row.kept_organisation_id, step=step, note=note, internal=True)
-    audit.record(deed, row, actor=actor, now=now, about=about)
+    audit.record(action, row, actor=actor, now=now, about=about)

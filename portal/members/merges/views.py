@@ -1,4 +1,4 @@
-"""Pages about what is here twice."""
+"""Pages of merges."""
 
 from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
@@ -6,7 +6,7 @@ from flask_babel import gettext as _
 
 from portal.core.errors import present
 from portal.members.accounts import policy as accounts_policy
-from portal.members.accounts.first_of_two import kept_as_first
+from portal.members.accounts.approval_messages import first_approval_message
 from portal.members.accounts.queries import people
 from portal.members.blueprint import bp
 from portal.members.merges import policy as merges_policy
@@ -27,7 +27,7 @@ from portal.web.forms.form import Form
 def merges() -> ResponseReturnValue:
     """List what was and is to be brought together, the newest first."""
     found = queries.merges(request.args.get("mark"), actor=current_actor())
-    return render_template("members/merging/merges.html", found=found)
+    return render_template("members/merges/merges.html", found=found)
 
 
 @bp.route("/admin/people/<uuid:id>/merge", methods=["GET", "POST"])
@@ -35,8 +35,8 @@ def merges() -> ResponseReturnValue:
 def merge_person(person: Person, form: MergePersonForm) -> ResponseReturnValue:
     """Propose that an account becomes a part of another of the same person."""
     if not form.accepted:
-        return form.page("members/merging/merge_person.html", person=person)
-    return propose_merge(present(form.kept()), person, form.reason.data or "")
+        return form.page("members/merges/merge_person.html", person=person)
+    return propose_merge(present(form.survivor()), person, form.reason.data or "")
 
 
 @bp.route("/organisations/<slug>/merge", methods=["GET", "POST"])
@@ -50,13 +50,13 @@ def merge_organisation(
 ) -> ResponseReturnValue:
     """Propose that an organisation becomes a part of another that it is."""
     if not form.accepted:
-        return form.page("members/merging/merge_organisation.html", organisation=organisation)
-    return propose_merge(present(form.kept()), organisation, form.reason.data or "")
+        return form.page("members/merges/merge_organisation.html", organisation=organisation)
+    return propose_merge(present(form.survivor()), organisation, form.reason.data or "")
 
 
-def propose_merge(kept: T, lost: T, reason: str) -> ResponseReturnValue:
+def propose_merge(survivor: T, duplicate: T, reason: str) -> ResponseReturnValue:
     """Keep the proposal, and show what it would do."""
-    row = service.propose(kept, lost, reason, actor=current_actor(), now=request_time())
+    row = service.propose(survivor, duplicate, reason, actor=current_actor(), now=request_time())
     flash(_("Proposed. A second member of the staff looks at it and decides."))
     return redirect(url_for(".merge", id=row.id))
 
@@ -70,11 +70,11 @@ def merge(row: MergeRecord, form: KeepApartForm) -> ResponseReturnValue:
 
 def show_merge(row: MergeRecord, form: KeepApartForm) -> ResponseReturnValue:
     """Draw the page, with what this person may do."""
-    kept, lost = row.kept_organisation, row.lost_organisation
+    survivor, duplicate = row.kept_organisation, row.lost_organisation
     return form.page(
-        "members/merging/merge.html",
+        "members/merges/merge.html",
         row=row,
-        two_companies=kept and lost and have_own_numbers(kept, lost),
+        two_companies=survivor and duplicate and have_own_numbers(survivor, duplicate),
         rows=moving_rows(row),
         clashes=sentences(row.counted.get("clashes", ())),
         moves={move.name for move in MERGE.open_to(row, actor=current_actor())},
@@ -88,7 +88,7 @@ def approve_merge(row: MergeRecord, form: Form) -> ResponseReturnValue:
     """Bring the two together."""
     before = row.proposed_by
     done = service.approve(row, actor=current_actor(), now=request_time())
-    flash(_("The two are one now.") if done else kept_as_first(before))
+    flash(_("The two are one now.") if done else first_approval_message(before))
     return redirect(url_for(".merge", id=row.id))
 
 

@@ -43,6 +43,6 @@ PERSON_MERGED: Workflow[Person, Actor] = Workflow(
         label=N_("Close"),
         sources=(PersonState.ACTIVE, PersonState.BLOCKED),
         target=PersonState.CLOSED,
-        may=organisations_policy.comes_with_another_deed,
+        may=organisations_policy.is_side_effect,
     ),
 )

@@ -73,5 +73,5 @@ def init_app() -> None:
     """Register audit actions, and the search for successors of people who are blocked."""
     audit.learn(DomainAction)
     audit.learn(ContactAction)
-    signals.connect(staff_roles.PERSON_BLOCKED, successions.blocked)
-    signals.connect(staff_roles.PERSON_UNBLOCKED, successions.unblocked)
+    signals.connect(staff_roles.PERSON_BLOCKED, successions.on_blocked)
+    signals.connect(staff_roles.PERSON_UNBLOCKED, successions.on_unblocked)

@@ -1,11 +1,11 @@
-"""What is done with domains and notes of talks, as the audit keeps it and timelines tell it."""
+"""Audit actions about domains and contact notes."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction
 
 
 class DomainAction(AuditAction):
-    """Every deed about the domains of organisations."""
+    """Audit actions about the domains of organisations."""
 
     ADDED = "organisation_domain.added", N_("Named a domain of the organisation")
     VERIFIED = "organisation_domain.verified", N_("Confirmed a domain of the organisation")
@@ -13,7 +13,7 @@ class DomainAction(AuditAction):
 
 
 class ContactAction(AuditAction):
-    """The deeds of notes of talks."""
+    """Audit actions about contact notes."""
 
     NOTED = "contact_note.written", N_("Talk noted")
     CORRECTED = "contact_note.corrected", N_("Note of a talk corrected")

@@ -20,11 +20,11 @@ from portal.registers.client import NotRegistered, Register, RegisterUnavailable
 
 #: So many seconds the worker asks before other work has its turn.
 SECONDS = 10.0
-#: Others who wait for servers elsewhere go on meanwhile.
+#: How long these jobs are retried while a register is down.
 ELSEWHERE = timedelta(minutes=1)
 #: So many seconds others may write after each company: SQLite has one writer.
 PAUSE = 0.02
-#: Where the day is kept until which changes were asked for.
+#: The counter that stores the last day whose changes were read.
 CHANGES = "register-changes"
 
 log = logging.getLogger("portal.registers")
@@ -50,15 +50,15 @@ def note_changes(register: Register) -> None:
     """Once a day, read which companies changed since the last day that was read."""
     with transaction(writing=False):
         today = organisations.today(now=clock.now())
-        kept = db.session.get(Counter, CHANGES)
-    if kept is not None and kept.value >= today.toordinal():
+        counter = db.session.get(Counter, CHANGES)
+    if counter is not None and counter.value >= today.toordinal():
         return
     numbers: set[str] = set()
-    if kept is not None:
-        numbers.update(companies.changed_numbers(register, date.fromordinal(kept.value)))
+    if counter is not None:
+        numbers.update(companies.changed_numbers(register, date.fromordinal(counter.value)))
     with transaction():
-        known = set(db.session.scalars(company_records.known_numbers()))
-        company_records.note_changes(sorted(numbers & known), now=clock.now())
+        our_numbers = set(db.session.scalars(company_records.known_numbers()))
+        company_records.note_changes(sorted(numbers & our_numbers), now=clock.now())
         row = db.session.get(Counter, CHANGES) or Counter(series=CHANGES)
         row.value = today.toordinal()
         db.session.add(row)
@@ -70,16 +70,16 @@ def ask_batch(register: Register) -> bool:
     Each is kept in a short transaction of its own, so that nobody else waits to write.
     """
     with transaction(writing=False):
-        numbers = [row.number or "" for row in company_records.due(now=clock.now())]
+        numbers = [row.number or "" for row in company_records.due_organisations(now=clock.now())]
     if not numbers:
         return False
-    found, withdrawn = companies.known_by_number(register, numbers)
-    by_number = {company.number: company for company in found}
+    registered, withdrawn = companies.known_by_number(register, numbers)
+    by_number = {company.number: company for company in registered}
     for number in numbers:
         with transaction():
             row = company_records.with_number(number)
             if row is not None:
-                company_records.keep_record(row, by_number.get(number), now=clock.now())
+                company_records.store_record(row, by_number.get(number), now=clock.now())
             if row is not None and number in withdrawn:
                 company_figures.remove_figures(row.id)
         time.sleep(PAUSE)
@@ -95,13 +95,13 @@ def ask_figures() -> None:
         ask_each(
             CompanyRecord.accounts_due_at,
             lambda number: accounts.latest_accounts(of_accounts, number),
-            keep=company_figures.keep_accounts,
+            store=company_figures.store_accounts,
         )
     if of_groups is not None:
         ask_each(
             CompanyRecord.group_due_at,
             lambda number: groups.group_links(of_groups, number),
-            keep=company_figures.keep_group,
+            store=company_figures.store_group,
         )
 
 
@@ -109,7 +109,7 @@ def ask_each(
     due_at: InstrumentedAttribute[datetime],
     ask: Callable[[str], Any],
     *,
-    keep: Callable[..., None],
+    store: Callable[..., None],
 ) -> None:
     """Ask about those who are due, and keep each answer in a short transaction of its own.
 
@@ -117,25 +117,28 @@ def ask_each(
     """
     with transaction(writing=False):
         waiting = [
-            (row.id, row.number or "") for row in company_figures.due(due_at, now=clock.now())
+            (row.id, row.number or "")
+            for row in company_figures.due_companies(due_at, now=clock.now())
         ]
     until = time.monotonic() + SECONDS
     for organisation_id, number in waiting:
         if time.monotonic() > until:
             return
         try:
-            told = ask(number)
+            answer = ask(number)
         except Withdrawn:
-            told = None
+            answer = None
         except RegisterUnavailable as error:
             if error.rest:
                 log.warning("a register does not answer: %s", error)
                 return
             with transaction():
                 later = clock.now() + company_figures.AFTER_ERROR
-                company_figures.ask_again(organisation_id, due_at, at=later)
+                company_figures.schedule_lookup(organisation_id, due_at, at=later)
             continue
         with transaction():
             now = clock.now()
-            if company_figures.ask_again(organisation_id, due_at, at=now + company_figures.FRESH):
-                keep(organisation_id, told, now=now)
+            if company_figures.schedule_lookup(
+                organisation_id, due_at, at=now + company_figures.FRESH
+            ):
+                store(organisation_id, answer, now=now)

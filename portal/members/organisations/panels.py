@@ -1,4 +1,4 @@
-"""What this room says on pages of others: the desk, the public home, the sitemap."""
+"""Panels that other subjects add to the page of an organisation."""
 
 from portal.web.panels import AboutOrganisation
 

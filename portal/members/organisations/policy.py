@@ -17,7 +17,7 @@ from portal.models import (
 )
 
 
-def keeps_domain(actor: Actor, row: OrganisationDomain) -> bool:
+def manages_domain(actor: Actor, row: OrganisationDomain) -> bool:
     """Administrators of the organisation, and membership staff."""
     return actor.administers(row.organisation_id) or policy.membership_staff(actor)
 
@@ -77,7 +77,7 @@ def confirms_organisation(actor: Actor, organisation: Organisation) -> bool:
     return membership_staff(actor) and organisation.confirmed_at is None
 
 
-def keeps_membership(actor: Actor, organisation: Organisation) -> bool:
+def manages_membership(actor: Actor, organisation: Organisation) -> bool:
     """Membership staff, but not for an organisation of their own."""
     return membership_staff(actor) and not actor.belongs_to(organisation.id)
 
@@ -98,7 +98,7 @@ def manages_invitation(actor: Actor, invitation: Invitation) -> bool:
     return actor.administers(invitation.organisation_id) or membership_staff(actor)
 
 
-def comes_with_another_deed(
+def is_side_effect(
     _actor: Actor, _thing: Invitation | JoinRequest | OrganisationProposal | Person | Succession
 ) -> bool:
     """Whoever does the deed that brings it about: it is never done by itself."""

@@ -1,4 +1,4 @@
-"""Every change of state in the members' room. What is not listed here cannot happen."""
+"""The states and moves of invitations, requests and the like. What is not listed cannot happen."""
 
 from portal.core.wording import N_
 from portal.core.workflow import Move, Workflow
@@ -44,7 +44,7 @@ INVITATION: Workflow[Invitation, Actor] = Workflow(
         label=N_("Withdraw"),
         sources=(InvitationState.PENDING,),
         target=InvitationState.REVOKED,
-        may=organisations_policy.comes_with_another_deed,
+        may=organisations_policy.is_side_effect,
     ),
 )
 
@@ -75,7 +75,7 @@ REQUEST: Workflow[JoinRequest, Actor] = Workflow(
         label=N_("Withdraw"),
         sources=(RequestState.OPEN,),
         target=RequestState.WITHDRAWN,
-        may=organisations_policy.comes_with_another_deed,
+        may=organisations_policy.is_side_effect,
     ),
 )
 
@@ -99,14 +99,14 @@ SUCCESSION: Workflow[Succession, Actor] = Workflow(
         label=N_("Hand over"),
         sources=(SuccessionState.OPEN,),
         target=SuccessionState.DONE,
-        may=organisations_policy.comes_with_another_deed,
+        may=organisations_policy.is_side_effect,
     ),
     Move(
         name="return",
         label=N_("Nobody is needed"),
         sources=(SuccessionState.OPEN,),
         target=SuccessionState.DROPPED,
-        may=organisations_policy.comes_with_another_deed,
+        may=organisations_policy.is_side_effect,
     ),
 )
 
@@ -137,6 +137,6 @@ PROPOSAL: Workflow[OrganisationProposal, Actor] = Workflow(
         label=N_("Replace"),
         sources=(ProposalState.OPEN,),
         target=ProposalState.REPLACED,
-        may=organisations_policy.comes_with_another_deed,
+        may=organisations_policy.is_side_effect,
     ),
 )

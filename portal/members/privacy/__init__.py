@@ -5,7 +5,7 @@ from portal.members.accounts.policy import administrator, membership_staff
 from portal.members.accounts.views import sign_in
 from portal.members.privacy import jobs
 from portal.members.privacy.audit_actions import PrivacyAction
-from portal.members.privacy.personal_data import every
+from portal.members.privacy.personal_data import registry
 from portal.members.privacy.queries.requests import owns_copy
 from portal.members.privacy.views import own, staff
 from portal.platform import audit
@@ -35,7 +35,7 @@ ENTRIES = (
 def init_app() -> None:
     """Register audit actions, where personal data is, who opens a copy, and texts to accept."""
     audit.learn(PrivacyAction)
-    every.init_app()
+    registry.init_app()
     files.OWNERS["personal_export"] = owns_copy
     if own.what_is_new not in sign_in.DETOURS:
         sign_in.DETOURS.append(own.what_is_new)

@@ -1,11 +1,11 @@
-"""What is done about people's own data, as the audit keeps it and timelines tell it."""
+"""Audit actions about personal data."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction
 
 
 class PrivacyAction(AuditAction):
-    """Every deed of this part of the room."""
+    """Audit actions about exports, requests, erasure and retention."""
 
     COPY_ASKED = "personal_export.asked", N_("Asked for a copy of their data")
     COPY_MADE = "personal_export.made", N_("Put a copy of their data together")

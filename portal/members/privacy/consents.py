@@ -10,7 +10,7 @@ from portal.core.errors import NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts.policy import administrator
-from portal.members.accounts.queries.standing_texts import standing_texts
+from portal.members.accounts.queries.current_texts import current_texts
 from portal.members.accounts.service.accounts import require_current_texts
 from portal.members.privacy.audit_actions import PrivacyAction
 from portal.models import Actor, ConsentEvent, MaterialChange, PageRevision, Person
@@ -25,8 +25,8 @@ def announce(
     """Ask everybody to accept a text as it stands now, saying what is new in it."""
     if not administrator(actor):
         raise NotAllowed
-    known = select(MaterialChange.id).where(MaterialChange.revision_id == revision.id)
-    if db.session.scalar(known):
+    existing = select(MaterialChange.id).where(MaterialChange.revision_id == revision.id)
+    if db.session.scalar(existing):
         raise Refused(ANNOUNCED)
     row = MaterialChange(
         revision_id=revision.id,
@@ -41,13 +41,13 @@ def announce(
     return row
 
 
-def accept(shown: Collection[UUID], *, actor: Actor, now: datetime) -> None:
+def accept(revision_ids: Collection[UUID], *, actor: Actor, now: datetime) -> None:
     """Accept the texts as they were shown, each in a version of its own, while they stand."""
-    require_current_texts(shown)
+    require_current_texts(revision_ids)
     person = db.session.get_one(Person, actor.id, with_for_update=True)
-    held = select(ConsentEvent.revision_id).where(ConsentEvent.person_id == actor.id)
-    there = set(db.session.scalars(held))
-    fresh = [id for id in standing_texts() if id not in there]
+    accepted = select(ConsentEvent.revision_id).where(ConsentEvent.person_id == actor.id)
+    there = set(db.session.scalars(accepted))
+    fresh = [id for id in current_texts() if id not in there]
     db.session.add_all(
         ConsentEvent(person_id=actor.id, revision_id=id, at=now, created_at=now) for id in fresh
     )

@@ -30,7 +30,7 @@ from portal.web.exports import as_csv
 
 MAKE = "members.make_copy"
 #: How long a copy can be fetched.
-KEPT = timedelta(days=7)
+RETENTION = timedelta(days=7)
 #: Files beyond this are named and not enclosed, in bytes: a copy is put together in memory.
 MOST = 200 * 1024 * 1024
 
@@ -63,21 +63,21 @@ def request_export(*, actor: Actor, now: datetime) -> PersonalExport:
 
 def require_few_exports(person: Person) -> None:
     """Refuse to make copy after copy: each is kept for days, and may be large."""
-    kept = select(func.count()).where(
+    count = select(func.count()).where(
         PersonalExport.person_id == person.id, PersonalExport.state == ExportState.READY
     )
-    if (db.session.scalar(kept) or 0) >= MOST_COPIES:
+    if (db.session.scalar(count) or 0) >= MOST_COPIES:
         raise Refused(ENOUGH)
 
 
 def begin(person: Person, *, now: datetime) -> PersonalExport:
-    """Have a copy of somebody's data put together: part of a deed."""
+    """Create an export and enqueue its job. The caller checks rights."""
     under_way = select(PersonalExport).where(
         PersonalExport.person_id == person.id, PersonalExport.state == ExportState.WAITING
     )
-    found = db.session.scalar(under_way)
-    if found is not None:
-        return found
+    existing = db.session.scalar(under_way)
+    if existing is not None:
+        return existing
     row = PersonalExport(
         person_id=person.id,
         asked_at=now,
@@ -106,7 +106,7 @@ def write_export(id: UUID) -> None:
                 db.session.get_one(PersonalExport, id).handled = number
         left_out = enclose_files(archive, whose)
         archive.writestr("README.txt", read_me(language, left_out))
-    hand_over(id, content.getvalue())
+    finish_export(id, content.getvalue())
 
 
 def enclose_rows(archive: ZipFile, holding: DataCategory, whose: DataSubject) -> None:
@@ -143,7 +143,7 @@ def enclose_files(archive: ZipFile, whose: DataSubject) -> list[str]:
             if size > MOST:
                 left_out.append(row.name)
                 continue
-            with suppress(FileNotFoundError):  # what the store lost keeps nobody from the rest
+            with suppress(FileNotFoundError):  # a lost file does not stop the export
                 archive.writestr(f"files/{row.id.hex[-8:]}-{row.name}", files.read(row))
     return left_out
 
@@ -164,8 +164,8 @@ def read_me(language: str, left_out: Sequence[str]) -> str:
         return "\n".join([*(say(sentence) for sentence in ABOUT), "", *kinds, *more, ""])
 
 
-def hand_over(id: UUID, content: bytes) -> None:
-    """Keep a copy for its days, and say that it is there."""
+def finish_export(id: UUID, content: bytes) -> None:
+    """Store the finished export, and notify its owner."""
     now = clock.now()
     upload = files.store_bytes(
         Upload(content=content, name=f"data-{now:%Y-%m-%d}.zip", media_type="application/zip")
@@ -175,16 +175,16 @@ def hand_over(id: UUID, content: bytes) -> None:
         if row.state is not ExportState.WAITING:
             jobs.enqueue(files.DISCARD, {"key": upload.key})
             return
-        kept = files.keep(upload, owner_type="personal_export", owner_id=row.id, actor=None)
-        with db.session.no_autoflush:  # the row is whole again only with its file
+        stored_file = files.keep(upload, owner_type="personal_export", owner_id=row.id, actor=None)
+        with db.session.no_autoflush:  # the row meets its constraints only with its file
             COPY.make("finish", row, actor=PORTAL, now=now)
-            row.file_id, row.ready_at, row.expires_at = kept.id, now, now + KEPT
+            row.file_id, row.ready_at, row.expires_at = stored_file.id, now, now + RETENTION
         audit.record(PrivacyAction.COPY_MADE, row, actor=PORTAL, now=now)
         mail.queue(mails.copy_ready(db.session.get_one(Person, row.person_id), row))
 
 
 def forget(row: PersonalExport, *, now: datetime) -> None:
-    """Delete a copy, bytes and all; that there was one stays."""
+    """Delete the file of an export; its row stays."""
     file = db.session.get_one(StoredFile, row.file_id)
     with db.session.no_autoflush:
         COPY.make("forget", row, actor=PORTAL, now=now)
@@ -196,11 +196,11 @@ def forget(row: PersonalExport, *, now: datetime) -> None:
 def forget_all(person_id: UUID) -> None:
     """Delete every copy of somebody's data, whatever its state: part of erasing."""
     rows = select(StoredFile).join(PersonalExport, PersonalExport.file_id == StoredFile.id)
-    found = db.session.scalars(rows.where(PersonalExport.person_id == person_id)).all()
+    exports = db.session.scalars(rows.where(PersonalExport.person_id == person_id)).all()
     for row in db.session.scalars(
         select(PersonalExport).where(PersonalExport.person_id == person_id)
     ):
         db.session.delete(row)
     db.session.flush()
-    for file in found:
+    for file in exports:
         files.discard(file)

@@ -1,7 +1,7 @@
-"""Erasing somebody: in one transaction, what goes goes, and what stays has no name on it.
+"""Erasing a person in one transaction: rows are deleted or anonymised.
 
-Rows that others hang on stay, with a key that leads to somebody without name or address. In the
-audit, which nobody can change, names are emptied in the lines that `AuditRedaction` names.
+Rows that others refer to stay, with a key to a person without name or address. In the append-only
+audit, names are emptied in the lines that `AuditRedaction` lists.
 """
 
 from collections.abc import Sequence
@@ -13,7 +13,7 @@ from sqlalchemy import Uuid, delete, insert, literal, or_, select, update
 from portal.core.errors import NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.members.accounts.queries.email_owners import works_here
+from portal.members.accounts.queries.email_owners import has_staff_role
 from portal.members.organisations.service import affiliations
 from portal.members.privacy import data_exports, mails, policy
 from portal.members.privacy.audit_actions import PrivacyAction
@@ -41,7 +41,7 @@ from portal.platform.auth.sessions import end_sessions
 from portal.platform.personal_data import DataSubject
 
 FORGET = "members.forget_words"
-#: What is done by hand below, and not by the holding's own word.
+#: Categories that the code below erases, and not their own declaration.
 BY_HAND = ("account", "copies", "letters", "letters_about_them", "privacy_requests", "work")
 
 ALONE = Sentence(
@@ -56,7 +56,7 @@ def reason_against_erasure(person: Person, *, now: datetime) -> Sentence | None:
     """Say what has to be done before somebody can be erased."""
     if person.pseudonymised_at is not None:
         return GONE
-    if works_here(person.id, now=now):
+    if has_staff_role(person.id, now=now):
         return WORKS_HERE
     names = requests.alone_in(person.id)
     return Sentence(ALONE.text, {"names": ", ".join(names)}) if names else None
@@ -80,7 +80,7 @@ def erase(row: PrivacyRequest, answer: str, *, actor: Actor, now: datetime) -> b
     if reason := reason_against_erasure(person, now=now):
         raise Refused(reason)
     close(row, "finish", answer, actor=actor, now=now)
-    row.wish = row.identity = row.answer = ""  # a word to the person is in their letter alone
+    row.wish = row.identity = row.answer = ""  # the answer is in the letter alone
     wipe(person, actor=actor, now=now)
     details = {"request": str(row.id)}
     audit.record(PrivacyAction.ERASED, person, actor=actor, now=now, about=About(details=details))
@@ -88,14 +88,14 @@ def erase(row: PrivacyRequest, answer: str, *, actor: Actor, now: datetime) -> b
 
 
 def wipe(person: Person, *, actor: Actor, now: datetime) -> None:
-    """Take away all that tells who somebody is: part of a deed."""
+    """Remove all that identifies somebody. The caller checks rights."""
     whose, goodbye = requests.data_subject(person), mails.farewell(person)
-    for place in requests.live_places(person.id):
+    for place in requests.live_affiliations(person.id):
         affiliations.end_affiliation(place, actor=actor, now=now)
     signals.send(signals.ACCOUNT_ENDED, person, now=now)
     end_sessions(person.id, now=now, reason="erased")
     data_exports.forget_all(person.id)
-    make_nameless(person, actor=actor, now=now)
+    anonymise_person(person, actor=actor, now=now)
     empty_audit(whose, now=now)
     personal_data.erase(whose, but=BY_HAND)
     delete_letters_and_jobs(whose, now=now)
@@ -103,7 +103,7 @@ def wipe(person: Person, *, actor: Actor, now: datetime) -> None:
     mail.queue(goodbye)
 
 
-def make_nameless(person: Person, *, actor: Actor, now: datetime) -> None:
+def anonymise_person(person: Person, *, actor: Actor, now: datetime) -> None:
     """Close the account, and leave of it a row without a name."""
     PERSON.make("close", person, actor=actor, now=now)
     others = delete(EmailAddress).where(

@@ -26,7 +26,7 @@ OWN = {
     PrivacyKind.ERASE: _("Erase my data and close my account"),
 }
 
-#: What has to be said with what they ask; to be erased, nothing.
+#: Which kinds of request need an explanation; erasure needs none.
 SAY = {
     PrivacyKind.RECTIFY: _("Say what is wrong, and what would be right."),
     PrivacyKind.OBJECT: _("Say what we should stop."),
@@ -53,7 +53,7 @@ class AskForm(Form):
     def about(cls, *_subjects: object) -> "AskForm":
         """Offer what people ask for themselves."""
         form = super().about()
-        form.kind.choices = [SelectChoice(kind.value, told) for kind, told in OWN.items()]
+        form.kind.choices = [SelectChoice(kind.value, label) for kind, label in OWN.items()]
         return form
 
     def validate_wish(self, field: Field) -> None:
@@ -129,7 +129,7 @@ class StepForm(Form):
 
 
 class EraseForm(Form):
-    """The second pair of eyes."""
+    """The second approval of an erasure."""
 
     sure = BooleanField(
         _("I have read what goes and what stays, and I am not the one who checked who asks"),

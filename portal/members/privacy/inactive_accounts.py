@@ -39,7 +39,7 @@ def belongs_nowhere(*, now: datetime) -> Sequence[ColumnElement[bool]]:
     """Return what is true of somebody without a place anywhere, now or in the last two years."""
     since = now - SILENCE
 
-    def lately(
+    def is_recent(
         grant: type[Affiliation] | type[BodySeat] | type[StaffGrant],
     ) -> ColumnElement[bool]:
         lasting = (grant.ends_at.is_(None)) | (grant.ends_at > since)
@@ -53,9 +53,9 @@ def belongs_nowhere(*, now: datetime) -> Sequence[ColumnElement[bool]]:
         Person.pseudonymised_at.is_(None),
         Person.merged_into_id.is_(None),
         since > LAST_HERE,
-        ~lately(Affiliation),
-        ~lately(StaffGrant),
-        ~lately(BodySeat),
+        ~is_recent(Affiliation),
+        ~is_recent(StaffGrant),
+        ~is_recent(BodySeat),
         ~took_part,
         ~was_mentor,
     )
@@ -82,11 +82,11 @@ def ask_to_stay(keys: Sequence[UUID], *, now: datetime) -> None:
     db.session.execute(before, execution_options={"synchronize_session": False})
     for person in db.session.scalars(select(Person).where(Person.id.in_(keys))):
         db.session.add(Reminder(subject_id=person.id, rule=RULE, sent_at=now))
-        mail.queue(mails.still_there(person, PATIENCE.days))
+        mail.queue(mails.inactivity_warning(person, PATIENCE.days))
         audit.record(PrivacyAction.DORMANT_ASKED, person, actor=PORTAL, now=now)
 
 
-def clear(keys: Sequence[UUID], *, now: datetime) -> None:
+def anonymise_people(keys: Sequence[UUID], *, now: datetime) -> None:
     """Take the names and addresses of people who did not answer."""
     for key in keys:
         person = db.session.get_one(Person, key, with_for_update=True)

@@ -1,4 +1,4 @@
-"""What the worker does with copies and clearings."""
+"""Background jobs for exports, erasure and retention."""
 
 from datetime import timedelta
 from uuid import UUID
@@ -25,7 +25,7 @@ def clear(run: str, part: int) -> None:
     """Carry out a retention run batch by batch; a new job does what is left."""
     name, next_part = retention_runs.CLEAR, {"run": run, "part": part + 1}
     run_batches(
-        lambda: retention_runs.go_on(UUID(run), now=clock.now()),
+        lambda: retention_runs.clear_next_batch(UUID(run), now=clock.now()),
         lambda: jobs.enqueue(name, next_part, key=f"{name}:{run}:{part + 1}"),
     )
 
@@ -39,9 +39,9 @@ def forget_words(letters: list[str]) -> None:
 
 @jobs.job("members.clear_tonight", every=timedelta(days=1))
 def clear_tonight() -> None:
-    """Begin the nightly clearing."""
+    """Begin the nightly retention run."""
     with transaction():
-        retention_runs.tonight(now=clock.now())
+        retention_runs.start_nightly_run(now=clock.now())
 
 
 @jobs.job("members.forget_farewells", every=timedelta(hours=1))

@@ -12,7 +12,7 @@ CLOSING = {
     "refused": Sentence(N_("We cannot do what you asked.")),
 }
 #: What somebody asked for, as it is told to them; to staff the kinds tell it of a third person.
-ASKED = {
+REQUEST_TEXTS = {
     PrivacyKind.ACCESS: Sentence(N_("You asked to see what we hold about you.")),
     PrivacyKind.RECTIFY: Sentence(N_("You asked us to correct what we hold about you.")),
     PrivacyKind.ERASE: Sentence(N_("You asked us to erase your data and close your account.")),
@@ -47,7 +47,7 @@ def request_received(request: PrivacyRequest) -> Letter:
         **mail.to(request.person),
         subject=Sentence(N_("We have received your request")),
         paragraphs=(
-            ASKED[request.kind],
+            REQUEST_TEXTS[request.kind],
             Sentence(N_("We answer before %(moment)s."), words),
             Sentence(N_("If it was not you who asked, answer this letter at once.")),
         ),
@@ -74,11 +74,11 @@ def request_extended(request: PrivacyRequest) -> Letter:
 
 def request_answered(request: PrivacyRequest) -> Letter:
     """Say what became of a request."""
-    told = (Sentence(N_("%(answer)s"), {"answer": request.answer}),) if request.answer else ()
+    answer = (Sentence(N_("%(answer)s"), {"answer": request.answer}),) if request.answer else ()
     return Letter(
         **mail.to(request.person),
         subject=Sentence(N_("The answer to your request")),
-        paragraphs=(CLOSING[request.state.value], *told, COMPLAIN),
+        paragraphs=(CLOSING[request.state.value], *answer, COMPLAIN),
         button=(Sentence(N_("See your request")), mail.link(OWN)),
         why=WHY,
     )
@@ -104,7 +104,7 @@ def farewell(person: Person) -> Letter:
     )  # fmt: skip
 
 
-def still_there(person: Person, days: int) -> Letter:
+def inactivity_warning(person: Person, days: int) -> Letter:
     """Ask somebody who was not here for long whether the account is still needed."""
     return Letter(
         **mail.to(person),

@@ -1,4 +1,4 @@
-"""Clearings: counted, confirmed, run batch by batch; some every night by themselves."""
+"""Retention runs: counted, confirmed, run batch by batch; some every night by themselves."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -24,16 +24,16 @@ def count_all(rules: Sequence[str], *, actor: Actor, now: datetime) -> Retention
     """Count what is due by some rules. Nothing is cleared by that."""
     if not administrator(actor):
         raise NotAllowed
-    chosen = [rule for rule in RULES if rule.key in rules]
-    if not chosen:
+    selection = [rule for rule in RULES if rule.key in rules]
+    if not selection:
         raise Mistake("rules", NOTHING)
-    row = begun([rule.key for rule in chosen], actor=actor, now=now)
+    row = create_run([rule.key for rule in selection], actor=actor, now=now)
     audit.record(PrivacyAction.COUNTED, row, actor=actor, now=now, about=run_audit_context(row))
     return row
 
 
-def begun(rules: Sequence[str], *, actor: Actor, now: datetime) -> RetentionRun:
-    """Write down how much is due by some rules."""
+def create_run(rules: Sequence[str], *, actor: Actor, now: datetime) -> RetentionRun:
+    """Create a run with the count of rows due by some rules."""
     tallies = {key: {"due": count(BY_KEY[key], now=now), "done": 0} for key in rules}
     row = RetentionRun(
         rules=list(rules),
@@ -50,12 +50,12 @@ def begun(rules: Sequence[str], *, actor: Actor, now: datetime) -> RetentionRun:
 
 
 def run_audit_context(row: RetentionRun) -> About:
-    """Return what the audit keeps of a clearing: how much of what."""
+    """Return the audit context of a run: how many rows by which rule."""
     return About(details={"tallies": row.tallies}, internal=True)
 
 
 def start(row: RetentionRun, *, actor: Actor, now: datetime) -> None:
-    """Have cleared what was counted, and what became due since."""
+    """Start a run; it also clears what became due since the count."""
     with db.session.no_autoflush:
         CLEARING.make("run", row, actor=actor, now=now)
         row.started_at = row.moved_at = now
@@ -63,19 +63,19 @@ def start(row: RetentionRun, *, actor: Actor, now: datetime) -> None:
     audit.record(PrivacyAction.CLEARED, row, actor=actor, now=now, about=run_audit_context(row))
 
 
-def go_on(id: UUID, *, now: datetime) -> bool:
+def clear_next_batch(id: UUID, *, now: datetime) -> bool:
     """Clear one more batch. Return whether there is more to do."""
     row = db.session.get_one(RetentionRun, id, with_for_update=True)
     if row.state is not RunState.RUNNING:
         return False
-    # what is due is told by the moment of the start, so that a clearing has an end
+    # due as of the start, so that a run has an end
     moment = row.started_at or now
     for key in row.rules:
-        done = clear_batch(BY_KEY[key], now=moment)
-        if done:
+        cleared_count = clear_batch(BY_KEY[key], now=moment)
+        if cleared_count:
             tally = row.tallies[key]
-            row.tallies = row.tallies | {key: tally | {"done": tally["done"] + done}}
-            row.handled += done
+            row.tallies = row.tallies | {key: tally | {"done": tally["done"] + cleared_count}}
+            row.handled += cleared_count
             row.moved_at = now
             return True
     with db.session.no_autoflush:
@@ -84,9 +84,9 @@ def go_on(id: UUID, *, now: datetime) -> bool:
     return False
 
 
-def tonight(*, now: datetime) -> None:
-    """Begin the nightly clearing, where there is something to clear."""
+def start_nightly_run(*, now: datetime) -> None:
+    """Begin the nightly run, if anything is due."""
     if not any(count(BY_KEY[key], now=now) for key in NIGHTLY):
         return
-    row = begun(NIGHTLY, actor=PORTAL, now=now)
+    row = create_run(NIGHTLY, actor=PORTAL, now=now)
     start(row, actor=PORTAL, now=now)

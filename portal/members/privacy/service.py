@@ -24,21 +24,23 @@ ERASED_THERE = Sentence(N_("Erasing has a page of its own, with a preview."))
 
 
 def zone() -> str:
-    """Return the zone whose midnights count."""
+    """Return the time zone in which deadlines end."""
     profile = cluster.profile()
     return profile.zone if profile else "Europe/Oslo"
 
 
-def request_privacy(kind: PrivacyKind, wish: str, *, actor: Actor, now: datetime) -> PrivacyRequest:
+def request_privacy(
+    kind: PrivacyKind, message: str, *, actor: Actor, now: datetime
+) -> PrivacyRequest:
     """Ask something about one's own data."""
     person = db.session.get_one(Person, actor.id, with_for_update=True)
-    return begun(person, kind, wish, received_at=now, actor=actor, now=now)
+    return create_request(person, kind, message, received_at=now, actor=actor, now=now)
 
 
 def enter(
     address: str,
     kind: PrivacyKind,
-    wish: str,
+    message: str,
     *,
     received_at: datetime,
     actor: Actor,
@@ -52,26 +54,26 @@ def enter(
         raise Mistake("email", UNKNOWN)
     if person.id == actor.id:
         raise Mistake("email", OWN_PAGE)
-    return begun(person, kind, wish, received_at=received_at, actor=actor, now=now)
+    return create_request(person, kind, message, received_at=received_at, actor=actor, now=now)
 
 
-def begun(
+def create_request(
     person: Person,
     kind: PrivacyKind,
-    wish: str,
+    message: str,
     *,
     received_at: datetime,
     actor: Actor,
     now: datetime,
 ) -> PrivacyRequest:
-    """Begin to count the days of a request."""
+    """Create a request with its deadline, and confirm it by e-mail."""
     if requests.is_under_way(person.id, kind):
         raise Refused(UNDER_WAY)
     row = PrivacyRequest(
         person_id=person.id,
         asked_by_id=actor.id,
         kind=kind,
-        wish=wish,
+        wish=message,
         received_at=received_at,
         due_at=rules.due_at(received_at, zone()),
         preview={},
@@ -85,7 +87,7 @@ def begun(
 
 
 def record(
-    deed: PrivacyAction,
+    action: PrivacyAction,
     row: PrivacyRequest,
     *,
     actor: Actor,
@@ -94,7 +96,7 @@ def record(
 ) -> None:
     """Write down what was done with a request; what it says stays out of the audit."""
     details = {"kind": row.kind.value}
-    audit.record(deed, row, actor=actor, now=now, about=About(step=step, details=details))
+    audit.record(action, row, actor=actor, now=now, about=About(step=step, details=details))
 
 
 def check(row: PrivacyRequest, how: str, *, actor: Actor, now: datetime) -> None:
@@ -107,7 +109,7 @@ def check(row: PrivacyRequest, how: str, *, actor: Actor, now: datetime) -> None
 
 
 def check_anew(row: PrivacyRequest, *, actor: Actor, now: datetime) -> None:
-    """Let a check not count whose giver may not check any more."""
+    """Void an identity check whose author has lost the right to make it."""
     step = REQUEST.make("check_anew", row, actor=actor, now=now)
     row.checked_by = row.checked_at = None
     row.identity, row.preview = "", {}
@@ -147,14 +149,16 @@ def finish(row: PrivacyRequest, answer: str, *, actor: Actor, now: datetime) -> 
 
 def close(row: PrivacyRequest, move: str, answer: str, *, actor: Actor, now: datetime) -> None:
     """End a request with an answer."""
-    with db.session.no_autoflush:  # the row is whole again only with its answer
+    with db.session.no_autoflush:  # the row meets its constraints only with its answer
         REQUEST.make(move, row, actor=actor, now=now)
         row.closed_at, row.closed_by_id, row.answer = now, actor.id, answer
 
 
-def record_closed(deed: PrivacyAction, row: PrivacyRequest, *, actor: Actor, now: datetime) -> None:
+def record_closed(
+    action: PrivacyAction, row: PrivacyRequest, *, actor: Actor, now: datetime
+) -> None:
     """Write down how a request ended, and tell whoever asked."""
-    record(deed, row, actor=actor, now=now)
+    record(action, row, actor=actor, now=now)
     mail.queue(mails.request_answered(row))
 
 

@@ -1,4 +1,4 @@
-"""How requests, copies and clearings come from one state to another. Nothing else can happen."""
+"""The states and moves of requests, exports and retention runs. Nothing else can happen."""
 
 from portal.core.wording import N_
 from portal.core.workflow import Move, Workflow

@@ -1,4 +1,4 @@
-"""Deeds by the names and at the address that other programs know them by."""
+"""Released names of services, kept importable from here for other programs."""
 
 from portal.members.accounts.service.accounts import (
     Account,
@@ -22,7 +22,9 @@ from portal.members.accounts.service.staff_roles import (
     find_or_add,
     give_grant,
     unblock,
-    unlocked,
+)
+from portal.members.accounts.service.staff_roles import (
+    record_unlock as unlocked,
 )
 from portal.members.memberships.service.enquiries import Enquiry, handle_enquiry
 from portal.members.memberships.service.immediate_changes import (
@@ -39,7 +41,8 @@ from portal.members.memberships.service.memberships import (
     suspend,
 )
 from portal.members.memberships.service.resignations import resign, withdraw_notice
-from portal.members.memberships.service.tiers import TierTerms, keep_tier
+from portal.members.memberships.service.tiers import TierTerms
+from portal.members.memberships.service.tiers import save_tier as keep_tier
 from portal.members.organisations.service.affiliations import (
     affiliate,
     change_role,

@@ -3,7 +3,7 @@
 from datetime import timedelta
 from typing import Any
 
-from portal.members.accounts.service.accounts import find_token
+from portal.members.accounts.service.accounts import token_digest
 from portal.models import (
     AffiliationRole,
     NumberKind,
@@ -123,7 +123,7 @@ def links(everybody: dict[str, Any]) -> dict[str, Any]:
         row = OneTimeToken(
             purpose=TokenPurpose[purpose],
             person_id=person.id,
-            token_hash=find_token("secret", person, TokenPurpose[purpose]),
+            token_hash=token_digest("secret", person, TokenPurpose[purpose]),
             expires_at=days(1),
             created_at=LONG_AGO,
         )

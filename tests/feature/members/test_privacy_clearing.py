@@ -188,7 +188,7 @@ def test_a_clearing_that_was_cut_short_goes_on_where_it_stopped(
     id = only(session, RetentionRun).id
     admin.send("members.run_clearing", id=id)
     with app.app_context(), transaction():
-        assert retention_runs.go_on(id, now=clock.now()) is True
+        assert retention_runs.clear_next_batch(id, now=clock.now()) is True
     assert only(session, RetentionRun).handled == 2
     assert "2 of 5" in admin.get("members.clearing", id=id).text
     work_off(app)

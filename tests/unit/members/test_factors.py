@@ -28,7 +28,7 @@ def test_codes_are_those_of_the_standard(second, code):
      ("ABCD-0123 4567-89ef", "abcd0123456789ef"), (None, "")],
 )  # fmt: skip
 def test_a_code_is_compared_without_what_people_put_between(typed, tidied):
-    assert one_time_codes.tidy(typed) == tidied
+    assert one_time_codes.normalise_code(typed) == tidied
 
 
 def test_secrets_differ_by_salt_and_by_key_and_stay_the_same():

@@ -17,7 +17,7 @@ from portal.members.accounts.forms.fields import (
     new_password_field,
     require_strong_password,
 )
-from portal.members.accounts.forms.opening import signed_up_in_this_browser
+from portal.members.accounts.forms.sign_up_browser import signed_up_in_this_browser
 from portal.members.accounts.forms.texts import TextsField
 from portal.members.accounts.service import accounts
 from portal.members.accounts.service.accounts import WRONG_PASSWORD
@@ -28,7 +28,7 @@ from portal.platform.language import NAMES, say
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.times import zone_choices
 
-#: What a browser keeps, signed, of what an issuer or an invitation said of an unknown visitor.
+#: Session key: name and address that an issuer or an invitation gave for a new visitor.
 INTRODUCED = "introduced"
 
 
@@ -51,7 +51,7 @@ class SignUpForm(Form):
         return cls(data=session.get(INTRODUCED))
 
     def validate_password(self, field: PasswordField) -> None:
-        """Refuse what is guessed first."""
+        """Refuse a weak password."""
         require_strong_password(field.data, self.name.data or "", self.email.data or "")
 
     def read(self) -> None:
@@ -62,14 +62,14 @@ class SignUpForm(Form):
             self.password_hash = passwords.hash_password(self.password.data)
 
     def account(self, *, after: str) -> accounts.Account:
-        """Return what the service opens, for somebody who was heading for a page."""
+        """Return the account to create, with the page to go on to."""
         return accounts.Account(
             name=self.name.data or "",
             email=self.email.data,
             password_hash=self.password_hash,
             language=language.current(),
             after=after,
-            texts=self.texts.shown,
+            texts=self.texts.revision_ids,
         )
 
 
@@ -103,7 +103,7 @@ class VerifyForm(Form):
         throttling.forget_sign_in(one.id, one.email, browsers_from=one.browsers_from)
 
     def read(self) -> None:
-        """Take the letter back from the count of the network."""
+        """Take the e-mail off the rate limit of this network."""
         super().read()
         if self.accepted:
             throttling.forget_letter("sign-up")
@@ -116,7 +116,7 @@ class VerifyAgainForm(Form):
         """Count the letter."""
         super().read()
         if self.accepted:
-            throttling.count_letter_home("verify", current_actor().email)
+            throttling.count_letter_to_account("verify", current_actor().email)
 
 
 class ForgottenForm(Form):
@@ -128,7 +128,7 @@ class ForgottenForm(Form):
         """Count the letter, whether the address is known or not."""
         super().read()
         if self.accepted:
-            throttling.count_letter_home("forgotten", self.email.data)
+            throttling.count_letter_to_account("forgotten", self.email.data)
 
 
 class AnotherLinkForm(Form):
@@ -147,7 +147,7 @@ class AnotherLinkForm(Form):
         """Count the letter, whether there is an address or not."""
         super().read()
         if self.accepted:
-            throttling.count_letter_home("forgotten", self.address)
+            throttling.count_letter_to_account("forgotten", self.address)
 
 
 class ResetForm(Form):
@@ -156,20 +156,20 @@ class ResetForm(Form):
     password = new_password_field(_("Your new password"))
     accepts = TextsField()
     password_hash = ""
-    known: tuple[str, ...] = ()
+    own_words: tuple[str, ...] = ()
 
     @classmethod
     def about(cls, person: Person) -> "ResetForm":
-        """Remember what others know of the person; who was never here accepts the texts, too."""
+        """Note words that the password must not hold; new people accept the texts, too."""
         form = cls()
         if person.password_hash is not None or person.last_signed_in_at is not None:
             del form.accepts
-        form.known = (person.name, person.email)
+        form.own_words = (person.name, person.email)
         return form
 
     def validate_password(self, field: PasswordField) -> None:
-        """Refuse what is guessed first."""
-        require_strong_password(field.data, *self.known)
+        """Refuse a weak password."""
+        require_strong_password(field.data, *self.own_words)
 
     def read(self) -> None:
         """Hash the password."""
@@ -186,7 +186,7 @@ def own_zone_choices() -> list[SelectChoice]:
 
 
 class ProfileForm(Edited, Form):
-    """How somebody is called, reached and spoken to."""
+    """Name, phone, language and time zone of a person."""
 
     name = name_field(_("Your name"))
     phone = TelField(
@@ -214,7 +214,7 @@ class ProfileForm(Edited, Form):
         field.data = number
 
     def profile(self) -> accounts.Profile:
-        """Return what the service keeps."""
+        """Return the answers as the service takes them."""
         return accounts.Profile(
             name=self.name.data or "",
             phone=self.phone.data,
@@ -234,7 +234,7 @@ class PasswordForm(BlankForm):
     new_hash = ""
 
     def validate_password(self, field: PasswordField) -> None:
-        """Refuse what is guessed first."""
+        """Refuse a weak password."""
         actor = current_actor()
         require_strong_password(field.data, actor.name, actor.email)
 

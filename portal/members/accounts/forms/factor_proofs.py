@@ -1,4 +1,4 @@
-"""Showing what one has: at the second step, with a passkey alone, and again before grave deeds."""
+"""Forms for the second step, for sign-in by passkey, and for re-authentication."""
 
 from collections.abc import Callable
 from typing import Any
@@ -8,12 +8,12 @@ from flask_babel import lazy_gettext as _
 from wtforms import HiddenField, PasswordField
 
 from portal.members.accounts.forms import factor_checks, throttling
-from portal.members.accounts.forms.factor_checks import Wrong
+from portal.members.accounts.forms.factor_checks import InvalidProof
 from portal.members.accounts.forms.fields import CURRENT
 from portal.members.accounts.queries import factors as factors_queries
 from portal.members.accounts.service import factor_proofs
 from portal.members.accounts.service.accounts import WRONG_PASSWORD
-from portal.members.accounts.service.factor_proofs import Shown
+from portal.members.accounts.service.factor_proofs import FactorProof
 from portal.models import LoginSession
 from portal.platform.auth.sessions import half_session
 from portal.platform.auth.who import current_actor, request_time
@@ -22,7 +22,6 @@ from portal.web.forms.fields import OneTimeCode
 from portal.web.forms.form import Form
 
 TYPED = {"autocomplete": "one-time-code", "maxlength": 40, "spellcheck": "false"}
-#: What no page needs more of: a code, or the answer of a device.
 EMPTY = _("Write a code, or use your passkey.")
 
 
@@ -36,27 +35,31 @@ def code_field() -> OneTimeCode:
 
 
 class ProofForm(Form):
-    """A form that takes one thing that somebody can show."""
+    """A form that takes one proof: a password, a code or a passkey."""
 
-    shown: Shown | None = None
+    proof: FactorProof | None = None
 
-    def take(
-        self, person_id: UUID | None, look: Callable[[], Shown], *, field: str = "code"
+    def run_check(
+        self, person_id: UUID | None, check: Callable[[], FactorProof], *, field: str = "code"
     ) -> None:
-        """Look at what was sent; what was wrong is written down, and shown at its field."""
+        """Run a check; a failure is recorded and shown at its field."""
         try:
-            self.shown = look()
-            throttling.forget_factor(self.shown.person_id)
-        except Wrong as wrong:
+            self.proof = check()
+            throttling.forget_factor(self.proof.person_id)
+        except InvalidProof as wrong:
             if person_id:
                 factor_proofs.record_failure(person_id, now=request_time())
             self.accepted = False
             self[field].errors = [say(wrong.reason)]
 
 
-def key_or_code(key: str | None, code: str | None, person_id: UUID) -> Shown:
-    """Check a passkey if one answered, else the code. Raises Wrong."""
-    return factor_checks.passkey(key, person_id) if key else factor_checks.code(code, person_id)
+def key_or_code(key: str | None, code: str | None, person_id: UUID) -> FactorProof:
+    """Check a passkey if one answered, else the code. Raises InvalidProof."""
+    return (
+        factor_checks.check_passkey(key, person_id)
+        if key
+        else factor_checks.check_code(code, person_id)
+    )
 
 
 class SecondForm(ProofForm):
@@ -69,7 +72,7 @@ class SecondForm(ProofForm):
 
     @classmethod
     def about(cls, *_subjects: object) -> "SecondForm":
-        """Find the session that waits in this browser, and what its person has."""
+        """Find the half-finished session of this browser, and its person's factors."""
         form = cls()
         form.half = half_session(now=request_time())
         if form.half is not None:
@@ -87,7 +90,7 @@ class SecondForm(ProofForm):
             return
         whose = self.half.person_id
         throttling.count_factor(whose)
-        self.take(whose, lambda: key_or_code(self.credential.data, self.code.data, whose))
+        self.run_check(whose, lambda: key_or_code(self.credential.data, self.code.data, whose))
 
 
 class PasskeyForm(ProofForm):
@@ -106,13 +109,13 @@ class PasskeyForm(ProofForm):
         if self.accepted:
             throttling.count_passkey()
             answer = self.credential.data
-            self.take(None, lambda: factor_checks.passkey(answer), field="credential")
-            if self.shown is not None:
+            self.run_check(None, lambda: factor_checks.check_passkey(answer), field="credential")
+            if self.proof is not None:
                 throttling.forget_passkey()
 
 
 class ConfirmForm(ProofForm):
-    """Show again that it is you, by the strongest thing that you have."""
+    """Re-authenticate with the strongest factor that the person has."""
 
     code = code_field()
     credential = HiddenField()
@@ -121,9 +124,9 @@ class ConfirmForm(ProofForm):
     factors: factors_queries.Factors
 
     @classmethod
-    def about(cls, *_subjects: object, **given: Any) -> "ConfirmForm":
-        """Ask for the strongest things alone."""
-        form = cls(**given)
+    def about(cls, *_subjects: object, **kwargs: Any) -> "ConfirmForm":
+        """Ask for the second factor if there is one, else for the password."""
+        form = cls(**kwargs)
         form.factors = factors_queries.factors(current_actor().id)
         if form.factors.any:
             del form.password
@@ -142,19 +145,19 @@ class ConfirmForm(ProofForm):
             typed.errors = [_("Write your password.") if self.by_password else EMPTY]
             return
         throttling.count_factor(current_actor().id)
-        self.take(current_actor().id, self.look, field=typed.name)
+        self.run_check(current_actor().id, self.check_answer, field=typed.name)
 
     @property
     def by_password(self) -> bool:
         """Whether a password is all that this person has."""
         return "password" in self
 
-    def look(self) -> Shown:
+    def check_answer(self) -> FactorProof:
         """Check the password where that is all there is, else a passkey or a code."""
         me = current_actor().id
         if not self.by_password:
             return key_or_code(self.credential.data, self.code.data, me)
-        shown = factor_checks.password(self.password.data, me)
+        shown = factor_checks.check_password(self.password.data, me)
         if shown is None:
-            raise Wrong(WRONG_PASSWORD)
+            raise InvalidProof(WRONG_PASSWORD)
         return shown

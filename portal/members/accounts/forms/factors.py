@@ -1,4 +1,4 @@
-"""Adding what one signs in with: passkeys, an app, codes on paper."""
+"""Forms that add second factors: passkeys, an authenticator app, recovery codes."""
 
 from flask_babel import lazy_gettext as _
 from wtforms import HiddenField
@@ -6,12 +6,12 @@ from wtforms.validators import InputRequired
 
 from portal.members.accounts import one_time_codes, passkey_ceremonies
 from portal.members.accounts.forms import factor_checks, throttling
-from portal.members.accounts.forms.factor_checks import Wrong
+from portal.members.accounts.forms.factor_checks import InvalidProof
 from portal.members.accounts.forms.factor_proofs import TYPED
 from portal.members.accounts.forms.fields import line_field
-from portal.members.accounts.passkey_ceremonies import Registration, Unfit
+from portal.members.accounts.passkey_ceremonies import InvalidCredential, Registration
 from portal.members.accounts.queries import factors
-from portal.members.accounts.service.factor_proofs import Shown
+from portal.members.accounts.service.factor_proofs import FactorProof
 from portal.models import AuthenticatorApp
 from portal.platform import passwords
 from portal.platform.auth.who import current_actor, request_time
@@ -35,7 +35,7 @@ class NewPasskeyForm(BlankForm):
 
     name = passkey_name()
     credential = HiddenField()
-    made: Registration | None = None
+    registration: Registration | None = None
 
     def read(self) -> None:
         """Check what the device made."""
@@ -44,8 +44,8 @@ class NewPasskeyForm(BlankForm):
             return
         try:
             answer = passkey_ceremonies.answer_of(self.credential.data)
-            self.made = passkey_ceremonies.verify_registration(answer, now=request_time())
-        except Unfit as unfit:
+            self.registration = passkey_ceremonies.verify_registration(answer, now=request_time())
+        except InvalidCredential as unfit:
             self.accepted = False
             self.credential.errors = [say(unfit.reason)]
 
@@ -77,7 +77,7 @@ class AppForm(Form):
     @property
     def secret(self) -> str:
         """What the app is to be given."""
-        return factor_checks.secret(self.app.salt) if self.app else ""
+        return factor_checks.app_secret(self.app.salt) if self.app else ""
 
     def read(self) -> None:
         """Check the code."""
@@ -86,11 +86,11 @@ class AppForm(Form):
             return
         throttling.count_set_up(current_actor().id)
         try:
-            tidied = one_time_codes.tidy(self.code.data)
+            tidied = one_time_codes.normalise_code(self.code.data)
             if not one_time_codes.OF_APP.fullmatch(tidied):
-                raise Wrong(factor_checks.WRONG_CODE)
-            self.step = factor_checks.step_shown(tidied, self.app.salt)
-        except Wrong as wrong:
+                raise InvalidProof(factor_checks.WRONG_CODE)
+            self.step = factor_checks.time_step_of_code(tidied, self.app.salt)
+        except InvalidProof as wrong:
             self.accepted = False
             self.code.errors = [say(wrong.reason)]
 
@@ -105,9 +105,9 @@ class CodesForm(BlankForm):
         """Make the codes."""
         super().read()
         if self.accepted:
-            self.sheet = one_time_codes.sheet()
+            self.sheet = one_time_codes.new_recovery_codes()
             self.hashes = [
-                passwords.hash_password(one_time_codes.tidy(code)) for code in self.sheet
+                passwords.hash_password(one_time_codes.normalise_code(code)) for code in self.sheet
             ]
 
 
@@ -120,7 +120,7 @@ class TryForm(BlankForm):
         description=_("It is used up by this: cross it out."),
         render_kw=TYPED | {"autocomplete": "off"},
     )
-    shown: Shown | None = None
+    proof: FactorProof | None = None
 
     def read(self) -> None:
         """Look for the code among those that nobody tried yet."""
@@ -130,9 +130,9 @@ class TryForm(BlankForm):
         throttling.count_set_up(current_actor().id)
         try:
             me = current_actor().id
-            self.shown = factor_checks.on_paper(
-                one_time_codes.tidy(self.code.data), me, active=False
+            self.proof = factor_checks.check_recovery_code(
+                one_time_codes.normalise_code(self.code.data), me, active=False
             )
-        except Wrong as wrong:
+        except InvalidProof as wrong:
             self.accepted = False
             self.code.errors = [say(wrong.reason)]

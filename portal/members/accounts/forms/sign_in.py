@@ -34,7 +34,7 @@ class ActForForm(Form):
         ]
         return form
 
-    def chosen(self) -> UUID:
+    def chosen_organisation_id(self) -> UUID:
         """Return the organisation that was chosen."""
         return UUID(self.organisation.data)
 

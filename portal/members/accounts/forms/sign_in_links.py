@@ -1,4 +1,4 @@
-"""The forms of ways in. What an issuer says is asked for here, before anything is written."""
+"""Forms for sign-in by link and by OpenID Connect. Issuers are called here, before any write."""
 
 from collections.abc import Mapping
 from hmac import compare_digest
@@ -19,8 +19,8 @@ from portal.platform import limits, throttle, tokens
 from portal.platform.auth.who import request_time
 from portal.web.forms.form import Form
 
-#: What a browser keeps, signed: that it asked for links, and which attempt it makes.
-ASKED, ATTEMPT = "link", "issuer"
+#: Session keys: the mark of a browser that asked for a link, and its OpenID Connect attempt.
+BROWSER_MARK, ATTEMPT = "link", "issuer"
 [ANSWERS] = limits.ISSUER_FROM.allowed
 
 
@@ -35,8 +35,8 @@ def issuer_of(key: str) -> Issuer:
     return present(known_issuers().get(key))
 
 
-def issuer_named(name: str) -> Issuer | None:
-    """Find which issuer of the settings calls itself so, the one that does to the letter first."""
+def issuer_by_identifier(name: str) -> Issuer | None:
+    """Find the configured issuer with this identifier; an exact match comes first."""
     known = known_issuers().values()
     same = [issuer for issuer in known if issuer.url == name]
     alike = (issuer for issuer in known if issuer_names.is_name_of(issuer.url, name))
@@ -48,14 +48,14 @@ def redirect_uri(issuer: Issuer) -> str:
     return f"{current_app.config['BASE_URL']}{url_for('members.from_issuer', key=issuer.key)}"
 
 
-def this_browser() -> str:
-    """Return by what links know this browser; nothing if it asked for none."""
-    return str(session.get(ASKED, ""))
+def browser_mark() -> str:
+    """Return the mark that binds links to this browser; nothing if it asked for none."""
+    return str(session.get(BROWSER_MARK, ""))
 
 
 def mark_browser() -> str:
     """Mark the browser as one that asked for a link, and return the mark."""
-    return str(session.setdefault(ASKED, tokens.fresh()))
+    return str(session.setdefault(BROWSER_MARK, tokens.fresh()))
 
 
 class LinkForm(Form):
@@ -67,20 +67,20 @@ class LinkForm(Form):
         """Count the letter, whether the address is known or not."""
         super().read()
         if self.accepted:
-            throttling.count_letter_home("sign-in-link", self.email.data)
+            throttling.count_letter_to_account("sign-in-link", self.email.data)
 
 
 class LinkUsedForm(Form):
     """The button behind which a link signs somebody in."""
 
     def read(self) -> None:
-        """Take the letter back from the count of the network."""
+        """Take the e-mail off the rate limit of this network."""
         super().read()
         throttling.forget_letter("sign-in-link")
 
 
 class AnswerForm(Form):
-    """What an issuer sent somebody back with. It is looked at when its button is pressed."""
+    """The authorisation response of an issuer. It is checked when the form is submitted."""
 
     code = HiddenField()
     state = HiddenField()
@@ -92,14 +92,14 @@ class AnswerForm(Form):
 
     @classmethod
     def about(cls, issuer: Issuer) -> "AnswerForm":
-        """Take over what stands in the address; the attempt is in the browser."""
+        """Read the response from the query string, and the attempt from the session."""
         form = cls()
         form.issuer = issuer
-        form.attempt = Attempt.kept(session.get(ATTEMPT))
+        form.attempt = Attempt.from_session(session.get(ATTEMPT))
         return form
 
     def read(self) -> None:
-        """Ask the issuer for what its code stands for, and check every part of it."""
+        """Exchange the code at the issuer, and validate the token."""
         super().read()
         if not self.accepted:
             return
@@ -110,11 +110,11 @@ class AnswerForm(Form):
             code = self.code.data or ""
             self.vouched = issuers.exchange_code(self.issuer, attempt, code, back=back, now=now)
             throttle.take_back(ANSWERS, limits.ISSUER_FROM.counts, throttling.network())
-        except (issuers.InvalidAnswer, issuers.IssuerUnavailable, Over) as refusal:
+        except (issuers.InvalidAnswer, issuers.IssuerUnavailable, StaleAttempt) as refusal:
             self.accepted, self.problem = False, refusal.reason
 
     def require_attempt(self) -> Attempt:
-        """Return the attempt that this answer is of. Raises Over for another’s, or an old one."""
+        """Return the attempt of this response. Raises StaleAttempt for a foreign or an old one."""
         attempt = self.attempt
         fits = (
             attempt is not None
@@ -122,13 +122,13 @@ class AnswerForm(Form):
             and compare_digest(attempt.state, self.state.data or "")
             and not attempt.is_over(now=request_time())
         )
-        named = self.iss.data
-        if named and not issuer_names.is_name_of(self.issuer.url, named):
+        identifier = self.iss.data
+        if identifier and not issuer_names.is_name_of(self.issuer.url, identifier):
             fits = False
         if attempt is None or not fits:
-            raise Over(sign_in_links.ANSWER_OVER)
+            raise StaleAttempt(sign_in_links.ANSWER_OVER)
         return attempt
 
 
-class Over(Refused):
+class StaleAttempt(Refused):
     """An answer that belongs to no attempt of this browser, or comes too late."""

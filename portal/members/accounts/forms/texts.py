@@ -4,20 +4,20 @@ from uuid import UUID
 
 from wtforms import HiddenField
 
-from portal.members.accounts.queries.standing_texts import standing_texts
+from portal.members.accounts.queries.current_texts import current_texts
 from portal.members.accounts.service.accounts import is_hex
 from portal.web.forms.fields import DisplayValue
 
 
 class TextsField(DisplayValue, HiddenField):  # type: ignore[misc]  # WTForms has no type hints
-    """Carries the versions that stand when the page is drawn; `shown` are those that came back."""
+    """Carries the current versions of the texts; `revision_ids` are those that came back."""
 
     def display_value(self) -> str:
         """Name the versions that stand now, whichever were sent."""
-        return " ".join(sorted(id.hex for id in standing_texts()))
+        return " ".join(sorted(id.hex for id in current_texts()))
 
     @property
-    def shown(self) -> frozenset[UUID]:
+    def revision_ids(self) -> frozenset[UUID]:
         """The versions that whoever sent the form was shown."""
         sent = str(self.raw_data[0]).split() if self.raw_data else []
         return frozenset(UUID(hex) for hex in sent if is_hex(hex))

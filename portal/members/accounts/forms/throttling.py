@@ -62,25 +62,25 @@ def forget_sign_in(person_id: UUID, email: str, *, browsers_from: datetime | Non
     unlock(person_id)
 
 
-def count_letter(deed: str, email: str) -> None:
+def count_letter(purpose: str, email: str) -> None:
     """Count one letter that a stranger had us send: by network and by address. Raises TooOften.
 
     From one network fewer go to an address than from all, so that nobody alone uses those up.
     """
     address = tokens.digest(email)
-    throttle.hit(EVERYBODY, deed)
-    throttle.hit(LETTERS, f"{deed}-from", network())
-    throttle.hit(LETTERS_THERE_FROM_ONE, f"{deed}-to-from", address, network())
-    throttle.hit(LETTERS_TO_ONE, f"{deed}-to", address)
+    throttle.hit(EVERYBODY, purpose)
+    throttle.hit(LETTERS, f"{purpose}-from", network())
+    throttle.hit(LETTERS_THERE_FROM_ONE, f"{purpose}-to-from", address, network())
+    throttle.hit(LETTERS_TO_ONE, f"{purpose}-to", address)
 
 
-def forget_letter(deed: str) -> None:
-    """Take a letter back from the count of this network: it went to somebody who is here."""
-    throttle.take_back(LETTERS, f"{deed}-from", network())
+def forget_letter(purpose: str) -> None:
+    """Take an e-mail off the rate limit of this network: its link was used."""
+    throttle.take_back(LETTERS, f"{purpose}-from", network())
 
 
-def count_letter_home(deed: str, email: str) -> None:
-    """Count one letter that may be to whoever asks. A browser that is known has its own count."""
+def count_letter_to_account(purpose: str, email: str) -> None:
+    """Count an e-mail to an account. A browser that it knows has its own limit."""
     holder = db.session.execute(
         select(Person.id, Person.browsers_from)
         .join(EmailAddress, EmailAddress.person_id == Person.id)
@@ -88,9 +88,9 @@ def count_letter_home(deed: str, email: str) -> None:
     ).first()
     mark = mark_for_account(str(holder.id), since=holder.browsers_from) if holder else None
     if mark:
-        throttle.hit(LETTERS_HOME, f"{deed}-known", tokens.digest(email), mark)
+        throttle.hit(LETTERS_HOME, f"{purpose}-known", tokens.digest(email), mark)
     else:
-        count_letter(deed, email)
+        count_letter(purpose, email)
 
 
 def count_factor(person_id: UUID) -> None:
@@ -144,7 +144,7 @@ def account_key(person_id: UUID | None, email: str) -> str:
 
 
 def network() -> str:
-    """Return whose tries are counted together: an address, or the network of a newer one."""
+    """Return the key that tries are counted under: an IPv4 address or an IPv6 network."""
     address = request.remote_addr or ""
     return prefix_of(address) if ":" in address else address
 
@@ -160,16 +160,16 @@ def signer() -> URLSafeSerializer:
 
 
 def read_marks() -> dict[str, str]:
-    """Read which accounts this browser is known to, and as what."""
+    """Read the marks of this browser's cookie, by account."""
     try:
-        kept = signer().loads(request.cookies.get(COOKIE, ""))
+        marks = signer().loads(request.cookies.get(COOKIE, ""))
     except BadSignature:
         return {}
-    return kept if isinstance(kept, dict) else {}
+    return marks if isinstance(marks, dict) else {}
 
 
 def mark_for_account(account: str, *, since: datetime | None) -> str | None:
-    """Return as what this browser is known to an account, if it was marked there since then."""
+    """Return this browser's mark for an account, if it was set after `since`."""
     mark = read_marks().get(account)
     if mark is None or since is None:
         return mark
@@ -178,7 +178,7 @@ def mark_for_account(account: str, *, since: datetime | None) -> str | None:
 
 
 def mark_for_person(person_id: UUID) -> str | None:
-    """Return as what this browser is known to somebody."""
+    """Return this browser's mark for a person."""
     person = db.session.get(Person, person_id)
     return mark_for_account(str(person_id), since=person.browsers_from if person else None)
 
@@ -186,9 +186,9 @@ def mark_for_person(person_id: UUID) -> str | None:
 def remember_browser(response: Response, person_id: UUID) -> None:
     """Mark the browser as one that signed in, for a year."""
     mark = mark_for_person(person_id) or f"{tokens.fresh()}.{int(request_time().timestamp())}"
-    kept = read_marks()
-    kept.pop(str(person_id), None)
-    latest = dict([*kept.items(), (str(person_id), mark)][-MOST:])
+    marks = read_marks()
+    marks.pop(str(person_id), None)
+    latest = dict([*marks.items(), (str(person_id), mark)][-MOST:])
     response.set_cookie(
         COOKIE,
         signer().dumps(latest),

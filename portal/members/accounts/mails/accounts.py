@@ -1,4 +1,4 @@
-"""Letters of the members' room."""
+"""Letters about signing up and passwords."""
 
 from urllib.parse import urlencode
 
@@ -8,7 +8,7 @@ from portal.models import Person
 from portal.platform import mail
 from portal.platform.mail import Letter
 
-#: No page of ours that people head for has a longer address.
+#: The longest `next` path that a link carries.
 LONGEST_WAY = 300
 NOT_YOU = Sentence(
     N_("If this was not you, you need do nothing: without this e-mail nobody can use your address.")
@@ -38,7 +38,7 @@ def verify(person: Person, token: str, *, after: str = "") -> Letter:
     )  # fmt: skip
 
 
-def already_here(person: Person, after: str = "", *, address: str) -> Letter:
+def account_exists(person: Person, after: str = "", *, address: str) -> Letter:
     """Tell somebody that their address has an account, when it is used to sign up again."""
     return Letter(
         **{**mail.to(person), "address": address},
@@ -94,5 +94,5 @@ def password_changed(person: Person) -> Letter:
 
 
 def next_parameter(after: str) -> str:
-    """Return what a link says of the page that follows; nothing of one with too long an address."""
+    """Return the `next` parameter of a link; nothing where the path is too long."""
     return f"?{urlencode({'next': after})}" if after and len(after) <= LONGEST_WAY else ""

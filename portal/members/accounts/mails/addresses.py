@@ -17,7 +17,7 @@ NOT_YOU = Sentence(
 )
 
 
-def at(person: Person, address: str) -> dict[str, Any]:
+def recipient_at(person: Person, address: str) -> dict[str, Any]:
     """Return whom a letter goes to, at one of their addresses."""
     return {**mail.to(person), "address": address}
 
@@ -66,7 +66,7 @@ def address_claimed(person: Person, addresses: Iterable[str], new: str) -> list[
     """Tell somebody at every address of theirs that another is to be added."""
     return [
         Letter(
-            **at(person, address),
+            **recipient_at(person, address),
             subject=Sentence(N_("A new e-mail address for your account")),
             paragraphs=(
                 Sentence(N_("Hello %(name)s,"), {"name": person.name}),
@@ -81,11 +81,11 @@ def address_claimed(person: Person, addresses: Iterable[str], new: str) -> list[
     ]  # fmt: skip
 
 
-def made_primary(person: Person, addresses: Iterable[str], new: str) -> list[Letter]:
+def primary_changed(person: Person, addresses: Iterable[str], new: str) -> list[Letter]:
     """Tell somebody, at the old and the new address, where we reach them from now on."""
     return [
         Letter(
-            **at(person, address),
+            **recipient_at(person, address),
             subject=Sentence(N_("We reach you at another e-mail address now")),
             paragraphs=(
                 Sentence(N_("Hello %(name)s,"), {"name": person.name}),
@@ -104,7 +104,7 @@ def address_removed(person: Person, addresses: Iterable[str], old: str) -> list[
     """Tell somebody, at the address itself too, that it is removed."""
     return [
         Letter(
-            **at(person, address),
+            **recipient_at(person, address),
             subject=Sentence(N_("An e-mail address was removed from your account")),
             paragraphs=(
                 Sentence(N_("Hello %(name)s,"), {"name": person.name}),

@@ -30,14 +30,14 @@ USED = Sentence(
 )
 
 
-def factors_changed(person: Person, subject: Sentence, told: Sentence = NOT_YOU) -> Letter:
+def factors_changed(person: Person, subject: Sentence, change: Sentence = NOT_YOU) -> Letter:
     """Tell somebody that what they sign in with has changed, and what to do if it was not them."""
     return Letter(
         **mail.to(person),
         subject=subject,
         paragraphs=(
             Sentence(N_("Hello %(name)s,"), {"name": person.name}),
-            *((told,) if told is not NOT_YOU else ()),
+            *((change,) if change is not NOT_YOU else ()),
             NOT_YOU,
         ),
         button=(Sentence(N_("Open sign-in and security")), mail.link("/account/security")),

@@ -29,7 +29,7 @@ def new_browser(person: Person, browser: str, *, at: datetime) -> Letter:
     )  # fmt: skip
 
 
-def still_yours(person: Person, token: str) -> Letter:
+def reconfirm_address(person: Person, token: str) -> Letter:
     """Ask somebody who was away for a year to show that their address is still theirs."""
     return Letter(
         **mail.to(person),

@@ -1,4 +1,4 @@
-"""Letters about ways in."""
+"""Letters about sign-in links and linked identities."""
 
 from portal.core.wording import N_, Sentence
 from portal.members.accounts.mails.accounts import next_parameter
@@ -36,7 +36,7 @@ def link(person: Person, address: str, token: str, *, after: str) -> Letter:
 
 
 def identity_linked(person: Person, issuer: str) -> Letter:
-    """Tell somebody that another issuer vouches for them from now on."""
+    """Tell somebody that an identity at an issuer was linked to their account."""
     return Letter(
         **mail.to(person),
         subject=Sentence(N_("You can sign in with %(issuer)s now"), {"issuer": issuer}),
@@ -52,7 +52,7 @@ def identity_linked(person: Person, issuer: str) -> Letter:
 
 
 def identity_unlinked(person: Person, issuer: str) -> Letter:
-    """Tell somebody that another issuer vouches for them no longer."""
+    """Tell somebody that an identity at an issuer was unlinked."""
     return Letter(
         **mail.to(person),
         subject=Sentence(N_("%(issuer)s no longer signs you in"), {"issuer": issuer}),

@@ -47,8 +47,8 @@ def claim_by_letter(token: str, *, actor: Actor) -> AddressClaim:
 
     So nobody proves an address for the account of a stranger by pressing a button.
     """
-    held = select(AddressClaim).where(AddressClaim.token_hash == tokens.digest(token))
-    found = db.session.scalar(held.options(joinedload(AddressClaim.person)))
+    statement = select(AddressClaim).where(AddressClaim.token_hash == tokens.digest(token))
+    found = db.session.scalar(statement.options(joinedload(AddressClaim.person)))
     if found is None:
         raise Refused(USED)
     if found.person_id != actor.id:

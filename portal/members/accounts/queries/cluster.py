@@ -1,4 +1,4 @@
-"""What the statutes say of membership, as this cluster keeps it."""
+"""The cluster as the subject of audit lines."""
 
 from sqlalchemy import select
 
@@ -11,6 +11,6 @@ from portal.models import (
 
 
 def cluster(*, actor: Actor) -> Cluster:
-    """Find the cluster, which speaks of itself in the timelines of what holds for all of it."""
+    """Find the cluster, which is the subject of audit lines about portal-wide settings."""
     found: Cluster = present(db.session.scalar(select(Cluster)))
     return found

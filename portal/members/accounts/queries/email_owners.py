@@ -1,6 +1,6 @@
-"""Whose an address is, and who is one of us.
+"""Who owns an e-mail address, and who is staff.
 
-Each address of somebody counts: the first one, and those they proved.
+Each address of a person counts: the primary one, and those they confirmed.
 """
 
 from collections.abc import Sequence
@@ -20,7 +20,7 @@ def select_proven(person_id: UUID) -> Select[str]:
     )
 
 
-def held_by(address: str) -> Select[Person]:
+def select_holder(address: str) -> Select[Person]:
     """Select who has an address."""
     mine = select(EmailAddress.person_id).where(EmailAddress.address == address)
     return select(Person).where(Person.id == mine.scalar_subquery())
@@ -28,10 +28,10 @@ def held_by(address: str) -> Select[Person]:
 
 def holder(address: str) -> Person | None:
     """Return who has an address, proven or not."""
-    return db.session.scalar(held_by(address))
+    return db.session.scalar(select_holder(address))
 
 
-def is_held(address: str) -> bool:
+def is_taken(address: str) -> bool:
     """Tell whether an address is anybody's."""
     return bool(db.session.scalar(select(exists().where(EmailAddress.address == address))))
 
@@ -68,7 +68,7 @@ def unreachable_addresses(person_id: UUID) -> Sequence[str]:
     return db.session.scalars(rows).all()
 
 
-def works_here(person_id: UUID, *, now: datetime) -> bool:
+def has_staff_role(person_id: UUID, *, now: datetime) -> bool:
     """Tell whether somebody has a role in the staff that has not ended."""
     rows = select(StaffGrant.id).where(
         StaffGrant.person_id == person_id,

@@ -26,7 +26,7 @@ from portal.platform.paging import Order, PageOfRows, page
 
 @dataclass(frozen=True, kw_only=True)
 class Factors:
-    """What somebody can show besides a password; no secret of it."""
+    """The second factors that somebody has, without their secrets."""
 
     passkeys: Sequence[Any]
     app: Any | None
@@ -117,7 +117,7 @@ def codes_left(person_id: UUID, *, active: bool = True) -> Sequence[RecoveryCode
 
 
 def passkey_of(credential_id: str) -> Passkey | None:
-    """Return the passkey of this name, with its owner."""
+    """Return the passkey with this credential id, with its owner."""
     named = select(Passkey).where(Passkey.credential_id == credential_id)
     return db.session.scalar(named.options(joinedload(Passkey.person)))
 
@@ -160,7 +160,7 @@ def removal(id: UUID, *, actor: Actor) -> FactorRemoval:
 
 
 def live_removal(person_id: UUID) -> FactorRemoval | None:
-    """Return the request of somebody that is not settled yet."""
+    """Return the request of somebody that is still open."""
     mine = select(FactorRemoval).where(
         FactorRemoval.person_id == person_id, FactorRemoval.closed_at.is_(None)
     )

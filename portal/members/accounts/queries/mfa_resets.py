@@ -1,4 +1,4 @@
-"""Who lost what they sign in with, for the desks of administrators."""
+"""Requests to reset lost second factors, for the desks of administrators."""
 
 from typing import Any
 from uuid import UUID

@@ -29,7 +29,7 @@ from portal.platform.names import are_called
 from portal.platform.paging import Order, PageOfRows, page
 
 BY_NAME = Order(Person.name_key, Person.id)
-#: An address that finds more than this wants another letter.
+#: A search by address returns at most so many people.
 MOST_FOUND = 500
 
 
@@ -56,13 +56,13 @@ def login_session(id: UUID, *, actor: Actor) -> LoginSession:
     return present(db.session.scalar(rows.options(joinedload(LoginSession.person))))
 
 
-def people(wanted: str, mark: str | None, *, actor: Actor) -> PageOfRows:
+def people(search: str, mark: str | None, *, actor: Actor) -> PageOfRows:
     """Return a page of the people who are called so, or have an address that begins so."""
     rows = Person.visible_to(actor).where(Person.merged_into_id.is_(None))
-    if "@" in wanted[1:]:
-        rows = rows.where(Person.id.in_(select_owners(email_address(wanted))))
-    elif wanted:
-        rows = rows.where(are_called(wanted, Person.id, found_in="person"))
+    if "@" in search[1:]:
+        rows = rows.where(Person.id.in_(select_owners(email_address(search))))
+    elif search:
+        rows = rows.where(are_called(search, Person.id, found_in="person"))
     return page(rows, BY_NAME, mark)
 
 
@@ -125,7 +125,7 @@ def locked_people(
 
     They are counted `most` times under a key that begins with a prefix and their id.
     """
-    used = db.session.execute(used_up(prefix, most=most, now=now))
+    used = db.session.execute(select_exhausted_counters(prefix, most=most, now=now))
     ends = {row.key.removeprefix(prefix)[:36]: row.expires_at for row in used}
     ids = [UUID(text) for text in ends if len(text) == 36]
     if not ids:
@@ -136,12 +136,12 @@ def locked_people(
 
 def is_locked(person_id: UUID, prefix: str, *, most: int, now: datetime) -> bool:
     """Tell whether browsers that are not known have used up their tries for an account."""
-    used = used_up(f"{prefix}{person_id}/", most=most, now=now)
+    used = select_exhausted_counters(f"{prefix}{person_id}/", most=most, now=now)
     return db.session.execute(used).first() is not None
 
 
-def used_up(prefix: str, *, most: int, now: datetime) -> Select[str, datetime]:
-    """Select the counts of tries that are used up. No key of ours holds a “%” or a “_”."""
+def select_exhausted_counters(prefix: str, *, most: int, now: datetime) -> Select[str, datetime]:
+    """Select the throttle counters that are at their limit. No key holds a “%” or a “_”."""
     return select(Throttle.key, Throttle.expires_at).where(
         Throttle.key.like(f"{prefix}%"), Throttle.count >= most, Throttle.expires_at > now
     )

@@ -1,4 +1,4 @@
-"""What the pages about ways in find."""
+"""Sign-in links and linked identities."""
 
 from collections.abc import Sequence
 from uuid import UUID
@@ -8,7 +8,7 @@ from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
 from portal.extensions import db
-from portal.members.accounts.queries.email_owners import held_by
+from portal.members.accounts.queries.email_owners import select_holder
 from portal.models import (
     Actor,
     Delivery,
@@ -24,7 +24,7 @@ from portal.platform import tokens
 
 def active_holder(address: str) -> Person | None:
     """Return who has proven an address and may sign in."""
-    proven = held_by(address).where(
+    proven = select_holder(address).where(
         Person.state == PersonState.ACTIVE,
         Person.id.in_(
             select(EmailAddress.person_id).where(
@@ -42,7 +42,7 @@ def sign_in_link(token: str) -> SignInLink | None:
 
 
 def identities(person_id: UUID) -> Sequence[IssuerIdentity]:
-    """Return the accounts of others that somebody linked."""
+    """Return the identities at issuers that somebody linked."""
     rows = select(IssuerIdentity).where(IssuerIdentity.person_id == person_id)
     return db.session.scalars(rows.order_by(IssuerIdentity.created_at)).all()
 
@@ -54,7 +54,7 @@ def identity(id: UUID, *, actor: Actor) -> IssuerIdentity:
 
 
 def identity_by_subject(issuer: str, subject: str) -> IssuerIdentity | None:
-    """Find whom an issuer means by a subject. Never by an address."""
+    """Find a linked identity by issuer and subject, never by address."""
     rows = select(IssuerIdentity).where(
         IssuerIdentity.issuer == issuer, IssuerIdentity.subject == subject
     )
@@ -62,7 +62,7 @@ def identity_by_subject(issuer: str, subject: str) -> IssuerIdentity | None:
 
 
 def sign_in_methods(person: Person) -> dict[str, bool | int]:
-    """Return which ways in somebody has, for the rule about the last one."""
+    """Return somebody's sign-in methods, for the rule about the last one."""
     passkeys = select(func.count()).where(Passkey.person_id == person.id)
     linked = select(func.count()).where(IssuerIdentity.person_id == person.id)
     reached = select(func.count()).where(

@@ -1,4 +1,4 @@
-"""What somebody wrote when they were no longer signed in."""
+"""Forms that were submitted after the session had expired."""
 
 from collections.abc import Sequence
 from datetime import datetime

@@ -19,11 +19,11 @@ IS_PRIMARY = Sentence(N_("We reach you at this address already."))
 UNREACHABLE = Sentence(N_("Letters to this address come back, so we cannot reach you there."))
 
 
-def cannot_add(address: str, known: frozenset[str]) -> Sentence | None:
+def cannot_add(address: str, addresses: frozenset[str]) -> Sentence | None:
     """Say why an address cannot be added to those that somebody has or waits for."""
-    if address in known:
+    if address in addresses:
         return HAVE
-    return ENOUGH if len(known) >= MOST else None
+    return ENOUGH if len(addresses) >= MOST else None
 
 
 def cannot_be_primary(*, is_primary: bool, delivery: Delivery) -> Sentence | None:

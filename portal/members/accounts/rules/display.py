@@ -5,9 +5,9 @@ from urllib.parse import urlsplit
 
 
 def own_path(address: str, otherwise: str) -> str:
-    """Return an address if it is a path under our own roof, else another.
+    """Return an address if it is a local path, else the fallback.
 
-    Backslashes and control characters are what browsers read as something else than we do.
+    Backslashes and control characters are refused: browsers read them otherwise than we do.
     """
     odd = "\\" in address or any(c <= " " or c == "\x7f" for c in address)
     if odd or not address.startswith("/") or address.startswith("//"):
@@ -15,19 +15,20 @@ def own_path(address: str, otherwise: str) -> str:
     return address
 
 
-#: What a browser says of itself, the telling words first: most claim to be several.
+#: User-agent tokens, the most specific first: most browsers claim to be several.
 BROWSERS = (("Edg", "Edge"), ("OPR", "Opera"), ("Firefox", "Firefox"), ("Chrome", "Chrome"),
             ("Safari", "Safari"))  # fmt: skip
 SYSTEMS = (("iPhone", "iPhone"), ("iPad", "iPad"), ("Android", "Android"), ("Windows", "Windows"),
            ("Mac OS", "Mac"), ("CrOS", "Chromebook"), ("Linux", "Linux"))  # fmt: skip
 
 
-def browser_name(told: str) -> str:
+def browser_name(user_agent: str) -> str:
     """Name a browser and its system as its owner would: “Firefox, Windows”."""
     names = [
-        next((name for mark, name in known if mark in told), "") for known in (BROWSERS, SYSTEMS)
+        next((name for mark, name in known if mark in user_agent), "")
+        for known in (BROWSERS, SYSTEMS)
     ]
-    return ", ".join(name for name in names if name) or told[:40] or "?"
+    return ", ".join(name for name in names if name) or user_agent[:40] or "?"
 
 
 def host_of(address: str) -> str:
@@ -36,5 +37,5 @@ def host_of(address: str) -> str:
 
 
 def day_before(day: date) -> date:
-    """Return the last day that counts of a stretch that is kept with the first day after it."""
+    """Return the last day of a period that is stored with an exclusive end."""
     return day - timedelta(days=1)

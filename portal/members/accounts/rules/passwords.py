@@ -1,4 +1,4 @@
-"""What a password must be: long, and not among those that are guessed first."""
+"""What a password must be: long, and hard to guess."""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from portal.core.wording import N_, Sentence
 
 SHORTEST, LONGEST = 12, 200
-#: A password of fewer guesses than this falls to somebody patient (zxcvbn's scale, 0 to 4).
+#: The lowest score accepted, on zxcvbn's scale of 0 to 4.
 STRONG_ENOUGH = 3
 #: Shorter words than this would forbid too much.
 SHORTEST_WORD = 4
@@ -28,12 +28,12 @@ def weakness(password: str, *, context: Iterable[str] = ()) -> Sentence | None:
         return Sentence(TOO_SHORT, {"least": SHORTEST, "length": len(password)})
     if len(password) > LONGEST:
         return Sentence(TOO_LONG, {"most": LONGEST})
-    known = list(forbidden_words(context))
+    words = list(forbidden_words(context))
     folded = password.casefold()
-    for word in known:
+    for word in words:
         if word in folded:
             return Sentence(CONTAINS, {"word": word})
-    return None if is_hard_to_guess(password, known) else COMMON
+    return None if is_hard_to_guess(password, words) else COMMON
 
 
 def forbidden_words(texts: Iterable[str]) -> Iterator[str]:
@@ -44,9 +44,9 @@ def forbidden_words(texts: Iterable[str]) -> Iterator[str]:
                 yield word
 
 
-def is_hard_to_guess(password: str, known: list[str]) -> bool:
+def is_hard_to_guess(password: str, words: list[str]) -> bool:
     """Estimate the guesses that a password needs from the lists that guessers use."""
     from zxcvbn import zxcvbn  # noqa: PLC0415 - its word lists take memory; few choose passwords
 
-    score: int = zxcvbn(password[:LOOKED_AT], user_inputs=known)["score"]
+    score: int = zxcvbn(password[:LOOKED_AT], user_inputs=words)["score"]
     return score >= STRONG_ENOUGH

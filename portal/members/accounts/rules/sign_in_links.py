@@ -1,4 +1,4 @@
-"""What holds of ways in."""
+"""Rules of sign-in links and linked identities."""
 
 from datetime import timedelta
 
@@ -29,8 +29,8 @@ OTHERS = Sentence(N_("This account of %(issuer)s is linked to another account he
 def cannot_unlink(
     *, password: bool, passkey: bool, reachable: bool, identities: int
 ) -> Sentence | None:
-    """Say why an account of another issuer stays linked: it is the last way in.
+    """Say why an identity cannot be unlinked: it is the last sign-in method.
 
-    A proven address that letters reach is a way in, by link.
+    A confirmed address that receives e-mail is a method too, by link.
     """
     return None if password or passkey or reachable or identities > 1 else LAST_WAY

@@ -14,7 +14,7 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts.mails import accounts
 from portal.members.accounts.queries import email_owners
-from portal.members.accounts.queries.standing_texts import standing_texts
+from portal.members.accounts.queries.current_texts import current_texts
 from portal.members.audit_actions import MemberAction
 from portal.models import (
     PORTAL,
@@ -55,7 +55,7 @@ class ResetLinkEnded(Refused):
 
 
 class HasPassword(Exception):
-    """Whom a letter lets choose their first password has chosen it with another one."""
+    """The first password was already chosen with another link."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -74,8 +74,8 @@ class Account:
     texts: Collection[UUID] | None = None
 
 
-def himself(person: Person) -> Actor:
-    """Return somebody as the one who acts on their own account, before they are signed in."""
+def owner_as_actor(person: Person) -> Actor:
+    """Return a person as the actor on their own account, before they are signed in."""
     return Actor(id=person.id, name=person.name, email=person.email, language=person.language)
 
 
@@ -85,15 +85,15 @@ def sign_up(account: Account, *, now: datetime) -> Person | None:
     Return the person only when there is a new one. The page must not tell the difference.
     """
     require_current_texts(account.texts)
-    known = email_owners.holder(account.email)
-    if known:
+    owner = email_owners.holder(account.email)
+    if owner:
         imitate_sign_up(account, now=now)
-        mail.queue(accounts.already_here(known, account.after, address=account.email))
-        audit.record(MemberAction.SIGNED_UP_AGAIN, known, actor=PORTAL, now=now)
+        mail.queue(accounts.account_exists(owner, account.after, address=account.email))
+        audit.record(MemberAction.SIGNED_UP_AGAIN, owner, actor=PORTAL, now=now)
         return None
     person, secret = create_account(account, now=now)
     mail.queue(accounts.verify(person, secret, after=account.after))
-    audit.record(MemberAction.SIGNED_UP, person, actor=himself(person), now=now)
+    audit.record(MemberAction.SIGNED_UP, person, actor=owner_as_actor(person), now=now)
     return person
 
 
@@ -109,32 +109,32 @@ def create_account(account: Account, *, now: datetime) -> tuple[Person, str]:
     db.session.add(person)
     db.session.flush()
     accept_texts(person, now=now)
-    return person, one_time(person, TokenPurpose.VERIFY, now=now)
+    return person, issue_token(person, TokenPurpose.VERIFY, now=now)
 
 
 def imitate_sign_up(account: Account, *, now: datetime) -> None:
-    """Do what opening an account takes, and take it back: the time must not tell the difference."""
+    """Create an account and roll it back, so that timing reveals no known address."""
     nobodys = replace(account, email=f"{tokens.fresh().lower()}@nobody.invalid")
     attempt = db.session.begin_nested()
     create_account(nobodys, now=now)
     attempt.rollback()
 
 
-def require_current_texts(shown: Collection[UUID] | None) -> None:
+def require_current_texts(revision_ids: Collection[UUID] | None) -> None:
     """Refuse to take a text for accepted in another version than the one that was shown."""
-    if shown is not None and set(shown) != set(standing_texts()):
+    if revision_ids is not None and set(revision_ids) != set(current_texts()):
         raise Mistake("accepts", NEWER)
 
 
 def accept_texts(person: Person, *, now: datetime) -> None:
-    """Keep which versions of the texts somebody accepted."""
+    """Record which versions of the texts somebody accepted."""
     db.session.add_all(
         ConsentEvent(person_id=person.id, revision_id=revision, at=now)
-        for revision in standing_texts()
+        for revision in current_texts()
     )
 
 
-def one_time(
+def issue_token(
     person: Person,
     purpose: TokenPurpose,
     *,
@@ -142,12 +142,12 @@ def one_time(
     valid: timedelta | None = None,
     now: datetime,
 ) -> str:
-    """Make a link's secret; those made before for the same purpose no longer work."""
-    use_up(person.id, purpose, now=now)
-    return one_more(person, purpose, key=key, valid=valid, now=now)
+    """Issue a token for a link; earlier ones for the same purpose no longer work."""
+    consume_tokens(person.id, purpose, now=now)
+    return issue_extra_token(person, purpose, key=key, valid=valid, now=now)
 
 
-def one_more(
+def issue_extra_token(
     person: Person,
     purpose: TokenPurpose,
     *,
@@ -155,7 +155,7 @@ def one_more(
     valid: timedelta | None = None,
     now: datetime,
 ) -> str:
-    """Make a link's secret beside those made before.
+    """Issue a token for a link, leaving earlier ones valid.
 
     A secret that resets a password is bound to the password that it replaces.
     """
@@ -165,7 +165,7 @@ def one_more(
         id=key or uuid7(),
         purpose=purpose,
         person_id=person.id,
-        token_hash=find_token(secret, person, purpose),
+        token_hash=token_digest(secret, person, purpose),
         expires_at=now + valid,
         created_at=now,
     )
@@ -180,18 +180,18 @@ def link_to_first_password(person: Person, *, after: str, now: datetime) -> str:
     Those of earlier letters work until then: each leads to a page of its own.
     """
     person.invited_at = now
-    secret = one_more(person, TokenPurpose.RESET, valid=FIRST_VALID, now=now)
+    secret = issue_extra_token(person, TokenPurpose.RESET, valid=FIRST_VALID, now=now)
     return mail.link(f"/reset/{secret}?{urlencode({'next': after})}")
 
 
-def find_token(secret: str, person: Person, purpose: TokenPurpose) -> str:
-    """Return what is kept of a secret; for a reset it changes with the password."""
+def token_digest(secret: str, person: Person, purpose: TokenPurpose) -> str:
+    """Return the digest that a token is stored by; for a reset it depends on the password."""
     bound = person.password_hash or "" if purpose is TokenPurpose.RESET else person.email
     return tokens.digest(f"{secret}|{bound}")
 
 
-def use_up(person_id: UUID, purpose: TokenPurpose, *, now: datetime) -> None:
-    """Let no link of a purpose work any more."""
+def consume_tokens(person_id: UUID, purpose: TokenPurpose, *, now: datetime) -> None:
+    """Mark all of a person's tokens for a purpose as used."""
     live = update(OneTimeToken).where(
         OneTimeToken.person_id == person_id,
         OneTimeToken.purpose == purpose,
@@ -200,9 +200,9 @@ def use_up(person_id: UUID, purpose: TokenPurpose, *, now: datetime) -> None:
     db.session.execute(live.values(used_at=now), execution_options={"synchronize_session": "fetch"})
 
 
-def end_letters(person_id: UUID, *, now: datetime) -> None:
-    """Let nothing work any more that was sent to let somebody in: other letters ask for it anew."""
-    use_up(person_id, TokenPurpose.RESET, now=now)
+def revoke_mailed_links(person_id: UUID, *, now: datetime) -> None:
+    """Invalidate every e-mailed link that would let somebody into this account."""
+    consume_tokens(person_id, TokenPurpose.RESET, now=now)
     live = update(SignInLink).where(SignInLink.person_id == person_id, SignInLink.used_at.is_(None))
     db.session.execute(live.values(used_at=now), execution_options={"synchronize_session": "fetch"})
 
@@ -219,7 +219,7 @@ def find_holder(token: str, purpose: TokenPurpose, *, now: datetime) -> Person |
         return None
     if row.person.state is not PersonState.ACTIVE:
         return None
-    if row.token_hash != find_token(secret, row.person, purpose):
+    if row.token_hash != token_digest(secret, row.person, purpose):
         if purpose is TokenPurpose.RESET and row.token_hash == tokens.digest(f"{secret}|"):
             raise HasPassword
         return None
@@ -230,7 +230,7 @@ def find_holder(token: str, purpose: TokenPurpose, *, now: datetime) -> Person |
     return None
 
 
-def address_behind(token: str) -> str:
+def address_of_token(token: str) -> str:
     """Return where a letter with such a link went; for one that we do not know, nothing."""
     id = token.partition(".")[0]
     row = db.session.get(OneTimeToken, UUID(id)) if is_hex(id) else None
@@ -246,16 +246,16 @@ def verify(person: Person, *, now: datetime) -> None:
     """Take an address as proven."""
     if person.verified_at is None:
         person.verified_at = now
-    use_up(person.id, TokenPurpose.VERIFY, now=now)
+    consume_tokens(person.id, TokenPurpose.VERIFY, now=now)
     signals.send(signals.ADDRESS_PROVEN, person, now=now)
-    audit.record(MemberAction.VERIFIED, person, actor=himself(person), now=now)
+    audit.record(MemberAction.VERIFIED, person, actor=owner_as_actor(person), now=now)
 
 
 def ask_to_verify(*, after: str = "", actor: Actor, now: datetime) -> None:
     """Send the letter that proves an address once more."""
     person = db.session.get_one(Person, actor.id)
     if person.verified_at is None:
-        secret = one_time(person, TokenPurpose.VERIFY, now=now)
+        secret = issue_token(person, TokenPurpose.VERIFY, now=now)
         mail.queue(accounts.verify(person, secret, after=after))
     audit.record(MemberAction.VERIFY_ASKED, person, actor=actor, now=now)
 
@@ -275,9 +275,9 @@ def send_reset(email: str, *, after: str = "", key: UUID, now: datetime) -> None
         return
     if db.session.get(OneTimeToken, key) is not None:
         return
-    secret = one_time(person, TokenPurpose.RESET, key=key, now=now)
+    secret = issue_token(person, TokenPurpose.RESET, key=key, now=now)
     mail.queue(accounts.reset(person, secret, after, address=email))
-    audit.record(MemberAction.RESET_ASKED, person, actor=himself(person), now=now)
+    audit.record(MemberAction.RESET_ASKED, person, actor=owner_as_actor(person), now=now)
 
 
 def reset_password(
@@ -294,13 +294,13 @@ def reset_password(
     person.password_hash = password_hash
     if person.verified_at is None and not email_owners.has_others(person.id):
         person.verified_at = now
-        use_up(person.id, TokenPurpose.VERIFY, now=now)
-    end_letters(person.id, now=now)
+        consume_tokens(person.id, TokenPurpose.VERIFY, now=now)
+    revoke_mailed_links(person.id, now=now)
     signals.send(signals.ADDRESS_PROVEN, person, now=now)
     end_sessions(person.id, now=now, reason="password")
     person.browsers_from = now
     mail.queue(accounts.password_changed(person))
-    audit.record(MemberAction.RESET_DONE, person, actor=himself(person), now=now)
+    audit.record(MemberAction.RESET_DONE, person, actor=owner_as_actor(person), now=now)
 
 
 def change_password(old_hash: str | None, new_hash: str, *, actor: Actor, now: datetime) -> None:
@@ -312,7 +312,7 @@ def change_password(old_hash: str | None, new_hash: str, *, actor: Actor, now: d
     if person.password_hash != old_hash:
         raise Mistake("current", WRONG_PASSWORD)
     person.password_hash = new_hash
-    end_letters(person.id, now=now)
+    revoke_mailed_links(person.id, now=now)
     end_sessions(person.id, now=now, reason="password", but=actor.session_id)
     person.browsers_from = now
     mail.queue(accounts.password_changed(person))
@@ -330,7 +330,7 @@ class Profile:
 
 
 def change_profile(profile: Profile, version: int | None, *, actor: Actor, now: datetime) -> None:
-    """Change how somebody is called, reached and spoken to."""
+    """Change somebody's name, phone, language and time zone."""
     person = db.session.get_one(Person, actor.id)
     require_version(
         person,

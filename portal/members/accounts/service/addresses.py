@@ -13,9 +13,9 @@ from portal.members.accounts.mails import addresses as addresses_mails
 from portal.members.accounts.policy import administrator
 from portal.members.accounts.queries import email_owners
 from portal.members.accounts.queries.addresses import USED
-from portal.members.accounts.queries.email_owners import works_here
+from portal.members.accounts.queries.email_owners import has_staff_role
 from portal.members.accounts.rules import addresses as addresses_rules
-from portal.members.accounts.service.accounts import end_letters, use_up
+from portal.members.accounts.service.accounts import consume_tokens, revoke_mailed_links
 from portal.models import (
     PORTAL,
     Actor,
@@ -48,9 +48,9 @@ def claim_address(address: str, *, after: str = "", actor: Actor, now: datetime)
     """
     person = db.session.get_one(Person, actor.id)
     mine = email_owners.addresses(person.id)
-    known = frozenset(row.address for row in mine)
+    own_addresses = frozenset(row.address for row in mine)
     waiting = {claim.address: claim for claim in email_owners.claims(person.id)}
-    if reason := addresses_rules.cannot_add(address, known | (waiting.keys() - {address})):
+    if reason := addresses_rules.cannot_add(address, own_addresses | (waiting.keys() - {address})):
         raise Mistake("email", reason)
     token = tokens.fresh()
     claim = waiting.get(address) or AddressClaim(person_id=person.id, address=address)
@@ -62,7 +62,7 @@ def claim_address(address: str, *, after: str = "", actor: Actor, now: datetime)
         addresses_mails.address_taken(person, address),
     )
     mail.queue(
-        letters[email_owners.is_held(address)],
+        letters[email_owners.is_taken(address)],
         *addresses_mails.address_claimed(person, proven_addresses(mine), address),
     )
     audit.record(AddressAction.CLAIMED, person, actor=actor, now=now)
@@ -75,7 +75,7 @@ def proven_addresses(rows: object) -> list[str]:
 
 def confirm_claim(claim: AddressClaim, *, actor: Actor, now: datetime) -> EmailAddress:
     """Take an address as proven: from now on it is one of theirs."""
-    if now >= claim.expires_at or email_owners.is_held(claim.address):
+    if now >= claim.expires_at or email_owners.is_taken(claim.address):
         raise Refused(USED)
     person = claim.person
     row = EmailAddress(
@@ -109,14 +109,14 @@ def make_primary(row: EmailAddress, *, actor: Actor, now: datetime) -> None:
     switch_primary(person.id, row.id)
     db.session.refresh(row)
     person.email, person.verified_at = row.address, row.verified_at
-    use_up(person.id, TokenPurpose.VERIFY, now=now)
-    end_letters(person.id, now=now)
-    mail.queue(*addresses_mails.made_primary(person, (old, row.address), row.address))
+    consume_tokens(person.id, TokenPurpose.VERIFY, now=now)
+    revoke_mailed_links(person.id, now=now)
+    mail.queue(*addresses_mails.primary_changed(person, (old, row.address), row.address))
     audit.record(AddressAction.MADE_PRIMARY, person, actor=actor, now=now)
 
 
 def switch_primary(person_id: UUID, to: UUID) -> None:
-    """Let one address be the first instead of another: the old one steps back before."""
+    """Move the primary flag to another address, clearing the old one first."""
     mine = update(EmailAddress).where(EmailAddress.person_id == person_id)
     grown = EmailAddress.version + 1
     first = mine.where(EmailAddress.is_primary.is_(True))
@@ -129,13 +129,13 @@ def remove_address(row: EmailAddress, *, actor: Actor, now: datetime) -> None:
     raise_refusal(addresses_rules.cannot_be_removed(is_primary=row.is_primary))
     person, old = row.person, row.address
     db.session.delete(row)
-    end_letters(person.id, now=now)
+    revoke_mailed_links(person.id, now=now)
     mail.queue(*addresses_mails.address_removed(person, (person.email, old), old))
     audit.record(AddressAction.REMOVED, person, actor=actor, now=now)
 
 
 def require_administrator_for_staff(row: EmailAddress, *, actor: Actor, now: datetime) -> None:
-    """Let the letters to one of us be held back, and sent again, by administrators alone."""
+    """Let only administrators mark the addresses of staff."""
     if may_mark(row.person_id, actor=actor, now=now):
         return
     raise NotAllowed(ONE_OF_US)
@@ -143,7 +143,7 @@ def require_administrator_for_staff(row: EmailAddress, *, actor: Actor, now: dat
 
 def may_mark(person_id: UUID, *, actor: Actor, now: datetime) -> bool:
     """Tell whether this actor may mark addresses of somebody: those of staff, not everybody."""
-    return actor is PORTAL or administrator(actor) or not works_here(person_id, now=now)
+    return actor is PORTAL or administrator(actor) or not has_staff_role(person_id, now=now)
 
 
 def mark_unreachable(row: EmailAddress, refusal: str, *, actor: Actor, now: datetime) -> None:
@@ -168,7 +168,7 @@ def mark_reachable(row: EmailAddress, *, actor: Actor, now: datetime) -> None:
 
 
 def record_refusal(address: str, refusal: str, *, now: datetime) -> None:
-    """Take in that a mail server turned an address down for good, if it is anybody's."""
+    """Record a permanent bounce for an address, if it is anybody's."""
     row = db.session.scalar(select(EmailAddress).where(EmailAddress.address == address))
     if row is not None:
         mark_unreachable(row, refusal, actor=PORTAL, now=now)

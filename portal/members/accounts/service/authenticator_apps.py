@@ -12,7 +12,7 @@ from portal.members.accounts import one_time_codes
 from portal.members.accounts.audit_actions import SecondFactorAction
 from portal.members.accounts.mails import factors as factors_mails
 from portal.members.accounts.queries import factors as factors_queries
-from portal.members.accounts.service.factor_locks import keep_in_step, lock_person
+from portal.members.accounts.service.factor_locks import lock_person, update_factor_since
 from portal.members.accounts.service.passkeys import notify_owner
 from portal.models import Actor, AuthenticatorApp, Person
 from portal.platform import audit
@@ -28,13 +28,13 @@ def begin_app(*, actor: Actor, now: datetime) -> None:
         AuthenticatorApp.person_id == person.id, AuthenticatorApp.confirmed_at.is_(None)
     )
     db.session.execute(waiting)
-    salt = one_time_codes.signed(secrets.token_urlsafe(32))
+    salt = one_time_codes.sign_salt(secrets.token_urlsafe(32))
     db.session.add(AuthenticatorApp(person_id=person.id, salt=salt))
     audit.record(SecondFactorAction.APP_BEGUN, person, actor=actor, now=now)
 
 
 def confirm_app(step: int, salt: str, *, actor: Actor, now: datetime) -> None:
-    """Take an app into use that showed the right code; another one is no part any more."""
+    """Activate an app that showed the right code; it replaces an earlier one."""
     person = lock_person(db.session.get_one(Person, actor.id))
     row = factors_queries.app_to_confirm(person.id)
     if row is None or row.salt != salt:
@@ -44,18 +44,18 @@ def confirm_app(step: int, salt: str, *, actor: Actor, now: datetime) -> None:
     )
     db.session.execute(used)
     row.confirmed_at, row.last_step = now, step
-    keep_in_step(person, now=now)
+    update_factor_since(person, now=now)
     notify_owner(person, factors_mails.APP_ADDED)
     audit.record(SecondFactorAction.APP_ADDED, person, actor=actor, now=now)
 
 
 def remove_app(*, actor: Actor, now: datetime) -> None:
-    """Let the codes of an app open nothing any more."""
+    """Remove the authenticator app."""
     person = lock_person(db.session.get_one(Person, actor.id))
     row = factors_queries.app_in_use(person.id)
     if row is None:
         raise Refused(NO_APP)
     db.session.delete(row)
-    keep_in_step(person, now=now)
+    update_factor_since(person, now=now)
     notify_owner(person, factors_mails.APP_REMOVED)
     audit.record(SecondFactorAction.APP_REMOVED, person, actor=actor, now=now)

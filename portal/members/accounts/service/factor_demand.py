@@ -20,5 +20,5 @@ def change_demand(row: Cluster, *, demanded: bool, days: int, actor: Actor, now:
         row.factors_from = None
     row.factor_days = days
     cluster.forget()
-    told = About(details={"demanded": demanded, "days": days})
-    audit.record(SecondFactorAction.DEMAND_CHANGED, row, actor=actor, now=now, about=told)
+    about = About(details={"demanded": demanded, "days": days})
+    audit.record(SecondFactorAction.DEMAND_CHANGED, row, actor=actor, now=now, about=about)

@@ -1,4 +1,4 @@
-"""Whether somebody has a second factor: kept on the person, in step with what they have."""
+"""The person's flag for having a second factor, and the lock around changes of factors."""
 
 from datetime import datetime
 
@@ -8,8 +8,8 @@ from portal.extensions import db
 from portal.models import AuthenticatorApp, Passkey, Person, RecoveryCode
 
 
-def keep_in_step(person: Person, *, now: datetime) -> None:
-    """Note whether somebody has a second factor still; without one, codes on paper are none."""
+def update_factor_since(person: Person, *, now: datetime) -> None:
+    """Update whether somebody has a second factor; without one, recovery codes go too."""
     db.session.flush()
     has = db.session.scalar(
         select(Passkey.id).where(Passkey.person_id == person.id).limit(1)
@@ -26,6 +26,6 @@ def keep_in_step(person: Person, *, now: datetime) -> None:
 
 
 def lock_person(person: Person) -> Person:
-    """Hold somebody while their factors change, so that two changes come one after the other."""
+    """Lock a person's row, so that two changes of factors come one after the other."""
     db.session.refresh(person, with_for_update=True)
     return person

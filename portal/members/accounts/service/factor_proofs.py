@@ -1,4 +1,4 @@
-"""Showing a second factor: at the second step of signing in, and again before grave deeds."""
+"""Second factors in use: at the second step of signing in, and for re-authentication."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -14,7 +14,7 @@ from portal.members.accounts.audit_actions import SecondFactorAction
 from portal.members.accounts.mails import factors as factors_mails
 from portal.members.accounts.queries import factors as factors_queries
 from portal.members.accounts.service import sessions
-from portal.members.accounts.service.accounts import himself
+from portal.members.accounts.service.accounts import owner_as_actor
 from portal.members.accounts.service.sessions import Entered, Visitor
 from portal.members.accounts.workflow import REMOVAL
 from portal.models import (
@@ -40,12 +40,12 @@ CHANGED = Sentence(N_("Your passkey was used somewhere else at the same moment. 
 
 
 @dataclass(frozen=True, kw_only=True)
-class Shown:
-    """Something that somebody showed and that was right: what it was, and what it says.
+class FactorProof:
+    """A password, code or passkey that passed its check.
 
-    `id` is the row, `number` what it counts: the half minute of a code, the count of a passkey.
-    A password has neither; `password_hash` is then the hash that it fitted. A passkey that may
-    have a copy is a `twin`, and opens nothing. `salt` is that of an app, signed.
+    `id` is its row, `number` the time step of a code or the counter of a passkey. A password has
+    neither; `password_hash` is then the hash that it matched. A passkey that may be cloned is a
+    `twin`, and is refused. `salt` is that of an app, signed.
     """
 
     kind: FactorKind | None
@@ -58,50 +58,50 @@ class Shown:
     salt: str = ""
 
 
-def consume_proof(shown: Shown, *, now: datetime) -> None:
-    """Use up what was shown, in the unit that lets somebody in: what is single use is used once.
+def consume_proof(proof: FactorProof, *, now: datetime) -> None:
+    """Consume a proof in the transaction that signs somebody in, so it is used once.
 
     Raises Mistake when somebody else used it a moment ago.
     """
-    CONSUMERS[shown.kind](shown, now=now)
+    CONSUMERS[proof.kind](proof, now=now)
 
 
-def consume_password(shown: Shown, *, now: datetime) -> None:
+def consume_password(proof: FactorProof, *, now: datetime) -> None:
     """Make sure that the password is still the one that fitted."""
-    person = db.session.get_one(Person, shown.person_id)
-    if person.password_hash != shown.password_hash:
+    person = db.session.get_one(Person, proof.person_id)
+    if person.password_hash != proof.password_hash:
         raise Mistake("password", sessions.WRONG)
 
 
-def consume_app_code(shown: Shown, *, now: datetime) -> None:
-    """Let a code of an app, and all before it, be used up."""
+def consume_app_code(proof: FactorProof, *, now: datetime) -> None:
+    """Mark a code of an app, and all before it, as used."""
     newer = update(AuthenticatorApp).where(
-        AuthenticatorApp.id == shown.id, AuthenticatorApp.last_step < shown.number
+        AuthenticatorApp.id == proof.id, AuthenticatorApp.last_step < proof.number
     )
-    salt = shown.salt or AuthenticatorApp.salt
-    if not changes_one(newer.values(last_step=shown.number, salt=salt)):
+    salt = proof.salt or AuthenticatorApp.salt
+    if not updates_one_row(newer.values(last_step=proof.number, salt=salt)):
         raise Mistake("code", USED)
 
 
-def consume_recovery_code(shown: Shown, *, now: datetime) -> None:
-    """Burn a code on paper, and tell its owner."""
+def consume_recovery_code(proof: FactorProof, *, now: datetime) -> None:
+    """Mark a recovery code as used, and notify its owner."""
     unused = update(RecoveryCode).where(
-        RecoveryCode.id == shown.id,
+        RecoveryCode.id == proof.id,
         RecoveryCode.used_at.is_(None),
         RecoveryCode.active_at.is_not(None),
     )
-    if not changes_one(unused.values(used_at=now)):
+    if not updates_one_row(unused.values(used_at=now)):
         raise Mistake("code", SPENT)
-    mail.queue(factors_mails.code_used(db.session.get_one(Person, shown.person_id)))
+    mail.queue(factors_mails.code_used(db.session.get_one(Person, proof.person_id)))
 
 
-def consume_passkey(shown: Shown, *, now: datetime) -> None:
-    """Keep what a passkey counts now."""
-    behind = (Passkey.sign_count < shown.number) | (
-        (Passkey.sign_count == 0) & (Passkey.sign_count == shown.number)
+def consume_passkey(proof: FactorProof, *, now: datetime) -> None:
+    """Store the new signature counter of a passkey."""
+    behind = (Passkey.sign_count < proof.number) | (
+        (Passkey.sign_count == 0) & (Passkey.sign_count == proof.number)
     )
-    values = {"sign_count": shown.number, "backed_up": shown.backed_up, "last_used_at": now}
-    if not changes_one(update(Passkey).where(Passkey.id == shown.id, behind).values(**values)):
+    values = {"sign_count": proof.number, "backed_up": proof.backed_up, "last_used_at": now}
+    if not updates_one_row(update(Passkey).where(Passkey.id == proof.id, behind).values(**values)):
         raise Refused(CHANGED)
 
 
@@ -113,43 +113,45 @@ CONSUMERS: dict[FactorKind | None, Any] = {
 }
 
 
-def changes_one(statement: Any) -> bool:
-    """Run a guarded statement and tell whether its row was as it had to be."""
+def updates_one_row(statement: Any) -> bool:
+    """Run a conditional update and tell whether it matched its row."""
     options = {"synchronize_session": False}
     return bool(db.session.execute(statement, execution_options=options).rowcount)  # type: ignore[attr-defined]  # a CursorResult, typed as Result
 
 
 def enter_with_passkey(
-    shown: Shown, visitor: Visitor, *, now: datetime, replacing: Actor | None = None
+    proof: FactorProof, visitor: Visitor, *, now: datetime, replacing: Actor | None = None
 ) -> Entered:
     """Begin a session for somebody who showed a passkey: both factors at once."""
-    person = db.session.get_one(Person, shown.person_id)
-    consume_proof(shown, now=now)
+    person = db.session.get_one(Person, proof.person_id)
+    consume_proof(proof, now=now)
     withdraw_removal(person, now=now)
     way = SignInWay.PASSKEY
     return sessions.enter(person, way=way, visitor=visitor, replacing=replacing, now=now)
 
 
-def finish(session: LoginSession, shown: Shown, visitor: Visitor, *, now: datetime) -> Entered:
+def finish(
+    session: LoginSession, proof: FactorProof, visitor: Visitor, *, now: datetime
+) -> Entered:
     """Take the second factor of somebody who showed the first."""
-    if shown.kind is None or shown.person_id != session.person_id:
+    if proof.kind is None or proof.person_id != session.person_id:
         raise Refused(USED)
-    consume_proof(shown, now=now)
-    if shown.kind is not FactorKind.RECOVERY:
+    consume_proof(proof, now=now)
+    if proof.kind is not FactorKind.RECOVERY:
         withdraw_removal(session.person, now=now)
-    return sessions.give_factor(session, shown.kind, visitor=visitor, now=now)
+    return sessions.accept_second_factor(session, proof.kind, visitor=visitor, now=now)
 
 
-def confirm(shown: Shown, *, actor: Actor, now: datetime) -> str:
+def confirm(proof: FactorProof, *, actor: Actor, now: datetime) -> str:
     """Note that somebody proved again who they are; the session gets another token."""
-    if shown.person_id != actor.id:
+    if proof.person_id != actor.id:
         raise Refused(USED)
-    consume_proof(shown, now=now)
+    consume_proof(proof, now=now)
     session = present(db.session.get(LoginSession, actor.session_id))
     session.proved_at = now
     token = rotate_token(session)
-    told = About(details={"factor": shown.kind.value if shown.kind else "password"})
-    audit.record(SecondFactorAction.CONFIRMED, session.person, actor=actor, now=now, about=told)
+    about = About(details={"factor": proof.kind.value if proof.kind else "password"})
+    audit.record(SecondFactorAction.CONFIRMED, session.person, actor=actor, now=now, about=about)
     return token
 
 
@@ -158,7 +160,7 @@ def withdraw_removal(person: Person, *, now: datetime) -> None:
     row = factors_queries.live_removal(person.id)
     if row is None:
         return
-    actor = himself(person)
+    actor = owner_as_actor(person)
     step = REMOVAL.make("withdraw", row, actor=actor, now=now)
     row.closed_at = now
     about = About(step=step)
@@ -166,7 +168,7 @@ def withdraw_removal(person: Person, *, now: datetime) -> None:
 
 
 def record_failure(person_id: UUID, *, now: datetime) -> None:
-    """Write down that a second factor was wrong, apart from any deed."""
+    """Record a wrong second factor, in a separate transaction."""
     with separate_transaction() as connection:
         refused = insert(AuditEvent).values(
             at=now,

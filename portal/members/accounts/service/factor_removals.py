@@ -1,4 +1,4 @@
-"""Lost factors: asked for by their owner, checked by one of us, taken away by another."""
+"""Resets of lost factors: the owner asks, one administrator checks, another approves."""
 
 from datetime import datetime
 
@@ -11,8 +11,8 @@ from portal.members.accounts import policy
 from portal.members.accounts.audit_actions import SecondFactorAction
 from portal.members.accounts.mails import factors as factors_mails
 from portal.members.accounts.queries import factors as factors_queries
-from portal.members.accounts.service.accounts import himself
-from portal.members.accounts.service.factor_locks import keep_in_step, lock_person
+from portal.members.accounts.service.accounts import owner_as_actor
+from portal.members.accounts.service.factor_locks import lock_person, update_factor_since
 from portal.members.accounts.service.staff_roles import people_who_work_on
 from portal.members.accounts.workflow import REMOVAL
 from portal.models import (
@@ -42,7 +42,7 @@ def ask_for_removal(person: Person, reason: str, *, now: datetime) -> FactorRemo
         raise Refused(ASKED_ALREADY)
     row = FactorRemoval(person=person, reason=reason, created_at=now)
     db.session.add(row)
-    audit.record(SecondFactorAction.REMOVAL_ASKED, row, actor=himself(person), now=now)
+    audit.record(SecondFactorAction.REMOVAL_ASKED, row, actor=owner_as_actor(person), now=now)
     readers = people_who_work_on(StaffRole.ADMINISTRATOR, now=now)
     others = [reader for reader in readers if reader.id != person.id]
     mail.queue(
@@ -53,7 +53,7 @@ def ask_for_removal(person: Person, reason: str, *, now: datetime) -> FactorRemo
 
 
 def check_removal(row: FactorRemoval, note: str, *, actor: Actor, now: datetime) -> None:
-    """Say how one of us made sure who is asking; nothing is taken away by that."""
+    """Record how the requester's identity was checked; nothing is removed yet."""
     step = REMOVAL.make("check", row, actor=actor, now=now)
     row.checked_by_id, row.checked_at, row.check_note = actor.id, now, note
     mail.queue(*notify_owner(factors_mails.removal_checked(row.person)))
@@ -72,14 +72,14 @@ def approve_removal(row: FactorRemoval, *, actor: Actor, now: datetime) -> bool:
         return False
     step = REMOVAL.make("approve", row, actor=actor, now=now)
     row.approved_by_id, row.closed_at = actor.id, now
-    clear(lock_person(row.person), now=now)
+    clear_factors(lock_person(row.person), now=now)
     mail.queue(*notify_owner(factors_mails.removal_done(row.person)))
     audit.record(SecondFactorAction.REMOVAL_DONE, row, actor=actor, now=now, about=About(step=step))
     return True
 
 
 def check_anew(row: FactorRemoval, *, actor: Actor, now: datetime) -> None:
-    """Let a check not count whose giver may not check any more."""
+    """Void an identity check whose author has lost the right to make it."""
     step = REMOVAL.make("check_anew", row, actor=actor, now=now)
     row.checked_by = row.checked_at = None
     row.check_note = ""
@@ -92,22 +92,22 @@ def remove_by_command(person: Person, *, now: datetime) -> None:
 
     For a portal whose one administrator lost everything: there is nobody else to agree.
     """
-    clear(lock_person(person), now=now)
+    clear_factors(lock_person(person), now=now)
     mail.queue(*notify_owner(factors_mails.removal_done(person)))
     audit.record(SecondFactorAction.REMOVAL_COMMANDED, person, actor=PORTAL, now=now)
 
 
-def clear(person: Person, *, now: datetime) -> None:
+def clear_factors(person: Person, *, now: datetime) -> None:
     """Leave somebody with nothing but the password, signed out everywhere."""
     for kind in (Passkey, AuthenticatorApp, RecoveryCode):
         db.session.execute(delete(kind).where(kind.person_id == person.id))
-    keep_in_step(person, now=now)
+    update_factor_since(person, now=now)
     end_sessions(person.id, now=now, reason="factors")
     person.browsers_from = now
 
 
 def decline_removal(row: FactorRemoval, note: str, *, actor: Actor, now: datetime) -> None:
-    """Leave everything as it is."""
+    """Decline a request; the factors stay."""
     step = REMOVAL.make("decline", row, actor=actor, now=now)
     row.closed_at = now
     mail.queue(*notify_owner(factors_mails.removal_declined(row.person)))

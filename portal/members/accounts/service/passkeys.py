@@ -11,11 +11,11 @@ from portal.members.accounts.audit_actions import SecondFactorAction
 from portal.members.accounts.mails import factors as factors_mails
 from portal.members.accounts.passkey_ceremonies import Registration
 from portal.members.accounts.queries import factors as factors_queries
-from portal.members.accounts.service.factor_locks import keep_in_step, lock_person
+from portal.members.accounts.service.factor_locks import lock_person, update_factor_since
 from portal.models import PORTAL, Actor, Passkey, Person
 from portal.platform import audit, mail
 
-#: More than anybody carries.
+#: The most passkeys that one person may have.
 MOST = 20
 TAKEN = Sentence(N_("This passkey is part of an account already."))
 ENOUGH = Sentence(N_("You have as many passkeys as anybody may have. Remove one first."))
@@ -26,8 +26,8 @@ def add_passkey(new: Registration, name: str, *, actor: Actor, now: datetime) ->
     person = lock_person(db.session.get_one(Person, actor.id))
     if db.session.scalar(select(Passkey.id).where(Passkey.credential_id == new.credential_id)):
         raise Mistake("name", TAKEN)
-    held = select(Passkey.id).where(Passkey.person_id == person.id).limit(MOST)
-    if len(db.session.scalars(held).all()) >= MOST:
+    existing = select(Passkey.id).where(Passkey.person_id == person.id).limit(MOST)
+    if len(db.session.scalars(existing).all()) >= MOST:
         raise Refused(ENOUGH)
     row = Passkey(
         person_id=person.id,
@@ -40,35 +40,35 @@ def add_passkey(new: Registration, name: str, *, actor: Actor, now: datetime) ->
         backed_up=new.backed_up,
     )
     db.session.add(row)
-    keep_in_step(person, now=now)
+    update_factor_since(person, now=now)
     notify_owner(person, factors_mails.PASSKEY_ADDED)
     audit.record(SecondFactorAction.PASSKEY_ADDED, person, actor=actor, now=now)
     return row
 
 
 def rename_passkey(row: Passkey, name: str, *, actor: Actor, now: datetime) -> None:
-    """Call a passkey what its owner calls it."""
+    """Rename a passkey."""
     row.name = name
     audit.record(SecondFactorAction.PASSKEY_RENAMED, row.person, actor=actor, now=now)
 
 
 def remove_passkey(row: Passkey, *, actor: Actor, now: datetime) -> None:
-    """Let a passkey open nothing any more."""
+    """Remove a passkey."""
     person = lock_person(row.person)
     db.session.delete(row)
-    keep_in_step(person, now=now)
+    update_factor_since(person, now=now)
     notify_owner(person, factors_mails.PASSKEY_REMOVED)
     audit.record(SecondFactorAction.PASSKEY_REMOVED, person, actor=actor, now=now)
 
 
 def report_clone(row: Passkey, *, now: datetime) -> None:
     """Write down that a passkey may have been copied, and tell its owner."""
-    told = factors_mails.passkey_copied(row.person, row.name)
-    mail.queue(*factors_mails.to_every_address(told, factors_queries.addresses(row.person_id)))
+    letter = factors_mails.passkey_copied(row.person, row.name)
+    mail.queue(*factors_mails.to_every_address(letter, factors_queries.addresses(row.person_id)))
     audit.record(SecondFactorAction.PASSKEY_TWIN, row.person, actor=PORTAL, now=now)
 
 
 def notify_owner(person: Person, subject: Sentence) -> None:
-    """Tell somebody, wherever they read, that what they sign in with has changed."""
-    told = factors_mails.factors_changed(person, subject)
-    mail.queue(*factors_mails.to_every_address(told, factors_queries.addresses(person.id)))
+    """Tell somebody at every address that their second factors have changed."""
+    letter = factors_mails.factors_changed(person, subject)
+    mail.queue(*factors_mails.to_every_address(letter, factors_queries.addresses(person.id)))

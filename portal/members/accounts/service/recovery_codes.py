@@ -23,7 +23,7 @@ GONE = Sentence(N_("This code is not on your newest sheet. Look at it again."))
 
 
 def make_codes(hashes: Sequence[str], *, actor: Actor, now: datetime) -> None:
-    """Keep a new sheet of codes. The old one works until a code of the new one was tried."""
+    """Store a new set of codes. The old set works until a code of the new one was tried."""
     person = lock_person(db.session.get_one(Person, actor.id))
     if person.factor_since is None:
         raise Refused(FACTOR_FIRST)
@@ -31,7 +31,9 @@ def make_codes(hashes: Sequence[str], *, actor: Actor, now: datetime) -> None:
         RecoveryCode.person_id == person.id, RecoveryCode.active_at.is_(None)
     )
     db.session.execute(untried)
-    db.session.add_all(RecoveryCode(person_id=person.id, code_hash=kept) for kept in hashes)
+    db.session.add_all(
+        RecoveryCode(person_id=person.id, code_hash=code_hash) for code_hash in hashes
+    )
     audit.record(SecondFactorAction.CODES_MADE, person, actor=actor, now=now)
 
 

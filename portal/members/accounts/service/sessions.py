@@ -13,7 +13,7 @@ from portal.extensions import db
 from portal.members.accounts.mails import sessions
 from portal.members.accounts.queries import email_owners
 from portal.members.accounts.rules import inactivity
-from portal.members.accounts.service.accounts import himself, one_time
+from portal.members.accounts.service.accounts import issue_token, owner_as_actor
 from portal.members.audit_actions import MemberAction
 from portal.models import (
     PORTAL,
@@ -99,7 +99,7 @@ def enter(
     if replacing:
         end(db.session.get(LoginSession, replacing.session_id), now=now, reason="replaced")
     half = person.factor_since is not None and way is not SignInWay.PASSKEY
-    before = whereabouts(person)
+    before = last_sign_in(person)
     token = open_session(
         person,
         browser=visitor.browser,
@@ -109,37 +109,39 @@ def enter(
         now=now,
     )
     if half:
-        told = About(details={"way": way.value})
-        audit.record(MemberAction.HALF_WAY, person, actor=himself(person), now=now, about=told)
+        about = About(details={"way": way.value})
+        audit.record(
+            MemberAction.HALF_WAY, person, actor=owner_as_actor(person), now=now, about=about
+        )
     else:
-        welcome(person, before, way=way, visitor=visitor, now=now)
+        record_sign_in(person, before, way=way, visitor=visitor, now=now)
     return Entered(person=person, token=token, half=half)
 
 
-def give_factor(
+def accept_second_factor(
     session: LoginSession, factor: FactorKind, *, visitor: Visitor, now: datetime
 ) -> Entered:
     """Take the second factor of somebody who showed the first; the session gets another token."""
-    person, before = session.person, whereabouts(session.person)
+    person, before = session.person, last_sign_in(session.person)
     complete_session(session, person, factor=factor, now=now)
     token = rotate_token(session)
-    welcome(person, before, way=session.way, visitor=visitor, now=now, factor=factor)
+    record_sign_in(person, before, way=session.way, visitor=visitor, now=now, factor=factor)
     return Entered(person=person, token=token)
 
 
-def give_up(session: LoginSession, *, now: datetime) -> None:
+def abandon_session(session: LoginSession, *, now: datetime) -> None:
     """End a session whose second factor nobody showed."""
     end(session, now=now, reason="given up")
-    actor = himself(session.person)
+    actor = owner_as_actor(session.person)
     audit.record(MemberAction.SIGNED_OUT, session.person, actor=actor, now=now)
 
 
-def whereabouts(person: Person) -> datetime | None:
-    """Return when somebody was last here."""
+def last_sign_in(person: Person) -> datetime | None:
+    """Return when somebody last signed in."""
     return person.last_signed_in_at
 
 
-def welcome(
+def record_sign_in(
     person: Person,
     before: datetime | None,
     *,
@@ -148,14 +150,14 @@ def welcome(
     now: datetime,
     factor: FactorKind | None = None,
 ) -> None:
-    """Write down that somebody came in; tell them if it was with a browser new to us.
+    """Record a sign-in, and notify the owner if the browser is new.
 
     Who was away for a year proves their address again before they go on: whoever finds an account
     that nobody looks after must not be able to make it their own.
     """
-    actor = himself(person)
-    told = About(details={"way": way.value} | ({"factor": factor.value} if factor else {}))
-    audit.record(MemberAction.SIGNED_IN, person, actor=actor, now=now, about=told)
+    actor = owner_as_actor(person)
+    about = About(details={"way": way.value} | ({"factor": factor.value} if factor else {}))
+    audit.record(MemberAction.SIGNED_IN, person, actor=actor, now=now, about=about)
     if before is None:
         return
     if not visitor.known:
@@ -163,12 +165,12 @@ def welcome(
     proves = way is SignInWay.LINK and not email_owners.has_others(person.id)
     if inactivity.is_dormant(before, now=now) and person.verified_at and not proves:
         person.verified_at = None
-        secret = one_time(person, TokenPurpose.VERIFY, now=now)
-        mail.queue(sessions.still_yours(person, secret))
+        secret = issue_token(person, TokenPurpose.VERIFY, now=now)
+        mail.queue(sessions.reconfirm_address(person, secret))
 
 
 def prefix_of(address: str) -> str:
-    """Return the part of a network address that tells the network and not the machine."""
+    """Return the network prefix of an IP address."""
     try:
         length = 24 if ip_address(address).version == 4 else 48
     except ValueError:
@@ -177,16 +179,16 @@ def prefix_of(address: str) -> str:
 
 
 def end(session: LoginSession | None, *, now: datetime, reason: str) -> None:
-    """Let a session be over."""
+    """End a session."""
     if session and session.ended_at is None:
         session.ended_at, session.end_reason = now, reason
 
 
 def record_failed_sign_in(person_id: UUID | None, *, now: datetime) -> None:
-    """Write down that somebody failed to sign in, apart from any deed.
+    """Record a failed sign-in, in a separate transaction.
 
-    It stands in the person's own timeline; of an address that nobody has, nothing is kept but
-    that it happened. Both cost the same.
+    It stands in the person's own timeline; of an address that nobody has, nothing is kept but that
+    it happened. Both cost the same.
     """
     with separate_transaction() as connection:
         cluster_id = connection.scalar(select(Cluster.id))
@@ -207,7 +209,7 @@ def record_failed_sign_in(person_id: UUID | None, *, now: datetime) -> None:
 def sign_out(*, actor: Actor, now: datetime) -> None:
     """End the session of this browser."""
     end(db.session.get(LoginSession, actor.session_id), now=now, reason="signed out")
-    audit.record(MemberAction.SIGNED_OUT, present_person(actor.id), actor=actor, now=now)
+    audit.record(MemberAction.SIGNED_OUT, get_person(actor.id), actor=actor, now=now)
 
 
 def end_session(session: LoginSession, *, actor: Actor, now: datetime) -> None:
@@ -233,10 +235,10 @@ def act_for(organisation_id: UUID, *, actor: Actor, now: datetime) -> None:
         raise Refused(Sentence(N_("You do not belong to this organisation any more.")))
     session = present(db.session.get(LoginSession, actor.session_id))
     session.acting_id = organisation_id
-    told = About(details={"organisation": str(organisation_id)})
-    audit.record(MemberAction.ACTED_FOR, session.person, actor=actor, now=now, about=told)
+    about = About(details={"organisation": str(organisation_id)})
+    audit.record(MemberAction.ACTED_FOR, session.person, actor=actor, now=now, about=about)
 
 
-def present_person(id: UUID) -> Person:
-    """Return somebody who is surely here."""
+def get_person(id: UUID) -> Person:
+    """Return a person who is known to exist."""
     return db.session.get_one(Person, id)

@@ -1,4 +1,4 @@
-"""Coming in by a link, and by somebody else who vouches for one."""
+"""Sign-in by an e-mailed link, and by OpenID Connect."""
 
 from datetime import datetime
 from hmac import compare_digest
@@ -18,7 +18,7 @@ from portal.members.accounts.mails import sign_in_links as sign_in_links_mails
 from portal.members.accounts.queries import sign_in_links as sign_in_links_queries
 from portal.members.accounts.rules import sign_in_links as sign_in_links_rules
 from portal.members.accounts.service import sessions
-from portal.members.accounts.service.accounts import himself
+from portal.members.accounts.service.accounts import owner_as_actor
 from portal.models import Actor, IssuerIdentity, Person, SignInLink, SignInWay, UsedAnswer
 from portal.platform import audit, jobs, mail, tokens
 from portal.platform.audit import About
@@ -28,8 +28,8 @@ SEND_LINK = "members.send_sign_in_link"
 
 def ask_for_link(email: str, *, browser: str, after: str) -> None:
     """Have a link sent if the address is known: later, so that nobody can tell by the time."""
-    kept = {"email": email, "browser": tokens.digest(browser), "after": after}
-    jobs.enqueue(SEND_LINK, kept | {"key": str(uuid7())}, urgent=True)
+    arguments = {"email": email, "browser": tokens.digest(browser), "after": after}
+    jobs.enqueue(SEND_LINK, arguments | {"key": str(uuid7())}, urgent=True)
 
 
 def send_link(email: str, *, browser: str, after: str, key: UUID, now: datetime) -> None:
@@ -52,11 +52,11 @@ def send_link(email: str, *, browser: str, after: str, key: UUID, now: datetime)
     )
     db.session.add(row)
     mail.queue(sign_in_links_mails.link(person, email, secret, after=after))
-    audit.record(SignInAction.LINK_ASKED, person, actor=himself(person), now=now)
+    audit.record(SignInAction.LINK_ASKED, person, actor=owner_as_actor(person), now=now)
 
 
-def usable(row: SignInLink | None, *, browser: str, now: datetime) -> SignInLink:
-    """Insist that a link works, here and now."""
+def require_usable_link(row: SignInLink | None, *, browser: str, now: datetime) -> SignInLink:
+    """Return a link that is unused, unexpired and from this browser. Raises Refused."""
     if row is None or row.used_at is not None or now >= row.expires_at:
         raise Refused(sign_in_links_rules.LINK_OVER)
     if not compare_digest(row.browser_hash, tokens.digest(browser)):
@@ -68,13 +68,13 @@ def enter_by_link(
     row: SignInLink, *, visitor: sessions.Visitor, now: datetime, replacing: Actor | None = None
 ) -> sessions.Entered:
     """Begin a session by a link, which is used up with all others of its person."""
-    use_up(row, now=now)
+    consume_link(row, now=now)
     way = SignInWay.LINK
     return sessions.enter(row.person, way=way, visitor=visitor, now=now, replacing=replacing)
 
 
-def use_up(row: SignInLink, *, now: datetime) -> None:
-    """Let a link and all others of its person be used. Raises Refused if one was used meanwhile."""
+def consume_link(row: SignInLink, *, now: datetime) -> None:
+    """Mark a link and all others of its person as used. Raises Refused if it was meanwhile."""
     live = update(SignInLink).where(
         SignInLink.person_id == row.person_id, SignInLink.used_at.is_(None)
     )
@@ -82,8 +82,8 @@ def use_up(row: SignInLink, *, now: datetime) -> None:
         raise Refused(sign_in_links_rules.LINK_OVER)
 
 
-def use_answer(attempt: Attempt, *, now: datetime) -> None:
-    """Take an answer of an issuer, once. Raises Refused for one that was used."""
+def consume_answer(attempt: Attempt, *, now: datetime) -> None:
+    """Mark an issuer's response as used. Raises Refused if it was already."""
     dialect = postgresql if db.engine.dialect.name == "postgresql" else sqlite
     until = now + 2 * sign_in_links_rules.ATTEMPT_VALID
     row = dialect.insert(UsedAnswer).values(digest=tokens.digest(attempt.state), expires_at=until)
@@ -99,17 +99,17 @@ def enter_by_issuer(
     now: datetime,
     replacing: Actor | None = None,
 ) -> sessions.Entered:
-    """Begin a session for somebody for whom an issuer vouches. It counts as one factor."""
+    """Begin a session for a linked identity. It counts as one factor."""
     identity.last_used_at = now
     way = SignInWay.ISSUER
     return sessions.enter(identity.person, way=way, visitor=visitor, now=now, replacing=replacing)
 
 
 def link_identity(vouched: IssuerClaims, issuer: Issuer, *, actor: Actor, now: datetime) -> None:
-    """Let an issuer vouch for somebody who is signed in, from now on."""
-    found = sign_in_links_queries.identity_by_subject(vouched.issuer, vouched.subject)
-    if found is not None:
-        if found.person_id != actor.id:
+    """Link an identity at an issuer to the account that is signed in."""
+    existing = sign_in_links_queries.identity_by_subject(vouched.issuer, vouched.subject)
+    if existing is not None:
+        if existing.person_id != actor.id:
             raise Refused(Sentence(sign_in_links_rules.OTHERS.text, {"issuer": issuer.name}))
         return
     person = db.session.get_one(Person, actor.id)
@@ -127,7 +127,7 @@ def link_identity(vouched: IssuerClaims, issuer: Issuer, *, actor: Actor, now: d
 
 
 def unlink_identity(identity: IssuerIdentity, name: str, *, actor: Actor, now: datetime) -> None:
-    """Let an issuer vouch for somebody no longer; never when that is the last way in."""
+    """Unlink an identity, unless it is the last sign-in method."""
     person = identity.person
     if reason := sign_in_links_rules.cannot_unlink(**sign_in_links_queries.sign_in_methods(person)):  # type: ignore[arg-type]  # by name
         raise Refused(reason)
@@ -137,7 +137,7 @@ def unlink_identity(identity: IssuerIdentity, name: str, *, actor: Actor, now: d
     audit.record(SignInAction.UNLINKED, person, actor=actor, now=now, about=about)
 
 
-def forget(*, now: datetime) -> None:
-    """Remove links and answers that are over."""
+def forget_expired(*, now: datetime) -> None:
+    """Remove expired sign-in links and issuer responses."""
     for kind in (SignInLink, UsedAnswer):
         db.session.execute(delete(kind).where(kind.expires_at <= now))

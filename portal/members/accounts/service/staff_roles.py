@@ -27,7 +27,7 @@ LAST = Sentence(
 HAS_IT = Sentence(N_("This person has that role already."))
 ENDED = Sentence(N_("This role has ended already."))
 OPEN_DESK = Sentence(N_("Open your desk"))
-#: What others do when somebody may not sign in any more, and when they may again.
+#: Signals: an account was blocked, or unblocked.
 PERSON_BLOCKED: list[Callable[..., None]] = []
 PERSON_UNBLOCKED: list[Callable[..., None]] = []
 
@@ -36,7 +36,7 @@ def give_grant(person: Person, role: StaffRole, *, actor: Actor, now: datetime) 
     """Give somebody a role in the staff. Their sessions keep to the limits of staff from now on."""
     if actor is not PORTAL and not policy.administrator(actor):
         raise NotAllowed
-    if holds(person, role):
+    if has_role(person, role):
         raise Refused(HAS_IT)
     granted_by = None if actor is PORTAL else actor.id
     row = StaffGrant(person_id=person.id, role=role, starts_at=now, granted_by_id=granted_by)
@@ -52,12 +52,12 @@ def give_grant(person: Person, role: StaffRole, *, actor: Actor, now: datetime) 
     return row
 
 
-def holds(person: Person, role: StaffRole) -> bool:
+def has_role(person: Person, role: StaffRole) -> bool:
     """Tell whether somebody has a role in the staff."""
-    held = select(StaffGrant.id).where(
+    grants = select(StaffGrant.id).where(
         StaffGrant.person_id == person.id, StaffGrant.role == role, StaffGrant.ends_at.is_(None)
     )
-    return db.session.scalar(held) is not None
+    return db.session.scalar(grants) is not None
 
 
 def invite(invited: Invited, role: StaffRole, *, actor: Actor, now: datetime) -> Person:
@@ -68,7 +68,7 @@ def invite(invited: Invited, role: StaffRole, *, actor: Actor, now: datetime) ->
     if not policy.administrator(actor):
         raise NotAllowed
     person = find_or_make(invited, now=now)
-    if not holds(person, role):
+    if not has_role(person, role):
         give_grant(person, role, actor=actor, now=now)
     elif person.last_signed_in_at:
         raise Mistake("email", HAS_IT)
@@ -103,8 +103,8 @@ def grant_audit_context(role: StaffRole) -> About:
 def guard_last(person: Person, role: StaffRole) -> None:
     """Refuse to leave the portal without an administrator.
 
-    All grants of administrators are locked, in one order, so that two who end each other's at once
-    are not both let go.
+    All grants of administrators are locked, in one order, so that two cannot end each other's at
+    once.
     """
     if role is not StaffRole.ADMINISTRATOR:
         return
@@ -143,7 +143,7 @@ def unblock(person: Person, *, actor: Actor, now: datetime) -> None:
     audit.record(MemberAction.UNBLOCKED, person, actor=actor, now=now, about=About(step=step))
 
 
-def unlocked(person: Person, *, actor: Actor, now: datetime) -> None:
+def record_unlock(person: Person, *, actor: Actor, now: datetime) -> None:
     """Write down that an administrator let somebody try to sign in again."""
     audit.record(MemberAction.UNLOCKED, person, actor=actor, now=now)
 
@@ -169,7 +169,7 @@ def people_who_work_on(role: StaffRole, *, now: datetime) -> list[Person]:
         .where(*in_force(StaffGrant, now=now), *is_notified())
         .distinct()
     )
-    found = list(db.session.scalars(holders.where(StaffGrant.role == role)))
-    return found or list(
+    people = list(db.session.scalars(holders.where(StaffGrant.role == role)))
+    return people or list(
         db.session.scalars(holders.where(StaffGrant.role == StaffRole.ADMINISTRATOR))
     )

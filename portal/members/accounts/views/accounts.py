@@ -17,13 +17,17 @@ from portal.members.accounts.forms.accounts import (
     VerifyAgainForm,
     VerifyForm,
 )
-from portal.members.accounts.forms.opening import mark_browser_of_sign_up
+from portal.members.accounts.forms.sign_up_browser import mark_browser_of_sign_up
 from portal.members.accounts.forms.throttling import mark_for_person, remember_browser
 from portal.members.accounts.queries import people
 from portal.members.accounts.rules import display
 from portal.members.accounts.service import accounts, sessions
-from portal.members.accounts.views.onward import next_path, url_with_next
-from portal.members.accounts.views.sign_in import current_visitor, go_in, keep_language
+from portal.members.accounts.views.redirects import next_path, url_with_next
+from portal.members.accounts.views.sign_in import (
+    current_visitor,
+    set_language_cookie,
+    start_browser_session,
+)
 from portal.members.blueprint import bp
 from portal.models import Actor, LoginSession, Person, SignInWay, TokenPurpose
 from portal.platform import demo
@@ -67,13 +71,13 @@ def verify_link(token: str, *, actor: Actor | None) -> Person:
 
 
 @bp.errorhandler(accounts.ConfirmedAlready)
-def lead_on(_done: accounts.ConfirmedAlready) -> ResponseReturnValue:
+def redirect_when_confirmed(_error: accounts.ConfirmedAlready) -> ResponseReturnValue:
     """Tell whoever presses the button of a letter again that it is done, and let them go on."""
     return render_template("members/confirmed.html", after=next_path() or url_for("site.desk"))
 
 
 @bp.errorhandler(accounts.HasPassword)
-def lead_to_page(_done: accounts.HasPassword) -> ResponseReturnValue:
+def redirect_when_password_set(_error: accounts.HasPassword) -> ResponseReturnValue:
     """Let whoever chose a password with an earlier letter go on to the page of this one."""
     if not find_actor_if_known():
         flash(_("You have chosen your password already. Sign in with it."))
@@ -97,7 +101,7 @@ def offer_another_link(_ended: accounts.ResetLinkEnded) -> ResponseReturnValue:
 
 def address_of_letter(token: str, *, actor: Actor | None) -> str:
     """Find where the letter with a link went; for a link that never was, nothing."""
-    return accounts.address_behind(token)
+    return accounts.address_of_token(token)
 
 
 @bp.post("/reset/<token>/again")
@@ -123,7 +127,9 @@ def verify(person: Person, form: VerifyForm) -> ResponseReturnValue:
         response = redirect(next_path() or url_for("site.desk"))
     else:
         visitor, way = current_visitor(person.id), SignInWay.PASSWORD
-        response = go_in(sessions.enter(person, way=way, visitor=visitor, now=request_time()))
+        response = start_browser_session(
+            sessions.enter(person, way=way, visitor=visitor, now=request_time())
+        )
     flash(_("Your address is confirmed."))
     return response
 
@@ -142,9 +148,9 @@ def confirm_address(form: VerifyAgainForm) -> ResponseReturnValue:
     return form.page("members/confirm_address.html")
 
 
-@bp.route("/forgotten", methods=["GET", "POST"])
+@bp.route("/forgotten", methods=["GET", "POST"], endpoint="forgotten")
 @everyone(form=ForgottenForm)
-def forgotten(form: ForgottenForm) -> ResponseReturnValue:
+def forgotten_password(form: ForgottenForm) -> ResponseReturnValue:
     """Send a letter that lets its reader choose a password, if the address is known."""
     if form.accepted:
         accounts.ask_for_reset(form.email.data, after=next_path())
@@ -166,11 +172,13 @@ def reset(person: Person, form: ResetForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("members/reset.html", email=person.email)
     first = person.last_signed_in_at is None and person.invited_at is not None
-    texts = form.accepts.shown if form.accepts else None
+    texts = form.accepts.revision_ids if form.accepts else None
     accounts.reset_password(person, form.password_hash, texts=texts, now=request_time())
     if first and not find_actor_if_known() and demo.may_sign_in(person.email):
         visitor, way = current_visitor(person.id), SignInWay.PASSWORD
-        return go_in(sessions.enter(person, way=way, visitor=visitor, now=request_time()))
+        return start_browser_session(
+            sessions.enter(person, way=way, visitor=visitor, now=request_time())
+        )
     flash(_("Your new password is set. Sign in with it."))
     return redirect(url_with_next(".sign_in"))
 
@@ -195,7 +203,7 @@ def account(person: Person, form: ProfileForm) -> ResponseReturnValue:
         accounts.change_profile(form.profile(), version, actor=actor, now=now)
         flash(_("Your details are saved."))
         response = redirect(url_for(".account"))
-        keep_language(response, form.language.data)
+        set_language_cookie(response, form.language.data)
         return response
     return form.page("members/account.html", person=person)
 
@@ -208,7 +216,7 @@ def change_password(person: Person, form: PasswordForm) -> ResponseReturnValue:
         actor, known = current_actor(), mark_for_person(person.id)
         accounts.change_password(form.old_hash, form.new_hash, actor=actor, now=request_time())
         flash(_("Your password is changed. Every other browser is signed out."))
-        return redirect_to_security(person, known=known)
+        return redirect_to_security(person, browser_mark=known)
     return form.page("members/password.html", person=person)
 
 
@@ -227,15 +235,15 @@ def end_other_sessions(person: Person, form: Form) -> ResponseReturnValue:
     """End the sessions of all browsers but this one."""
     known = mark_for_person(person.id)
     ended = sessions.end_other_sessions(person, actor=current_actor(), now=request_time())
-    told = ngettext("%(num)s browser is signed out.", "%(num)s browsers are signed out.", ended)
-    flash(told)
-    return redirect_to_security(person, known=known)
+    message = ngettext("%(num)s browser is signed out.", "%(num)s browsers are signed out.", ended)
+    flash(message)
+    return redirect_to_security(person, browser_mark=known)
 
 
-def redirect_to_security(person: Person, *, known: str | None) -> ResponseReturnValue:
-    """Go back to what keeps an account safe; a browser that was known is so still, alone of all."""
+def redirect_to_security(person: Person, *, browser_mark: str | None) -> ResponseReturnValue:
+    """Redirect to the security page; only this browser stays a known one."""
     response = make_response(redirect(url_for(".security")))
-    if known:
+    if browser_mark:
         remember_browser(response, person.id)
     return response
 

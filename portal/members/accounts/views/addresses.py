@@ -11,7 +11,7 @@ from portal.members.accounts.forms.addresses import AddressForm, AgainForm
 from portal.members.accounts.queries import addresses as addresses_queries
 from portal.members.accounts.queries import email_owners, people
 from portal.members.accounts.service import addresses as addresses_service
-from portal.members.accounts.views.onward import next_path
+from portal.members.accounts.views.redirects import next_path
 from portal.members.blueprint import bp
 from portal.models import Actor, AddressClaim, EmailAddress, Person
 from portal.web.access import allows, current_actor, request_time, signed_in
@@ -75,7 +75,7 @@ def drop_claim(claim: AddressClaim, form: Form) -> ResponseReturnValue:
 
 
 @bp.post("/account/addresses/<uuid:id>/primary")
-@allows(policy.keeps_address, on=addresses_queries.address, form=Form, fresh=True, even_barred=True)
+@allows(policy.owns_address, on=addresses_queries.address, form=Form, fresh=True, even_barred=True)
 def primary_address(row: EmailAddress, form: Form) -> ResponseReturnValue:
     """Be reached at another address from now on."""
     addresses_service.make_primary(row, actor=current_actor(), now=request_time())
@@ -84,7 +84,7 @@ def primary_address(row: EmailAddress, form: Form) -> ResponseReturnValue:
 
 
 @bp.post("/account/addresses/<uuid:id>/remove")
-@allows(policy.keeps_address, on=addresses_queries.address, form=Form, fresh=True, even_barred=True)
+@allows(policy.owns_address, on=addresses_queries.address, form=Form, fresh=True, even_barred=True)
 def remove_address(row: EmailAddress, form: Form) -> ResponseReturnValue:
     """Have an address no longer."""
     addresses_service.remove_address(row, actor=current_actor(), now=request_time())

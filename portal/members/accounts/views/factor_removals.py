@@ -5,7 +5,7 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.members.accounts import policy
-from portal.members.accounts.first_of_two import to_check_anew
+from portal.members.accounts.approval_messages import recheck_message
 from portal.members.accounts.forms.factor_removals import CheckForm, DeclineForm, DemandForm
 from portal.members.accounts.queries import cluster, factors
 from portal.members.accounts.service import factor_demand, factor_removals
@@ -58,7 +58,7 @@ def approve_removal(row: FactorRemoval, form: Form) -> ResponseReturnValue:
     if factor_removals.approve_removal(row, actor=current_actor(), now=request_time()):
         flash(_("Their factors are taken away, and they are signed out everywhere."), "good")
     else:
-        flash(to_check_anew(before), "warning")
+        flash(recheck_message(before), "warning")
     return redirect(url_for(".removal", id=row.id))
 
 

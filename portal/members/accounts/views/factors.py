@@ -42,9 +42,9 @@ def security(person: Person) -> ResponseReturnValue:
 def new_passkey_challenge() -> ResponseReturnValue:
     """Tell the browser what kind of passkey to make; those that are here already are left out."""
     actor = current_actor()
-    held = factors.factors(actor.id).passkeys
+    own_passkeys = factors.factors(actor.id).passkeys
     return passkey_ceremonies.creation_options(
-        actor.id, email=actor.email, name=actor.name, held=held, now=request_time()
+        actor.id, email=actor.email, name=actor.name, passkeys=own_passkeys, now=request_time()
     )
 
 
@@ -52,15 +52,17 @@ def new_passkey_challenge() -> ResponseReturnValue:
 @signed_in(may=policy.sets_up_factors, form=NewPasskeyForm, fresh=True, even_barred=True)
 def new_passkey(form: NewPasskeyForm) -> ResponseReturnValue:
     """Add a passkey."""
-    if not form.accepted or form.made is None:
+    if not form.accepted or form.registration is None:
         return form.page("members/factors/new_passkey.html")
-    passkeys.add_passkey(form.made, form.name.data or "", actor=current_actor(), now=request_time())
+    passkeys.add_passkey(
+        form.registration, form.name.data or "", actor=current_actor(), now=request_time()
+    )
     flash(_("The passkey is added. Next time you can sign in with it alone."), "good")
     return redirect(url_for(".security"))
 
 
 @bp.route("/account/security/passkeys/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.keeps_passkey, on=factors.passkey, form=NameForm, fresh=True, even_barred=True)
+@allows(policy.owns_passkey, on=factors.passkey, form=NameForm, fresh=True, even_barred=True)
 def rename_passkey(row: Passkey, form: NameForm) -> ResponseReturnValue:
     """Call a passkey something else."""
     if not form.accepted:
@@ -71,7 +73,7 @@ def rename_passkey(row: Passkey, form: NameForm) -> ResponseReturnValue:
 
 
 @bp.post("/account/security/passkeys/<uuid:id>/remove")
-@allows(policy.keeps_passkey, on=factors.passkey, form=Form, fresh=True, even_barred=True)
+@allows(policy.owns_passkey, on=factors.passkey, form=Form, fresh=True, even_barred=True)
 def remove_passkey(row: Passkey, form: Form) -> ResponseReturnValue:
     """Remove a passkey."""
     passkeys.remove_passkey(row, actor=current_actor(), now=request_time())
@@ -96,7 +98,7 @@ def set_up_app(form: AppForm) -> ResponseReturnValue:
         return redirect(url_for(".security"))
     if not form.accepted:
         secret = one_time_codes.in_groups(form.secret, " ")
-        return form.page("members/factors/app.html", picture=picture(form), secret=secret)
+        return form.page("members/factors/app.html", picture=qr_code(form), secret=secret)
     authenticator_apps.confirm_app(
         form.step, form.app.salt, actor=current_actor(), now=request_time()
     )
@@ -104,15 +106,15 @@ def set_up_app(form: AppForm) -> ResponseReturnValue:
     return redirect(url_for(".security"))
 
 
-def picture(form: AppForm) -> str:
-    """Draw what the app reads, as a picture that stands in the page itself."""
+def qr_code(form: AppForm) -> str:
+    """Return the QR code for the app as an inline image."""
     import segno  # noqa: PLC0415 - needed on this page, only
 
     served = cluster.profile()
-    name = served.name if served else passkey_ceremonies.our_name()
+    name = served.name if served else passkey_ceremonies.relying_party_id()
     account = current_actor().email
     drawn: Any = segno.make(
-        one_time_codes.address_of(form.secret, account=account, issuer=name), error="m"
+        one_time_codes.provisioning_uri(form.secret, account=account, issuer=name), error="m"
     )
     return str(drawn.svg_data_uri(scale=5, border=4, dark="#000", light="#fff"))
 
@@ -139,8 +141,8 @@ def make_codes(form: CodesForm) -> ResponseReturnValue:
 @signed_in(may=policy.sets_up_factors, form=TryForm, fresh=True, even_barred=True)
 def try_code(form: TryForm) -> ResponseReturnValue:
     """Take the newest sheet into use, by one of its codes."""
-    if not form.accepted or form.shown is None or form.shown.id is None:
+    if not form.accepted or form.proof is None or form.proof.id is None:
         return form.page("members/factors/try_code.html")
-    recovery_codes.try_code(form.shown.id, actor=current_actor(), now=request_time())
+    recovery_codes.try_code(form.proof.id, actor=current_actor(), now=request_time())
     flash(_("Your recovery codes are ready. Seven are left; each works once."), "good")
     return redirect(url_for(".security"))

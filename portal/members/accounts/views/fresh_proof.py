@@ -1,16 +1,16 @@
-"""Showing again that it is you, before what would hurt most in wrong hands."""
+"""Re-authentication before sensitive actions."""
 
 from flask import redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 
 from portal.members.accounts import passkey_ceremonies
 from portal.members.accounts.forms.factor_proofs import ConfirmForm
-from portal.members.accounts.forms.factor_state import pack_form, unpack_form
+from portal.members.accounts.forms.pending_forms import pack_form, unpack_form
 from portal.members.accounts.queries import factors
 from portal.members.accounts.rules import display
 from portal.members.accounts.service import factor_proofs
-from portal.members.accounts.views.onward import next_path
-from portal.members.accounts.views.second_step import refuse_twin
+from portal.members.accounts.views.redirects import next_path
+from portal.members.accounts.views.second_step import refuse_cloned_passkey
 from portal.members.blueprint import bp
 from portal.platform.auth.sessions import replace_in_browser
 from portal.web import error_pages
@@ -25,12 +25,12 @@ PAGE = "members/factors/confirm.html"
 @signed_in(form=ConfirmForm, even_barred=True)
 def prove(form: ConfirmForm) -> ResponseReturnValue:
     """Ask somebody to show again that it is them, and lead them back to what they were doing."""
-    if not form.accepted or form.shown is None:
+    if not form.accepted or form.proof is None:
         return form.page(PAGE, after=next_path())
-    if form.shown.twin:
-        return refuse_twin(form.shown)
+    if form.proof.twin:
+        return refuse_cloned_passkey(form.proof)
     actor = current_actor()
-    replace_in_browser(factor_proofs.confirm(form.shown, actor=actor, now=request_time()))
+    replace_in_browser(factor_proofs.confirm(form.proof, actor=actor, now=request_time()))
     carried = unpack_form(form.carried.data, actor.session_id)
     if carried is None:
         return redirect(next_path() or url_for(".security"))
@@ -41,9 +41,9 @@ def prove(form: ConfirmForm) -> ResponseReturnValue:
 @bp.get("/account/confirm/challenge")
 @signed_in(even_barred=True)
 def prove_challenge() -> ResponseReturnValue:
-    """Tell the browser what to have signed, by which passkeys."""
-    held = factors.factors(current_actor().id).passkeys
-    return passkey_ceremonies.request_options(held, now=request_time())
+    """Return the WebAuthn options for re-authentication."""
+    passkeys = factors.factors(current_actor().id).passkeys
+    return passkey_ceremonies.request_options(passkeys, now=request_time())
 
 
 def ask_for_proof(error: Stale) -> ResponseReturnValue:

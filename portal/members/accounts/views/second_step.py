@@ -1,4 +1,4 @@
-"""Getting in: the second step, a passkey alone, and what to do when everything is lost."""
+"""The second step of signing in, sign-in by passkey, and lost factors."""
 
 from flask import flash, redirect, session
 from flask.typing import ResponseReturnValue
@@ -9,8 +9,8 @@ from portal.members.accounts.forms.factor_proofs import PasskeyForm, SecondForm
 from portal.members.accounts.forms.factor_removals import LostForm
 from portal.members.accounts.queries import factors
 from portal.members.accounts.service import factor_proofs, factor_removals, passkeys, sessions
-from portal.members.accounts.views.onward import next_path, url_with_next
-from portal.members.accounts.views.sign_in import current_visitor, go_in
+from portal.members.accounts.views.redirects import next_path, url_with_next
+from portal.members.accounts.views.sign_in import current_visitor, start_browser_session
 from portal.members.blueprint import bp
 from portal.platform.auth.sessions import half_session
 from portal.web.access import everyone, find_actor_if_known, request_time
@@ -20,25 +20,25 @@ from portal.web.forms.form import Form
 @bp.get("/sign-in/passkey/challenge")
 @everyone
 def passkey_challenge() -> ResponseReturnValue:
-    """Tell the browser what to have signed; at the second step, by which passkeys."""
+    """Return the WebAuthn options; at the second step, with that person's passkeys."""
     half = half_session(now=request_time())
-    held = factors.factors(half.person_id).passkeys if half else ()
-    return passkey_ceremonies.request_options(held, now=request_time())
+    passkeys = factors.factors(half.person_id).passkeys if half else ()
+    return passkey_ceremonies.request_options(passkeys, now=request_time())
 
 
 @bp.post("/sign-in/passkey")
 @everyone(form=PasskeyForm)
 def sign_in_with_passkey(form: PasskeyForm) -> ResponseReturnValue:
     """Let somebody in with a passkey alone, which is both factors at once."""
-    shown = form.shown
-    if not form.accepted or shown is None:
+    proof = form.proof
+    if not form.accepted or proof is None:
         return form.page("members/factors/passkey.html", after=next_path())
-    if shown.twin:
-        return refuse_twin(shown)
+    if proof.twin:
+        return refuse_cloned_passkey(proof)
     before = find_actor_if_known()
-    visitor = current_visitor(shown.person_id)
-    return go_in(
-        factor_proofs.enter_with_passkey(shown, visitor, replacing=before, now=request_time())
+    visitor = current_visitor(proof.person_id)
+    return start_browser_session(
+        factor_proofs.enter_with_passkey(proof, visitor, replacing=before, now=request_time())
     )
 
 
@@ -46,21 +46,21 @@ def sign_in_with_passkey(form: PasskeyForm) -> ResponseReturnValue:
 @everyone(form=SecondForm)
 def second_step(form: SecondForm) -> ResponseReturnValue:
     """Ask for the second factor of somebody who showed the first."""
-    half, shown = form.half, form.shown
+    half, proof = form.half, form.proof
     if half is None:
         return redirect(url_with_next(".sign_in"))
-    if not form.accepted or shown is None:
+    if not form.accepted or proof is None:
         return form.page("members/factors/second.html", half=half, after=next_path())
-    if shown.twin:
-        return refuse_twin(shown)
-    return go_in(
-        factor_proofs.finish(half, shown, current_visitor(half.person_id), now=request_time())
+    if proof.twin:
+        return refuse_cloned_passkey(proof)
+    return start_browser_session(
+        factor_proofs.finish(half, proof, current_visitor(half.person_id), now=request_time())
     )
 
 
-def refuse_twin(shown: factor_proofs.Shown) -> ResponseReturnValue:
+def refuse_cloned_passkey(proof: factor_proofs.FactorProof) -> ResponseReturnValue:
     """Let nobody in with a passkey that may have a copy, and tell its owner."""
-    row = factors.passkey_by_key(shown.id)
+    row = factors.passkey_by_key(proof.id)
     passkeys.report_clone(row, now=request_time())
     flash(_("We refused this passkey, because there may be a copy of it. We have written to its"
             " owner. Sign in in another way."), "error")  # fmt: skip
@@ -73,7 +73,7 @@ def leave_second_step(form: Form) -> ResponseReturnValue:
     """Go back to the beginning; where somebody was heading stays known."""
     half = half_session(now=request_time())
     if half is not None:
-        sessions.give_up(half, now=request_time())
+        sessions.abandon_session(half, now=request_time())
     session.clear()
     return redirect(url_with_next(".sign_in"))
 
@@ -81,7 +81,7 @@ def leave_second_step(form: Form) -> ResponseReturnValue:
 @bp.route("/sign-in/second/lost", methods=["GET", "POST"])
 @everyone(form=LostForm)
 def lost_factors(form: LostForm) -> ResponseReturnValue:
-    """Let somebody who lost everything ask us to take it away."""
+    """Let somebody who lost their second factors ask for a reset."""
     half = form.half
     if half is None:
         return redirect(url_with_next(".sign_in"))

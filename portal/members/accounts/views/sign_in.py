@@ -1,4 +1,4 @@
-"""The way in and the way out."""
+"""Signing in and out."""
 
 from collections.abc import Callable
 from uuid import UUID
@@ -13,7 +13,7 @@ from portal.members.accounts.forms.throttling import mark_for_person, remember_b
 from portal.members.accounts.queries import email_owners, unsent_forms
 from portal.members.accounts.rules import display
 from portal.members.accounts.service import sessions
-from portal.members.accounts.views.onward import next_path, url_with_next
+from portal.members.accounts.views.redirects import next_path, url_with_next
 from portal.members.blueprint import bp
 from portal.models import Person
 from portal.platform.auth.sessions import store_half_session, store_in_browser
@@ -37,11 +37,13 @@ def sign_in(form: SignInForm) -> ResponseReturnValue:
         return form.page("members/sign_in.html", after=next_path())
     visitor = current_visitor(form.proof.person_id)
     before = find_actor_if_known()
-    return go_in(sessions.sign_in(form.proof, visitor, replacing=before, now=request_time()))
+    return start_browser_session(
+        sessions.sign_in(form.proof, visitor, replacing=before, now=request_time())
+    )
 
 
 def current_visitor(person_id: UUID) -> sessions.Visitor:
-    """Tell what browser somebody comes with."""
+    """Return the browser and network address of this request."""
     return sessions.Visitor(
         browser=request.user_agent.string,
         address=request.remote_addr or "",
@@ -49,7 +51,7 @@ def current_visitor(person_id: UUID) -> sessions.Visitor:
     )
 
 
-def go_in(entered: sessions.Entered) -> BaseResponse:
+def start_browser_session(entered: sessions.Entered) -> BaseResponse:
     """Give the browser its session; one that is half leads to where the second factor is asked."""
     if entered.half:
         store_half_session(entered.token)
@@ -61,10 +63,10 @@ def go_in(entered: sessions.Entered) -> BaseResponse:
 def redirect_after_sign_in(entered: sessions.Entered) -> Response:
     """Send somebody to where they wanted, in their language, from a browser that we know again."""
     for address in email_owners.unreachable_addresses(entered.person.id):
-        told = _("We cannot reach you at %(email)s: our letters come back.", email=address)
-        flash(told + " " + _("Look after your addresses on your account’s page."), "warning")
+        message = _("We cannot reach you at %(email)s: our letters come back.", email=address)
+        flash(message + " " + _("Look after your addresses on your account’s page."), "warning")
     response = make_response(redirect(first_page(entered.person)))
-    keep_language(response, entered.person.language)
+    set_language_cookie(response, entered.person.language)
     remember_browser(response, entered.person.id)
     return response
 
@@ -80,8 +82,8 @@ def first_page(person: Person) -> str:
     return next((page for detour in DETOURS if (page := detour(person, wanted))), wanted)
 
 
-def keep_language(response: BaseResponse, language: str) -> None:
-    """Let a browser speak somebody's language from now on."""
+def set_language_cookie(response: BaseResponse, language: str) -> None:
+    """Set the browser's language cookie."""
     response.set_cookie(
         COOKIE,
         language,
@@ -95,7 +97,7 @@ def keep_language(response: BaseResponse, language: str) -> None:
 @bp.post("/sign-out")
 @signed_in(form=Form, even_barred=True)
 def sign_out(form: Form) -> ResponseReturnValue:
-    """End this browser's session, and let it forget what it kept of our pages."""
+    """End this browser's session, and have it clear its cache of our pages."""
     sessions.sign_out(actor=current_actor(), now=request_time())
     session.clear()
     forget_rights()
@@ -111,6 +113,6 @@ def act_for(form: ActForForm) -> ResponseReturnValue:
     if not form.accepted:
         flash(_("You do not belong to this organisation any more."), "error")
         return redirect(url_for("site.desk"))
-    sessions.act_for(form.chosen(), actor=current_actor(), now=request_time())
+    sessions.act_for(form.chosen_organisation_id(), actor=current_actor(), now=request_time())
     page = came_from().partition("?")[0]
     return redirect(display.own_path(page, url_for("site.desk")))

@@ -1,4 +1,4 @@
-"""The pages of ways in: a link by mail, and others who vouch for people."""
+"""Pages for sign-in by an e-mailed link, and by OpenID Connect."""
 
 from flask import flash, redirect, render_template, request, session, url_for
 from flask.typing import ResponseReturnValue
@@ -14,19 +14,19 @@ from portal.members.accounts.forms.sign_in_links import (
     AnswerForm,
     LinkForm,
     LinkUsedForm,
-    issuer_named,
+    browser_mark,
+    issuer_by_identifier,
     issuer_of,
     known_issuers,
     mark_browser,
     redirect_uri,
-    this_browser,
 )
 from portal.members.accounts.issuers import Attempt, IssuerClaims
 from portal.members.accounts.queries import sign_in_links as sign_in_links_queries
 from portal.members.accounts.rules import sign_in_links as sign_in_links_rules
 from portal.members.accounts.service import sign_in_links as sign_in_links_service
-from portal.members.accounts.views.onward import next_path
-from portal.members.accounts.views.sign_in import current_visitor, go_in
+from portal.members.accounts.views.redirects import next_path
+from portal.members.accounts.views.sign_in import current_visitor, start_browser_session
 from portal.members.blueprint import bp
 from portal.models import Actor, IssuerIdentity, SignInLink
 from portal.platform import demo
@@ -48,7 +48,7 @@ from portal.web.forms.form import Form
 def ask_for_link(form: LinkForm) -> ResponseReturnValue:
     """Send a link that signs its reader in, if the address is known."""
     if not form.accepted:
-        return form.page("members/entering/ask_for_link.html", after=next_path())
+        return form.page("members/sign_in/ask_for_link.html", after=next_path())
     sign_in_links_service.ask_for_link(form.email.data, browser=mark_browser(), after=next_path())
     return redirect(url_for(".link_sent"))
 
@@ -57,13 +57,15 @@ def ask_for_link(form: LinkForm) -> ResponseReturnValue:
 @everyone
 def link_sent() -> ResponseReturnValue:
     """Say that a link is on its way, if the address is known."""
-    return render_template("members/entering/link_sent.html")
+    return render_template("members/sign_in/link_sent.html")
 
 
 def link_by_letter(token: str, *, actor: Actor | None) -> SignInLink:
     """Find the link that somebody opened. Raises Refused for one that does not work here."""
     found = sign_in_links_queries.sign_in_link(token)
-    row = sign_in_links_service.usable(found, browser=this_browser(), now=request_time())
+    row = sign_in_links_service.require_usable_link(
+        found, browser=browser_mark(), now=request_time()
+    )
     if not demo.may_sign_in(row.person.email):
         raise Refused(sign_in_links_rules.LINK_OVER)
     return row
@@ -74,12 +76,12 @@ def link_by_letter(token: str, *, actor: Actor | None) -> SignInLink:
 def enter_by_link(row: SignInLink, form: LinkUsedForm) -> ResponseReturnValue:
     """Let somebody in; mail scanners open links, so it takes a button."""
     if not form.accepted:
-        return form.page("members/entering/link.html", name=row.person.name)
+        return form.page("members/sign_in/link.html", name=row.person.name)
     visitor, before = current_visitor(row.person_id), find_actor_if_known()
     entered = sign_in_links_service.enter_by_link(
         row, visitor=visitor, replacing=before, now=request_time()
     )
-    return go_in(entered)
+    return start_browser_session(entered)
 
 
 def issuer_by_key(key: str, *, actor: Actor | None) -> Issuer:
@@ -90,22 +92,22 @@ def issuer_by_key(key: str, *, actor: Actor | None) -> Issuer:
 @bp.get("/sign-in/with/<key>")
 @sees(on=issuer_by_key, public=True)
 def with_issuer(issuer: Issuer) -> ResponseReturnValue:
-    """Send somebody to an issuer, to be vouched for."""
+    """Send somebody to an issuer to sign in."""
     return redirect(begin_attempt(issuer, after=next_path()))
 
 
 def begin_attempt(issuer: Issuer, *, person: str = "", after: str = "") -> str:
     """Begin an attempt, which this browser keeps. Return where one signs in at the issuer."""
-    attempt = Attempt.begun(issuer, now=request_time(), person=person, after=after)
+    attempt = Attempt.begin(issuer, now=request_time(), person=person, after=after)
     address = issuers.authorisation_url(issuer, attempt, back=redirect_uri(issuer))
-    session[ATTEMPT] = attempt.to_keep()
+    session[ATTEMPT] = attempt.to_session()
     return address
 
 
 @bp.route("/sign-in/from/<key>", methods=["GET", "POST"])
 @sees(on=issuer_by_key, form=AnswerForm, public=True)
 def from_issuer(issuer: Issuer, form: AnswerForm) -> ResponseReturnValue:
-    """Take in what an issuer says; looking at the page uses nothing up, so it takes a button."""
+    """Handle an issuer's response; a GET consumes nothing, so it takes a button."""
     if form.problem:
         return show_refusal(issuer, say(form.problem))
     if request.method != "POST" and not request.args.get("code"):
@@ -113,29 +115,29 @@ def from_issuer(issuer: Issuer, form: AnswerForm) -> ResponseReturnValue:
     if not form.accepted or form.vouched is None or form.attempt is None:
         return show_confirmation(issuer, form)
     session.pop(ATTEMPT, None)
-    sign_in_links_service.use_answer(form.attempt, now=request_time())
+    sign_in_links_service.consume_answer(form.attempt, now=request_time())
     if form.attempt.person:
         return link(issuer, form.vouched, person=form.attempt.person)
     return enter(issuer, form.vouched)
 
 
 def show_confirmation(issuer: Issuer, form: AnswerForm) -> ResponseReturnValue:
-    """Show the button behind which the answer is looked at."""
+    """Show the button that submits the issuer's response."""
     if request.method != "POST":
         for name in ("code", "state", "iss"):
             form[name].data = request.args.get(name, "")
     linking = form.attempt is not None and bool(form.attempt.person)
     after = form.attempt.after if form.attempt else ""
-    return form.page("members/entering/answered.html", issuer=issuer, linking=linking, after=after)
+    return form.page("members/sign_in/answered.html", issuer=issuer, linking=linking, after=after)
 
 
 def show_refusal(issuer: Issuer, why: str) -> ResponseReturnValue:
     """Say what went wrong, and which ways are still open."""
-    return render_template("members/entering/refused.html", issuer=issuer, why=why), 409
+    return render_template("members/sign_in/refused.html", issuer=issuer, why=why), 409
 
 
 def enter(issuer: Issuer, vouched: IssuerClaims) -> ResponseReturnValue:
-    """Let somebody in whom an issuer knows as linked; explain to anybody else what to do."""
+    """Sign in a linked identity; explain to anybody else what to do."""
     identity = sign_in_links_queries.identity_by_subject(vouched.issuer, vouched.subject)
     if identity is None:
         session[INTRODUCED] = {"name": vouched.name, "email": vouched.email}
@@ -143,7 +145,7 @@ def enter(issuer: Issuer, vouched: IssuerClaims) -> ResponseReturnValue:
     if not demo.may_sign_in(identity.person.email):
         raise Refused(sign_in_links_rules.ANSWER_OVER)
     visitor, before = current_visitor(identity.person_id), find_actor_if_known()
-    return go_in(
+    return start_browser_session(
         sign_in_links_service.enter_by_issuer(
             identity, visitor=visitor, replacing=before, now=request_time()
         )
@@ -164,19 +166,19 @@ def link(issuer: Issuer, vouched: IssuerClaims, *, person: str) -> ResponseRetur
 @sees(on=issuer_by_key, public=True)
 def unknown_identity(issuer: Issuer) -> ResponseReturnValue:
     """Explain to somebody whom an issuer knows and we do not how to go on."""
-    return render_template("members/entering/unknown.html", issuer=issuer)
+    return render_template("members/sign_in/unknown.html", issuer=issuer)
 
 
 @bp.get("/account/identities")
 @signed_in(may=policy.has_confirmed_email, fresh=True)
 def identities() -> ResponseReturnValue:
-    """List who vouches for somebody, and who could."""
+    """List somebody's linked identities, and the issuers that can be linked."""
     linked = sign_in_links_queries.identities(current_actor().id)
-    found = {identity.issuer: issuer_named(identity.issuer) for identity in linked}
+    found = {identity.issuer: issuer_by_identifier(identity.issuer) for identity in linked}
     names = {name: issuer.name for name, issuer in found.items() if issuer}
     others = [issuer for issuer in known_issuers().values() if issuer not in found.values()]
     return render_template(
-        "members/entering/identities.html", linked=linked, names=names, others=others
+        "members/sign_in/identities.html", linked=linked, names=names, others=others
     )
 
 
@@ -189,14 +191,14 @@ def link_identity(issuer: Issuer) -> ResponseReturnValue:
     elsewhere, since our policy lets forms be sent to us alone.
     """
     address = begin_attempt(issuer, person=str(current_actor().id))
-    return render_template("members/entering/onward.html", issuer=issuer, address=address)
+    return render_template("members/sign_in/onward.html", issuer=issuer, address=address)
 
 
 @bp.post("/account/identities/<uuid:id>/unlink")
 @allows(policy.unlinks_identity, on=sign_in_links_queries.identity, form=Form, fresh=True)
 def unlink_identity(identity: IssuerIdentity, form: Form) -> ResponseReturnValue:
-    """Let an issuer vouch for somebody no longer."""
-    issuer = issuer_named(identity.issuer)
+    """Unlink an identity."""
+    issuer = issuer_by_identifier(identity.issuer)
     name = issuer.name if issuer else identity.issuer
     sign_in_links_service.unlink_identity(identity, name, actor=current_actor(), now=request_time())
     flash(_("%(issuer)s no longer signs you in.", issuer=name))

@@ -22,13 +22,13 @@ from portal.web.forms.form import Form
 def staff_people() -> ResponseReturnValue:
     """List people; who is throttled stands above."""
     actor = current_actor()
-    wanted = request.args.get("begins", "").strip()
-    found = people.people(wanted, request.args.get("mark"), actor=actor)
+    search = request.args.get("begins", "").strip()
+    page = people.people(search, request.args.get("mark"), actor=actor)
     locked = people.locked_people(PREFIX, most=TRIES, now=request_time(), actor=actor)
     return render_template(
         "members/staff_people.html",
-        found=found,
-        wanted=wanted,
+        found=page,
+        search=search,
         locked=locked,
         administers=policy.administrator(actor),
     )
@@ -67,30 +67,30 @@ def staff_person(person: Person) -> ResponseReturnValue:
 
 @bp.post("/admin/people/<uuid:id>/<any('block', 'unblock'):move>")
 @allows(
-    policy.runs_account,
+    policy.manages_account,
     on=lambda id, _move, *, actor: people.person(id, actor=actor),
     form=Form,
     fresh=True,
 )
 def run_account(person: Person, form: Form) -> ResponseReturnValue:
     """Block somebody, which ends their sessions at once, or let them in again."""
-    deed = staff_roles.block if request.path.endswith("/block") else staff_roles.unblock
-    deed(person, actor=current_actor(), now=request_time())
+    action = staff_roles.block if request.path.endswith("/block") else staff_roles.unblock
+    action(person, actor=current_actor(), now=request_time())
     flash(_("Saved."))
     return redirect(url_for(".staff_person", id=person.id))
 
 
 @bp.post("/admin/people/<uuid:id>/unlock")
-@allows(policy.runs_account, on=people.person, form=UnlockForm)
+@allows(policy.manages_account, on=people.person, form=UnlockForm)
 def unlock(person: Person, form: UnlockForm) -> ResponseReturnValue:
     """Let somebody try to sign in again before the wait is over."""
-    staff_roles.unlocked(person, actor=current_actor(), now=request_time())
+    staff_roles.record_unlock(person, actor=current_actor(), now=request_time())
     flash(_("They can try to sign in again."))
     return redirect(url_for(".staff_person", id=person.id))
 
 
 @bp.post("/admin/people/<uuid:id>/end-sessions")
-@allows(policy.runs_account, on=people.person, form=Form)
+@allows(policy.manages_account, on=people.person, form=Form)
 def end_sessions(person: Person, form: Form) -> ResponseReturnValue:
     """Sign somebody out everywhere."""
     sessions.end_other_sessions(person, actor=current_actor(), now=request_time())

@@ -1,4 +1,4 @@
-"""What somebody wrote when they were no longer signed in, now that they are."""
+"""Forms that were submitted after the session had expired, shown again after signing in."""
 
 from flask import redirect, render_template, url_for
 from flask.typing import ResponseReturnValue
@@ -8,9 +8,9 @@ from portal.members.blueprint import bp
 from portal.web.access import current_actor, request_time, signed_in
 
 
-@bp.get("/account/unsent")
+@bp.get("/account/unsent", endpoint="unsent")
 @signed_in(even_barred=True)
-def unsent() -> ResponseReturnValue:
+def list_unsent_forms() -> ResponseReturnValue:
     """Lead somebody back to what they wrote; nobody else sees it."""
     waiting = unsent_forms.unsent_forms(actor=current_actor(), now=request_time())
     if not waiting:

@@ -1,4 +1,4 @@
-"""What is here already of what a list speaks of, held in memory while its rows are looked at.
+"""The existing organisations and people that a list refers to, in memory while it is planned.
 
 Rows are looked at in order, each after what those before it would do: so the second colleague of a
 company that the list brings along finds it here. These are copies, since a preview changes them and
@@ -117,9 +117,9 @@ class Records:
         if company.number:
             self.by_number[company.country, company.number] = company
         for name in ("display_name", "legal_name"):
-            held = self.by_name.setdefault(organisation_key(company.facts[name]), [])
-            if company not in held:
-                held.append(company)
+            namesakes = self.by_name.setdefault(organisation_key(company.facts[name]), [])
+            if company not in namesakes:
+                namesakes.append(company)
 
     def find_by_number(self, country: str, number: str) -> OrganisationRecord | None:
         """Find an organisation by its number, also where one of the two lost its first noughts."""
@@ -165,12 +165,12 @@ def select_organisations(rows: Sequence[Values]) -> Iterator[Organisation]:
     numbers = {each for row in rows for each in number_spellings(row.fields.get("number", ""))}
     names = {organisation_key(name) for row in rows for name in row.names}
     here = select(Organisation).where(Organisation.merged_into_id.is_(None))
-    for column, wanted in (
+    for column, values in (
         (Organisation.number, numbers - {""}),
         (Organisation.name_key, names),
         (Organisation.legal_key, names),
     ):
-        for (row,) in in_parts(here, column, wanted):
+        for (row,) in in_parts(here, column, values):
             yield row
 
 

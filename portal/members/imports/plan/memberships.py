@@ -9,7 +9,7 @@ from portal.members.imports.plan.existing_records import OrganisationRecord, Per
 from portal.members.imports.plan.row_plan import Plan
 from portal.members.imports.reader.fields import INVOICE_FIELDS
 from portal.members.imports.reader.values import NOTHING
-from portal.members.imports.reader.vocabulary import listed
+from portal.members.imports.reader.vocabulary import comma_list
 from portal.members.memberships.rules.applications import first_period
 from portal.models import ImportVerdict, MembershipTier
 
@@ -47,90 +47,90 @@ LEAVES = N_("%(organisation)s resigned: its last day as a member is %(last)s")
 
 def plan_membership(plan: Plan) -> None:
     """See which periods of membership a row would add, and whether it ends one."""
-    given, company = plan.values.fields, plan.company
-    stated = STATED & given.keys()
+    fields, company = plan.values.fields, plan.company
+    stated = STATED & fields.keys()
     if company is None:
         if stated and not plan.findings:
-            plan.miss("tier", NO_MEMBER)
-        elif "tier" in given:
-            find_tier(plan, given["tier"])  # the second fault of a row is told with the first
-    elif "left_on" in given and company.periods:
-        plan_resignation(plan, company, given["left_on"])
+            plan.add_error("tier", NO_MEMBER)
+        elif "tier" in fields:
+            find_tier(plan, fields["tier"])  # the second fault of a row is told with the first
+    elif "left_on" in fields and company.periods:
+        plan_resignation(plan, company, fields["left_on"])
     elif stated or plan.defaults.get("tier"):
         plan_periods(plan, company)
     if company and (company.is_member or plan.periods):
         plan_invoices(plan, company)
-    elif company and set(INVOICE_FIELDS) & given.keys():
-        plan.does(ImportVerdict.SAME, NO_INVOICES, organisation=company.name)
+    elif company and set(INVOICE_FIELDS) & fields.keys():
+        plan.add_step(ImportVerdict.SAME, NO_INVOICES, organisation=company.name)
 
 
 def plan_invoices(plan: Plan, company: OrganisationRecord) -> None:
     """See whether the invoices of a member would go elsewhere."""
     for key in INVOICE_FIELDS:
-        before, told = company.invoices.get(key, ""), plan.values.fields.get(key)
-        if told and told != before:
-            plan.invoices[key] = told
-            plan.changes(company.name, key, before, after=told)
+        before, after = company.invoices.get(key, ""), plan.values.fields.get(key)
+        if after and after != before:
+            plan.invoices[key] = after
+            plan.add_change(company.name, key, before, after=after)
 
 
 def plan_resignation(plan: Plan, company: OrganisationRecord, last: date) -> None:
     """See whether a membership that is here would end; one that ended stays as it is."""
     if company.is_member:
         plan.ends_on = last + DAY
-        plan.does(ImportVerdict.CHANGED, LEAVES, organisation=company.name, last=last)
+        plan.add_step(ImportVerdict.CHANGED, LEAVES, organisation=company.name, last=last)
 
 
 def plan_periods(plan: Plan, company: OrganisationRecord) -> None:
     """See which periods are not here yet. Without a last day, who is a member stays one."""
-    given, defaults, today = plan.values.fields, plan.defaults, plan.records.today
-    last = given.get("left_on") or given.get("last_on")
+    fields, defaults, today = plan.values.fields, plan.defaults, plan.records.today
+    last = fields.get("left_on") or fields.get("last_on")
     running = [each for each in company.periods if each.live and each.to_on > today]
-    if running and not last and "tier" not in given:
+    if running and not last and "tier" not in fields:
         return
-    tier = find_tier(plan, given.get("tier") or defaults.get("tier"))
-    chosen = defaults.get("from_on")
-    first = given.get("from_on") or (date.fromisoformat(chosen) if chosen else None)
+    tier = find_tier(plan, fields.get("tier") or defaults.get("tier"))
+    default_day = defaults.get("from_on")
+    first = fields.get("from_on") or (date.fromisoformat(default_day) if default_day else None)
     if tier is None:
         return
     if running and not last:
         if running[-1].code != tier.code:
-            plan.miss("tier", ANOTHER_TIER)
+            plan.add_error("tier", ANOTHER_TIER)
     elif not first:
-        plan.miss("from_on", NO_FIRST)
+        plan.add_error("from_on", NO_FIRST)
     elif last and last < first:
-        plan.miss("last_on", BACKWARDS)
+        plan.add_error("last_on", BACKWARDS)
     else:
         spans = [(first, last + DAY)] if last else spans_until(today, first, tier, company=company)
         add_periods(plan, company, tier, spans=spans)
-        if last and "left_on" in given and not plan.findings:
+        if last and "left_on" in fields and not plan.findings:
             plan.ends_on = last + DAY
-            plan.does(ImportVerdict.NEW, LEAVES, organisation=company.name, last=last)
+            plan.add_step(ImportVerdict.NEW, LEAVES, organisation=company.name, last=last)
 
 
-def find_tier(plan: Plan, wanted: str | None) -> MembershipTier | None:
+def find_tier(plan: Plan, name: str | None) -> MembershipTier | None:
     """Find the kind of membership that a row names, by its code or by its name."""
     tiers = plan.records.tiers
-    if not wanted or not tiers:
-        plan.miss("tier", NO_TIER if tiers else NO_TIERS)
+    if not name or not tiers:
+        plan.add_error("tier", NO_TIER if tiers else NO_TIERS)
         return None
-    meant = plan.defaults.get("tiers", {}).get(name_key(wanted))
-    found = [tier for tier in tiers if tier.code == meant] or tiers_called(wanted, tiers)
-    if len(found) == 1:
-        return found[0]
-    words = listed([Bilingual.of(tier, "name") for tier in tiers])
-    unknown = Sentence(NO_SUCH_TIER, {"typed": wanted, "words": words})
-    plan.miss("tier", SEVERAL_TIERS if found else unknown)
+    code = plan.defaults.get("tiers", {}).get(name_key(name))
+    matches = [tier for tier in tiers if tier.code == code] or tiers_called(name, tiers)
+    if len(matches) == 1:
+        return matches[0]
+    words = comma_list([Bilingual.of(tier, "name") for tier in tiers])
+    unknown = Sentence(NO_SUCH_TIER, {"typed": name, "words": words})
+    plan.add_error("tier", SEVERAL_TIERS if matches else unknown)
     return None
 
 
-def tiers_called(wanted: str, tiers: Sequence[MembershipTier]) -> Sequence[MembershipTier]:
+def tiers_called(name: str, tiers: Sequence[MembershipTier]) -> Sequence[MembershipTier]:
     """Return the kinds of membership of a name; a code names one alone."""
     found = [
         tier
         for tier in tiers
-        if name_key(wanted) in map(name_key, (tier.code, tier.name_en, tier.name_nb))
+        if name_key(name) in map(name_key, (tier.code, tier.name_en, tier.name_nb))
     ]
-    return [tier for tier in found if tier.code == wanted.casefold()] or found
+    return [tier for tier in found if tier.code == name.casefold()] or found
 
 
 def unknown_tiers(cells: Iterable[str], tiers: Sequence[MembershipTier]) -> Mapping[str, str]:
@@ -168,12 +168,12 @@ def add_periods(
     live = (each for each in company.periods if each.live)
     if under := next((each for each in live if first < each.to_on and each.from_on < after), None):
         here = {"first": under.from_on, "last": under.to_on - DAY}
-        plan.miss("from_on", Sentence(OVERLAPS, here))
+        plan.add_error("from_on", Sentence(OVERLAPS, here))
         return
     plan.periods = periods
     plan.begins = "" if company.is_member else tier.code
     verdict, text = (
         (ImportVerdict.CHANGED, GOES_ON) if company.is_member else (ImportVerdict.NEW, STARTS)
     )
-    said = {"tier": Bilingual.of(tier, "name"), "first": first, "last": after - DAY}
-    plan.does(verdict, text, organisation=company.name, **said)
+    values = {"tier": Bilingual.of(tier, "name"), "first": first, "last": after - DAY}
+    plan.add_step(verdict, text, organisation=company.name, **values)

@@ -1,4 +1,4 @@
-"""What rows would do and what is wrong with them, as it is kept until people read it."""
+"""The preview: plans stored beside their rows as JSON, and read back for display."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -19,16 +19,16 @@ KNOWN_BY = (
 )
 
 
-def keep_preview(row: ImportRow, plan: Plan) -> None:
-    """Keep what a row would do beside it."""
+def store_preview(row: ImportRow, plan: Plan) -> None:
+    """Store the plan of a row on it."""
     row.verdict, row.mark = plan.verdict, mark_of(plan.values)
     row.registered = dict(plan.values.registered)
     row.steps = [to_json(step) for step in plan.steps]
-    keep_findings(row, plan.findings)
+    store_findings(row, plan.findings)
 
 
-def keep_findings(row: ImportRow, findings: Sequence[Finding]) -> None:
-    """Keep what is wrong with a row beside it."""
+def store_findings(row: ImportRow, findings: Sequence[Finding]) -> None:
+    """Store the errors of a row on it."""
     row.findings = [
         {"field": each.field, "typed": each.typed, "reason": to_json(each.reason)}
         for each in findings
@@ -49,16 +49,16 @@ def to_json(value: object) -> Any:
     return value if isinstance(value, int) else str(value)
 
 
-def from_json(kept: Any) -> Any:
+def from_json(stored: Any) -> Any:
     """Return a sentence that was kept, or what stands in a gap of one."""
-    if not isinstance(kept, dict):
-        return kept
-    if "text" in kept:
-        values = {gap: from_json(each) for gap, each in kept["values"].items()}
-        return Sentence(kept["text"], values)
-    if "day" in kept:
-        return date.fromisoformat(kept["day"])
-    return Bilingual(kept["en"], kept["nb"])
+    if not isinstance(stored, dict):
+        return stored
+    if "text" in stored:
+        values = {gap: from_json(each) for gap, each in stored["values"].items()}
+        return Sentence(stored["text"], values)
+    if "day" in stored:
+        return date.fromisoformat(stored["day"])
+    return Bilingual(stored["en"], stored["nb"])
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -59,23 +59,23 @@ class Plan:
     steps: list[Sentence] = field(default_factory=list)
     findings: list[Finding] = field(default_factory=list)
 
-    def miss(self, key: str, reason: Sentence, typed: str = "") -> None:
-        """Note what is wrong with a field."""
+    def add_error(self, key: str, reason: Sentence, typed: str = "") -> None:
+        """Add an error at a field."""
         self.findings.append(Finding(field=key, reason=reason, typed=typed))
 
-    def does(self, verdict: ImportVerdict, text: str, **values: Any) -> None:
-        """Note something that the row would do."""
+    def add_step(self, verdict: ImportVerdict, text: str, **values: Any) -> None:
+        """Add a step to the preview, and raise the verdict to its own."""
         self.verdict = max(self.verdict or verdict, verdict, key=WEIGHT.index)
         self.steps.append(Sentence(text, values))
 
-    def changes(self, whose: str, key: str, before: Any, *, after: Any) -> None:
-        """Note that one thing would become another."""
-        said = {
+    def add_change(self, whose: str, key: str, before: Any, *, after: Any) -> None:
+        """Add the step that changes a field."""
+        values = {
             "field": Sentence(LABELS[key]),
             "before": in_sentence(before),
             "after": in_sentence(after),
         }
-        self.does(ImportVerdict.CHANGED, CHANGED if before else FILLED, whose=whose, **said)
+        self.add_step(ImportVerdict.CHANGED, CHANGED if before else FILLED, whose=whose, **values)
 
 
 def in_sentence(value: Any) -> Any:
@@ -84,10 +84,10 @@ def in_sentence(value: Any) -> Any:
     return Sentence(label) if label else value
 
 
-def differs(key: str, kept: Any, given: Any) -> bool:
-    """Tell whether a row says something else than is kept, and not the same in another spelling."""
+def differs(key: str, before: Any, after: Any) -> bool:
+    """Tell whether two values of a field differ by more than their spelling."""
     spelling: Callable[[str], str] = SPELLINGS.get(key, str)
-    return spelling(str(kept)) != spelling(str(given))
+    return spelling(str(before)) != spelling(str(after))
 
 
 SPELLINGS: dict[str, Callable[[str], str]] = {

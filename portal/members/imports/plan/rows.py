@@ -1,4 +1,4 @@
-"""What a row would do: found by comparing what it says with what is here, without doing it."""
+"""The plan of each row: its values compared with the existing organisations and people."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
@@ -18,7 +18,7 @@ from portal.members.imports.plan.row_plan import PersonPlan, Plan, differs, in_s
 from portal.members.imports.reader.company_register import added_facts
 from portal.members.imports.reader.fields import INVOICE_FIELDS, ORGANISATION_FACTS, PERSON_FACTS
 from portal.members.imports.reader.values import Settings, Values
-from portal.members.imports.reader.vocabulary import listed
+from portal.members.imports.reader.vocabulary import comma_list
 from portal.models import AffiliationRole, ImportVerdict
 
 #: The role by which each member has somebody who can act for it.
@@ -61,12 +61,12 @@ def plan_rows(rows: Sequence[Values], defaults: Settings, *, now: datetime) -> I
     for row in rows:
         plan = plan_row(row, records, defaults=defaults)
         if not plan.findings:
-            take(plan)
+            update_records(plan)
         yield plan
 
 
 def plan_row(values: Values, records: Records, *, defaults: Settings) -> Plan:
-    """Say what a row would do. Nothing is taken for done yet: that is for `take`."""
+    """Plan one row. Later rows see its effects only after `update_records`."""
     left_out = values.fields.get("number") in defaults.get("left_out", ())
     plan = Plan(values=values, records=records, defaults=defaults, findings=list(values.findings))
     if values.is_total or left_out:
@@ -78,9 +78,9 @@ def plan_row(values: Values, records: Records, *, defaults: Settings) -> Plan:
                 plan_person(plan, person)
         plan_membership(plan)
         for note in values.notes:
-            plan.does(ImportVerdict.SAME, note.text, **note.values)
+            plan.add_step(ImportVerdict.SAME, note.text, **note.values)
         if not plan.company and not plan.people and not plan.findings:
-            plan.miss("", NOTHING)
+            plan.add_error("", NOTHING)
         find_contradictions(plan)
     if plan.findings:
         plan.verdict, plan.steps = ImportVerdict.WRONG, []
@@ -92,12 +92,12 @@ def find_contradictions(plan: Plan) -> None:
     for about, value in statements(plan):
         row, other = plan.records.stated.get(about, (0, value))
         if differs(about[-1], other, value):
-            told = {"row": row, "other": in_sentence(other)}
-            plan.miss(about[-1], Sentence(CONTRADICTS, told))
+            values = {"row": row, "other": in_sentence(other)}
+            plan.add_error(about[-1], Sentence(CONTRADICTS, values))
 
 
-def take(plan: Plan) -> None:
-    """Take what a row would do for done, for the rows after it."""
+def update_records(plan: Plan) -> None:
+    """Enter a plan into the records in memory, for the rows after it."""
     records = plan.records
     if company := plan.company:
         company.facts |= plan.facts
@@ -131,36 +131,36 @@ def statements(plan: Plan) -> Iterator[tuple[tuple[Any, ...], Any]]:
 
 def plan_organisation(plan: Plan) -> None:
     """Find the organisation by its number, or else by its name, or make it; see what changes."""
-    given = plan.values.fields
-    number = given.get("number")
-    found = plan.records.find_by_number(given["country"], number) if number else None
-    found = found or find_by_name(plan)
-    if found:
-        plan.company = found
-        plan_changes(plan, found)
-    elif given.keys() & {"number", "display_name", "legal_name"} and not plan.findings:
+    fields = plan.values.fields
+    number = fields.get("number")
+    company = plan.records.find_by_number(fields["country"], number) if number else None
+    company = company or find_by_name(plan)
+    if company:
+        plan.company = company
+        plan_changes(plan, company)
+    elif fields.keys() & {"number", "display_name", "legal_name"} and not plan.findings:
         add_organisation(plan)
 
 
 def add_organisation(plan: Plan) -> None:
     """Put a new organisation together: from the row, then the register, then what was chosen."""
-    given, added = plan.values.fields, added_facts(plan.values)
-    chosen = {**plan.defaults, **added, **given}
-    facts = {key: chosen.get(key, "") for key in ORGANISATION_FACTS}
+    fields, added = plan.values.fields, added_facts(plan.values)
+    combined = {**plan.defaults, **added, **fields}
+    facts = {key: combined.get(key, "") for key in ORGANISATION_FACTS}
     facts["size"] = facts["size"] or None
     facts["display_name"] = facts["display_name"] or facts["legal_name"]
     facts["legal_name"] = facts["legal_name"] or facts["display_name"]
     if not facts["legal_name"]:
-        plan.miss("display_name", NO_NAME)
+        plan.add_error("display_name", NO_NAME)
         return
-    plan.facts, plan.number = facts, given.get("number")
+    plan.facts, plan.number = facts, fields.get("number")
     plan.company = OrganisationRecord(
-        country=given["country"], number=plan.number, facts=dict(facts)
+        country=fields["country"], number=plan.number, facts=dict(facts)
     )
     text = NEW_ORGANISATION if plan.number else NEW_WITHOUT_NUMBER
-    plan.does(ImportVerdict.NEW, text, name=plan.company.name, number=plan.number or "")
-    if told := [in_sentence(added[key]) for key in added if key != "display_name"]:
-        plan.does(ImportVerdict.NEW, FROM_REGISTER, facts=listed(told))
+    plan.add_step(ImportVerdict.NEW, text, name=plan.company.name, number=plan.number or "")
+    if labels := [in_sentence(added[key]) for key in added if key != "display_name"]:
+        plan.add_step(ImportVerdict.NEW, FROM_REGISTER, facts=comma_list(labels))
 
 
 def find_by_name(plan: Plan) -> OrganisationRecord | None:
@@ -170,81 +170,85 @@ def find_by_name(plan: Plan) -> OrganisationRecord | None:
     """
     names, alike = plan.values.names, plan.defaults.get("alike")
     has_number = "number" in plan.values.fields
-    called = [each for each in plan.records.find_by_name(names) if not (has_number and each.number)]
-    found = [each for each in called if each.name_keys & {name_key(name) for name in names}]
-    if called and not found and alike != OTHERS:
+    similar = [
+        each for each in plan.records.find_by_name(names) if not (has_number and each.number)
+    ]
+    matches = [each for each in similar if each.name_keys & {name_key(name) for name in names}]
+    if similar and not matches and alike != OTHERS:
         if alike != SAME:
-            plan.miss("display_name", Sentence(ALIKE, {"name": called[0].name}), names[0])
+            plan.add_error("display_name", Sentence(ALIKE, {"name": similar[0].name}), names[0])
             return None
-        found = called
-    if len(found) > 1:
-        plan.miss("display_name", SEVERAL, names[0])
-    return found[0] if found else None
+        matches = similar
+    if len(matches) > 1:
+        plan.add_error("display_name", SEVERAL, names[0])
+    return matches[0] if matches else None
 
 
 def plan_changes(plan: Plan, company: OrganisationRecord) -> None:
     """See what a row says else of an organisation that is here."""
-    given = plan.values.fields
+    fields = plan.values.fields
     for key in ORGANISATION_FACTS:
-        if key not in given or not differs(key, company.facts[key], given[key]):
+        if key not in fields or not differs(key, company.facts[key], fields[key]):
             continue
-        if key == "display_name" and not differs(key, company.facts["legal_name"], given[key]):
+        if key == "display_name" and not differs(key, company.facts["legal_name"], fields[key]):
             continue  # it is called by its full name, which says nothing against the short one
-        plan.facts[key] = given[key]
-        plan.changes(company.name, key, company.facts[key], after=given[key])
-    if "number" in given and not company.number:
-        plan.number = given["number"]
-        plan.changes(company.name, "number", "", after=plan.number)
+        plan.facts[key] = fields[key]
+        plan.add_change(company.name, key, company.facts[key], after=fields[key])
+    if "number" in fields and not company.number:
+        plan.number = fields["number"]
+        plan.add_change(company.name, "number", "", after=plan.number)
 
 
-def plan_person(plan: Plan, told: Mapping[str, Any]) -> None:
+def plan_person(plan: Plan, fields: Mapping[str, Any]) -> None:
     """Find a person by the address, or make them; see what changes, and what they would be here."""
-    if "email" not in told:
-        if "person_name" in told and plan.company:
-            plan.does(ImportVerdict.SAME, PERSON_LEFT_OUT, name=told["person_name"])
-        elif "person_name" in told:
-            plan.miss("email", NO_EMAIL, told["person_name"])
+    if "email" not in fields:
+        if "person_name" in fields and plan.company:
+            plan.add_step(ImportVerdict.SAME, PERSON_LEFT_OUT, name=fields["person_name"])
+        elif "person_name" in fields:
+            plan.add_error("email", NO_EMAIL, fields["person_name"])
         return
-    record = plan.records.people.get(told["email"])
-    person = change_person(plan, record, told) if record else add_person(plan, told)
+    record = plan.records.people.get(fields["email"])
+    person = change_person(plan, record, fields) if record else add_person(plan, fields)
     if person:
         plan.people.append(person)
         if plan.company:
             plan_role(plan, plan.company, person)
 
 
-def add_person(plan: Plan, told: Mapping[str, Any]) -> PersonPlan | None:
+def add_person(plan: Plan, fields: Mapping[str, Any]) -> PersonPlan | None:
     """Put a person together; the address of nobody in particular is the organisation's own."""
     own = plan.company.name if plan.company else ""
-    facts = {key: told.get(key, plan.defaults.get(key, "")) for key in PERSON_FACTS}
+    facts = {key: fields.get(key, plan.defaults.get(key, "")) for key in PERSON_FACTS}
     facts["person_name"] = name = facts["person_name"] or own
     if not name:
-        plan.miss("person_name", NO_PERSON_NAME, told["email"])
+        plan.add_error("person_name", NO_PERSON_NAME, fields["email"])
         return None
     text = OWN_ADDRESS if name == own else NEW_PERSON
-    plan.does(ImportVerdict.NEW, text, name=name, email=told["email"])
+    plan.add_step(ImportVerdict.NEW, text, name=name, email=fields["email"])
     if facts["phone"]:
-        plan.changes(name, "phone", "", after=facts["phone"])
-    record = PersonRecord(email=told["email"], facts=dict(facts))
-    return PersonPlan(record=record, facts=facts, fields=told)
+        plan.add_change(name, "phone", "", after=facts["phone"])
+    record = PersonRecord(email=fields["email"], facts=dict(facts))
+    return PersonPlan(record=record, facts=facts, fields=fields)
 
 
-def change_person(plan: Plan, record: PersonRecord, told: Mapping[str, Any]) -> PersonPlan | None:
+def change_person(plan: Plan, record: PersonRecord, fields: Mapping[str, Any]) -> PersonPlan | None:
     """See what a row says else of a person who is here; of another one at the same address, none.
 
     Whoever has chosen a password looks after their own name, phone and language.
     """
     here = record.facts["person_name"]
     own = plan.company is not None and plan.company.name == here
-    if not own and not may_be_one(here, told.get("person_name", here)):
-        plan.miss("person_name", Sentence(ANOTHER_PERSON, {"name": here}), told["person_name"])
+    if not own and not may_be_one(here, fields.get("person_name", here)):
+        plan.add_error(
+            "person_name", Sentence(ANOTHER_PERSON, {"name": here}), fields["person_name"]
+        )
         return None
     facts = {}
     for key in PERSON_FACTS:
-        if key in told and not record.own and differs(key, record.facts[key], told[key]):
-            facts[key] = told[key]
-            plan.changes(here, key, record.facts[key], after=told[key])
-    return PersonPlan(record=record, facts=facts, fields=told)
+        if key in fields and not record.own and differs(key, record.facts[key], fields[key]):
+            facts[key] = fields[key]
+            plan.add_change(here, key, record.facts[key], after=fields[key])
+    return PersonPlan(record=record, facts=facts, fields=fields)
 
 
 def may_be_one(one: str, other: str) -> bool:
@@ -277,14 +281,14 @@ def plan_role(plan: Plan, company: OrganisationRecord, person: PersonPlan) -> No
     if (role, title) == had:
         return
     if not person.record.active:
-        plan.miss("email", NO_ACCOUNT)
+        plan.add_error("email", NO_ACCOUNT)
         return
     person.role = (role, title)
     name = person.record.facts["person_name"]
     if had is None:
         who = person.record.email if name == company.name else name
-        said = {"organisation": company.name, "role": Sentence(role.label)}
-        plan.does(ImportVerdict.NEW, JOINS, name=who, **said)
+        values = {"organisation": company.name, "role": Sentence(role.label)}
+        plan.add_step(ImportVerdict.NEW, JOINS, name=who, **values)
     for key, old, new in (("role", before, role), ("title", title_before, title)):
         if had and old != new:
-            plan.changes(name, key, old, after=new)
+            plan.add_change(name, key, old, after=new)

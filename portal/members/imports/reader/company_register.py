@@ -1,4 +1,4 @@
-"""What the register of companies tells of a list: what it leaves empty, and whom to look at."""
+"""Lookups in the register of companies: they fill empty fields and flag rows for staff."""
 
 import logging
 import time
@@ -33,29 +33,31 @@ def look_up(rows: Iterable[Values]) -> int:
     """
     with transaction(writing=False):
         register = sources.companies(seconds=sources.AT_WORK)
-    return ask(register, rows) if register else 0
+    return ask_register(register, rows) if register else 0
 
 
-def ask(register: Register, rows: Iterable[Values]) -> int:
-    """Ask for so long, a hundred at a time; who was asked about before is known."""
-    asked: dict[str, list[Values]] = defaultdict(list)
+def ask_register(register: Register, rows: Iterable[Values]) -> int:
+    """Look numbers up in batches until the time is up; earlier answers are reused."""
+    by_number: dict[str, list[Values]] = defaultdict(list)
     for row in rows:
         number = row.fields.get("number", "")
         if row.registered.get("number") != number:
             row.registered = {}
             if number and row.fields["country"] == NORWAY:
-                asked[number].append(row)
-    left, until = list(asked), time.monotonic() + LONGEST
+                by_number[number].append(row)
+    numbers, until = list(by_number), time.monotonic() + LONGEST
     try:
-        while left and time.monotonic() < until:
-            found = {one.number: one for one in companies_by_number(register, left[:TOGETHER])}
-            for number in left[:TOGETHER]:
-                for row in asked[number]:
-                    row.registered = {"number": number} | register_facts(found.get(number))
-            del left[:TOGETHER]
+        while numbers and time.monotonic() < until:
+            companies = {
+                one.number: one for one in companies_by_number(register, numbers[:TOGETHER])
+            }
+            for number in numbers[:TOGETHER]:
+                for row in by_number[number]:
+                    row.registered = {"number": number} | register_facts(companies.get(number))
+            del numbers[:TOGETHER]
     except RegisterUnavailable as error:
         log.warning("the register of companies does not answer: %s", error)
-    return len(left)
+    return len(numbers)
 
 
 def register_facts(company: RegisteredCompany | None) -> dict[str, str]:
@@ -63,16 +65,16 @@ def register_facts(company: RegisteredCompany | None) -> dict[str, str]:
     if company is None:
         return {}
     facts = facts_of(company, language="")
-    told = {name: getattr(facts, name) for name in ADDED}
-    if told["kind"] is OrganisationKind.COMPANY:
-        del told["kind"]  # a limited company may be a start-up or a bank: staff know, or the list
+    values = {name: getattr(facts, name) for name in ADDED}
+    if values["kind"] is OrganisationKind.COMPANY:
+        del values["kind"]  # a limited company may be a start-up or a bank: staff know, or the list
     if not company.active:
-        told["ended"] = (
+        values["ended"] = (
             RegisterMark.BANKRUPT if company.bankrupt
             else RegisterMark.DELETED if company.deleted_on
             else RegisterMark.WINDING_UP
         )  # fmt: skip
-    return {name: str(value) for name, value in told.items() if value}
+    return {name: str(value) for name, value in values.items() if value}
 
 
 def added_facts(row: Values) -> Mapping[str, Any]:

@@ -42,16 +42,16 @@ def read_day(text: str, order: str) -> tuple[date, date]:
     plain = TIME.sub("", text.casefold())
     if re.fullmatch(r"\d{5}", plain) and FIRST_SERIAL <= int(plain) <= LAST_SERIAL:
         return (EPOCH + timedelta(days=int(plain)),) * 2
-    found = next((found for form in FORMS if (found := form.fullmatch(plain))), None)
-    if found is None:
+    match = next((match for form in FORMS if (match := form.fullmatch(plain))), None)
+    if match is None:
         raise Refused(NOT_A_DAY)
-    parts = found.groupdict()
+    parts = match.groupdict()
     year, day = full_year(parts["year"]), int(parts.get("day") or 0)
     if name := parts.get("name"):
         month = MONTHS.get(name[:3], 13)
     else:
         month = int(parts.get("month") or 0)
-    if found.re is EITHER:
+    if match.re is EITHER:
         day, month = put_in_order(day, month, year, order=order)
     return span_of(year, month, day)
 

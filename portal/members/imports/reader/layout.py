@@ -88,18 +88,18 @@ def guess_columns(rows: Rows, header: int) -> dict[str, int]:
 def match_columns(headings: Sequence[str], rows: Sequence[Sequence[str]] = ()) -> dict[str, int]:
     """Return the column of each field: by its heading, else by what stands in some rows below."""
     keys = [first_key(heading) for heading in headings]
-    found = columns_by_heading(keys)
+    columns = columns_by_heading(keys)
     for field_key, what in CONTENT.items():
-        for column in set(range(len(keys))) - set(found.values()):
+        for column in set(range(len(keys))) - set(columns.values()):
             cells = cells_in_column(rows, column)
-            if field_key not in found and cells and all(what.fullmatch(cell) for cell in cells):
-                found[field_key] = column
+            if field_key not in columns and cells and all(what.fullmatch(cell) for cell in cells):
+                columns[field_key] = column
     for column in (at for at, key in enumerate(keys) if key in NAMES):
-        found.setdefault(whose_name(found), column)
-    roles = cells_in_column(rows, found.get("role", MOST_COLUMNS))
-    if "title" not in found and holds_titles(roles):
-        found["title"] = found.pop("role")
-    return found
+        columns.setdefault(whose_name(columns), column)
+    roles = cells_in_column(rows, columns.get("role", MOST_COLUMNS))
+    if "title" not in columns and holds_titles(roles):
+        columns["title"] = columns.pop("role")
+    return columns
 
 
 def columns_by_heading(keys: Sequence[str]) -> dict[str, int]:
@@ -112,14 +112,14 @@ def columns_by_heading(keys: Sequence[str]) -> dict[str, int]:
     return columns
 
 
-def whose_name(found: Mapping[str, int]) -> str:
+def whose_name(columns: Mapping[str, int]) -> str:
     """Tell whether a bare “Name” is that of an organisation or of a person.
 
     It is a person's where another column names the organisation, and in a list of addresses that
     says nothing of an organisation's number.
     """
-    of_organisations = found.keys() & {"number", "person_name", "given_name"}
-    of_people = "display_name" in found or ("email" in found and not of_organisations)
+    of_organisations = columns.keys() & {"number", "person_name", "given_name"}
+    of_people = "display_name" in columns or ("email" in columns and not of_organisations)
     return "person_name" if of_people else "display_name"
 
 

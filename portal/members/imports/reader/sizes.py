@@ -75,10 +75,10 @@ def find_meaning(cells: Iterable[str]) -> str:
     texts = {cell.casefold() for cell in cells if any(sign.isdigit() for sign in cell)}
     if texts and texts <= CODED.keys():
         return ASK_CODES
-    found = [find_spans(text) for text in texts]
-    if all(len(classes_of(spans)) < 2 for spans in found):
+    readings = [find_spans(text) for text in texts]
+    if all(len(classes_of(spans)) < 2 for spans in readings):
         return ""
-    sure = [spans[0] for spans in found if len(classes_of(spans)) == 1]
+    sure = [spans[0] for spans in readings if len(classes_of(spans)) == 1]
     from_one = any(first == 11 < last for first, last in sure)
     from_ten = any(first < last == 9 for first, last in sure)
     if from_one is from_ten:
@@ -88,7 +88,7 @@ def find_meaning(cells: Iterable[str]) -> str:
 
 def find_spans(text: str) -> Sequence[tuple[float, float]]:
     """Return between which numbers a size lies: two answers for some days that Excel made."""
-    if day := next((found for form in DAYS if (found := form.fullmatch(text))), None):
+    if day := next((match for form in DAYS if (match := form.fullmatch(text))), None):
         return spans_of_day(day.groupdict())
     bare = text.partition("(")[0].strip()
     bound = BELOW.match(bare) or ABOVE.match(bare)

@@ -1,4 +1,4 @@
-"""What the cells of a row mean, and what is wrong with those that mean nothing."""
+"""From the cells of a row to its typed values, with an error for each that cannot be read."""
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -152,12 +152,12 @@ def read_row(
     values.fields |= read_cells(typed, OF_ORGANISATION, settings, of=values)
     settings["names"] = values.names
     for person in split_people(typed):
-        told = read_cells(person, OF_PERSON, settings, of=values)
-        names = [told.pop(key, "") for key in ("given_name", "middle_name", "family_name")]
+        fields = read_cells(person, OF_PERSON, settings, of=values)
+        names = [fields.pop(key, "") for key in ("given_name", "middle_name", "family_name")]
         if any(names):
-            told.setdefault("person_name", " ".join(filter(None, names)))
-        if told:
-            values.people.append(told)
+            fields.setdefault("person_name", " ".join(filter(None, names)))
+        if fields:
+            values.people.append(fields)
     return values
 
 
@@ -165,7 +165,7 @@ def read_cells(
     typed: Mapping[str, str], keys: Iterable[str], settings: Settings, *, of: Values
 ) -> dict[str, Any]:
     """Read the cells of some fields; what is wrong with one is kept with the values of its row."""
-    found: dict[str, Any] = {}
+    fields: dict[str, Any] = {}
     for key in keys:
         if not (text := " ".join(typed.get(key, "").split())):
             continue
@@ -180,8 +180,8 @@ def read_cells(
             if isinstance(read, Noted):
                 read, note = read
                 of.notes.append(note)
-            found |= {key: read} if read else {}
-    return found
+            fields |= {key: read} if read else {}
+    return fields
 
 
 def whole_number(text: str) -> str:
@@ -210,23 +210,23 @@ def split_people(typed: Mapping[str, str]) -> Iterator[dict[str, str]]:
     people = [{"email": each} | ({"person_name": owners[each]} if each in owners else {})
               for each in addresses]  # fmt: skip
     people += [{"person_name": name} for name in names if name not in owners.values()]
-    named = [person for person in people if "person_name" in person] or people
+    with_names = [person for person in people if "person_name" in person] or people
     for key in cells.keys() - {"email", "person_name"}:
         parts = BETWEEN.split(cells[key])
-        if len(parts) != len(named):
-            parts = [cells[key]] + [""] * (len(named) - 1)
-        for person, part in zip(named, parts, strict=True):
+        if len(parts) != len(with_names):
+            parts = [cells[key]] + [""] * (len(with_names) - 1)
+        for person, part in zip(with_names, parts, strict=True):
             person[key] = part
     yield from people
 
 
-def split_names(text: str, wanted: int) -> list[str]:
+def split_names(text: str, count: int) -> list[str]:
     """Split a cell into names: at signs that may be part of one, only into as many as addresses."""
     sure, perhaps = (
         [part.strip() for part in sign.split(text) if part.strip()]
         for sign in (BETWEEN, PERHAPS_BETWEEN)
     )
-    return perhaps if len(perhaps) == wanted else sure
+    return perhaps if len(perhaps) == count else sure
 
 
 def match_names(addresses: Sequence[str], names: Sequence[str]) -> dict[str, str]:
@@ -239,8 +239,8 @@ def match_names(addresses: Sequence[str], names: Sequence[str]) -> dict[str, str
             if name not in owners.values() and any(part in local for part in parts):
                 owners.setdefault(address, name)
     free = [address for address in addresses if address not in owners]
-    left = [name for name in names if name not in owners.values()]
-    return owners | (dict(zip(free, left, strict=True)) if len(free) == len(left) else {})
+    unmatched = [name for name in names if name not in owners.values()]
+    return owners | (dict(zip(free, unmatched, strict=True)) if len(free) == len(unmatched) else {})
 
 
 def read_line(text: str, key: str = "") -> str:
@@ -286,8 +286,8 @@ def read_email(text: str, _settings: Settings) -> str:
     """Read an address, as it is kept: in lower case."""
     from email_validator import EmailNotValidError, validate_email  # noqa: PLC0415 - only here
 
-    found = EMAIL.search(text)
-    address = (found[0] if found else text).strip(".").lower()
+    match = EMAIL.search(text)
+    address = (match[0] if match else text).strip(".").lower()
     try:
         validate_email(address, check_deliverability=False, allow_smtputf8=False)
     except EmailNotValidError as error:
@@ -334,12 +334,12 @@ def countries() -> Mapping[str, str]:
     """Return the codes of countries by their names and by the codes themselves."""
     from babel import Locale  # noqa: PLC0415 - its list of countries is read only here
 
-    found = {"uk": "GB", "usa": "US"}
+    codes = {"uk": "GB", "usa": "US"}
     for language in ("en", "nb"):
         for code, name in Locale.parse(language).territories.items():
             if len(code) == 2 and code.isalpha():
-                found |= {name.casefold(): code, code.casefold(): code}
-    return found
+                codes |= {name.casefold(): code, code.casefold(): code}
+    return codes
 
 
 def read_registration(text: str, settings: Settings) -> str:

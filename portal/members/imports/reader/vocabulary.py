@@ -55,11 +55,11 @@ def read_word(text: str, names: Mapping[W, str]) -> W:
     """Read one of our words, or refuse with the list of them."""
     if word := find_word(text, names):
         return word
-    words = listed([Sentence(word.label) for word in names])
+    words = comma_list([Sentence(word.label) for word in names])
     raise Refused(Sentence(NO_SUCH_WORD, {"words": words}))
 
 
-def listed(values: Sequence[object]) -> Sentence:
+def comma_list(values: Sequence[object]) -> Sentence:
     """Put values into a sentence one after the other, with commas between them."""
     gaps = {f"word{number}": value for number, value in enumerate(values)}
     return Sentence(", ".join(f"%({gap})s" for gap in gaps), gaps)

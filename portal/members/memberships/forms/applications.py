@@ -38,7 +38,7 @@ class BeginForm(Form):
 
     @classmethod
     def about(cls, *_subjects: object) -> Self:
-        """Offer the organisations that have nothing going, and the kinds that are offered."""
+        """Offer the organisations without application or membership, and the open tiers."""
         form = cls()
         actor, now = current_actor(), request_time()
         form.situations = (
@@ -67,7 +67,7 @@ class BeginForm(Form):
         self.tier.data = wanted if wanted in codes else first
         self.organisation.data = str(acting_id) if acting_id else None
 
-    def chosen(self) -> UUID:
+    def chosen_organisation_id(self) -> UUID:
         """Return the organisation that was chosen."""
         return UUID(str(self.organisation.data))
 
@@ -90,7 +90,7 @@ class InvoiceFields(Form):
 
 
 class InvoicesForm(Edited, InvoiceFields):
-    """The same of somebody who is a member."""
+    """Where the invoices of an existing member go."""
 
     def words(self) -> dict[str, str]:
         """Return what was written, by field."""
@@ -100,7 +100,7 @@ class InvoicesForm(Edited, InvoiceFields):
 
 
 class DraftForm(Edited, InvoiceFields):
-    """What we ask. Nothing has to be answered before it is sent."""
+    """The questions of an application. A draft may leave them empty."""
 
     tier = SelectField(_("Kind of membership"), [InputRequired(_("Choose a kind."))])
     why = text_field(
@@ -116,10 +116,10 @@ class DraftForm(Edited, InvoiceFields):
         if form.edited_version.data is None:
             form.edited_version.data = row.version
         day = today(now=request_time())
-        found = prices.offers(today=day, benefits=False)
+        offers = prices.offers(today=day, benefits=False)
         form.tier.choices = [
-            SelectChoice(str(tier.id), tier_with_price(tier, found, row.organisation.size))
-            for tier in found.tiers
+            SelectChoice(str(tier.id), tier_with_price(tier, offers, row.organisation.size))
+            for tier in offers.tiers
         ]
         if str(row.tier_id) not in {choice.value for choice in form.tier.choices}:
             form.tier.choices.append(SelectChoice(str(row.tier_id), says(row.tier, "name")))
@@ -156,12 +156,12 @@ def tier_with_price(tier: Any, offers: prices.Offers, size: SizeClass | None) ->
     name = says(tier, "name")
     if price is None:
         return name
-    told = gettext("%(amount)s a year", amount=amount(price.price_ore, price.currency))
-    return f"{name} · {told}"
+    cost = gettext("%(amount)s a year", amount=amount(price.price_ore, price.currency))
+    return f"{name} · {cost}"
 
 
 class SendForm(BlankForm):
-    """Yes, as it stands, and to the terms."""
+    """Submit the application and accept the terms."""
 
     accepts = BooleanField(
         _("I may bind the organisation, and we accept the terms of membership"),

@@ -1,4 +1,4 @@
-"""Forms about organisations, and about becoming a member."""
+"""Forms for enquiries about membership."""
 
 from flask_babel import lazy_gettext as _
 from wtforms.validators import InputRequired

@@ -60,7 +60,7 @@ class PeriodForm(Form):
             form.tier.data = next((str(p.tier_id) for p in periods if p.to_on == begins), None)
         return form
 
-    def chosen(self) -> MembershipTier:
+    def chosen_tier(self) -> MembershipTier:
         """Return the tier that was chosen."""
         tiers = {str(tier.id): tier for tier in tiers_queries.tiers()}
         return tiers[str(self.tier.data)]
@@ -108,7 +108,7 @@ class AgreementForm(Form):
 
 
 class SuspendForm(Form):
-    """Let a membership rest."""
+    """Suspend a membership."""
 
     from_on = day_field(_("First day of the suspension"))
     to_on = day_field(

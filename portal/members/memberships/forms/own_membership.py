@@ -70,9 +70,9 @@ class AskForm(Form):
     every_tier: Any = ()
 
     def moments(self, *, running: object) -> Iterator[SelectChoice]:
-        """Yield from when it may be: at once only where a period runs."""
-        told = gettext("With the next period, from %(day)s", day=day(self.begins_on))
-        yield SelectChoice(TierRequestTakes.NEXT_PERIOD, told)
+        """Yield the choices for the start: at once only where a period runs."""
+        label = gettext("With the next period, from %(day)s", day=day(self.begins_on))
+        yield SelectChoice(TierRequestTakes.NEXT_PERIOD, label)
         if running:
             yield SelectChoice(TierRequestTakes.AT_ONCE, _(TierRequestTakes.AT_ONCE.label))
 
@@ -82,7 +82,7 @@ class AskForm(Form):
         if self.accepted:
             throttling.count_letter_to_staff(current_actor().id)
 
-    def wish(self) -> RequestedTier:
+    def requested_tier(self) -> RequestedTier:
         """Return the answers as the service takes them."""
         chosen: dict[str, MembershipTier] = {str(tier.id): tier for tier in tiers.tiers()}
         return RequestedTier(
@@ -97,5 +97,5 @@ def tier_with_price(tier: MembershipTier, price_ore: int | None) -> str:
     name = says(tier, "name")
     if price_ore is None:
         return name
-    told = gettext("%(amount)s a year", amount=amount(price_ore)) if price_ore else _("Free")
-    return f"{name} · {told}"
+    cost = gettext("%(amount)s a year", amount=amount(price_ore)) if price_ore else _("Free")
+    return f"{name} · {cost}"

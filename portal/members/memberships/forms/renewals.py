@@ -41,7 +41,7 @@ class RenewalsForm(Form):
             form.last_from.data, form.last_until.data = today - cluster.grace(), today + SOON
         return form
 
-    def chosen(self) -> MembershipTier | None:
+    def chosen_tier(self) -> MembershipTier | None:
         """Return the tier that was chosen, if any."""
         tiers = {str(tier.id): tier for tier in tiers_queries.tiers()}
         return tiers.get(str(self.tier.data))

@@ -54,7 +54,7 @@ class ChangeTierForm(Form):
             form.tier.data = str(present.tier_id) if present else None
         return form
 
-    def chosen(self) -> MembershipTier:
+    def chosen_tier(self) -> MembershipTier:
         """Return the tier that was chosen."""
         tiers = {str(tier.id): tier for tier in tiers_queries.tiers()}
         return tiers[str(self.tier.data)]

@@ -42,7 +42,7 @@ class ByTwoForm(Form):
         form.kinds.choices = [SelectChoice(tier.code, says(tier, "name")) for tier in tiers]
         return form
 
-    def chosen(self) -> ByTwo:
+    def chosen_rule(self) -> ByTwo:
         """Return the answers as the service takes them."""
         return ByTwo(
             exclusions=self.exclusions.data,

@@ -23,13 +23,13 @@ def hello(person: Person) -> Sentence:
     return Sentence(N_("Hello %(name)s,"), {"name": person.name})
 
 
-def of(row: MembershipApplication) -> dict[str, object]:
-    """Return the gaps that every letter about an application may fill."""
+def letter_values(row: MembershipApplication) -> dict[str, object]:
+    """Return the values that every letter about an application may use."""
     return {"organisation": row.organisation.display_name, "reference": row.reference or ""}
 
 
 def day_of(moment: datetime | None) -> date | None:
-    """Return the day that it is where the cluster is, at a moment that was promised."""
+    """Return the date of a moment in the cluster's time zone."""
     return moment and today(now=moment)
 
 
@@ -38,7 +38,7 @@ def to_applicants(
     readers: Iterable[Person],
     *,
     subject: Sentence,
-    said: tuple[Sentence, ...],
+    paragraphs: tuple[Sentence, ...],
     button: Sentence,
 ) -> list[Letter]:
     """Write to those who speak for the organisation; the button leads to the application."""
@@ -46,7 +46,7 @@ def to_applicants(
         Letter(
             **mail.to(person),
             subject=subject,
-            paragraphs=(hello(person), *said),
+            paragraphs=(hello(person), *paragraphs),
             button=(button, mail.link(f"/join/applications/{row.id}")),
             why=APPLIED,
         )
@@ -59,14 +59,14 @@ def to_staff(
     readers: Iterable[Person],
     *,
     subject: Sentence,
-    said: tuple[Sentence, ...],
+    paragraphs: tuple[Sentence, ...],
 ) -> list[Letter]:
     """Write to colleagues; the button leads to the page where it is handled."""
     return [
         Letter(
             **mail.to(person),
             subject=subject,
-            paragraphs=said,
+            paragraphs=paragraphs,
             button=(Sentence(N_("Open the application")), mail.link(f"/admin/joining/{row.id}")),
             why=TASKS,
         )
@@ -76,12 +76,14 @@ def to_staff(
 
 def application_received(row: MembershipApplication, readers: Iterable[Person]) -> list[Letter]:
     """Confirm that an application is here, and say by when there is an answer."""
-    promised = of(row) | {"day": day_of(row.promised_at)}
+    promised = letter_values(row) | {"day": day_of(row.promised_at)}
     return to_applicants(
         row,
         readers,
-        subject=Sentence(N_("We have your application for membership (%(reference)s)"), of(row)),
-        said=(
+        subject=Sentence(
+            N_("We have your application for membership (%(reference)s)"), letter_values(row)
+        ),
+        paragraphs=(
             Sentence(N_("Thank you: %(organisation)s has applied for membership. You have an answer"
                         " by %(day)s."), promised),
             Sentence(N_("The page of the application shows who looks after it, and how far we have"
@@ -93,13 +95,15 @@ def application_received(row: MembershipApplication, readers: Iterable[Person]) 
 
 def application_arrived(row: MembershipApplication, readers: Iterable[Person]) -> list[Letter]:
     """Tell staff that an organisation applies."""
-    told = of(row) | {"day": day_of(row.promised_at)}
+    values = letter_values(row) | {"day": day_of(row.promised_at)}
     return to_staff(
         row,
         readers,
-        subject=Sentence(N_("%(organisation)s applies for membership"), of(row)),
-        said=(Sentence(N_("%(organisation)s has applied for membership, and is promised an answer"
-                          " by %(day)s."), told),),
+        subject=Sentence(N_("%(organisation)s applies for membership"), letter_values(row)),
+        paragraphs=(
+            Sentence(N_("%(organisation)s has applied for membership, and is promised an"
+                        " answer by %(day)s."), values),
+        ),
     )  # fmt: skip
 
 
@@ -108,8 +112,8 @@ def application_assigned(row: MembershipApplication, handler: Person, who: str) 
     return to_staff(
         row,
         [handler],
-        subject=Sentence(N_("The application of %(organisation)s is yours"), of(row)),
-        said=(Sentence(N_("%(who)s asks you to look after it."), {"who": who}),),
+        subject=Sentence(N_("The application of %(organisation)s is yours"), letter_values(row)),
+        paragraphs=(Sentence(N_("%(who)s asks you to look after it."), {"who": who}),),
     )
 
 
@@ -117,17 +121,19 @@ def question_asked(
     row: MembershipApplication, question: str, readers: Iterable[Person]
 ) -> list[Letter]:
     """Put a question to the applicants, and say where to answer and until when."""
-    told = of(row) | {"question": question, "day": day_of(row.answer_by)}
+    values = letter_values(row) | {"question": question, "day": day_of(row.answer_by)}
     return to_applicants(
         row,
         readers,
-        subject=Sentence(N_("A question about your application (%(reference)s)"), of(row)),
-        said=(
+        subject=Sentence(
+            N_("A question about your application (%(reference)s)"), letter_values(row)
+        ),
+        paragraphs=(
             Sentence(N_("Before we can decide about the membership of %(organisation)s, we would"
-                        " like to know:"), told),
-            Sentence(N_("“%(question)s”"), told),
+                        " like to know:"), values),
+            Sentence(N_("“%(question)s”"), values),
             Sentence(N_("Answer by %(day)s. If we hear nothing by then, we take the application as"
-                        " withdrawn."), told),
+                        " withdrawn."), values),
         ),
         button=Sentence(N_("Answer the question")),
     )  # fmt: skip
@@ -135,13 +141,16 @@ def question_asked(
 
 def question_reminder(row: MembershipApplication, readers: Iterable[Person]) -> list[Letter]:
     """Remind the applicants of a question before the time for an answer is over."""
-    told = of(row) | {"day": day_of(row.answer_by)}
+    values = letter_values(row) | {"day": day_of(row.answer_by)}
     return to_applicants(
         row,
         readers,
-        subject=Sentence(N_("We still wait for your answer (%(reference)s)"), of(row)),
-        said=(Sentence(N_("We asked you something about the application of %(organisation)s. If we"
-                          " hear nothing by %(day)s, we take it as withdrawn."), told),),
+        subject=Sentence(N_("We still wait for your answer (%(reference)s)"), letter_values(row)),
+        paragraphs=(
+            Sentence(N_("We asked you something about the application of"
+                        " %(organisation)s. If we hear nothing by %(day)s, we take it as"
+                        " withdrawn."), values),
+        ),
         button=Sentence(N_("Answer the question")),
     )  # fmt: skip
 
@@ -151,8 +160,10 @@ def question_answered(row: MembershipApplication, readers: Iterable[Person]) -> 
     return to_staff(
         row,
         readers,
-        subject=Sentence(N_("%(organisation)s has answered"), of(row)),
-        said=(Sentence(N_("The answer to your question is on the page of the application.")),),
+        subject=Sentence(N_("%(organisation)s has answered"), letter_values(row)),
+        paragraphs=(
+            Sentence(N_("The answer to your question is on the page of the application.")),
+        ),
     )
 
 
@@ -160,14 +171,16 @@ def application_deferred(
     row: MembershipApplication, readers: Iterable[Person], *, until: date, reason: Quotation | str
 ) -> list[Letter]:
     """Tell the applicants that it takes longer, until when and why."""
-    told = of(row) | {"day": until, "reason": reason}
+    values = letter_values(row) | {"day": until, "reason": reason}
     return to_applicants(
         row,
         readers,
-        subject=Sentence(N_("Your application is put off (%(reference)s)"), of(row)),
-        said=(
-            Sentence(N_("We take up the application of %(organisation)s again on %(day)s."), told),
-            Sentence(N_("The reason: %(reason)s"), told),
+        subject=Sentence(N_("Your application is put off (%(reference)s)"), letter_values(row)),
+        paragraphs=(
+            Sentence(
+                N_("We take up the application of %(organisation)s again on %(day)s."), values
+            ),
+            Sentence(N_("The reason: %(reason)s"), values),
             Sentence(N_("You need do nothing.")),
         ),
         button=Sentence(N_("See the application")),
@@ -176,28 +189,30 @@ def application_deferred(
 
 def application_resumed(row: MembershipApplication, readers: Iterable[Person]) -> list[Letter]:
     """Tell the applicants that a declined application is looked at again, and until when."""
-    told = of(row) | {"day": day_of(row.promised_at)}
+    values = letter_values(row) | {"day": day_of(row.promised_at)}
     return to_applicants(
         row,
         readers,
-        subject=Sentence(N_("We look at your application again (%(reference)s)"), told),
-        said=(
+        subject=Sentence(N_("We look at your application again (%(reference)s)"), values),
+        paragraphs=(
             Sentence(N_("We had declined the application of %(organisation)s. We look at it again"
-                        " now, and you have an answer by %(day)s."), told),
+                        " now, and you have an answer by %(day)s."), values),
         ),
         button=Sentence(N_("See the application")),
     )  # fmt: skip
 
 
 def to_confirm(row: MembershipApplication, first: str, readers: Iterable[Person]) -> list[Letter]:
-    """Ask colleagues for the second word, where two have to approve."""
-    told = of(row) | {"who": first}
+    """Ask colleagues for the second approval."""
+    values = letter_values(row) | {"who": first}
     return to_staff(
         row,
         readers,
-        subject=Sentence(N_("%(organisation)s waits for a second approval"), of(row)),
-        said=(Sentence(N_("%(who)s has approved the application. Somebody else has to approve it"
-                          " too."), told),),
+        subject=Sentence(N_("%(organisation)s waits for a second approval"), letter_values(row)),
+        paragraphs=(
+            Sentence(N_("%(who)s has approved the application. Somebody else has to"
+                        " approve it too."), values),
+        ),
     )  # fmt: skip
 
 
@@ -205,16 +220,20 @@ def application_approved(
     row: MembershipApplication, *, number: int, period: tuple[date, date], readers: Iterable[Person]
 ) -> list[Letter]:
     """Welcome a member, and say what it pays for."""
-    told = of(row) | {"number": number, "day": period[0], "last": day_before(period[1])}
+    values = letter_values(row) | {
+        "number": number,
+        "day": period[0],
+        "last": day_before(period[1]),
+    }
     return [
         Letter(
             **mail.to(person),
-            subject=Sentence(N_("Welcome: %(organisation)s is a member"), told),
+            subject=Sentence(N_("Welcome: %(organisation)s is a member"), values),
             paragraphs=(
                 hello(person),
                 Sentence(N_("%(organisation)s is a member from %(day)s, with number %(number)s."),
-                         told),
-                first_price(row, told),
+                         values),
+                first_price(row, values),
                 Sentence(N_("Look at your public page next, and invite your colleagues: what is for"
                             " members is open to all who belong to your organisation.")),
             ),
@@ -225,13 +244,13 @@ def application_approved(
     ]  # fmt: skip
 
 
-def first_price(row: MembershipApplication, told: Mapping[str, object]) -> Sentence:
+def first_price(row: MembershipApplication, values: Mapping[str, object]) -> Sentence:
     """Say how long the first period is, and what it costs."""
     if not row.price_ore:
-        return Sentence(N_("The first period lasts until %(last)s."), told)
+        return Sentence(N_("The first period lasts until %(last)s."), values)
     price = {"price": Money(row.price_ore)}
     text = N_("The first period lasts until %(last)s and costs %(price)s, excluding VAT.")
-    return Sentence(text, {**told, **price})
+    return Sentence(text, {**values, **price})
 
 
 def application_declined(
@@ -242,39 +261,41 @@ def application_declined(
     appeal: Sentence,
 ) -> list[Letter]:
     """Say no, why, and what can be done about it."""
-    told = of(row) | {"reason": reason}
+    values = letter_values(row) | {"reason": reason}
     return to_applicants(
         row,
         readers,
-        subject=Sentence(N_("Your application for membership (%(reference)s)"), told),
-        said=(
-            Sentence(N_("We have decided not to take %(organisation)s as a member."), told),
-            Sentence(N_("The reason: %(reason)s"), told),
+        subject=Sentence(N_("Your application for membership (%(reference)s)"), values),
+        paragraphs=(
+            Sentence(N_("We have decided not to take %(organisation)s as a member."), values),
+            Sentence(N_("The reason: %(reason)s"), values),
             appeal,
         ),
         button=Sentence(N_("See the application")),
     )
 
 
-def withdrawn(row: MembershipApplication, readers: Iterable[Person]) -> list[Letter]:
+def application_withdrawn(row: MembershipApplication, readers: Iterable[Person]) -> list[Letter]:
     """Confirm to the applicants that it is withdrawn."""
     return to_applicants(
         row,
         readers,
-        subject=Sentence(N_("Your application is withdrawn (%(reference)s)"), of(row)),
-        said=(Sentence(N_("The application of %(organisation)s for membership is withdrawn. You can"
-                          " apply again whenever you like."), of(row)),),
+        subject=Sentence(N_("Your application is withdrawn (%(reference)s)"), letter_values(row)),
+        paragraphs=(
+            Sentence(N_("The application of %(organisation)s for membership is withdrawn."
+                        " You can apply again whenever you like."), letter_values(row)),
+        ),
         button=Sentence(N_("See the application")),
     )  # fmt: skip
 
 
-def gone(row: MembershipApplication, readers: Iterable[Person]) -> list[Letter]:
+def withdrawal_to_staff(row: MembershipApplication, readers: Iterable[Person]) -> list[Letter]:
     """Tell whoever handles it that there is nothing to decide any more."""
     return to_staff(
         row,
         readers,
-        subject=Sentence(N_("%(organisation)s has withdrawn its application"), of(row)),
-        said=(Sentence(N_("You need do nothing more about it.")),),
+        subject=Sentence(N_("%(organisation)s has withdrawn its application"), letter_values(row)),
+        paragraphs=(Sentence(N_("You need do nothing more about it.")),),
     )
 
 
@@ -283,10 +304,12 @@ def application_lapsed(row: MembershipApplication, readers: Iterable[Person]) ->
     return to_applicants(
         row,
         readers,
-        subject=Sentence(N_("Your application is withdrawn (%(reference)s)"), of(row)),
-        said=(Sentence(N_("We heard no answer to our question about %(organisation)s, so we take"
-                          " the application as withdrawn. You can apply again whenever you like."),
-                       of(row)),),
+        subject=Sentence(N_("Your application is withdrawn (%(reference)s)"), letter_values(row)),
+        paragraphs=(
+            Sentence(N_("We heard no answer to our question about %(organisation)s, so we take"
+                        " the application as withdrawn. You can apply again whenever you like."),
+                     letter_values(row)),
+        ),
         button=Sentence(N_("See the application")),
     )  # fmt: skip
 

@@ -1,4 +1,4 @@
-"""Letters of the members' room."""
+"""Letters about enquiries."""
 
 from collections.abc import Iterable
 

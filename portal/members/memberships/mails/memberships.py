@@ -58,7 +58,7 @@ def membership_excluded(
 
 
 #: What a member asks for, by from when.
-WISHES = {
+REQUEST_TEXTS = {
     TierRequestTakes.AT_ONCE: N_("%(who)s asks for “%(tier)s”, as soon as we agree."),
     TierRequestTakes.NEXT_PERIOD: N_("%(who)s asks for “%(tier)s”, with the next period."),
 }
@@ -75,11 +75,11 @@ def tier_request_values(row: TierRequest) -> dict[str, object]:
 def tier_requested(row: TierRequest, *, who: Actor, to: Person) -> Letter:
     """Tell staff what a member asks for."""
     words = tier_request_values(row) | {"who": who.name, "message": row.message}
-    said = (Sentence(N_("They write: “%(message)s”"), words),) if row.message else ()
+    quotation = (Sentence(N_("They write: “%(message)s”"), words),) if row.message else ()
     return Letter(
         **mail.to(to),
         subject=Sentence(N_("%(organisation)s asks about its membership"), words),
-        paragraphs=(Sentence(WISHES[row.takes], words), *said),
+        paragraphs=(Sentence(REQUEST_TEXTS[row.takes], words), *quotation),
         button=(Sentence(N_("Answer it")), mail.link(f"/admin/membership/requests/{row.id}")),
         why=TASKS,
     )
@@ -118,7 +118,7 @@ def tier_request_declined(row: TierRequest, *, to: Person) -> Letter:
     )
 
 
-#: What the office did by itself, and that it took it back.
+#: Texts for a tier change by staff, and for its reversal.
 TIERS = {
     False: N_("We have changed the membership of %(organisation)s: from %(first)s it is"
               " “%(tier)s”."),
@@ -218,7 +218,7 @@ TELL_US = Sentence(N_("Tell us if it should go on, or if it should end."))
 ASKED = Sentence(
     N_("You have asked us about it already. We owe you the answer; you need do nothing.")
 )
-#: What is told when a day begins: the subject, and what it means.
+#: Subject and explanation, by status change.
 STATUS_CHANGES = {
     MembershipTurn.RENEWAL_DUE: (
         N_("The membership of %(organisation)s is due for renewal"),

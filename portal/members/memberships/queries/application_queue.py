@@ -1,4 +1,4 @@
-"""The list of applications for those who answer them: what breaks our promise comes first."""
+"""The list of applications for staff: overdue ones come first."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -33,46 +33,46 @@ SHOWN = (QUEUE, LATE, *(state.value for state in JoiningState if state is not Jo
 
 @dataclass(frozen=True)
 class ApplicationFilter:
-    """Which applications staff want to see. What is none of ours filters nothing."""
+    """Which applications staff want to see. Unknown values filter nothing."""
 
     show: str = QUEUE
     whose: str = ""
 
     @classmethod
     def of(cls, show: str, whose: str) -> "ApplicationFilter":
-        """Read what somebody asks for."""
+        """Read a filter from query parameters."""
         return cls(show if show in SHOWN else QUEUE, whose if whose in (MINE, NOBODYS) else "")
 
-    def given(self) -> dict[str, str]:
-        """Return it as an address carries it."""
-        asked = {"show": self.show if self.show != QUEUE else "", "whose": self.whose}
-        return {name: value for name, value in asked.items() if value}
+    def parameters(self) -> dict[str, str]:
+        """Return the filter as query parameters."""
+        parameters = {"show": self.show if self.show != QUEUE else "", "whose": self.whose}
+        return {name: value for name, value in parameters.items() if value}
 
 
 def queue(
-    wanted: ApplicationFilter, mark: str | None, *, actor: Actor, now: datetime
+    filters: ApplicationFilter, mark: str | None, *, actor: Actor, now: datetime
 ) -> PageOfRows:
     """Return a page of applications: those to answer by the promised day, those over the latest."""
-    return page(select_applications(wanted, actor=actor, now=now), order_of(wanted), mark)
+    return page(select_applications(filters, actor=actor, now=now), order_of(filters), mark)
 
 
-def every_application(wanted: ApplicationFilter, *, actor: Actor, now: datetime) -> Sequence[Any]:
+def every_application(filters: ApplicationFilter, *, actor: Actor, now: datetime) -> Sequence[Any]:
     """Return the whole list, filtered like the page, for a spreadsheet."""
-    order = order_of(wanted)
+    order = order_of(filters)
     columns = [column.desc() if order.descending else column for column in order.columns]
-    rows = select_applications(wanted, actor=actor, now=now).order_by(*columns)
+    rows = select_applications(filters, actor=actor, now=now).order_by(*columns)
     return db.session.execute(rows.limit(MOST)).all()
 
 
-def order_of(wanted: ApplicationFilter) -> Order:
+def order_of(filters: ApplicationFilter) -> Order:
     """Sort what is over by when it was sent, and the rest by the day of the promised answer."""
-    if wanted.show in {state.value for state in DECIDED_JOINING}:
+    if filters.show in {state.value for state in DECIDED_JOINING}:
         return Order(MembershipApplication.submitted_at, MembershipApplication.id, descending=True)
     return Order(MembershipApplication.promised_at, MembershipApplication.id)
 
 
 def select_applications(
-    wanted: ApplicationFilter, *, actor: Actor, now: datetime
+    filters: ApplicationFilter, *, actor: Actor, now: datetime
 ) -> Select[*tuple[Any, ...]]:
     """Select the applications that were sent and fit.
 
@@ -100,13 +100,13 @@ def select_applications(
         .join(MembershipTier, MembershipTier.id == MembershipApplication.tier_id)
         .outerjoin(Handler, Handler.id == MembershipApplication.handler_id)
         .where(
-            *in_state(wanted.show, now=now),
+            *in_state(filters.show, now=now),
             MembershipApplication.organisation_id.not_in(actor.organisation_ids),
         )
     )
-    if wanted.whose == MINE:
+    if filters.whose == MINE:
         return rows.where(MembershipApplication.handler_id == actor.id)
-    if wanted.whose == NOBODYS:
+    if filters.whose == NOBODYS:
         return rows.where(MembershipApplication.handler_id.is_(None))
     return rows
 

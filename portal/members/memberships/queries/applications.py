@@ -32,7 +32,7 @@ from portal.models.base import is_one_of
 from portal.platform.auth.roles import in_force
 from portal.platform.paging import select_count
 
-#: Nobody needs to know of a longer queue how long it is.
+#: The queue is counted up to this length.
 LONGEST = 1000
 
 
@@ -65,10 +65,7 @@ def messages(id: UUID) -> Sequence[Any]:
 
 
 def situations(*, actor: Actor, now: datetime) -> Sequence[Any]:
-    """Return what each organisation that somebody may bind has going.
-
-    That is an application, a membership, or neither.
-    """
+    """Return the open application or membership of each organisation somebody may bind."""
     today, grace_since = counting_days(now=now)
     applied = and_(
         MembershipApplication.organisation_id == Organisation.id,
@@ -114,7 +111,7 @@ def queue_position(row: MembershipApplication) -> tuple[int, int]:
     return ahead + 1, everybody
 
 
-def own(*, actor: Actor) -> Sequence[Any]:
+def own_applications(*, actor: Actor) -> Sequence[Any]:
     """Return the applications of one's organisations, the newest first."""
     rows = (
         MembershipApplication.visible_to(actor)

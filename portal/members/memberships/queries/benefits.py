@@ -40,7 +40,7 @@ from portal.models.members.membership import counts_now, is_latest
 from portal.platform import cluster
 from portal.platform.paging import Order, PageOfRows, page
 
-#: After every day that anybody writes down.
+#: The end of a period that has none.
 FOR_GOOD = date.max
 
 SameBenefit = aliased(Benefit)
@@ -165,11 +165,11 @@ def promised_benefit(
     organisation_id: UUID, key: str, *, day: date
 ) -> tuple[Membership, Benefit] | None:
     """Return the membership that an organisation had on a day, with a benefit that it brings."""
-    found = select(Membership).where(
+    statement = select(Membership).where(
         Membership.organisation_id == organisation_id,
         or_(Membership.ends_on.is_(None), Membership.ends_on > day),
     )
-    whole = found.options(selectinload(Membership.periods), joinedload(Membership.organisation))
+    whole = statement.options(selectinload(Membership.periods), joinedload(Membership.organisation))
     for membership in db.session.scalars(whole):
         status = memberships.status(
             membership, membership.periods, today=day, grace=cluster.grace()

@@ -26,7 +26,7 @@ from portal.models.members.people import is_notified
 from portal.platform.auth.roles import in_force
 
 #: Who hears what becomes of their organisation's membership.
-HEAR = (AffiliationRole.ADMINISTRATOR, AffiliationRole.REPRESENTATIVE)
+NOTIFIED_ROLES = (AffiliationRole.ADMINISTRATOR, AffiliationRole.REPRESENTATIVE)
 
 
 def exclusion(id: UUID, *, actor: Actor) -> Exclusion:
@@ -76,17 +76,17 @@ def people_to_notify(
         .join(Person, Person.id == Affiliation.person_id)
         .where(
             Affiliation.organisation_id.in_(organisation_ids),
-            Affiliation.role.in_(HEAR),
+            Affiliation.role.in_(NOTIFIED_ROLES),
             *is_notified(),
             *conditions,
             *in_force(Affiliation, now=now),
         )
         .order_by(Person.id)
     )
-    found: dict[UUID, list[Person]] = {}
+    recipients: dict[UUID, list[Person]] = {}
     for id, person in db.session.execute(rows):
-        found.setdefault(id, []).append(person)
-    return found
+        recipients.setdefault(id, []).append(person)
+    return recipients
 
 
 def membership_staff(*, now: datetime) -> Sequence[Person]:

@@ -41,7 +41,7 @@ def promise() -> JoiningTerms:
 
 
 def default_promise() -> JoiningTerms:
-    """Return what is promised until staff change it. It is not kept by this."""
+    """Return what is promised until staff change it, unsaved."""
     texts = dict.fromkeys(("who_en", "who_nb", "appeal_en", "appeal_nb"), "")
     return JoiningTerms(promised_days=14, answer_days=60, two_approve=False, **texts)
 

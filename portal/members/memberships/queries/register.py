@@ -23,7 +23,7 @@ from sqlalchemy import (
 from sqlalchemy.orm import aliased
 
 from portal.extensions import db
-from portal.members.memberships.queries.role_register import MOST, when_over
+from portal.members.memberships.queries.role_register import MOST, end_of_day
 from portal.members.organisations.rules import memberships
 from portal.models import (
     EndReason,
@@ -80,9 +80,11 @@ def statuses(show: str) -> tuple[str, ...]:
     return (show,) if show in known else COUNTING
 
 
-def select_members(day: date, wanted: tuple[str, ...], code: str) -> Select[*tuple[Any, ...]]:
+def select_members(
+    day: date, status_values: tuple[str, ...], code: str
+) -> Select[*tuple[Any, ...]]:
     """Select memberships that were there on a day: begun, or approved to begin later."""
-    today, grace_since = written_out(day), written_out(day - cluster.grace())
+    today, grace_since = day_literal(day), day_literal(day - cluster.grace())
     status = status_on(today, grace_since)
     rows = (
         select(
@@ -99,20 +101,22 @@ def select_members(day: date, wanted: tuple[str, ...], code: str) -> Select[*tup
         .join(Organisation, Organisation.id == Membership.organisation_id)
         .join(ShownPeriod, ShownPeriod.id == shown_period(today))
         .join(MembershipTier, MembershipTier.id == ShownPeriod.tier_id)
-        .where(is_registered(today, over_at=when_over(day)))
+        .where(is_registered(today, over_at=end_of_day(day)))
     )
-    if wanted:
+    if status_values:
         # PostgreSQL takes a row for unlikely whose status is one, and for likely whose is none
-        others = [each.value for each in MembershipStatus if each.value not in wanted]
-        rows = rows.where(status.not_in(others), *found_by_index(wanted, today, grace_since))
+        others = [each.value for each in MembershipStatus if each.value not in status_values]
+        rows = rows.where(
+            status.not_in(others), *index_condition(status_values, today, grace_since)
+        )
     return rows.where(MembershipTier.code == code) if code else rows
 
 
-def written_out(day: date) -> BindParameter[date]:
-    """Return a day as it stands in a statement.
+def day_literal(day: date) -> BindParameter[date]:
+    """Return a day as a literal in the statement, not as a parameter.
 
-    PostgreSQL then weighs each day by itself: on an early one it begins with the few periods of
-    then, on a late one it walks by number and stops soon.
+    PostgreSQL then plans for that day: on an early one it begins with the few periods of then, on a
+    late one it scans by number and stops soon.
     """
     return bindparam(None, day, type_=Date, literal_execute=True)
 
@@ -163,27 +167,27 @@ def status_on(today: ColumnElement[date], grace_since: ColumnElement[date]) -> C
     return case(*whens, else_=literal(MembershipStatus.LAPSED.value))
 
 
-def found_by_index(
-    wanted: tuple[str, ...], today: ColumnElement[date], grace_since: ColumnElement[date]
+def index_condition(
+    status_values: tuple[str, ...], today: ColumnElement[date], grace_since: ColumnElement[date]
 ) -> Sequence[ColumnElement[bool]]:
-    """Return what is true of every membership of a status, and what an index finds.
+    """Return a condition that holds for these statuses and can use an index.
 
-    A list of few need not be looked for among all. Whoever lapsed has nothing of the kind.
+    A short list then needs no full scan. There is none for lapsed memberships.
     """
-    of_member, begun = OtherPeriod.membership_id == Membership.id, OtherPeriod.from_on <= today
-    if wanted == COUNTING:
-        return (exists().where(of_member, begun, OtherPeriod.to_on > grace_since),)
+    of_member, has_begun = OtherPeriod.membership_id == Membership.id, OtherPeriod.from_on <= today
+    if status_values == COUNTING:
+        return (exists().where(of_member, has_begun, OtherPeriod.to_on > grace_since),)
     in_grace = (OtherPeriod.to_on > grace_since, OtherPeriod.to_on <= today)
     conditions = {
-        MembershipStatus.ACTIVE: exists().where(of_member, begun, OtherPeriod.to_on > today),
-        MembershipStatus.GRACE: exists().where(of_member, begun, *in_grace),
+        MembershipStatus.ACTIVE: exists().where(of_member, has_begun, OtherPeriod.to_on > today),
+        MembershipStatus.GRACE: exists().where(of_member, has_begun, *in_grace),
         MembershipStatus.UPCOMING: exists().where(of_member, OtherPeriod.from_on > today),
         MembershipStatus.SUSPENDED: Membership.id.in_(select_suspended(today)),
         MembershipStatus.RESIGNED: Membership.end_reason == EndReason.RESIGNED,
         MembershipStatus.EXCLUDED: Membership.end_reason == EndReason.EXCLUDED,
         MembershipStatus.ENDED: Membership.ends_on <= today,
     }
-    status = MembershipStatus.of(wanted[0])
+    status = MembershipStatus.of(status_values[0])
     return (conditions[status],) if status in conditions else ()
 
 

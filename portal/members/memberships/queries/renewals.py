@@ -155,14 +155,14 @@ def price_in(band: ColumnElement[str], part: InstrumentedAttribute[T]) -> Scalar
 
 
 def price_of_line(
-    told: InstrumentedAttribute[T | None], part: InstrumentedAttribute[T]
+    stored: InstrumentedAttribute[T | None], part: InstrumentedAttribute[T]
 ) -> ColumnElement[T | None]:
     """Return a part of what a line costs: as the member was told, or as it is until then.
 
     A price for the size of an organisation goes before one for any size.
     """
     own = price_in(type_coerce(Organisation.size, String), part)
-    return func.coalesce(told, own, price_in(literal(PriceBand.ANY.value), part))
+    return func.coalesce(stored, own, price_in(literal(PriceBand.ANY.value), part))
 
 
 def select_lines(run: RenewalRun, show: str) -> Select[*tuple[Any, ...]]:

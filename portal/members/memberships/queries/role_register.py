@@ -18,14 +18,14 @@ NEWEST_ROLE = Order(Affiliation.starts_at, Affiliation.id, descending=True)
 NEWEST_GRANT = Order(StaffGrant.starts_at, StaffGrant.id, descending=True)
 
 
-def when_over(day: date) -> datetime:
-    """Return the moment in which a day was over where the cluster is."""
+def end_of_day(day: date) -> datetime:
+    """Return the end of a day in the cluster's time zone."""
     return datetime.combine(day + timedelta(days=1), time(), ZoneInfo(language.zone()))
 
 
 def select_roles(day: date, role: AffiliationRole | None) -> Select[*tuple[Any, ...]]:
     """Select who had a role in an organisation when a day was over."""
-    over_at = when_over(day)
+    over_at = end_of_day(day)
     rows = (
         select(
             Affiliation.id,
@@ -59,7 +59,7 @@ def roles_for_export(day: date, role: AffiliationRole | None) -> Sequence[Any]:
 
 def select_grants(day: date) -> Select[*tuple[Any, ...]]:
     """Select who had a role in the staff when a day was over."""
-    over_at = when_over(day)
+    over_at = end_of_day(day)
     return (
         select(StaffGrant.id, StaffGrant.starts_at, Person.name, StaffGrant.role)
         .join(Person, Person.id == StaffGrant.person_id)

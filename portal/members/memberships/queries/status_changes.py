@@ -1,4 +1,4 @@
-"""Memberships for which a day is a turn, and what was told of them already."""
+"""Memberships whose status may change on a day, and the changes already announced."""
 
 from collections.abc import Sequence
 from datetime import date, timedelta
@@ -41,7 +41,7 @@ def memberships_changing_on(
 
 
 def notified_changes(ids: Sequence[UUID], day: date) -> set[tuple[UUID, MembershipTurn]]:
-    """Return which turns of these memberships were told for a day."""
+    """Return the status changes of these memberships already announced for a day."""
     rows = select(MembershipNotice.membership_id, MembershipNotice.turn).where(
         MembershipNotice.membership_id.in_(ids), MembershipNotice.on_day == day
     )

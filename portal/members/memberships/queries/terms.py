@@ -18,12 +18,12 @@ def terms() -> MembershipTerms:
 
 
 def tier_requires_two(tier: MembershipTier) -> bool:
-    """Tell whether nobody comes to be of this tier by one person's word."""
+    """Tell whether becoming a member of this tier takes two approvals."""
     return tier.two_approve or bool(db.session.scalar(select(JoiningTerms.two_approve)))
 
 
 def default_terms() -> MembershipTerms:
-    """Return the terms that hold until staff change them. They are not kept by this."""
+    """Return the terms that hold until staff change them, unsaved."""
     return MembershipTerms(
         grace_days=60,
         reinstatement_months=12,

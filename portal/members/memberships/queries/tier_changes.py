@@ -10,7 +10,7 @@ from portal.members.audit_actions import MemberAction
 from portal.members.organisations.rules.memberships import CORRECTED_WITHIN
 from portal.models import AuditEvent, Membership, MembershipPeriod
 
-DEEDS = (MemberAction.TIER_OF_MEMBER_CHANGED.value, MemberAction.TIER_CHANGE_TAKEN_BACK.value)
+ACTIONS = (MemberAction.TIER_OF_MEMBER_CHANGED.value, MemberAction.TIER_CHANGE_TAKEN_BACK.value)
 
 
 def change_to_take_back(
@@ -23,7 +23,7 @@ def change_to_take_back(
     rows = select(AuditEvent).where(
         AuditEvent.subject_type == Membership.__tablename__,
         AuditEvent.subject_id == membership.id,
-        AuditEvent.action.in_(DEEDS),
+        AuditEvent.action.in_(ACTIONS),
     )
     last = db.session.scalar(rows.order_by(AuditEvent.seq.desc()).limit(1))
     if last is None or "former" not in last.details or now - last.at >= CORRECTED_WITHIN:

@@ -58,18 +58,18 @@ def latest_request(membership: Membership) -> TierRequest | None:
 
 def has_open_request(membership: Membership) -> bool:
     """Tell whether something that was asked about a membership is not decided."""
-    asked = select(TierRequest.id).where(
+    statement = select(TierRequest.id).where(
         TierRequest.membership_id == membership.id, TierRequest.state == TierRequestState.ASKED
     )
-    return db.session.scalar(asked) is not None
+    return db.session.scalar(statement) is not None
 
 
 def memberships_that_ask(ids: Sequence[UUID]) -> frozenset[UUID]:
     """Return those of some memberships about which something was asked and is not decided."""
-    asked = select(TierRequest.membership_id).where(
+    statement = select(TierRequest.membership_id).where(
         TierRequest.membership_id.in_(ids), TierRequest.state == TierRequestState.ASKED
     )
-    return frozenset(db.session.scalars(asked))
+    return frozenset(db.session.scalars(statement))
 
 
 def open_requests(mark: str | None, *, actor: Actor) -> PageOfRows:
@@ -98,5 +98,7 @@ def prices(organisation: Organisation, *, day: date) -> Mapping[UUID, int]:
         TierPrice.from_on <= day,
         or_(TierPrice.to_on.is_(None), TierPrice.to_on > day),
     )
-    found = sorted(db.session.scalars(rows), key=lambda price: price.band is not PriceBand.ANY)
-    return {price.tier_id: price.price_ore for price in found}
+    by_priority = sorted(
+        db.session.scalars(rows), key=lambda price: price.band is not PriceBand.ANY
+    )
+    return {price.tier_id: price.price_ore for price in by_priority}

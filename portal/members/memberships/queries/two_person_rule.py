@@ -1,4 +1,4 @@
-"""What is kept of decisions by two."""
+"""The stored settings of the two-person rule."""
 
 from collections.abc import Sequence
 
@@ -20,7 +20,7 @@ def every_application() -> bool:
 
 
 def stored_terms() -> tuple[JoiningTerms | None, MembershipTerms]:
-    """Return the terms that say so, to change them. Nobody needs to have said anything before."""
+    """Return the row of terms to change; there need not be one yet."""
     return db.session.scalar(select(JoiningTerms)), terms.terms()
 
 
@@ -32,9 +32,9 @@ def tiers() -> Sequence[MembershipTier]:
 
 
 def requires_two(codes: Sequence[str]) -> bool:
-    """Tell whether one person's word is not enough for somebody to become a member of these."""
+    """Tell whether becoming a member of any of these tiers takes two approvals."""
     always = exists(select(JoiningTerms.id).where(JoiningTerms.two_approve))
-    asked = select(MembershipTier.id).where(
+    statement = select(MembershipTier.id).where(
         MembershipTier.code.in_(codes), or_(MembershipTier.two_approve, always)
     )
-    return bool(codes) and db.session.scalar(asked.limit(1)) is not None
+    return bool(codes) and db.session.scalar(statement.limit(1)) is not None

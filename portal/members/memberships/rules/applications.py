@@ -31,7 +31,7 @@ NOT_OVER = Sentence(N_("There is still time to answer."))
 
 
 class Span(Protocol):
-    """Anything that is in force from a day and perhaps to one, which no longer counts."""
+    """Anything in force from a day, with an optional exclusive end."""
 
     from_on: date
     to_on: date | None
@@ -83,7 +83,7 @@ def first_period(year: MembershipYear, from_on: date) -> tuple[date, date]:
         return from_on, date(from_on.year + 1, 3, 1)
 
 
-def lacks(row: MembershipApplication) -> list[Sentence]:
+def missing_answers(row: MembershipApplication) -> list[Sentence]:
     """Return what has to be there before an application can be sent, and is not."""
     reasons = (
         (not row.answers.get("why"), NO_REASON),
@@ -94,18 +94,18 @@ def lacks(row: MembershipApplication) -> list[Sentence]:
     return [reason for missing, reason in reasons if missing]
 
 
-def unsendable(row: MembershipApplication, *, now: datetime) -> Sentence | None:
+def cannot_send(row: MembershipApplication, *, now: datetime) -> Sentence | None:
     """Say why an application cannot be sent."""
-    return next(iter(lacks(row)), None)
+    return next(iter(missing_answers(row)), None)
 
 
-def still_time(row: MembershipApplication, *, now: datetime) -> Sentence | None:
-    """Say that a question may still be answered, to a portal that would give up."""
+def cannot_lapse(row: MembershipApplication, *, now: datetime) -> Sentence | None:
+    """Say why an application cannot lapse yet: its question may still be answered."""
     return NOT_OVER if row.answer_by is None or now < row.answer_by else None
 
 
 def needs_two(tier: MembershipTier, *, always: bool) -> bool:
-    """Tell whether one person's word is not enough to become such a member."""
+    """Tell whether becoming such a member takes two approvals."""
     return always or tier.two_approve
 
 

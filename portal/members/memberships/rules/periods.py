@@ -21,7 +21,7 @@ SAME_TIER = Sentence(N_("It is this kind of membership already."))
 RENEWED = Sentence(N_("The next period is of this kind already: there is nothing to ask for."))
 NO_PERIOD = Sentence(N_("No period runs today. Ask for the next one."))
 
-#: Days from one on, and to before another; without the latter, for good.
+#: A range of days with an optional exclusive end.
 Window = tuple[date, date | None]
 
 

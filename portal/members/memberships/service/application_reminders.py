@@ -10,11 +10,11 @@ from sqlalchemy import select
 from portal.extensions import db
 from portal.members.memberships.audit_actions import MembershipApplicationAction
 from portal.members.memberships.mails import applications
-from portal.members.memberships.service import application_handling
+from portal.members.memberships.service import application_review
 from portal.members.memberships.service.application_steps import (
+    applicant_recipients,
     audit_context,
     lock_application,
-    readers_of,
 )
 from portal.members.memberships.workflow import JOINING
 from portal.members.organisations.queries.organisations import today
@@ -27,15 +27,15 @@ REMIND = timedelta(days=14)
 MOST = 500
 
 
-def due(*wanted: Any) -> Sequence[UUID]:
+def due_applications(*conditions: Any) -> Sequence[UUID]:
     """Return the applications of which something is true, in order."""
-    found = select(MembershipApplication.id).where(*wanted).order_by(MembershipApplication.id)
+    found = select(MembershipApplication.id).where(*conditions).order_by(MembershipApplication.id)
     return db.session.scalars(found.limit(MOST)).all()
 
 
 def to_remind(*, now: datetime) -> Sequence[UUID]:
     """Return those whose question will be too late to answer soon."""
-    return due(
+    return due_applications(
         MembershipApplication.answer_by <= now + REMIND,
         MembershipApplication.answer_by > now,
         MembershipApplication.reminded_at.is_(None),
@@ -44,12 +44,12 @@ def to_remind(*, now: datetime) -> Sequence[UUID]:
 
 def to_lapse(*, now: datetime) -> Sequence[UUID]:
     """Return those whose question is too late to answer."""
-    return due(MembershipApplication.answer_by <= now)
+    return due_applications(MembershipApplication.answer_by <= now)
 
 
 def to_resume(*, now: datetime) -> Sequence[UUID]:
     """Return those whose day to be taken up again has come."""
-    return due(
+    return due_applications(
         MembershipApplication.state.in_(QUEUED_JOINING),
         MembershipApplication.state == JoiningState.DEFERRED,
         MembershipApplication.deferred_until <= today(now=now),
@@ -69,7 +69,7 @@ def remind(id: UUID, *, now: datetime) -> None:
     if row.answer_by is None or row.answer_by <= now or row.reminded_at is not None:
         return
     row.reminded_at = now
-    mail.queue(*applications.question_reminder(row, readers_of(row)))
+    mail.queue(*applications.question_reminder(row, applicant_recipients(row)))
     audit.record(
         MembershipApplicationAction.REMINDED, row, actor=PORTAL, now=now, about=audit_context(row)
     )
@@ -82,7 +82,7 @@ def lapse(id: UUID, *, now: datetime) -> None:
         return
     step = JOINING.make("lapse", row, actor=PORTAL, now=now)
     row.answer_by, row.decided_at = None, now
-    mail.queue(*applications.application_lapsed(row, readers_of(row)))
+    mail.queue(*applications.application_lapsed(row, applicant_recipients(row)))
     audit.record(
         MembershipApplicationAction.LAPSED,
         row,
@@ -96,4 +96,4 @@ def resume(id: UUID, *, now: datetime) -> None:
     """Take up again what was put off to this day."""
     row = lock_due(id)
     if row.deferred_until is not None and row.deferred_until <= today(now=now):
-        application_handling.resume(row, actor=PORTAL, now=now)
+        application_review.resume(row, actor=PORTAL, now=now)

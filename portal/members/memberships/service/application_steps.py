@@ -1,4 +1,4 @@
-"""What every deed about an application needs: the lock, its readers, what a timeline tells."""
+"""What all actions on an application share: the lock, recipients, the audit context."""
 
 from datetime import datetime
 
@@ -14,25 +14,25 @@ from portal.platform.audit import About
 
 
 def lock_application(row: MembershipApplication) -> None:
-    """Let nobody else change an application until this deed is kept, and read it afresh."""
+    """Lock an application until the transaction ends, and reload it."""
     db.session.execute(
         select(MembershipApplication.id).where(MembershipApplication.id == row.id).with_for_update()
     )
     db.session.refresh(row)
 
 
-def readers_of(row: MembershipApplication) -> list[Person]:
-    """Return who hears of it on the side of the applicant: whoever sent it, and administrators."""
+def applicant_recipients(row: MembershipApplication) -> list[Person]:
+    """Return the applicant's recipients: whoever sent it, and administrators."""
     found = {person.id: person for person in affiliations.administrators_of(row.organisation_id)}
     still = select(Person).where(Person.id == row.applicant_id, *is_notified())
     applicant = db.session.scalar(still)
-    if applicant and affiliations.live(applicant.id, row.organisation_id):
+    if applicant and affiliations.live_affiliation(applicant.id, row.organisation_id):
         found[applicant.id] = applicant
     return sorted(found.values(), key=lambda person: person.id)
 
 
-def readers_at(row: MembershipApplication, *, now: datetime) -> list[Person]:
-    """Return who hears of it on our side: whoever handles it, else all who may decide."""
+def staff_recipients(row: MembershipApplication, *, now: datetime) -> list[Person]:
+    """Return the recipients among staff: its handler, else all who may decide."""
     found = deciders(row, now=now)
     return [person for person in found if person.id == row.handler_id] or found
 
@@ -40,7 +40,7 @@ def readers_at(row: MembershipApplication, *, now: datetime) -> list[Person]:
 def deciders(row: MembershipApplication, *, now: datetime) -> list[Person]:
     """Return who looks after members, but for those who belong to the organisation."""
     staff = people_who_work_on(StaffRole.MEMBERSHIP, now=now)
-    return [p for p in staff if not affiliations.live(p.id, row.organisation_id)]
+    return [p for p in staff if not affiliations.live_affiliation(p.id, row.organisation_id)]
 
 
 def audit_context(

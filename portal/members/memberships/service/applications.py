@@ -16,10 +16,10 @@ from portal.members.memberships.queries import applications as applications_quer
 from portal.members.memberships.queries import prices
 from portal.members.memberships.rules import applications as applications_rules
 from portal.members.memberships.service.application_steps import (
+    applicant_recipients,
     audit_context,
     lock_application,
-    readers_at,
-    readers_of,
+    staff_recipients,
 )
 from portal.members.memberships.workflow import JOINING
 from portal.members.organisations.queries.organisations import membership_status, today
@@ -43,7 +43,7 @@ from portal.platform.versions import require_version
 #: The version of the form that is asked today; answers of older ones stay as they were given.
 FORM_VERSION = 1
 MEMBER_ALREADY = Sentence(N_("This organisation is a member already."))
-#: How a membership stands beside which there is nothing to apply for.
+#: With these statuses an organisation cannot apply.
 COUNTS = (
     MembershipStatus.UPCOMING,
     MembershipStatus.ACTIVE,
@@ -66,14 +66,14 @@ class Draft:
 def begin(
     organisation: Organisation, tier: MembershipTier, *, actor: Actor, now: datetime
 ) -> MembershipApplication:
-    """Begin an application, or find the one that the organisation has going."""
+    """Begin an application, or return the organisation's open one."""
     if not actor.verified:
         raise NotAllowed(CONFIRM_FIRST)
     if not actor.represents(organisation.id):
         raise NotAllowed
     affiliations.lock(organisation.id)
-    if found := open_application(organisation):
-        return found
+    if existing := open_application(organisation):
+        return existing
     require_no_membership(organisation, actor=actor, now=now)
     row = MembershipApplication(
         organisation=organisation,
@@ -92,7 +92,7 @@ def begin(
 
 
 def open_application(organisation: Organisation) -> MembershipApplication | None:
-    """Find the application that an organisation has going."""
+    """Find the open application of an organisation."""
     return db.session.scalar(
         select(MembershipApplication).where(
             MembershipApplication.organisation_id == organisation.id,
@@ -138,7 +138,7 @@ def stored_draft(row: MembershipApplication) -> dict[str, Any]:
 
 
 def submit(row: MembershipApplication, *, actor: Actor, now: datetime) -> None:
-    """Send an application: what it costs and by when there is an answer is settled with it."""
+    """Send an application: what it costs and by when there is an answer is fixed with it."""
     lock_application(row)
     require_no_membership(row.organisation, actor=actor, now=now)
     seats.require_seats_for_people(row.organisation_id, row.tier)
@@ -154,8 +154,8 @@ def submit(row: MembershipApplication, *, actor: Actor, now: datetime) -> None:
     row.terms_revision_id = terms
     db.session.add(ConsentEvent(person_id=actor.id, revision_id=terms, at=now))
     db.session.flush()
-    mail.queue(*applications_mails.application_received(row, readers_of(row)))
-    mail.queue(*applications_mails.application_arrived(row, readers_at(row, now=now)))
+    mail.queue(*applications_mails.application_received(row, applicant_recipients(row)))
+    mail.queue(*applications_mails.application_arrived(row, staff_recipients(row, now=now)))
     audit.record(
         MembershipApplicationAction.SUBMITTED,
         row,
@@ -178,7 +178,7 @@ def answer(row: MembershipApplication, text: str, *, actor: Actor, now: datetime
             created_at=now,
         )
     )  # fmt: skip
-    mail.queue(*applications_mails.question_answered(row, readers_at(row, now=now)))
+    mail.queue(*applications_mails.question_answered(row, staff_recipients(row, now=now)))
     audit.record(
         MembershipApplicationAction.ANSWERED,
         row,
@@ -191,14 +191,14 @@ def answer(row: MembershipApplication, text: str, *, actor: Actor, now: datetime
 def withdraw(row: MembershipApplication, reason: str, *, actor: Actor, now: datetime) -> None:
     """Withdraw an application; whoever handles it hears of it."""
     lock_application(row)
-    sent = row.submitted_at is not None
+    was_submitted = row.submitted_at is not None
     step = JOINING.make("withdraw", row, actor=actor, now=now)
     row.answer_by = row.deferred_until = None
     row.decided_at, row.decided_by_id, row.reason = now, actor.id, reason
-    if sent:
-        mail.queue(*applications_mails.withdrawn(row, readers_of(row)))
+    if was_submitted:
+        mail.queue(*applications_mails.application_withdrawn(row, applicant_recipients(row)))
     if row.handler_id:
-        mail.queue(*applications_mails.gone(row, readers_at(row, now=now)))
+        mail.queue(*applications_mails.withdrawal_to_staff(row, staff_recipients(row, now=now)))
     audit.record(
         MembershipApplicationAction.WITHDRAWN,
         row,

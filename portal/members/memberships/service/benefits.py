@@ -66,8 +66,8 @@ def add_benefit(
 ) -> Benefit:
     """Let a tier promise something."""
     require_membership_staff(actor=actor)
-    taken = select(Benefit.id).where(Benefit.tier_id == tier.id, Benefit.key == key)
-    if db.session.scalar(taken):
+    same_key = select(Benefit.id).where(Benefit.tier_id == tier.id, Benefit.key == key)
+    if db.session.scalar(same_key):
         raise Mistake("key", TAKEN)
     row = Benefit(tier_id=tier.id, key=key, created_at=now, **asdict(promise))
     db.session.add(row)
@@ -101,11 +101,11 @@ def use_benefit(
         raise NotAllowed
     lock_membership(membership, now=now)
     require_right_to_benefit(membership, benefit, use, now=now)
-    left = periods.quantity_left(
+    remaining = periods.quantity_left(
         benefit.quantity, benefits.used_quantity(membership, benefit, day=use.used_on)
     )
-    if use.quantity > left and not use.goodwill:
-        raise Mistake("quantity", Sentence(TOO_MUCH, {"left": left}))
+    if use.quantity > remaining and not use.goodwill:
+        raise Mistake("quantity", Sentence(TOO_MUCH, {"left": remaining}))
     return write_use(membership, benefit, use, actor=actor, now=now)
 
 
@@ -121,60 +121,64 @@ def write_use(
         **asdict(use),
     )
     db.session.add(row)
-    deed = MembershipAction.BENEFIT_USED
-    record(deed, membership, benefit, quantity=use.quantity, actor=actor, now=now)
+    action = MembershipAction.BENEFIT_USED
+    record(action, membership, benefit, quantity=use.quantity, actor=actor, now=now)
     return row
 
 
-def note_given(given: GivenHelp, *, actor: Actor, now: datetime) -> None:
-    """Note what an organisation was given, as far as its membership of that day brings it.
+def record_help(support: GivenHelp, *, actor: Actor, now: datetime) -> None:
+    """Record help as a use of a benefit, as far as the membership of that day has it.
 
     What goes beyond the promise is no benefit, and stands in no ledger.
     """
-    take_back_given(given, actor=actor, now=now)
-    found = benefits.promised_benefit(given.organisation_id, given.benefit_key, day=given.given_on)
-    if found is None:
+    reverse_help(support, actor=actor, now=now)
+    promised = benefits.promised_benefit(
+        support.organisation_id, support.benefit_key, day=support.given_on
+    )
+    if promised is None:
         return
-    membership, benefit = found
+    membership, benefit = promised
     if membership.ends_on and membership.ends_on <= organisations.today(now=now):
         return  # nothing is written in the ledger of one that is over
     lock_membership(membership, now=now)
-    used = benefits.used_quantity(membership, benefit, day=given.given_on)
-    counted = min(given.quantity, periods.quantity_left(benefit.quantity, used))
-    if counted:
-        what = given.what.nb if membership.organisation.language == "nb" else given.what.en
+    used = benefits.used_quantity(membership, benefit, day=support.given_on)
+    quantity = min(support.quantity, periods.quantity_left(benefit.quantity, used))
+    if quantity:
+        what = support.what.nb if membership.organisation.language == "nb" else support.what.en
         use = Use(
-            used_on=given.given_on,
-            quantity=counted,
-            reference=what or given.what.en or given.what.nb,
+            used_on=support.given_on,
+            quantity=quantity,
+            reference=what or support.what.en or support.what.nb,
         )
         write_use(membership, benefit, use, actor=actor, now=now)
 
 
-def take_back_given(given: GivenHelp, *, actor: Actor, now: datetime) -> None:
-    """Take back the line about what is now noted anew, unless somebody did already.
+def reverse_help(support: GivenHelp, *, actor: Actor, now: datetime) -> None:
+    """Reverse the ledger line of help that is being corrected, unless done already.
 
     The new day may bring no such benefit, so this asks only for memberships that are not over.
     """
-    if given.corrects is None:
+    if support.corrects is None:
         return
     day = organisations.today(now=now)
     live = select(Membership).where(
-        Membership.organisation_id == given.organisation_id,
+        Membership.organisation_id == support.organisation_id,
         or_(Membership.ends_on.is_(None), Membership.ends_on > day),
     )
     for membership in db.session.scalars(live).all():
         lock_membership(membership, now=now)
         own = BenefitUse.membership_id == membership.id
-        done = select(BenefitUse.corrects_id).where(own, BenefitUse.corrects_id.is_not(None))
+        reversed_ids = select(BenefitUse.corrects_id).where(
+            own, BenefitUse.corrects_id.is_not(None)
+        )
         lines = select(BenefitUse).where(
             own,
-            BenefitUse.recorded_at == given.corrects,
+            BenefitUse.recorded_at == support.corrects,
             BenefitUse.corrects_id.is_(None),
-            BenefitUse.id.not_in(done),
+            BenefitUse.id.not_in(reversed_ids),
         )
         for use in db.session.scalars(lines).all():
-            write_back(use, actor=actor, now=now)
+            write_reversal(use, actor=actor, now=now)
 
 
 def require_right_to_benefit(
@@ -194,7 +198,7 @@ def require_right_to_benefit(
 
 
 def reverse_use(use: BenefitUse, *, actor: Actor, now: datetime) -> BenefitUse:
-    """Put a line right that should not be there, by one that takes it back."""
+    """Correct a ledger line by a reversing one."""
     membership = use.membership
     if not memberships_policy.records_use(actor, membership):
         raise NotAllowed
@@ -204,10 +208,10 @@ def reverse_use(use: BenefitUse, *, actor: Actor, now: datetime) -> BenefitUse:
         raise Refused(NO_USE)
     if db.session.scalar(select(BenefitUse.id).where(BenefitUse.corrects_id == use.id)):
         raise Refused(TAKEN_BACK)
-    return write_back(use, actor=actor, now=now)
+    return write_reversal(use, actor=actor, now=now)
 
 
-def write_back(use: BenefitUse, *, actor: Actor, now: datetime) -> BenefitUse:
+def write_reversal(use: BenefitUse, *, actor: Actor, now: datetime) -> BenefitUse:
     """Add the line that takes another back."""
     back = BenefitUse(
         membership_id=use.membership_id,
@@ -220,13 +224,13 @@ def write_back(use: BenefitUse, *, actor: Actor, now: datetime) -> BenefitUse:
         recorded_at=now,
     )
     db.session.add(back)
-    deed = MembershipAction.BENEFIT_TAKEN_BACK
-    record(deed, use.membership, use.benefit, quantity=use.quantity, actor=actor, now=now)
+    action = MembershipAction.BENEFIT_TAKEN_BACK
+    record(action, use.membership, use.benefit, quantity=use.quantity, actor=actor, now=now)
     return back
 
 
 def record(
-    deed: MembershipAction,
+    action: MembershipAction,
     membership: Membership,
     benefit: Benefit,
     *,
@@ -237,4 +241,4 @@ def record(
     """Write what was used in the timelines of the membership and of its organisation."""
     used = Bilingual(f"{benefit.label_en} × {quantity}", f"{benefit.label_nb} × {quantity}")
     about = About(organisation_id=membership.organisation_id, details=audit.in_both("part", used))
-    audit.record(deed, membership, actor=actor, now=now, about=about)
+    audit.record(action, membership, actor=actor, now=now, about=about)

@@ -12,7 +12,7 @@ from portal.models import PORTAL, Actor, MembershipEnquiry, StaffRole
 from portal.platform import audit, mail
 from portal.platform.audit import About
 
-DEEDS = {
+ACTIONS = {
     "take": MemberAction.ENQUIRY_TAKEN,
     "answer": MemberAction.ENQUIRY_ANSWERED,
     "close": MemberAction.ENQUIRY_CLOSED,
@@ -50,4 +50,4 @@ def handle_enquiry(
     row.handled_by_id, row.handled_at = actor.id, now
     row.note = note or row.note
     about = About(step=step, internal=True)
-    audit.record(DEEDS[move], row, actor=actor, now=now, about=about)
+    audit.record(ACTIONS[move], row, actor=actor, now=now, about=about)

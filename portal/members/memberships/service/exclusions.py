@@ -88,10 +88,13 @@ def decide(exclusion: Exclusion, *, actor: Actor, now: datetime) -> bool:
     )
     record(MembershipAction.EXCLUSION_DECIDED, exclusion, step=step, actor=actor, now=now)
     readers = exclusions.people_to_notify([membership.organisation_id], now=now)
-    told = readers.get(membership.organisation_id, [])
-    said = exclusion.quote_reason(exclusion.reason)
+    recipients = readers.get(membership.organisation_id, [])
+    quotation = exclusion.quote_reason(exclusion.reason)
     mail.queue(
-        *(memberships.membership_excluded(membership, said, from_on, to=who) for who in told)
+        *(
+            memberships.membership_excluded(membership, quotation, from_on, to=who)
+            for who in recipients
+        )
     )
     return True
 
@@ -111,10 +114,10 @@ def drop(exclusion: Exclusion, *, actor: Actor, now: datetime) -> None:
 
 
 def record(
-    deed: MembershipAction, row: Exclusion, *, step: Step | None, actor: Actor, now: datetime
+    action: MembershipAction, row: Exclusion, *, step: Step | None, actor: Actor, now: datetime
 ) -> None:
     """Write down what staff decide about an exclusion: among themselves."""
     about = About(
         organisation_id=row.membership.organisation_id, step=step, note=row.reason, internal=True
     )
-    audit.record(deed, row, actor=actor, now=now, about=about)
+    audit.record(action, row, actor=actor, now=now, about=about)

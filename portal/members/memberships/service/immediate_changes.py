@@ -31,8 +31,8 @@ def start_at_once(
     """Make an organisation a member without an application: not where that takes two."""
     if terms.tier_requires_two(tier):
         raise Refused(TWO)
-    given = {"from_on": from_on, "to_on": to_on}
-    return start_membership(organisation, tier, **given, actor=actor, now=now)
+    span = {"from_on": from_on, "to_on": to_on}
+    return start_membership(organisation, tier, **span, actor=actor, now=now)
 
 
 def renew_at_once(
@@ -46,8 +46,8 @@ def renew_at_once(
 ) -> MembershipPeriod:
     """Add a period of the same kind, or of another that takes no two."""
     require_one_approver(membership, tier, from_on)
-    given = {"from_on": from_on, "to_on": to_on}
-    return renew(membership, tier, **given, actor=actor, now=now)
+    span = {"from_on": from_on, "to_on": to_on}
+    return renew(membership, tier, **span, actor=actor, now=now)
 
 
 def change_tier_at_once(

@@ -1,4 +1,4 @@
-"""A last word to members that nobody renewed, before their membership lapses."""
+"""A last reminder to members that were not renewed, before their membership lapses."""
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
@@ -36,18 +36,20 @@ def to_remind(*, now: datetime) -> Sequence[UUID]:
         LaterPeriod.membership_id == MembershipPeriod.membership_id,
         LaterPeriod.to_on > MembershipPeriod.to_on,
     )
-    told = exists().where(Reminder.subject_id == MembershipPeriod.id, Reminder.rule == RULE)
+    was_reminded = exists().where(Reminder.subject_id == MembershipPeriod.id, Reminder.rule == RULE)
     ended = MembershipPeriod.to_on.between(
         today - grace + timedelta(days=1), today - grace + WARNING
     )
-    found = select(MembershipPeriod.id).where(ended, ~renewed, ~told)
-    return db.session.scalars(found.order_by(MembershipPeriod.id).limit(MOST)).all()
+    statement = select(MembershipPeriod.id).where(ended, ~renewed, ~was_reminded)
+    return db.session.scalars(statement.order_by(MembershipPeriod.id).limit(MOST)).all()
 
 
 def remind(id: UUID, *, now: datetime) -> None:
     """Tell the people of a member once until when it counts, if it still stands so."""
-    found = select(Membership).join(Membership.periods).where(MembershipPeriod.id == id)
-    with_all = found.options(selectinload(Membership.periods), joinedload(Membership.organisation))
+    statement = select(Membership).join(Membership.periods).where(MembershipPeriod.id == id)
+    with_all = statement.options(
+        selectinload(Membership.periods), joinedload(Membership.organisation)
+    )
     membership = db.session.scalars(with_all.with_for_update(of=Membership)).one()
     today, grace = cluster.today(now=now), cluster.grace()
     stands = rules.status(membership, membership.periods, today=today, grace=grace)

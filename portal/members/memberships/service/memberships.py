@@ -84,8 +84,8 @@ def start_membership(
     if earlier is not None:
         if came_back := reinstated_membership(earlier, from_on, now=now):
             add_period(came_back, tier, (from_on, to_on))
-            deed = MemberAction.MEMBERSHIP_REINSTATED
-            record(deed, came_back, tier=tier, actor=actor, now=now)
+            action = MemberAction.MEMBERSHIP_REINSTATED
+            record(action, came_back, tier=tier, actor=actor, now=now)
             return came_back
         db.session.flush()  # the old one is over before the new one begins
     row = Membership(
@@ -98,7 +98,7 @@ def start_membership(
 
 
 def lock_organisation(organisation: Organisation) -> None:
-    """Let nobody else give this organisation a membership until this deed is kept."""
+    """Lock an organisation until the transaction ends."""
     row = select(Organisation.id).where(Organisation.id == organisation.id)
     db.session.execute(row.with_for_update())
 
@@ -169,9 +169,9 @@ def renew(
     if memberships.comes_back_too_late(periods, from_on, grace=grace, months=months):
         raise Mistake("from_on", TOO_LATE)
     back = memberships.comes_back(periods, from_on, grace=grace)
-    deed = MemberAction.MEMBERSHIP_REINSTATED if back else MemberAction.MEMBERSHIP_RENEWED
+    action = MemberAction.MEMBERSHIP_REINSTATED if back else MemberAction.MEMBERSHIP_RENEWED
     row = add_period(membership, tier, (from_on, to_on))
-    record(deed, membership, tier=tier, actor=actor, now=now)
+    record(action, membership, tier=tier, actor=actor, now=now)
     return row
 
 
@@ -258,8 +258,8 @@ def change_tier(
     db.session.flush()
     db.session.expire(membership, ["periods"])
     change = {"from_on": str(from_on), "former": former}
-    deed = MemberAction.TIER_OF_MEMBER_CHANGED
-    record(deed, membership, tier=tier, details=change, actor=actor, now=now)
+    action = MemberAction.TIER_OF_MEMBER_CHANGED
+    record(action, membership, tier=tier, details=change, actor=actor, now=now)
 
 
 def split(period: MembershipPeriod, tier: MembershipTier, from_on: date) -> None:
@@ -280,12 +280,12 @@ def split(period: MembershipPeriod, tier: MembershipTier, from_on: date) -> None
 def suspend(
     membership: Membership, from_on: date, *, to_on: date | None, actor: Actor, now: datetime
 ) -> None:
-    """Let a membership rest from a day, perhaps to one."""
+    """Suspend a membership from a day, perhaps to one."""
     require_membership_staff(actor=actor)
     lock_membership(membership, now=now)
     if wrong := memberships.wrong_suspension(membership, from_on, to_on):
         raise Mistake("from_on", wrong)
-    keep_former_suspension(membership)
+    archive_suspension(membership)
     membership.suspended_from, membership.suspended_to = from_on, to_on
     record(MemberAction.MEMBERSHIP_SUSPENDED, membership, actor=actor, now=now)
 
@@ -301,27 +301,29 @@ def note_agreement(
 
 
 def change_invoices(
-    membership: Membership, told: Mapping[str, str], *, version: int, actor: Actor, now: datetime
+    membership: Membership, details: Mapping[str, str], *, version: int, actor: Actor, now: datetime
 ) -> None:
-    """Keep where the invoices of a member go, and their reference."""
+    """Change where the invoices of a member go, and their reference."""
     if not changes_invoices(actor, membership):
         raise NotAllowed
     lock_membership(membership, now=now)
-    require_version(membership, version, theirs={name: getattr(membership, name) for name in told})
-    write_invoices(membership, told, actor=actor, now=now)
+    require_version(
+        membership, version, theirs={name: getattr(membership, name) for name in details}
+    )
+    write_invoices(membership, details, actor=actor, now=now)
 
 
 def write_invoices(
-    membership: Membership, told: Mapping[str, str], *, actor: Actor, now: datetime
+    membership: Membership, details: Mapping[str, str], *, actor: Actor, now: datetime
 ) -> None:
     """Write where invoices go, by the names of the columns."""
-    for name, value in told.items():
+    for name, value in details.items():
         setattr(membership, name, value)
     record(MemberAction.INVOICES_CHANGED, membership, actor=actor, now=now)
 
 
-def keep_former_suspension(membership: Membership) -> None:
-    """Keep the suspension that another one follows: what counted on a day stays known."""
+def archive_suspension(membership: Membership) -> None:
+    """Archive the suspension that a new one follows, so past statuses stay known."""
     if membership.suspended_from and membership.suspended_to:
         former = FormerSuspension(
             membership_id=membership.id,
@@ -346,7 +348,7 @@ def lift_suspension(membership: Membership, *, actor: Actor, now: datetime) -> N
 
 
 def lock_membership(membership: Membership, *, now: datetime) -> None:
-    """Let nobody else change a membership until this deed is kept; refuse when it is over."""
+    """Lock a membership until the transaction ends; refuse when it is over."""
     row = select(Membership.id).where(Membership.id == membership.id)
     db.session.execute(row.with_for_update())
     db.session.refresh(membership)
@@ -355,7 +357,7 @@ def lock_membership(membership: Membership, *, now: datetime) -> None:
 
 
 def record(
-    deed: MemberAction,
+    action: MemberAction,
     membership: Membership,
     *,
     tier: MembershipTier | None = None,
@@ -364,9 +366,9 @@ def record(
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Write a deed in the timelines of the membership and of its organisation."""
-    db.session.flush()  # a membership of this very moment knows its organisation only then
+    """Record an action in the timelines of the membership and of its organisation."""
+    db.session.flush()  # a new membership has its organisation only after a flush
     named = audit.in_both("part", Bilingual.of(tier, "name")) if tier else {}
     more = {**named, **(details or {})}
     about = About(organisation_id=membership.organisation_id, note=note, details=more)
-    audit.record(deed, membership, actor=actor, now=now, about=about)
+    audit.record(action, membership, actor=actor, now=now, about=about)

@@ -52,7 +52,7 @@ def require_membership_staff(*, actor: Actor) -> None:
 
 
 def lock(tier_id: object) -> None:
-    """Let nobody else keep prices of a tier until this deed is kept."""
+    """Lock a tier until the transaction ends, to change its prices."""
     db.session.execute(
         select(MembershipTier.id).where(MembershipTier.id == tier_id).with_for_update()
     )
@@ -110,14 +110,14 @@ def take_away_price(row: TierPrice, *, actor: Actor, now: datetime) -> None:
 
 
 def record(
-    deed: MembershipApplicationAction, row: TierPrice, *, actor: Actor, now: datetime
+    action: MembershipApplicationAction, row: TierPrice, *, actor: Actor, now: datetime
 ) -> None:
     """Write in the timeline of a kind of membership what became of a price."""
     about = About(details={"band": row.band.value, "ore": row.price_ore})
-    audit.record(deed, row.tier, actor=actor, now=now, about=about)
+    audit.record(action, row.tier, actor=actor, now=now, about=about)
 
 
-def keep_promise(
+def save_promise(
     row: JoiningTerms | None, terms: PromiseTerms, *, version: int | None, actor: Actor,
     now: datetime,
 ) -> JoiningTerms:  # fmt: skip

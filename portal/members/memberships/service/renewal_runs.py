@@ -1,4 +1,4 @@
-"""Renewing a lot at a time: kept or not as a whole, so that a run can be cut short anywhere."""
+"""Carrying out a renewal run in batches, each committed whole, so that it can stop anywhere."""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -46,11 +46,11 @@ from portal.platform.mail import Letter
 LOT = 100
 
 
-def renew_lot(run_id: UUID, *, now: datetime) -> bool:
-    """Renew the next members of a run, in the unit of whoever calls.
+def renew_batch(run_id: UUID, *, now: datetime) -> bool:
+    """Renew the next members of a run, in the caller's transaction.
 
-    Return whether there is more. Done twice, it renews nobody twice: a line says what became of
-    it, and a membership has one period from a day. It stops when whoever started it may no longer.
+    Return whether there is more. Done twice, it renews nobody twice: a line says what became of it,
+    and a membership has one period from a day. It stops when whoever started it may no longer.
     """
     run = lock_run(run_id)
     if run.state is not RenewalState.RUNNING:
@@ -59,20 +59,20 @@ def renew_lot(run_id: UUID, *, now: datetime) -> bool:
     if not policy.runs_renewals(actor, run):
         stop(run, actor=PORTAL, now=now)
         return False
-    found = next_lines(run)
-    if not found:
+    lines = next_lines(run)
+    if not lines:
         finish(run, actor=actor, now=now)
         return False
-    renewed = list(renew(found, actor=actor, now=now))
-    keep_prices([line for line, _company in renewed])
-    done = {line.id for line, _company in renewed}
-    for line in found:
-        line.outcome = RenewalOutcome.RENEWED if line.id in done else RenewalOutcome.SKIPPED
+    renewed = list(renew(lines, actor=actor, now=now))
+    store_prices([line for line, _company in renewed])
+    renewed_ids = {line.id for line, _company in renewed}
+    for line in lines:
+        line.outcome = RenewalOutcome.RENEWED if line.id in renewed_ids else RenewalOutcome.SKIPPED
     run.tallies = add_tallies(
-        run.tallies, Counter(line.outcome.value for line in found if line.outcome)
+        run.tallies, Counter(line.outcome.value for line in lines if line.outcome)
     )
-    run.reached, run.moved_at = found[-1].number, now
-    run.handled += len(found)
+    run.reached, run.moved_at = lines[-1].number, now
+    run.handled += len(lines)
     mail.queue(*letters(renewed, now=now))
     return True
 
@@ -154,8 +154,8 @@ def period(line: RenewalLine, *, now: datetime) -> MembershipPeriod:
     )
 
 
-def keep_prices(lines: Sequence[RenewalLine]) -> None:
-    """Keep what each member is told to pay, whatever becomes of the prices."""
+def store_prices(lines: Sequence[RenewalLine]) -> None:
+    """Store on each line the price that the member is told, whatever changes later."""
     prices = renewals_queries.prices_now(lines)
     for line in lines:
         line.price_ore, line.vat_code = prices[line.id]
@@ -166,9 +166,9 @@ def letters(
 ) -> Iterator[Letter]:
     """Tell the people of each member that it goes on."""
     names = {tier.id: tier_name(tier) for tier in tiers_queries.tiers()}
-    told = exclusions.people_to_notify([company.id for _line, company in renewed], now=now)
+    recipients = exclusions.people_to_notify([company.id for _line, company in renewed], now=now)
     for line, company in renewed:
-        for person in told.get(company.id, ()):
+        for person in recipients.get(company.id, ()):
             yield memberships_mails.membership_renewed(
                 line, company, names[line.tier_id], to=person
             )
@@ -180,7 +180,7 @@ def tier_name(tier: MembershipTier) -> Bilingual:
 
 
 def finish(run: RenewalRun, *, actor: Actor, now: datetime) -> None:
-    """Say that every line of a run was dealt with."""
+    """Mark a run as finished."""
     step = RENEWAL.make("finish", run, actor=PORTAL, now=now)
     run.finished_at = run.moved_at = now
     about = About(step=step, details=dict(run.tallies))

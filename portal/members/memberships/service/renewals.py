@@ -60,18 +60,18 @@ def begin(
     )
     db.session.add(row)
     audit.record(MembershipAction.RENEWALS_BEGUN, row, actor=actor, now=now)
-    go_on(row, GATHER)
+    enqueue_next_part(row, GATHER)
     return row
 
 
-def go_on(row: RenewalRun, work: str) -> None:
-    """Ask for the next part of the work."""
+def enqueue_next_part(row: RenewalRun, work: str) -> None:
+    """Enqueue the job for the next part of a run."""
     row.part += 1
     jobs.enqueue(work, {"run_id": str(row.id)}, key=f"{work}:{row.id}:{row.part}")
 
 
 def lock_run(run_id: UUID) -> RenewalRun:
-    """Return a run that nobody else changes until this unit is over."""
+    """Return a run, locked until the transaction ends."""
     return db.session.get_one(RenewalRun, run_id, with_for_update=True, populate_existing=True)
 
 
@@ -81,17 +81,17 @@ def gather(run_id: UUID, *, now: datetime) -> bool:
     if row.state is not RenewalState.GATHERING:
         return False
     today = organisations.today(now=now)
-    found = renewals.memberships_to_renew(row, most=PART, today=today, grace=cluster.grace())
+    members = renewals.memberships_to_renew(row, most=PART, today=today, grace=cluster.grace())
     row.moved_at = now
-    if not found:
+    if not members:
         RENEWAL.make("show", row, actor=PORTAL, now=now)
         row.total, row.reached = sum(row.tallies.values()), 0
         return False
-    kept = {"run_id": row.id, "created_at": now, "version": 1, "outcome": None}
-    made: list[dict[str, Any]] = [kept | plan_line(each, today=today) for each in found]
-    db.session.execute(insert(RenewalLine), made)
-    row.tallies = add_tallies(row.tallies, Counter(each["verdict"].value for each in made))
-    row.reached = found[-1].number
+    common = {"run_id": row.id, "created_at": now, "version": 1, "outcome": None}
+    lines: list[dict[str, Any]] = [common | plan_line(each, today=today) for each in members]
+    db.session.execute(insert(RenewalLine), lines)
+    row.tallies = add_tallies(row.tallies, Counter(each["verdict"].value for each in lines))
+    row.reached = members[-1].number
     return True
 
 
@@ -138,9 +138,9 @@ def leave_out(line: RenewalLine, *, out: bool, actor: Actor, now: datetime) -> N
         raise Refused(MEANWHILE)
     line.verdict = after
     run.tallies = add_tallies(run.tallies, {before.value: -1, after.value: 1})
-    deed = MembershipAction.LEFT_OUT if out else MembershipAction.TAKEN_IN
+    action = MembershipAction.LEFT_OUT if out else MembershipAction.TAKEN_IN
     about = About(organisation_id=line.organisation_id, internal=True)
-    audit.record(deed, line, actor=actor, now=now, about=about)
+    audit.record(action, line, actor=actor, now=now, about=about)
 
 
 def start(run: RenewalRun, version: int | None, *, actor: Actor, now: datetime) -> None:
@@ -150,7 +150,7 @@ def start(run: RenewalRun, version: int | None, *, actor: Actor, now: datetime) 
     step = RENEWAL.make("start", run, actor=actor, now=now)
     run.confirmed_by_id, run.confirmed_at, run.moved_at = actor.id, now, now
     run.reached = 0  # who was taken in again meanwhile may come first
-    go_on(run, RENEW)
+    enqueue_next_part(run, RENEW)
     about = About(step=step)
     audit.record(MembershipAction.RENEWALS_STARTED, run, actor=actor, now=now, about=about)
 

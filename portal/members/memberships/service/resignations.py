@@ -75,15 +75,15 @@ def knows_of_end(membership: Membership) -> bool:
     if membership.notice_given_on is not None:
         return True
     ends_on = membership.ends_on
-    told = status_changes.notified_changes([membership.id], ends_on) if ends_on else ()
-    return (membership.id, MembershipTurn.OVER) in told
+    changes = status_changes.notified_changes([membership.id], ends_on) if ends_on else ()
+    return (membership.id, MembershipTurn.OVER) in changes
 
 
 def may_stay(membership: Membership, *, actor: Actor, now: datetime) -> bool:
     """Tell whether somebody who speaks for a member may take back that it leaves."""
-    given = membership.notice_given_on is not None and not is_over(membership, now=now)
+    under_notice = membership.notice_given_on is not None and not is_over(membership, now=now)
     ends = membership.end_reason in BY_HAND
-    return ends and (given or policy.changes_membership(actor, membership))
+    return ends and (under_notice or policy.changes_membership(actor, membership))
 
 
 def is_over(membership: Membership, *, now: datetime) -> bool:

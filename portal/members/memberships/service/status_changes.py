@@ -1,4 +1,4 @@
-"""The turn of a day: what became of memberships, told once to their people and in timelines.
+"""Daily status changes of memberships, announced once by e-mail and in timelines.
 
 Rights never wait for this: it only compares what `status` said yesterday with what it says today.
 """
@@ -32,16 +32,16 @@ from portal.platform import audit, cluster, mail
 from portal.platform.audit import About
 from portal.platform.mail import Letter
 
-#: Where is kept which day was told last, as its ordinal.
-TOLD = "membership-day"
-#: After a long sleep no older days are told: nobody wants the news of last year.
+#: The counter that stores the last announced day, as its ordinal.
+LAST_DAY_COUNTER = "membership-day"
+#: After a long outage, days older than this are not announced.
 MOST_DAYS = 31
-#: So many memberships are looked at in one unit.
+#: So many memberships are looked at in one transaction.
 LOT = 200
 
 Is, Turn = MembershipStatus, MembershipTurn
-#: What is told when a membership stood so yesterday and stands so today.
-TELLS: Mapping[tuple[MembershipStatus, MembershipStatus], MembershipTurn] = {
+#: The change to announce, by yesterday's and today's status.
+CHANGES: Mapping[tuple[MembershipStatus, MembershipStatus], MembershipTurn] = {
     (Is.ACTIVE, Is.GRACE): Turn.RENEWAL_DUE,
     (Is.SUSPENDED, Is.GRACE): Turn.RENEWAL_DUE,
     (Is.ACTIVE, Is.LAPSED): Turn.LAPSED,
@@ -58,7 +58,7 @@ TELLS: Mapping[tuple[MembershipStatus, MembershipStatus], MembershipTurn] = {
     (Is.GRACE, Is.ENDED): Turn.OVER,
     (Is.SUSPENDED, Is.ENDED): Turn.OVER,
 }
-DEEDS = {
+ACTIONS = {
     Turn.RENEWAL_DUE: MembershipAction.FELL_DUE,
     Turn.LAPSED: MembershipAction.LAPSED,
     Turn.REINSTATED: MembershipAction.COUNTS_AGAIN,
@@ -67,30 +67,30 @@ DEEDS = {
 
 
 def days_to_announce(*, today: date) -> Sequence[date]:
-    """Return the days to tell, up to today; on the very first only today.
+    """Return the days to announce, up to today; on the very first run only today.
 
-    The one that was told last is looked at again, for what staff entered later that day.
+    The last announced day is looked at again, for what staff entered later that day.
     """
-    kept = db.session.get(Counter, TOLD)
-    last = date.fromordinal(kept.value) if kept else today
+    counter = db.session.get(Counter, LAST_DAY_COUNTER)
+    last = date.fromordinal(counter.value) if counter else today
     first = max(last, today - timedelta(days=MOST_DAYS))
     return [first + timedelta(days=n) for n in range((today - first).days + 1)]
 
 
 def mark_announced(day: date) -> None:
-    """Keep that a day was told."""
-    kept = db.session.get(Counter, TOLD)
-    if kept is None:
-        db.session.add(Counter(series=TOLD, value=day.toordinal()))
+    """Store the last announced day."""
+    counter = db.session.get(Counter, LAST_DAY_COUNTER)
+    if counter is None:
+        db.session.add(Counter(series=LAST_DAY_COUNTER, value=day.toordinal()))
     else:
-        kept.value = max(kept.value, day.toordinal())
+        counter.value = max(counter.value, day.toordinal())
 
 
 def note_return(membership: Membership, from_on: date, *, now: datetime) -> None:
-    """Keep that a letter says from when a lapsed member counts again: the day needs no other."""
+    """Mark a lapsed member's return as announced, since another letter says it."""
     back = memberships_rules.comes_back(periods_of(membership), from_on, grace=cluster.grace())
-    told = status_changes.notified_changes([membership.id], from_on)
-    if back and (membership.id, Turn.REINSTATED) not in told:
+    announced = status_changes.notified_changes([membership.id], from_on)
+    if back and (membership.id, Turn.REINSTATED) not in announced:
         notice = MembershipNotice(
             membership_id=membership.id, turn=Turn.REINSTATED, on_day=from_on, told_at=now
         )
@@ -98,13 +98,13 @@ def note_return(membership: Membership, from_on: date, *, now: datetime) -> None
 
 
 def notify_part(day: date, after: UUID | None, *, now: datetime) -> UUID | None:
-    """Tell what became of some memberships on a day; return the last of them, if there is more.
+    """Announce a day's changes for a batch; return its last id, if there is more.
 
-    Done again it tells nothing twice: each turn of a membership on a day is noted once.
+    Safe to repeat: each change of a membership on a day is recorded once.
     """
-    found = status_changes.memberships_changing_on(day, after, most=LOT, grace=cluster.grace())
-    told = status_changes.notified_changes([row.id for row in found], day)
-    turned = [(row, turn) for row, turn in changes_on(found, day) if (row.id, turn) not in told]
+    rows = status_changes.memberships_changing_on(day, after, most=LOT, grace=cluster.grace())
+    announced = status_changes.notified_changes([row.id for row in rows], day)
+    turned = [(row, turn) for row, turn in changes_on(rows, day) if (row.id, turn) not in announced]
     if turned:
         notice = [
             {"id": uuid7(), "membership_id": row.id, "turn": turn, "on_day": day, "told_at": now}
@@ -113,20 +113,20 @@ def notify_part(day: date, after: UUID | None, *, now: datetime) -> UUID | None:
         db.session.execute(insert(MembershipNotice), notice)
         for row, turn in turned:
             about = About(organisation_id=row.organisation_id)
-            audit.record(DEEDS[turn], row, actor=PORTAL, now=now, about=about)
+            audit.record(ACTIONS[turn], row, actor=PORTAL, now=now, about=about)
         mail.queue(*letters(turned, now=now))
-    return found[-1].id if len(found) == LOT else None
+    return rows[-1].id if len(rows) == LOT else None
 
 
 def changes_on(
-    found: Sequence[Membership], day: date
+    rows: Sequence[Membership], day: date
 ) -> Iterator[tuple[Membership, MembershipTurn]]:
     """Compare how memberships stood the day before with how they stand on a day."""
     former: dict[UUID, list[FormerSuspension]] = {}
-    for each in status_changes.former_suspensions([row.id for row in found]):
+    for each in status_changes.former_suspensions([row.id for row in rows]):
         former.setdefault(each.membership_id, []).append(each)
     grace = cluster.grace()
-    for row in found:
+    for row in rows:
         rested = former.get(row.id, [])
         before, after = (
             memberships_rules.status(row, row.periods, today=each, grace=grace, former=rested)
@@ -139,10 +139,10 @@ def changes_on(
 def status_change(
     row: Membership, before: MembershipStatus, after: MembershipStatus, *, day: date
 ) -> MembershipTurn | None:
-    """Say what it is for a membership to stand so after it stood so, if anything is told of it."""
+    """Return the change to announce between two statuses, if any."""
     if (before, after) == (Is.UPCOMING, Is.ACTIVE) and any(p.to_on < day for p in row.periods):
         return Turn.REINSTATED  # it had lapsed, and it was known when it would count again
-    return TELLS.get((before, after))
+    return CHANGES.get((before, after))
 
 
 def letters(
@@ -152,13 +152,13 @@ def letters(
     ids = [row.organisation_id for row, _turn in turned]
     hear = exclusions.people_to_notify(ids, *is_asked(), now=now)
     months = terms.terms().reinstatement_months
-    asked = tier_requests.memberships_that_ask([row.id for row, _turn in turned])
+    with_request = tier_requests.memberships_that_ask([row.id for row, _turn in turned])
     for row, turn in turned:
         last = max((each.to_on for each in row.periods), default=cluster.today(now=now))
         lapses = last + cluster.grace()
         is_due = turn is Turn.RENEWAL_DUE
         until = day_before(lapses) if is_due else months_after(lapses, months)
-        has_asked = row.id in asked and turn in (Turn.RENEWAL_DUE, Turn.LAPSED)
+        has_asked = row.id in with_request and turn in (Turn.RENEWAL_DUE, Turn.LAPSED)
         for person in hear.get(row.organisation_id, ()):
             yield memberships_mails.status_changed(
                 turn, row.organisation, until, has_asked=has_asked, to=person

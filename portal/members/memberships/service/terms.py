@@ -25,8 +25,8 @@ class Terms:
     outside_deputies: bool = False
 
 
-def keep_terms(terms: Terms, *, actor: Actor, now: datetime) -> MembershipTerms:
-    """Keep what the statutes say. It holds at once, for every membership."""
+def save_terms(terms: Terms, *, actor: Actor, now: datetime) -> MembershipTerms:
+    """Save the terms of membership. They hold at once, for every membership."""
     if not policy.membership_staff(actor):
         raise NotAllowed
     row = db.session.scalar(select(MembershipTerms))

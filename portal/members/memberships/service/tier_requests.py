@@ -49,43 +49,43 @@ class RequestedTier:
 
 
 def request_tier(
-    membership: Membership, wish: RequestedTier, *, actor: Actor, now: datetime
+    membership: Membership, request: RequestedTier, *, actor: Actor, now: datetime
 ) -> TierRequest:
     """Ask for another year or another kind. The price is kept as it is today for that day."""
     if not policy.requests_tier(actor, membership):
         raise NotAllowed
     lock_membership(membership, now=now)
-    require_possible(membership, wish, now=now)
+    require_possible(membership, request, now=now)
     day = periods_rules.first_day(
-        wish.takes, periods_of(membership), today=organisations.today(now=now)
+        request.takes, periods_of(membership), today=organisations.today(now=now)
     )
     row = TierRequest(
         membership=membership,
-        tier=wish.tier,
-        takes=wish.takes,
-        message=wish.message,
-        price_ore=tier_requests.prices(membership.organisation, day=day).get(wish.tier.id),
+        tier=request.tier,
+        takes=request.takes,
+        message=request.message,
+        price_ore=tier_requests.prices(membership.organisation, day=day).get(request.tier.id),
         asked_by_id=actor.id,
         created_at=now,
     )
     db.session.add(row)
     db.session.flush()
-    record(MembershipAction.REQUEST_SENT, row, note=wish.message, actor=actor, now=now)
+    record(MembershipAction.REQUEST_SENT, row, note=request.message, actor=actor, now=now)
     staff = exclusions.membership_staff(now=now)
     mail.queue(*(memberships_mails.tier_requested(row, who=actor, to=each) for each in staff))
     return row
 
 
-def require_possible(membership: Membership, wish: RequestedTier, *, now: datetime) -> None:
+def require_possible(membership: Membership, request: RequestedTier, *, now: datetime) -> None:
     """Refuse what could not be agreed to."""
     if membership.ends_on is not None:
         raise Refused(NOTICE)
     if tier_requests.has_open_request(membership):
         raise Refused(ASKED_ALREADY)
     today, periods = organisations.today(now=now), periods_of(membership)
-    if wrong := periods_rules.cannot_request(wish.takes, wish.tier.id, periods, today=today):
+    if wrong := periods_rules.cannot_request(request.takes, request.tier.id, periods, today=today):
         raise Mistake("tier", wrong)
-    seats.require_seats_for_people(membership.organisation_id, wish.tier)
+    seats.require_seats_for_people(membership.organisation_id, request.tier)
 
 
 def grant(row: TierRequest, from_on: date | None, *, actor: Actor, now: datetime) -> bool:
@@ -101,7 +101,7 @@ def grant(row: TierRequest, from_on: date | None, *, actor: Actor, now: datetime
         row.first_approved_by_id, row.first_approved_at = actor.id, now
         record(MembershipAction.REQUEST_FIRST, row, step, actor=actor, now=now)
         return False
-    if is_first_word(row, actor=actor):
+    if is_first_approver(row, actor=actor):
         raise Refused(ANOTHER)
     step = TIER_REQUEST.make("grant", row, actor=actor, now=now)
     row.decided_by_id, row.decided_at = actor.id, now
@@ -123,15 +123,15 @@ def grant(row: TierRequest, from_on: date | None, *, actor: Actor, now: datetime
 
 
 def waits_for_first(row: TierRequest, *, now: datetime) -> bool:
-    """Tell whether two have to agree, and nobody has whose word counts."""
+    """Tell whether two have to approve, and no valid first approval exists."""
     first = row.first_approved_by_id
     return terms_queries.tier_requires_two(row.tier) and not still_counts(
         first, policy.answers_tier_request, row, now=now
     )
 
 
-def is_first_word(row: TierRequest, *, actor: Actor) -> bool:
-    """Tell whether two have to agree, and somebody was the first."""
+def is_first_approver(row: TierRequest, *, actor: Actor) -> bool:
+    """Tell whether two have to approve, and this person gave the first approval."""
     return terms_queries.tier_requires_two(row.tier) and row.first_approved_by_id == actor.id
 
 
@@ -189,7 +189,7 @@ def withdraw(row: TierRequest, *, actor: Actor, now: datetime) -> None:
 
 
 def lock_request(row: TierRequest) -> None:
-    """Let nobody else answer a request until this deed is kept."""
+    """Lock a request until the transaction ends."""
     db.session.execute(select(TierRequest.id).where(TierRequest.id == row.id).with_for_update())
     db.session.refresh(row)
 
@@ -201,7 +201,7 @@ def people_to_notify(row: TierRequest, *, now: datetime) -> list[Person]:
 
 
 def record(
-    deed: MembershipAction,
+    action: MembershipAction,
     row: TierRequest,
     step: Step | None = None,
     *,
@@ -209,12 +209,12 @@ def record(
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Write a deed in the timelines of the request and of the organisation."""
+    """Record an action in the timelines of the request and of the organisation."""
     about = About(
         organisation_id=row.membership.organisation_id,
         step=step,
         note=note,
-        internal=deed is MembershipAction.REQUEST_FIRST,
+        internal=action is MembershipAction.REQUEST_FIRST,
         details=audit.in_both("part", Bilingual.of(row.tier, "name")),
     )
-    audit.record(deed, row, actor=actor, now=now, about=about)
+    audit.record(action, row, actor=actor, now=now, about=about)

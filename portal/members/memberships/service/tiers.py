@@ -25,7 +25,7 @@ class TierTerms:
     year: MembershipYear = MembershipYear.CALENDAR
 
 
-def keep_tier(
+def save_tier(
     tier: MembershipTier | None,
     code: str,
     *,
@@ -42,10 +42,10 @@ def keep_tier(
     otherwise: a new kind is no way past them.
     """
     require_membership_staff(actor=actor)
-    deed = MemberAction.TIER_CHANGED if tier else MemberAction.TIER_ADDED
+    action = MemberAction.TIER_CHANGED if tier else MemberAction.TIER_ADDED
     if tier is None:
-        taken = select(MembershipTier.id).where(MembershipTier.code == code)
-        if db.session.scalar(taken):
+        same_code = select(MembershipTier.id).where(MembershipTier.code == code)
+        if db.session.scalar(same_code):
             raise Mistake("code", Sentence(N_("There is a kind with this code already.")))
         tier = MembershipTier(code=code, two_approve=any_takes_two())
         db.session.add(tier)
@@ -53,11 +53,11 @@ def keep_tier(
     tier.rank, tier.open_to_apply = rank, open_to_apply
     for name, value in asdict(terms).items() if terms else ():
         setattr(tier, name, value)
-    audit.record(deed, tier, actor=actor, now=now)
+    audit.record(action, tier, actor=actor, now=now)
     return tier
 
 
 def any_takes_two() -> bool:
-    """Tell whether there is a kind of membership that one person's word is not enough for."""
+    """Tell whether any tier takes two approvals."""
     found = select(MembershipTier.id).where(MembershipTier.two_approve).limit(1)
     return db.session.scalar(found) is not None

@@ -1,4 +1,4 @@
-"""What two have to agree on is said by administrators, and by nobody whom it holds back."""
+"""The two-person rule, which only administrators change."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -23,22 +23,22 @@ class ByTwo:
     kinds: Collection[str]
 
 
-def change(row: Cluster, chosen: ByTwo, *, actor: Actor, now: datetime) -> None:
+def change(row: Cluster, rule: ByTwo, *, actor: Actor, now: datetime) -> None:
     """Say what two have to agree on from now on."""
     if not policy.changes_two_person_rule(actor, row):
         raise NotAllowed
     joining, membership = two_person_rule.stored_terms()
     if joining is None:
         joining = JoiningTerms(created_at=now)
-    joining.two_approve, membership.two_exclude = chosen.applications, chosen.exclusions
+    joining.two_approve, membership.two_exclude = rule.applications, rule.exclusions
     db.session.add_all([joining, membership])
     for tier in two_person_rule.tiers():
-        tier.two_approve = tier.code in chosen.kinds
+        tier.two_approve = tier.code in rule.kinds
     cluster.forget()
     details = {
-        "exclusions": chosen.exclusions,
-        "applications": chosen.applications,
-        "kinds": sorted(chosen.kinds),
+        "exclusions": rule.exclusions,
+        "applications": rule.applications,
+        "kinds": sorted(rule.kinds),
     }
     about = About(details=details)
     audit.record(AgreementAction.CHANGED, row, actor=actor, now=now, about=about)

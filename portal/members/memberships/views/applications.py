@@ -38,12 +38,12 @@ def begin_joining(form: BeginForm) -> ResponseReturnValue:
     """Begin an application for one's organisation, or go on with the one that it has."""
     actor = current_actor()
     if not form.accepted:
-        wanted = request.args.get("tier") or None
-        back = url_for(".begin_joining", tier=wanted)
+        tier_code = request.args.get("tier") or None
+        back = url_for(".begin_joining", tier=tier_code)
         return form.page(
-            "members/joining/begin.html", may=policy.applies_for_membership(actor), back=back
+            "members/applications/begin.html", may=policy.applies_for_membership(actor), back=back
         )
-    organisation = applications_queries.organisation(form.chosen(), actor=actor)
+    organisation = applications_queries.organisation(form.chosen_organisation_id(), actor=actor)
     kind = present(prices_queries.tier_by_code(str(form.tier.data)))
     row = applications_service.begin(organisation, kind, actor=actor, now=request_time())
     return redirect(url_for(".edit_joining", id=row.id))
@@ -53,8 +53,8 @@ def begin_joining(form: BeginForm) -> ResponseReturnValue:
 @signed_in
 def joinings() -> ResponseReturnValue:
     """List the applications of one's organisations."""
-    found = applications_queries.own(actor=current_actor())
-    return render_template("members/joining/applications.html", rows=found)
+    found = applications_queries.own_applications(actor=current_actor())
+    return render_template("members/applications/applications.html", rows=found)
 
 
 @bp.get("/join/applications/<uuid:id>")
@@ -65,7 +65,7 @@ def joining(row: MembershipApplication) -> ResponseReturnValue:
     if policy.handles_application(actor, row) and not policy.speaks_for_applicant(actor, row):
         return redirect(url_for(".handle_joining", id=row.id))
     return render_template(
-        "members/joining/application.html",
+        "members/applications/application.html",
         row=row,
         next=what_next(row, now=request_time()),
         stages=stages(row),
@@ -105,7 +105,7 @@ def edit_joining(row: MembershipApplication, form: DraftForm) -> ResponseReturnV
     if row.state is not JoiningState.DRAFT:
         return redirect(url_for(".joining", id=row.id))
     if not form.accepted:
-        return form.page("members/joining/edit.html", row=row)
+        return form.page("members/applications/edit.html", row=row)
     actor = current_actor()
     draft = form.draft(tier(form.tier_id(), actor=actor))
     version = form.edited_version.data
@@ -124,9 +124,9 @@ def send_joining(row: MembershipApplication, form: SendForm) -> ResponseReturnVa
     if row.state is not JoiningState.DRAFT:
         return redirect(url_for(".joining", id=row.id))
     return form.page(
-        "members/joining/send.html",
+        "members/applications/send.html",
         row=row,
-        lacks=applications_rules.lacks(row),
+        lacks=applications_rules.missing_answers(row),
         price=price_of(row),
         period=period_of(row),
         promise=prices_queries.promise(),
@@ -141,7 +141,7 @@ def answer_joining(row: MembershipApplication, form: AnswerForm) -> ResponseRetu
     if not form.accepted:
         messages = applications_queries.messages(row.id)
         may = row.state is JoiningState.ASKED
-        return form.page("members/joining/answer.html", row=row, messages=messages, may=may)
+        return form.page("members/applications/answer.html", row=row, messages=messages, may=may)
     applications_service.answer(
         row, form.text.data or "", actor=current_actor(), now=request_time()
     )
@@ -156,7 +156,7 @@ def withdraw_joining(row: MembershipApplication, form: WithdrawForm) -> Response
     actor = current_actor()
     if not form.accepted:
         may = JOINING.offers("withdraw", row, actor=actor)
-        return form.page("members/joining/withdraw.html", row=row, may=may)
+        return form.page("members/applications/withdraw.html", row=row, may=may)
     applications_service.withdraw(row, form.reason.data or "", actor=actor, now=request_time())
     flash(_("The application is withdrawn."))
     return redirect(url_for(".joining", id=row.id))

@@ -16,19 +16,19 @@ from portal.web.forms.form import Form
 
 
 @bp.get("/admin/tiers/<uuid:id>/benefits")
-@allows(policy.keeps_benefits, on=tiers.tier)
+@allows(policy.manages_benefits, on=tiers.tier)
 def benefits(tier: MembershipTier) -> ResponseReturnValue:
     """List what a tier promises."""
     found = benefits_queries.benefits(tier)
-    return render_template("members/belonging/benefits.html", tier=tier, benefits=found)
+    return render_template("members/memberships/benefits.html", tier=tier, benefits=found)
 
 
 @bp.route("/admin/tiers/<uuid:id>/benefits/new", methods=["GET", "POST"])
-@allows(policy.keeps_benefits, on=tiers.tier, form=BenefitForm)
+@allows(policy.manages_benefits, on=tiers.tier, form=BenefitForm)
 def new_benefit(tier: MembershipTier, form: BenefitForm) -> ResponseReturnValue:
     """Let a tier promise something."""
     if not form.accepted:
-        return form.page("members/belonging/benefit.html", tier=tier, benefit=None)
+        return form.page("members/memberships/benefit.html", tier=tier, benefit=None)
     key, promise = form.key.data or "", form.promise()
     benefits_service.add_benefit(tier, key, promise, actor=current_actor(), now=request_time())
     flash(_("Saved."))
@@ -36,11 +36,11 @@ def new_benefit(tier: MembershipTier, form: BenefitForm) -> ResponseReturnValue:
 
 
 @bp.route("/admin/benefits/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.keeps_benefit, on=benefits_queries.benefit, form=BenefitForm)
+@allows(policy.manages_benefit, on=benefits_queries.benefit, form=BenefitForm)
 def edit_benefit(benefit: Benefit, form: BenefitForm) -> ResponseReturnValue:
     """Change what a benefit is, or withdraw it."""
     if not form.accepted:
-        return form.page("members/belonging/benefit.html", tier=benefit.tier, benefit=benefit)
+        return form.page("members/memberships/benefit.html", tier=benefit.tier, benefit=benefit)
     benefits_service.change_benefit(
         benefit,
         form.promise(),
@@ -59,10 +59,10 @@ def use_benefit(membership: Membership, form: UseForm) -> ResponseReturnValue:
     if not form.accepted:
         used = benefits_queries.ledger(membership, request.args.get("mark"))
         organisation = membership.organisation
-        return form.page("members/belonging/use.html", organisation=organisation, used=used)
+        return form.page("members/memberships/use.html", organisation=organisation, used=used)
     actor, now = current_actor(), request_time()
-    chosen = next(each for each in form.promised if str(each.id) == form.benefit.data)
-    benefit = benefits_queries.benefit(chosen.id, actor=actor)
+    promise = next(each for each in form.promised if str(each.id) == form.benefit.data)
+    benefit = benefits_queries.benefit(promise.id, actor=actor)
     benefits_service.use_benefit(membership, benefit, form.use(), actor=actor, now=now)
     flash(_("Noted."))
     return redirect(url_for(".use_benefit", slug=membership.organisation.slug))

@@ -26,9 +26,9 @@ def enquire(form: EnquiryForm) -> ResponseReturnValue:
     return form.page("members/enquire.html")
 
 
-@bp.get("/join/thank-you")
+@bp.get("/join/thank-you", endpoint="joined")
 @everyone
-def joined() -> ResponseReturnValue:
+def enquiry_thanks() -> ResponseReturnValue:
     """Thank somebody for asking, and say what happens next."""
     return render_template("members/joined.html")
 
@@ -52,8 +52,8 @@ def enquiry(row: MembershipEnquiry, form: EnquiryNoteForm) -> ResponseReturnValu
 def show_enquiry(row: MembershipEnquiry, form: EnquiryNoteForm) -> ResponseReturnValue:
     """Show the page of an enquiry, with a note that was written."""
     moves = ENQUIRY.open_to(row, actor=current_actor())
-    told = audit.timeline(row, request.args.get("mark"), internal=True)
-    return form.page("members/enquiry.html", row=row, moves=moves, timeline=told)
+    timeline = audit.timeline(row, request.args.get("mark"), internal=True)
+    return form.page("members/enquiry.html", row=row, moves=moves, timeline=timeline)
 
 
 @bp.post("/admin/enquiries/<uuid:id>/<any('take', 'answer', 'close'):move>")

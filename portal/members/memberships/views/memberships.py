@@ -35,7 +35,7 @@ def new_tier(form: TierForm) -> ResponseReturnValue:
 
 
 @bp.route("/admin/tiers/<uuid:id>", methods=["GET", "POST"])
-@allows(memberships_policy.keeps_tier, on=tiers_queries.tier, form=TierForm)
+@allows(memberships_policy.manages_tier, on=tiers_queries.tier, form=TierForm)
 def edit_tier(tier: MembershipTier, form: TierForm) -> ResponseReturnValue:
     """Change what a kind of membership is called. Its code stays."""
     if form.accepted:
@@ -46,7 +46,7 @@ def edit_tier(tier: MembershipTier, form: TierForm) -> ResponseReturnValue:
 
 def save_tier(form: TierForm, tier: MembershipTier | None) -> None:
     """Add or change a kind of membership."""
-    tiers_service.keep_tier(
+    tiers_service.save_tier(
         tier,
         form.code.data or "",
         names=(form.name_en.data or "", form.name_nb.data or ""),
@@ -66,7 +66,7 @@ def redirect_to_membership(slug: str) -> ResponseReturnValue:
 
 @bp.route("/organisations/<slug>/membership/start", methods=["GET", "POST"])
 @allows(
-    organisations_policy.keeps_membership,
+    organisations_policy.manages_membership,
     on=organisations.own_organisation,
     form=PeriodForm,
     fresh=True,
@@ -77,7 +77,7 @@ def start_membership(organisation: Organisation, form: PeriodForm) -> ResponseRe
         return form.page("members/period.html", organisation=organisation, renewing=False)
     immediate_changes.start_at_once(
         organisation,
-        form.chosen(),
+        form.chosen_tier(),
         from_on=form.from_on.data,
         to_on=form.to_on.data,
         actor=current_actor(),
@@ -96,7 +96,7 @@ def renew(membership: Membership, form: PeriodForm) -> ResponseReturnValue:
         return form.page("members/period.html", organisation=organisation, renewing=True)
     immediate_changes.renew_at_once(
         membership,
-        form.chosen(),
+        form.chosen_tier(),
         from_on=form.from_on.data,
         to_on=form.to_on.data,
         actor=current_actor(),
@@ -131,9 +131,9 @@ def end_membership(membership: Membership, form: EndMembershipForm) -> ResponseR
     """End a membership on a day."""
     if not form.accepted:
         return form.page("members/end_membership.html", organisation=membership.organisation)
-    given = {"reason": form.reason.data, "version": form.edited_version.data}
+    details = {"reason": form.reason.data, "version": form.edited_version.data}
     memberships.end_membership(
-        membership, form.ends_on.data, **given, actor=current_actor(), now=request_time()
+        membership, form.ends_on.data, **details, actor=current_actor(), now=request_time()
     )
     flash(_("The membership ends as you said."))
     return redirect_to_membership(membership.organisation.slug)
@@ -142,7 +142,7 @@ def end_membership(membership: Membership, form: EndMembershipForm) -> ResponseR
 @bp.route("/organisations/<slug>/membership/suspend", methods=["GET", "POST"])
 @allows(memberships_policy.changes_membership, on=tiers_queries.membership, form=SuspendForm)
 def suspend(membership: Membership, form: SuspendForm) -> ResponseReturnValue:
-    """Let a membership rest."""
+    """Suspend a membership."""
     if not form.accepted:
         return form.page("members/suspend.html", organisation=membership.organisation)
     first, after = form.from_on.data, form.to_on.data
@@ -156,7 +156,7 @@ def suspend(membership: Membership, form: SuspendForm) -> ResponseReturnValue:
 def note_agreement(membership: Membership, form: AgreementForm) -> ResponseReturnValue:
     """Note when a member signed its agreement on paper."""
     if not form.accepted:
-        return form.page("members/belonging/agreement.html", organisation=membership.organisation)
+        return form.page("members/memberships/agreement.html", organisation=membership.organisation)
     day, actor, now = form.agreement_on.data, current_actor(), request_time()
     memberships.note_agreement(membership, day, actor=actor, now=now)
     flash(_("Noted."))

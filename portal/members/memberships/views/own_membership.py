@@ -38,76 +38,72 @@ def redirect_to_membership(membership: Membership) -> ResponseReturnValue:
 @sees(on=organisations.own_organisation)
 def membership(organisation: Any) -> ResponseReturnValue:
     """Show an organisation's membership: how it stands, what it brings, what was used of it."""
-    found, status = organisations.membership_status(
+    row, status = organisations.membership_status(
         organisation.id, actor=current_actor(), now=request_time()
     )
-    if found is None:
-        return render_template("members/belonging/none.html", organisation=organisation)
+    if row is None:
+        return render_template("members/memberships/none.html", organisation=organisation)
     return render_template(
-        "members/belonging/membership.html",
+        "members/memberships/membership.html",
         organisation=organisation,
-        membership=found,
+        membership=row,
         status=status,
-        asked=tier_requests_queries.latest_request(found),
-        **dates(found, status=status),
-        **permissions(found, organisation),
+        tier_request=tier_requests_queries.latest_request(row),
+        **dates(row, status=status),
+        **permissions(row, organisation),
     )
 
 
-def dates(found: Any, *, status: MembershipStatus | None) -> dict[str, Any]:
+def dates(row: Any, *, status: MembershipStatus | None) -> dict[str, Any]:
     """Return what a page tells of a membership; of one that lapsed, until when it may come back."""
     today = organisations.today(now=request_time())
-    over = max((period.to_on for period in found.periods), default=today)
+    over = max((period.to_on for period in row.periods), default=today)
     lapses, lapsed = over + cluster.grace(), status is MembershipStatus.LAPSED
     months = terms_queries.terms().reinstatement_months if lapsed else 0
-    current = periods.period_on(found.periods, today) or next(iter(found.periods), None)
+    current = periods.period_on(row.periods, today) or next(iter(row.periods), None)
     return {
         "today": today,
         "soon_over": over if today < over <= today + memberships.RENEWAL_NOTICE else None,
         "current": current,
-        "price": current and price_on(found, current, today),
-        "since": min((period.from_on for period in found.periods), default=None),
+        "price": current and price_on(row, current, today),
+        "since": min((period.from_on for period in row.periods), default=None),
         "lapses_on": lapses,
-        "entered": memberships.period_to_take_back(found.periods, now=request_time()),
+        "entered": memberships.period_to_take_back(row.periods, now=request_time()),
         "back_until": months_after(lapses, months),
-        "promised": () if lapsed else benefits_on(found, today),
-        "used": benefits.ledger(found, request.args.get("mark")),
-        "exclusion": exclusions.waiting_exclusion(found, actor=current_actor()),
+        "promised": () if lapsed else benefits_on(row, today),
+        "used": benefits.ledger(row, request.args.get("mark")),
+        "exclusion": exclusions.waiting_exclusion(row, actor=current_actor()),
     }
 
 
-def price_on(found: Any, period: Any, day: date) -> Any:
+def price_on(row: Any, period: Any, day: date) -> Any:
     """Return what a year of the kind of a period costs a member on a day, if that is set."""
-    return price_for(prices.prices_of(period.tier_id), found.organisation.size, today=day)
+    return price_for(prices.prices_of(period.tier_id), row.organisation.size, today=day)
 
 
-def benefits_on(found: Any, day: date) -> Any:
+def benefits_on(row: Any, day: date) -> Any:
     """Return what a membership brings on a day: nothing once it has ended."""
-    return (
-        ()
-        if found.ends_on and found.ends_on <= day
-        else benefits.promised_benefits(found, today=day)
-    )
+    return () if row.ends_on and row.ends_on <= day else benefits.promised_benefits(row, today=day)
 
 
-def permissions(found: Any, organisation: Any) -> dict[str, bool]:
+def permissions(row: Any, organisation: Any) -> dict[str, bool]:
     """Return what this person may do with a membership."""
     actor, today = current_actor(), organisations.today(now=request_time())
-    live = found.ends_on is None or found.ends_on > today
-    may_keep = live and memberships_policy.changes_membership(actor, found)
+    live = row.ends_on is None or row.ends_on > today
+    may_keep = live and memberships_policy.changes_membership(actor, row)
     return {
-        "may_take_back": memberships_policy.requests_tier(actor, found),
-        "may_ask": found.ends_on is None and memberships_policy.requests_tier(actor, found),
-        "may_resign": live and found.ends_on is None and memberships_policy.resigns(actor, found),
-        "may_withdraw": memberships_policy.resigns(actor, found)
-        and resignations.may_stay(found, actor=actor, now=request_time()),
+        "may_take_back": memberships_policy.requests_tier(actor, row),
+        "may_ask": row.ends_on is None and memberships_policy.requests_tier(actor, row),
+        "may_resign": live and row.ends_on is None and memberships_policy.resigns(actor, row),
+        "may_withdraw": memberships_policy.resigns(actor, row)
+        and resignations.may_stay(row, actor=actor, now=request_time()),
         "may_keep": may_keep,
         "may_take_back_tier": may_keep
-        and tier_changes.change_to_take_back(found, found.periods, now=request_time()) is not None,
-        "may_change_invoices": live and memberships_policy.changes_invoices(actor, found),
-        "may_record": live and memberships_policy.records_use(actor, found),
-        "may_exclude": live and memberships_policy.proposes_exclusion(actor, found),
-        "may_start": not live and organisations_policy.keeps_membership(actor, organisation),
+        and tier_changes.change_to_take_back(row, row.periods, now=request_time()) is not None,
+        "may_change_invoices": live and memberships_policy.changes_invoices(actor, row),
+        "may_record": live and memberships_policy.records_use(actor, row),
+        "may_exclude": live and memberships_policy.proposes_exclusion(actor, row),
+        "may_start": not live and organisations_policy.manages_membership(actor, organisation),
     }
 
 
@@ -120,7 +116,7 @@ def resign(membership: Membership, form: ResignForm) -> ResponseReturnValue:
         ends_on = memberships.resignation_takes_effect(
             membership.periods, given_on, terms=terms_queries.terms()
         )
-        return form.page("members/belonging/resign.html", membership=membership, ends_on=ends_on)
+        return form.page("members/memberships/resign.html", membership=membership, ends_on=ends_on)
     resignations.resign(membership, form.why.data or "", actor=current_actor(), now=request_time())
     flash(_("Notice is given. You can take it back until the membership ends."))
     return redirect_to_membership(membership)
@@ -140,7 +136,7 @@ def withdraw_notice(membership: Membership, form: Form) -> ResponseReturnValue:
 def change_invoices(membership: Membership, form: InvoicesForm) -> ResponseReturnValue:
     """Say where the invoices of a member go."""
     if not form.accepted:
-        return form.page("members/belonging/invoices.html", organisation=membership.organisation)
+        return form.page("members/memberships/invoices.html", organisation=membership.organisation)
     version, actor, now = form.edited_version.data, current_actor(), request_time()
     memberships_service.change_invoices(
         membership, form.words(), version=version, actor=actor, now=now
@@ -155,12 +151,12 @@ def ask_about_membership(membership: Membership, form: AskForm) -> ResponseRetur
     """Ask for another year, or for another kind of membership."""
     if not form.accepted:
         return form.page(
-            "members/belonging/ask.html",
+            "members/memberships/ask.html",
             organisation=membership.organisation,
-            asked=tier_requests_queries.has_open_request(membership),
+            has_open_request=tier_requests_queries.has_open_request(membership),
         )
     tier_requests_service.request_tier(
-        membership, form.wish(), actor=current_actor(), now=request_time()
+        membership, form.requested_tier(), actor=current_actor(), now=request_time()
     )
     flash(_("We have it, and write as soon as it is decided."))
     return redirect_to_membership(membership)

@@ -19,7 +19,7 @@ from portal.web.forms.form import Form
 
 
 @bp.route("/admin/tiers/<uuid:id>/prices", methods=["GET", "POST"])
-@allows(memberships_policy.keeps_prices, on=tiers.tier, form=PriceForm)
+@allows(memberships_policy.manages_prices, on=tiers.tier, form=PriceForm)
 def tier_prices(tier: MembershipTier, form: PriceForm) -> ResponseReturnValue:
     """Show what a kind of membership costs, costed and will cost, and add a price."""
     if not form.accepted:
@@ -27,7 +27,7 @@ def tier_prices(tier: MembershipTier, form: PriceForm) -> ResponseReturnValue:
         prices = prices_queries.prices_of(tier.id)
         now = {row.id for row in prices if applications.in_force(row, today=day)}
         return form.page(
-            "members/joining/prices.html", tier=tier, prices=prices, in_force=now, day=day
+            "members/applications/prices.html", tier=tier, prices=prices, in_force=now, day=day
         )
     prices_service.add_price(tier, form.terms(), actor=current_actor(), now=request_time())
     flash(_("The price is set."))
@@ -35,18 +35,18 @@ def tier_prices(tier: MembershipTier, form: PriceForm) -> ResponseReturnValue:
 
 
 @bp.route("/admin/prices/<uuid:id>", methods=["GET", "POST"])
-@allows(memberships_policy.keeps_price, on=prices_queries.price, form=EndPriceForm)
+@allows(memberships_policy.manages_price, on=prices_queries.price, form=EndPriceForm)
 def end_price(price: TierPrice, form: EndPriceForm) -> ResponseReturnValue:
     """Say until when a price holds."""
     if not form.accepted:
-        return form.page("members/joining/end_price.html", price=price)
+        return form.page("members/applications/end_price.html", price=price)
     prices_service.end_price(price, form.to_on.data, actor=current_actor(), now=request_time())
     flash(_("The price ends as you said."))
     return redirect(url_for(".tier_prices", id=price.tier_id))
 
 
 @bp.post("/admin/prices/<uuid:id>/take-away")
-@allows(memberships_policy.keeps_price, on=prices_queries.price, form=Form)
+@allows(memberships_policy.manages_price, on=prices_queries.price, form=Form)
 def take_away_price(price: TierPrice, form: Form) -> ResponseReturnValue:
     """Take away a price that was entered by mistake."""
     tier_id = price.tier_id
@@ -60,10 +60,10 @@ def take_away_price(price: TierPrice, form: Form) -> ResponseReturnValue:
 def joining_terms(form: PromiseForm) -> ResponseReturnValue:
     """Change what is promised to those who would like to join."""
     if not form.accepted:
-        return form.page("members/joining/terms.html")
+        return form.page("members/applications/terms.html")
     row = prices_queries.terms(actor=current_actor())
     version = form.edited_version.data
-    prices_service.keep_promise(
+    prices_service.save_promise(
         row, form.terms(), version=version, actor=current_actor(), now=request_time()
     )
     flash(_("Saved."))

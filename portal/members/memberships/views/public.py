@@ -19,21 +19,21 @@ from portal.web.access import everyone, request_time
 def join() -> ResponseReturnValue:
     """Show the kinds of membership side by side: what each brings, and what it costs whom."""
     day = today(now=request_time())
-    size = size_asked_for(request.args.get("size", ""))
-    found = prices_queries.offers(today=day)
-    ids = [tier.id for tier in found.tiers]
+    size = read_size(request.args.get("size", ""))
+    offers = prices_queries.offers(today=day)
+    ids = [tier.id for tier in offers.tiers]
     return render_template(
-        "members/joining/join.html",
+        "members/applications/join.html",
         promise=prices_queries.promise(),
-        tiers=found.tiers,
-        benefits=found.benefits,
-        prices={id: price_text(found.prices.get(id, ()), size, day=day) for id in ids},
+        tiers=offers.tiers,
+        benefits=offers.benefits,
+        prices={id: price_text(offers.prices.get(id, ()), size, day=day) for id in ids},
         size=size,
         sizes=list(SizeClass),
     )
 
 
-def size_asked_for(typed: str) -> SizeClass | None:
+def read_size(typed: str) -> SizeClass | None:
     """Read a size; what is none of ours narrows nothing."""
     return SizeClass.of(typed) if typed in set(SizeClass) else None
 

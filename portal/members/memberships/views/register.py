@@ -21,26 +21,26 @@ from portal.web import exports
 from portal.web.access import request_time, signed_in
 
 
-def asked_day() -> date:
+def requested_day() -> date:
     """Read the day that is asked for; what is none means today."""
     day = read_day(request.args.get("day", ""))
     return day if day and is_meant(day) else organisations.today(now=request_time())
 
 
-def asked_role() -> AffiliationRole | None:
+def requested_role() -> AffiliationRole | None:
     """Read the role that is asked for, if it is one."""
-    asked = request.args.get("role", "")
-    return next((role for role in AffiliationRole if role.value == asked), None)
+    value = request.args.get("role", "")
+    return next((role for role in AffiliationRole if role.value == value), None)
 
 
 @bp.get("/admin/register")
 @signed_in(may=policy.membership_staff)
 def member_register() -> ResponseReturnValue:
     """Show the members of a day, with tier and status, and how many there were of each tier."""
-    day, tiers = asked_day(), register.tiers()
+    day, tiers = requested_day(), register.tiers()
     show, code = request.args.get("show", ""), request.args.get("tier", "")
     return render_template(
-        "members/belonging/register.html",
+        "members/memberships/register.html",
         day=day,
         tiers=tiers,
         show=show,
@@ -57,7 +57,7 @@ def member_register() -> ResponseReturnValue:
 @signed_in(may=policy.membership_staff, fresh=True)
 def export_register() -> ResponseReturnValue:
     """Give the members of a day as a file, with how many there were of each kind beside it."""
-    day = asked_day()
+    day = requested_day()
     rows = register.members_for_export(
         day, request.args.get("show", ""), request.args.get("tier", "")
     )
@@ -77,8 +77,8 @@ def member_rows(rows: Sequence[Any]) -> Iterator[list[Any]]:
     ]
     for row in rows:
         status, last = MembershipStatus.of(row.status), display.day_before(row.to_on)
-        named = (row.number, row.display_name, says(row, "name"))
-        yield [*named, _(status.label), row.from_on, last]
+        first_cells = (row.number, row.display_name, says(row, "name"))
+        yield [*first_cells, _(status.label), row.from_on, last]
 
 
 def count_rows(rows: Sequence[Any]) -> Iterator[list[Any]]:
@@ -100,9 +100,9 @@ def grants(day: date) -> Iterator[list[Any]]:
 @signed_in(may=policy.membership_staff)
 def register_roles() -> ResponseReturnValue:
     """Show who had a role in an organisation on a day."""
-    day, role = asked_day(), asked_role()
+    day, role = requested_day(), requested_role()
     return render_template(
-        "members/belonging/register_roles.html",
+        "members/memberships/register_roles.html",
         day=day,
         role=role,
         roles=list(AffiliationRole),
@@ -114,11 +114,11 @@ def register_roles() -> ResponseReturnValue:
 @signed_in(may=policy.membership_staff, fresh=True)
 def export_register_roles() -> ResponseReturnValue:
     """Give who had a role on a day as a file."""
-    day = asked_day()
+    day = requested_day()
     headings = [_("Name"), _("Organisation"), _("Role"), _("Job title"), _("Since")]
     rows = (
         [row.name, row.display_name, _(row.role.label), row.title, row.starts_at]
-        for row in role_register.roles_for_export(day, asked_role())
+        for row in role_register.roles_for_export(day, requested_role())
     )
     kind = request.args.get("kind", "csv")
     return exports.download(kind, f"roles-{day.isoformat()}", [headings, *rows])
@@ -128,6 +128,6 @@ def export_register_roles() -> ResponseReturnValue:
 @signed_in(may=policy.membership_staff)
 def register_staff() -> ResponseReturnValue:
     """Show who worked for the cluster on a day."""
-    day = asked_day()
+    day = requested_day()
     found = role_register.staff(day, request.args.get("mark"))
-    return render_template("members/belonging/register_staff.html", day=day, found=found)
+    return render_template("members/memberships/register_staff.html", day=day, found=found)

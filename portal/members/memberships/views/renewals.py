@@ -39,19 +39,19 @@ def redirect_to_run(run: RenewalRun) -> ResponseReturnValue:
 def renewals() -> ResponseReturnValue:
     """List the runs of renewals, the newest first."""
     found = renewals_queries.runs(request.args.get("mark"), actor=current_actor())
-    return render_template("members/belonging/renewals.html", found=found)
+    return render_template("members/memberships/renewals.html", found=found)
 
 
 @bp.route("/admin/renewals/new", methods=["GET", "POST"])
 @signed_in(may=accounts_policy.membership_staff, form=RenewalsForm)
 def new_renewals(form: RenewalsForm) -> ResponseReturnValue:
-    """Choose whose membership is renewed. Nobody’s is by that."""
+    """Choose the members of a new run; nobody is renewed yet."""
     if not form.accepted:
-        return form.page("members/belonging/renewals_new.html")
+        return form.page("members/memberships/renewals_new.html")
     run = renewals_service.begin(
         form.last_from.data,
         form.last_until.data,
-        tier=form.chosen(),
+        tier=form.chosen_tier(),
         actor=current_actor(),
         now=request_time(),
     )
@@ -64,10 +64,10 @@ def renewal_run(run: RenewalRun, form: StartForm) -> ResponseReturnValue:
     """Show how far a run has come: its preview, its progress or its result."""
     if run.state in WORKING:
         total = periods.renewal_count(run.tallies)
-        return render_template("members/belonging/renewals_working.html", run=run, total=total)
+        return render_template("members/memberships/renewals_working.html", run=run, total=total)
     show = request.args.get("show", "")
     return render_template(
-        "members/belonging/renewal_run.html",
+        "members/memberships/renewal_run.html",
         run=run,
         form=form,
         show=show,

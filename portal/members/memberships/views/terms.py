@@ -5,7 +5,7 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.members.accounts import policy as accounts_policy
-from portal.members.accounts.first_of_two import kept_as_first
+from portal.members.accounts.approval_messages import first_approval_message
 from portal.members.blueprint import bp
 from portal.members.memberships import policy as memberships_policy
 from portal.members.memberships.forms.terms import ChangeTierForm, ExcludeForm, TermsForm
@@ -27,8 +27,8 @@ from portal.web.forms.form import Form
 def membership_terms(form: TermsForm) -> ResponseReturnValue:
     """Say what the statutes say of membership."""
     if not form.accepted:
-        return form.page("members/belonging/terms.html")
-    terms_service.keep_terms(form.terms(), actor=current_actor(), now=request_time())
+        return form.page("members/memberships/terms.html")
+    terms_service.save_terms(form.terms(), actor=current_actor(), now=request_time())
     flash(_("Saved. It holds from now on, for every membership."))
     return redirect(url_for(".membership_terms"))
 
@@ -39,10 +39,10 @@ def change_tier(membership: Membership, form: ChangeTierForm) -> ResponseReturnV
     """Give a membership another tier from a day on."""
     if not form.accepted:
         organisation = membership.organisation
-        return form.page("members/belonging/change_tier.html", organisation=organisation)
+        return form.page("members/memberships/change_tier.html", organisation=organisation)
     immediate_changes.change_tier_at_once(
         membership,
-        form.chosen(),
+        form.chosen_tier(),
         from_on=form.from_on.data,
         actor=current_actor(),
         now=request_time(),
@@ -66,7 +66,7 @@ def exclude(membership: Membership, form: ExcludeForm) -> ResponseReturnValue:
     """Propose to exclude a member, or exclude it where one person may."""
     if not form.accepted:
         two, organisation = terms_queries.terms().two_exclude, membership.organisation
-        return form.page("members/belonging/exclude.html", organisation=organisation, two=two)
+        return form.page("members/memberships/exclude.html", organisation=organisation, two=two)
     row = exclusions_service.exclude(
         membership,
         form.reason.data or "",
@@ -85,7 +85,7 @@ def exclude(membership: Membership, form: ExcludeForm) -> ResponseReturnValue:
 def exclusions_list() -> ResponseReturnValue:
     """List the exclusions that wait for a second person."""
     rows = exclusions_queries.proposed_exclusions(actor=current_actor())
-    return render_template("members/belonging/exclusions.html", rows=rows)
+    return render_template("members/memberships/exclusions.html", rows=rows)
 
 
 @bp.get("/admin/exclusions/<uuid:id>")
@@ -95,7 +95,7 @@ def exclusion(row: Exclusion) -> ResponseReturnValue:
     actor = current_actor()
     another = periods.needs_another(row, actor.id, two=terms_queries.terms().two_exclude)
     return render_template(
-        "members/belonging/exclusion.html",
+        "members/memberships/exclusion.html",
         row=row,
         waits=row.state is ExclusionState.PROPOSED,
         may_decide=memberships_policy.decides_exclusion(actor, row) and not another,
@@ -113,7 +113,7 @@ def decide_exclusion(row: Exclusion, form: Form) -> ResponseReturnValue:
     if exclusions_service.decide(row, actor=current_actor(), now=request_time()):
         flash(_("The member is excluded, and its representatives get an e-mail."))
     else:
-        flash(kept_as_first(before))
+        flash(first_approval_message(before))
     return redirect(url_for(".exclusions_list"))
 
 

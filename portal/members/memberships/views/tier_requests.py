@@ -5,7 +5,7 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.members.accounts import policy as accounts_policy
-from portal.members.accounts.first_of_two import kept_as_first
+from portal.members.accounts.approval_messages import first_approval_message
 from portal.members.blueprint import bp
 from portal.members.memberships import policy as memberships_policy
 from portal.members.memberships.forms.terms import AgreeForm, RefuseForm
@@ -29,7 +29,7 @@ def queue() -> ResponseReturnValue:
 def tier_requests() -> ResponseReturnValue:
     """List what members ask for, the oldest first."""
     found = tier_requests_queries.open_requests(request.args.get("mark"), actor=current_actor())
-    return render_template("members/belonging/requests.html", found=found)
+    return render_template("members/memberships/requests.html", found=found)
 
 
 @bp.route("/admin/membership/requests/<uuid:id>", methods=["GET", "POST"])
@@ -43,7 +43,7 @@ def tier_request(row: TierRequest, form: AgreeForm) -> ResponseReturnValue:
     if tier_requests_service.grant(row, day, actor=current_actor(), now=request_time()):
         flash(_("Agreed. The membership is changed, and its people get an e-mail."))
     else:
-        flash(kept_as_first(before))
+        flash(first_approval_message(before))
     return queue()
 
 
@@ -52,13 +52,13 @@ def show_request(row: TierRequest, form: AgreeForm) -> ResponseReturnValue:
     actor, now = current_actor(), request_time()
     periods, today = row.membership.periods, organisations.today(now=now)
     return form.page(
-        "members/belonging/request.html",
+        "members/memberships/request.html",
         row=row,
         organisation=row.membership.organisation,
         present=periods_rules.period_on(periods, today),
         begins_on=periods_rules.first_day(row.takes, periods, today=today),
         waits_for_first=tier_requests_service.waits_for_first(row, now=now),
-        said=tier_requests_service.is_first_word(row, actor=actor),
+        is_first_approver=tier_requests_service.is_first_approver(row, actor=actor),
         moves={move.name for move in TIER_REQUEST.open_to(row, actor=actor)},
         timeline=audit.timeline(row, request.args.get("mark"), internal=True),
     )
@@ -72,7 +72,7 @@ def decline_tier_request(row: TierRequest, form: RefuseForm) -> ResponseReturnVa
         if row.state is not TierRequestState.ASKED:
             return redirect(url_for(".tier_request", id=row.id))
         organisation = row.membership.organisation
-        return form.page("members/belonging/decline.html", row=row, organisation=organisation)
+        return form.page("members/memberships/decline.html", row=row, organisation=organisation)
     tier_requests_service.decline(
         row,
         form.reason.data or "",

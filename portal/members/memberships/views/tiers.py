@@ -16,7 +16,7 @@ def tiers() -> ResponseReturnValue:
     """List the kinds of membership."""
     day = organisations.today(now=request_time())
     return render_template(
-        "members/belonging/kinds.html",
+        "members/memberships/kinds.html",
         kinds=register.counts(register.tiers(), day),
         counted=register.COUNTED,
         costs=tier_costs.costs(day),

@@ -26,7 +26,7 @@ class CompanySearch:
     def __init__(self, typed: str) -> None:
         self.typed = legible(typed).strip()[:100]
         self.offered = sources.companies() is not None
-        self.failed = self.asked = False
+        self.failed = self.has_searched = False
         self.found: list[RegisteredCompany] = []
         if self.offered and len(self.typed) >= SHORTEST:
             self.search()
@@ -37,12 +37,12 @@ class CompanySearch:
         return cls(request.args.get("q", ""))
 
     @property
-    def writes(self) -> bool:
-        """Whether one has to write by hand: the register is silent, or does not tell of a number.
+    def needs_typing(self) -> bool:
+        """Whether details must be typed by hand: the register is down or lacks the number.
 
-        It tells of no sole proprietors, who are people.
+        It returns no sole proprietors, who are people.
         """
-        return self.failed or (self.asked and not self.found and not self.name)
+        return self.failed or (self.has_searched and not self.found and not self.name)
 
     @property
     def name(self) -> str:
@@ -55,7 +55,7 @@ class CompanySearch:
         register = sources.companies()
         if register is None:
             return
-        self.asked = True
+        self.has_searched = True
         number = norwegian_number(self.typed)
         try:
             if number:
@@ -72,7 +72,7 @@ class ChooseCompanyForm(Form):
     """The number of the company that was tapped. The register is asked for it once more."""
 
     company = HiddenField()
-    chosen: RegisteredCompany | None = None
+    registered_company: RegisteredCompany | None = None
 
     @classmethod
     def about(cls, *_subjects: object) -> Self:
@@ -86,4 +86,4 @@ class ChooseCompanyForm(Form):
         if not self.accepted or register is None:
             return
         with suppress(NotRegistered, RegisterUnavailable):  # who chose it writes the rest by hand
-            self.chosen = companies.find_company(register, self.company.data or "")
+            self.registered_company = companies.find_company(register, self.company.data or "")

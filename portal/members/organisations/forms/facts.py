@@ -85,7 +85,7 @@ class FactsFields:
     )
 
     def validate_website(self, field: Any) -> None:
-        """Link to the web alone."""
+        """Accept only a web address."""
         if field.data and not is_web_address(field.data):
             raise StopValidation(_("Write the whole address, beginning with https://."))
 
@@ -107,6 +107,6 @@ class FactsFields:
     def facts(self) -> organisations_service.Facts:
         """Return what the service keeps."""
         names = organisations_service.Facts.__annotations__
-        given: dict[str, Any] = {name: getattr(self, name).data or "" for name in names}
-        services = {name: tuple(given[name]) for name in ("offered", "sought")}
-        return organisations_service.Facts(**given | services)
+        answers: dict[str, Any] = {name: getattr(self, name).data or "" for name in names}
+        services = {name: tuple(answers[name]) for name in ("offered", "sought")}
+        return organisations_service.Facts(**answers | services)

@@ -40,7 +40,7 @@ class IdentityForm(NumberForm):
         return form
 
     def read(self) -> None:
-        """Count the letter that a proposal is."""
+        """Count the e-mail that a proposal sends to staff."""
         super().read()
         if self.accepted and "message" in self:
             throttling.count_letter_to_staff(current_actor().id)

@@ -58,9 +58,9 @@ class NumberForm(Form):
     country = SelectField(_("Country"), choices=countries, default="NO")
 
     @classmethod
-    def about(cls, *subjects: Any, **given: Any) -> Self:
+    def about(cls, *subjects: Any, **kwargs: Any) -> Self:
         """Begin with what is kept, else with the number that somebody looked for."""
-        form = super().about(*subjects, **given)
+        form = super().about(*subjects, **kwargs)
         looked_for = organisations_rules.norwegian_number(request.args.get("q", ""))
         form.number.data = form.number.data or looked_for
         return form
@@ -108,9 +108,11 @@ class RegisterForm(FactsFields, Form):
         except ValueError:
             kind = NumberKind.NONE
         country = request.args.get("country", "NO").upper()
-        known = country if len(country) == 2 and country.isalpha() else "NO"
+        country_code = country if len(country) == 2 and country.isalpha() else "NO"
         number = organisations_rules.tidy_number(kind, request.args.get("number", ""))
-        return organisations_service.Registration(number_kind=kind, number=number, country=known)
+        return organisations_service.Registration(
+            number_kind=kind, number=number, country=country_code
+        )
 
     def refuse(self, refusal: Any) -> None:
         """Show what is wrong with the number, which is not on this page, at the name."""
@@ -167,8 +169,8 @@ class OrganisationForm(Edited, FactsFields, Form):
     @classmethod
     def about(cls, organisation: Organisation) -> Any:
         """Fill in what is kept."""
-        kept = [tag.key for tag in organisation.tags]
-        form = cls.filled(organisation, kept)
+        tag_keys = [tag.key for tag in organisation.tags]
+        form = cls.prefill(organisation, tag_keys)
         if form.edited_version.data is None:
             form.edited_version.data = organisation.version
         if organisation.size is None:
@@ -177,22 +179,22 @@ class OrganisationForm(Edited, FactsFields, Form):
         return form
 
     def read(self) -> None:
-        """Count the letter that another name is."""
+        """Count the e-mail that a change of name sends to staff."""
         super().read()
         if self.accepted and any(self[name].data != self[name].object_data for name in IDENTITY):
             throttling.count_letter_to_staff(current_actor().id)
 
     @classmethod
-    def filled(cls, organisation: Any, tags: list[str]) -> Any:
+    def prefill(cls, organisation: Any, tags: list[str]) -> Any:
         """Make the form with the tags by their keys."""
         names = (
             *organisations_service.Facts.__annotations__,
             *organisations_service.Shown.__annotations__,
         )
-        kept = {name: getattr(organisation, name) for name in names}
-        return cls(data=kept | {"tags": tags})
+        values = {name: getattr(organisation, name) for name in names}
+        return cls(data=values | {"tags": tags})
 
-    def shown(self) -> organisations_service.Shown:
+    def visibility(self) -> organisations_service.Shown:
         """Return what everybody may see."""
         return organisations_service.Shown(
             **{n: bool(self[n].data) for n in organisations_service.Shown.__annotations__}

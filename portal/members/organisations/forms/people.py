@@ -63,7 +63,7 @@ class InviteForm(Form):
         if self.accepted:
             throttling.count_letter(f"invite-{current_actor().id}", self.email.data)
 
-    def wish(self) -> invitations.Invitee:
+    def invitee(self) -> invitations.Invitee:
         """Return whom the service invites."""
         return invitations.Invitee(
             email=self.email.data,

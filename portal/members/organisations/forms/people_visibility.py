@@ -41,12 +41,12 @@ class ShownForm(Form):
     def about(cls, *_subjects: object) -> "ShownForm":
         """Fill in what is kept, or what is taken where nothing was chosen."""
         row = people_visibility.choice(actor=current_actor())
-        kept = {
+        values = {
             f"show_{field.value}": getattr(row, field.value) if row else DEFAULTS[field]
             for field in Field
         }
-        return cls(data=kept)
+        return cls(data=values)
 
-    def chosen(self) -> dict[Field, Reach]:
+    def chosen_reaches(self) -> dict[Field, Reach]:
         """Return what the service keeps."""
         return {field: self[f"show_{field.value}"].data for field in Field}

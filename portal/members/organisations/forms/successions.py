@@ -50,7 +50,7 @@ class SuccessorForm(Form):
         return form
 
     def validate_successor(self, field: Any) -> None:
-        """Insist on one way, and not on both."""
+        """Require either a colleague or an address, not both."""
         if bool(field.data) == bool(self.email.data):
             raise StopValidation(_("Choose a colleague, or write an address to invite."))
 
@@ -60,6 +60,6 @@ class SuccessorForm(Form):
         if self.accepted and self.email.data:
             throttling.count_letter(f"invite-{current_actor().id}", self.email.data)
 
-    def chosen(self) -> UUID | None:
+    def chosen_successor_id(self) -> UUID | None:
         """Return the colleague who was chosen."""
         return UUID(self.successor.data) if self.successor.data else None

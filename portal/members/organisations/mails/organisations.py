@@ -1,4 +1,4 @@
-"""Letters of the members' room."""
+"""Letters about organisations, invitations and requests to join."""
 
 from collections.abc import Iterable, Sequence
 
@@ -142,7 +142,7 @@ def role_ended(organisation: Organisation, person: Person) -> Letter:
 
 
 def organisation_value(organisation: Organisation) -> dict[str, object]:
-    """Return the gap that names an organisation."""
+    """Return the placeholder value that names an organisation."""
     return {"organisation": organisation.display_name}
 
 

@@ -21,7 +21,7 @@ from portal.platform.paging import Order, PageOfRows, page, select_count
 
 OrganisationInTown = aliased(Organisation)
 BY_NAME = Order(Organisation.name_key, Organisation.id)
-#: What can be chosen by the names that addresses have, and the words of those that are words.
+#: The filters by query parameter, and the enums of those that have one.
 NAMES = ("name", "sector", "offers", "seeks", "size", "place")
 WORDS: Mapping[str, type[Word]] = {"size": SizeClass, "offers": Service, "seeks": Service}
 #: No key of ours is longer, and no more towns are offered.
@@ -38,20 +38,20 @@ class Town:
     label: str
 
 
-def read_filters(asked: Mapping[str, str]) -> dict[str, str]:
+def read_filters(parameters: Mapping[str, str]) -> dict[str, str]:
     """Read what was chosen from an address; what cannot be chosen is left out."""
-    given = {name: asked.get(name, "")[:LONGEST_KEY].strip() for name in NAMES}
+    values = {name: parameters.get(name, "")[:LONGEST_KEY].strip() for name in NAMES}
     known = {
         name: value
-        for name, value in given.items()
+        for name, value in values.items()
         if value and (name not in WORDS or value in {word.value for word in WORDS[name]})
     }
     return known | ({"place": name_key(known["place"])} if "place" in known else {})
 
 
-def directory(chosen: Mapping[str, str], mark: str | None, *, now: datetime) -> PageOfRows:
+def directory(filters: Mapping[str, str], mark: str | None, *, now: datetime) -> PageOfRows:
     """Return a page of the members that chose to be shown and fit, by name."""
-    fits = [matches_filter(name, value) for name, value in sorted(chosen.items())]
+    fits = [matches_filter(name, value) for name, value in sorted(filters.items())]
     # first what was chosen, then whether it is a member: SQLite asks of each in this order
     rows = select(Organisation).where(*fits, *shown_to_all(*counting_days(now=now)))
     return page(rows, BY_NAME, mark)

@@ -15,7 +15,7 @@ def select_offers(person_id: UUID) -> Select[*tuple[Any, ...]]:
     theirs = select(EmailAddress.domain).where(
         EmailAddress.person_id == person_id, EmailAddress.verified_at.is_not(None)
     )
-    asked = exists().where(
+    has_request = exists().where(
         JoinRequest.organisation_id == Organisation.id, JoinRequest.person_id == person_id
     )
     belonged = exists().where(
@@ -34,7 +34,7 @@ def select_offers(person_id: UUID) -> Select[*tuple[Any, ...]]:
             OrganisationDomain.verified_at.is_not(None),
             OrganisationDomain.domain.in_(theirs),
             Organisation.confirmed_at.is_not(None),
-            ~asked,
+            ~has_request,
             ~belonged,
         )
         .order_by(OrganisationDomain.verified_at)

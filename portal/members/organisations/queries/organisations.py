@@ -45,13 +45,13 @@ def organisation(slug: str, *, actor: Actor) -> Organisation:
     return present(here or db.session.scalars(former).unique().first())
 
 
-def with_tags(found: Select[Organisation]) -> Select[Organisation]:
+def with_tags(statement: Select[Organisation]) -> Select[Organisation]:
     """Read organisations with their tags.
 
     Joined one by one: of `joinedload` SQLite would first put together the tags of all there are.
     """
     return (
-        found.outerjoin(organisation_tag, organisation_tag.c.organisation_id == Organisation.id)
+        statement.outerjoin(organisation_tag, organisation_tag.c.organisation_id == Organisation.id)
         .outerjoin(Tag, Tag.id == organisation_tag.c.tag_id)
         .options(contains_eager(Organisation.tags))
         .order_by(Tag.key)
@@ -59,7 +59,7 @@ def with_tags(found: Select[Organisation]) -> Select[Organisation]:
 
 
 def includes_former(slug: str) -> ColumnElement[bool]:
-    """Return what is true of the organisation that the one of this address became a part of."""
+    """Return the condition for the organisation that this slug was merged into."""
     whole = select(FormerOrganisation.merged_into_id).where(FormerOrganisation.slug == slug)
     return Organisation.id == whole.scalar_subquery()
 
@@ -157,7 +157,7 @@ def old_invitation(key: str, *, actor: Actor | None) -> Invitation | None:
 
 
 def parse_id(text: str) -> UUID | None:
-    """Read a text as a key of ours, if it is one."""
+    """Parse a UUID; None if the text is none."""
     try:
         return UUID(text)
     except ValueError:

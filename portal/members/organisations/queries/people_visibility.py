@@ -55,14 +55,14 @@ def person_if_visible(id: UUID, *, viewer: Viewer, actor: Actor, now: datetime) 
 
 def person_page(id: UUID, *, viewer: Viewer, actor: Actor | None, now: datetime) -> Page:
     """Return what a kind of viewer sees of a person."""
-    found = (
+    statement = (
         select(Person, PersonVisibility)
         .outerjoin(PersonVisibility, PersonVisibility.person_id == Person.id)
         .where(Person.id == id, Person.state == PersonState.ACTIVE)
     )
-    person, choice = present(db.session.execute(found).first())
-    chosen = {field: getattr(choice, field.value, None) for field in Field}
-    sees = {field: may_see_detail(field, chosen[field], viewer=viewer) for field in Field}
+    person, choice = present(db.session.execute(statement).first())
+    reaches = {field: getattr(choice, field.value, None) for field in Field}
+    sees = {field: may_see_detail(field, reaches[field], viewer=viewer) for field in Field}
     return Page(
         id=id,
         name=present(person.name if sees[Field.NAME] else None),

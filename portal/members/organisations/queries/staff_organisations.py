@@ -29,15 +29,15 @@ OLDEST_REQUEST = Order(JoinRequest.created_at, JoinRequest.id)
 
 
 def select_organisations(
-    wanted: str, unconfirmed: bool, *, actor: Actor, without: tuple[date, date] | None = None
+    search: str, unconfirmed: bool, *, actor: Actor, without: tuple[date, date] | None = None
 ) -> Select[Organisation]:
     """Select the organisations that are called so, perhaps only the unconfirmed.
 
     With the days that decide whose membership counts, only members for whom nobody can act.
     """
     rows = Organisation.visible_to(actor)
-    if wanted:
-        rows = rows.where(are_called(wanted, Organisation.id, found_in="organisation"))
+    if search:
+        rows = rows.where(are_called(search, Organisation.id, found_in="organisation"))
     if without:
         acting = select(Affiliation.organisation_id).where(
             Affiliation.ends_at.is_(None), Affiliation.role != AffiliationRole.MEMBER
@@ -47,16 +47,16 @@ def select_organisations(
 
 
 def organisations_for_export(
-    wanted: str, unconfirmed: bool, *, actor: Actor, without: tuple[date, date] | None = None
+    search: str, unconfirmed: bool, *, actor: Actor, without: tuple[date, date] | None = None
 ) -> Sequence[Organisation]:
     """Return the organisations of a list at once, for a spreadsheet."""
-    rows = select_organisations(wanted, unconfirmed, actor=actor, without=without)
+    rows = select_organisations(search, unconfirmed, actor=actor, without=without)
     in_order = rows.order_by(Organisation.name_key, Organisation.id)
     return db.session.scalars(in_order.limit(MOST)).all()
 
 
 def organisations(
-    wanted: str,
+    search: str,
     unconfirmed: bool,
     *,
     mark: str | None,
@@ -64,7 +64,7 @@ def organisations(
     without: tuple[date, date] | None = None,
 ) -> PageOfRows:
     """Return a page of organisations by name: those called so, perhaps unconfirmed."""
-    rows = select_organisations(wanted, unconfirmed, actor=actor, without=without)
+    rows = select_organisations(search, unconfirmed, actor=actor, without=without)
     return page(rows, BY_NAME, mark)
 
 

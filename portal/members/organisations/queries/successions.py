@@ -29,7 +29,7 @@ def succession(slug: str, id: UUID, *, actor: Actor) -> Succession:
 
 def colleagues(row: Succession) -> Sequence[Any]:
     """Return who could take over: the others who belong to the organisation now."""
-    found = (
+    statement = (
         select(Person.id, Person.name, Affiliation.role, Affiliation.title)
         .join(Affiliation, Affiliation.person_id == Person.id)
         .where(
@@ -41,7 +41,7 @@ def colleagues(row: Succession) -> Sequence[Any]:
         .order_by(Person.name_key, Person.id)
         .limit(MOST_COLLEAGUES)
     )
-    return db.session.execute(found).all()
+    return db.session.execute(statement).all()
 
 
 def role_history(organisation: Organisation, mark: str | None, *, actor: Actor) -> PageOfRows:

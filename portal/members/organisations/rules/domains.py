@@ -19,7 +19,7 @@ FREE_MAIL = frozenset(
         "ymail.com", "zoho.com", "163.com", "126.com",
     }
 )  # fmt: skip
-#: Beneath these others register: they are nobody's own.
+#: Public suffixes, which no organisation owns.
 SHARED = frozenset(
     {
         "ac.uk", "co.jp", "co.nz", "co.uk", "com.au", "com.br", "gov.uk", "herokuapp.com",

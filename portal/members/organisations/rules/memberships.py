@@ -45,7 +45,7 @@ COUNTS = (MembershipStatus.ACTIVE, MembershipStatus.GRACE)
 
 
 class Stretch(Protocol):
-    """Days from one on, and to before another."""
+    """A range of days with an exclusive end."""
 
     from_on: date
     to_on: date

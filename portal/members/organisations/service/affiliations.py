@@ -42,7 +42,7 @@ SAME = Sentence(N_("This person has that role already."))
 
 
 def lock(organisation_id: UUID) -> None:
-    """Let nobody else change who belongs to an organisation until this deed is kept."""
+    """Lock an organisation until the transaction ends, to change who belongs to it."""
     db.session.execute(
         select(Organisation.id).where(Organisation.id == organisation_id).with_for_update()
     )
@@ -55,7 +55,7 @@ def require_not_merged(person_id: UUID) -> None:
         raise Refused(MERGED)
 
 
-def live(person_id: UUID, organisation_id: UUID) -> Affiliation | None:
+def live_affiliation(person_id: UUID, organisation_id: UUID) -> Affiliation | None:
     """Find what somebody is in an organisation now."""
     return db.session.scalar(
         select(Affiliation).where(
@@ -75,10 +75,10 @@ def grant(
     actor: Actor,
     now: datetime,
 ) -> Affiliation:
-    """Give somebody a role, in the place of one they may have: part of a deed."""
+    """Give somebody a role, replacing one they may have. The caller checks rights."""
     lock(organisation.id)
     require_not_merged(person.id)
-    before = live(person.id, organisation.id)
+    before = live_affiliation(person.id, organisation.id)
     if before:
         if before.role is role:
             raise Refused(SAME)
@@ -103,9 +103,9 @@ def grant(
 
 
 def close(row: Affiliation, *, actor: Actor, now: datetime, reason: str = "") -> None:
-    """Let a role be over, at once: part of a deed.
+    """End a role at once. The caller checks rights.
 
-    One that was given while this deed waited for its turn ends in the moment in which it began.
+    One that was given while this transaction waited for its lock ends at its own start.
     """
     if row.ends_at is not None:
         raise Refused(ENDED)
@@ -155,7 +155,7 @@ def revoke_invitations(
 def guard_last(row: Affiliation, *, actor: Actor) -> None:
     """Refuse to leave an organisation without an administrator; staff may, to clear up.
 
-    The organisation's row is locked, so that two who leave at once are not both let go.
+    The organisation's row is locked, so that the last two cannot leave at once.
     """
     if row.role is not AffiliationRole.ADMINISTRATOR or accounts_policy.membership_staff(actor):
         return
@@ -244,7 +244,7 @@ def affiliation_audit_context(row: Affiliation, *, actor: Actor) -> About:
 
 def administrators_of(organisation_id: UUID) -> list[Person]:
     """Return who administers an organisation and is written to about it."""
-    found = (
+    statement = (
         select(Person)
         .join(Affiliation, Affiliation.person_id == Person.id)
         .where(
@@ -254,4 +254,4 @@ def administrators_of(organisation_id: UUID) -> list[Person]:
             *is_notified(),
         )
     )
-    return list(db.session.scalars(found))
+    return list(db.session.scalars(statement))

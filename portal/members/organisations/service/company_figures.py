@@ -33,7 +33,9 @@ FRESH = timedelta(days=30)
 AFTER_ERROR = timedelta(days=7)
 
 
-def due(due_at: InstrumentedAttribute[datetime], *, now: datetime) -> Sequence[Organisation]:
+def due_companies(
+    due_at: InstrumentedAttribute[datetime], *, now: datetime
+) -> Sequence[Organisation]:
     """Return the companies that a register is to be asked about now, by a column of theirs."""
     rows = (
         select(Organisation)
@@ -59,10 +61,10 @@ def belongs_here(*, now: datetime) -> ColumnElement[bool]:
     )
 
 
-def ask_again(
+def schedule_lookup(
     organisation_id: UUID, due_at: InstrumentedAttribute[datetime], *, at: datetime
 ) -> bool:
-    """Say when a register is asked next. Return whether what it told now is still of use.
+    """Schedule the next lookup. Return whether the present answer is still of use.
 
     It is not where the company was merged away or got another number meanwhile.
     """
@@ -71,14 +73,14 @@ def ask_again(
     return bool(result.rowcount)  # type: ignore[attr-defined]  # a CursorResult, typed as Result
 
 
-def keep_accounts(
-    organisation_id: UUID, told: Iterable[AnnualAccounts] | None, *, now: datetime
+def store_accounts(
+    organisation_id: UUID, accounts: Iterable[AnnualAccounts] | None, *, now: datetime
 ) -> None:
-    """Keep the accounts of some years beside those that are here; None takes all of them away.
+    """Store annual accounts beside those that are here; None removes them all.
 
-    A figure that is not told any more stays, unless the year is now told in another currency.
+    A figure missing from the answer stays, unless the year now has another currency.
     """
-    if told is None:
+    if accounts is None:
         remove(CompanyAccounts, organisation_id)
     row = insert(CompanyAccounts)
     same = row.excluded.currency == CompanyAccounts.currency
@@ -90,17 +92,19 @@ def keep_accounts(
         changes[name] = case((same, func.coalesce(new, getattr(CompanyAccounts, name))), else_=new)
     keys = [CompanyAccounts.organisation_id, CompanyAccounts.last_on, CompanyAccounts.of_group]
     once = row.on_conflict_do_update(index_elements=keys, set_=changes)
-    for year in told or ():
+    for year in accounts or ():
         values = {"organisation_id": organisation_id, "asked_at": now, **vars(year)}
         db.session.execute(once, values)
 
 
-def keep_group(organisation_id: UUID, told: Iterable[GroupLink] | None, *, now: datetime) -> None:
-    """Keep the links of a company's group; None takes all of them away.
+def store_group(
+    organisation_id: UUID, current_links: Iterable[GroupLink] | None, *, now: datetime
+) -> None:
+    """Store the links of a company's group; None removes them all.
 
-    Those that are not told any more have ended, and are kept as history.
+    Links missing from the answer have ended, and stay as history.
     """
-    if told is None:
+    if current_links is None:
         remove(CompanyGroupLink, organisation_id)
     row = insert(CompanyGroupLink)
     keys = [CompanyGroupLink.organisation_id, CompanyGroupLink.parent, CompanyGroupLink.child]
@@ -108,7 +112,7 @@ def keep_group(organisation_id: UUID, told: Iterable[GroupLink] | None, *, now: 
     links = [
         {"organisation_id": organisation_id, "asked_at": now, "ended_on": None}
         | {name: getattr(link, name) for name in LINK}
-        for link in told or ()
+        for link in current_links or ()
     ]
     if links:
         once = row.on_conflict_do_update(index_elements=keys, set_=changes)

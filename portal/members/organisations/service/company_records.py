@@ -15,8 +15,8 @@ from portal.platform import audit
 from portal.platform.audit import About
 from portal.registers.companies import RegisteredCompany
 
-#: What is kept as the register tells it.
-TOLD = (
+#: The fields that are copied from the register.
+COPIED_FIELDS = (
     "name", "founded_on", "employees", "few_employees", "in_group", "bankrupt", "winding_up",
     "deleted_on",
 )  # fmt: skip
@@ -28,7 +28,7 @@ BATCH = 50
 FRESH = timedelta(days=180)
 
 
-def due(*, now: datetime) -> Sequence[Organisation]:
+def due_organisations(*, now: datetime) -> Sequence[Organisation]:
     """Return organisations of which the register was not asked yet, or something changed there."""
     rows = (
         select(Organisation)
@@ -71,12 +71,12 @@ def note_changes(numbers: Collection[str], *, now: datetime) -> None:
     db.session.execute(stale.values(asked_at=None, accounts_due_at=now, group_due_at=now))
 
 
-def keep_record(
+def store_record(
     organisation: Organisation, company: RegisteredCompany | None, *, now: datetime
 ) -> None:
-    """Keep what the register says of one organisation, and note what staff should look at.
+    """Store the register's record of an organisation, and flag news for staff.
 
-    Of whom it does not tell any more, nothing is kept.
+    Where the register no longer has the company, the record is emptied.
     """
     record = db.session.scalar(
         select(CompanyRecord).where(CompanyRecord.organisation_id == organisation.id)
@@ -84,11 +84,11 @@ def keep_record(
     before = (record.name, record.ended if record.id else False)
     if company and not record.name:
         complete(organisation, company, now=now)
-    told = company or RegisteredCompany(number="", name="")
-    if told.industry_code and not organisation.industry_code:  # what staff corrected stays
-        organisation.industry_code = told.industry_code
-    for name in TOLD:
-        setattr(record, name, getattr(told, name))
+    source = company or RegisteredCompany(number="", name="")
+    if source.industry_code and not organisation.industry_code:  # what staff corrected stays
+        organisation.industry_code = source.industry_code
+    for name in COPIED_FIELDS:
+        setattr(record, name, getattr(source, name))
     record.asked_at = now
     differs = bool(record.name) and organisation_key(record.name) != organisation.legal_key
     if (record.name, record.ended) != before and (differs or record.ended):
@@ -103,15 +103,15 @@ def complete(organisation: Organisation, company: RegisteredCompany, *, now: dat
 
     What it wrote itself stays, and what it empties later stays empty.
     """
-    told = vars(facts_of(company, language=organisation.language))
-    told = told | {"legal_form": company.legal_form}
-    added = [name for name in ADDED if told[name] and not getattr(organisation, name)]
+    facts = vars(facts_of(company, language=organisation.language))
+    facts = facts | {"legal_form": company.legal_form}
+    added = [name for name in ADDED if facts[name] and not getattr(organisation, name)]
     for name in added:
-        setattr(organisation, name, told[name])
+        setattr(organisation, name, facts[name])
     if added:
         about = About(organisation_id=organisation.id)
-        deed = MemberAction.ORGANISATION_COMPLETED
-        audit.record(deed, organisation, actor=PORTAL, now=now, about=about)
+        action = MemberAction.ORGANISATION_COMPLETED
+        audit.record(action, organisation, actor=PORTAL, now=now, about=about)
 
 
 def take_name(record: CompanyRecord, *, actor: Actor, now: datetime) -> None:

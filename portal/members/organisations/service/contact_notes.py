@@ -18,7 +18,7 @@ from portal.platform.audit import About
 from portal.platform.versions import require_version
 
 TO_COME = Sentence(N_("Note a talk when it was held."))
-#: Who belongs to the organisation reads its timeline, so these lines stand in none of it.
+#: An organisation's people read its timeline, so these audit lines are left out of it.
 OURS = About(internal=True)
 
 
@@ -38,8 +38,8 @@ def note_talk(
     """Note a talk under a key; what is sent twice under the same one is noted once."""
     if not policy.reads_notes(actor, organisation):
         raise NotAllowed
-    held = select(Organisation.id).where(Organisation.id == organisation.id)
-    db.session.execute(held.with_for_update(key_share=True))
+    statement = select(Organisation.id).where(Organisation.id == organisation.id)
+    db.session.execute(statement.with_for_update(key_share=True))
     if here := db.session.get(ContactNote, key):
         return here
     require_past(words, now=now)
@@ -71,6 +71,6 @@ def remove_note(note: ContactNote, *, actor: Actor, now: datetime) -> None:
 
 
 def require_past(words: TalkWords, *, now: datetime) -> None:
-    """Require that a talk was held."""
+    """Refuse a day in the future."""
     if words.held_on > today(now=now):
         raise Mistake("held_on", TO_COME)

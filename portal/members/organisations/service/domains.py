@@ -26,10 +26,10 @@ def add_domain(
     affiliations.lock(organisation.id)
     if reason := domains_rules.wrong_domain(domain):
         raise Mistake("domain", reason)
-    named = [row.domain for row in domains_queries.domains_of(organisation.id, actor=actor)]
-    if domain in named:
+    existing = [row.domain for row in domains_queries.domains_of(organisation.id, actor=actor)]
+    if domain in existing:
         raise Mistake("domain", domains_rules.LISTED)
-    if len(named) >= domains_rules.MOST:
+    if len(existing) >= domains_rules.MOST:
         raise Mistake("domain", domains_rules.ENOUGH)
     if domains_queries.is_verified(domain):
         raise Mistake("domain", domains_rules.OTHERS)

@@ -28,12 +28,16 @@ def hand_over(
     row.closed_at, row.closed_by_id, row.successor_id = now, actor.id, successor.id
     if successor.id == actor.id and not actor.administers(row.organisation_id):
         raise Mistake("successor", YOURSELF)
-    held = affiliations.live(successor.id, row.organisation_id)
-    if held is None or successor.state is not PersonState.ACTIVE or successor.id == row.person_id:
+    affiliation = affiliations.live_affiliation(successor.id, row.organisation_id)
+    if (
+        affiliation is None
+        or successor.state is not PersonState.ACTIVE
+        or successor.id == row.person_id
+    ):
         raise Mistake("successor", NOT_HERE)
-    if row.role not in COVERS[held.role]:
+    if row.role not in COVERS[affiliation.role]:
         affiliations.grant(successor, row.organisation, role=row.role, actor=actor, now=now)
-    former = live_of(row)
+    former = holder_affiliation(row)
     if ends and former is not None:
         affiliations.guard_last(former, actor=actor)
         affiliations.part(former, actor=actor, now=now)
@@ -41,17 +45,17 @@ def hand_over(
     audit.record(MemberAction.HANDED_OVER, row, actor=actor, now=now, about=about)
 
 
-def live_of(row: Succession) -> Affiliation | None:
+def holder_affiliation(row: Succession) -> Affiliation | None:
     """Find what the earlier holder still is in the organisation."""
-    return affiliations.live(row.person_id, row.organisation_id)
+    return affiliations.live_affiliation(row.person_id, row.organisation_id)
 
 
 def invite_successor(
     row: Succession, email: str, *, language: str, actor: Actor, now: datetime
 ) -> Invitation:
     """Invite somebody to the role. It is handed over when they accept."""
-    wish = invitations.Invitee(email=email, role=row.role, language=language)
-    invitation, _secret = invitations.invite(row.organisation, wish, actor=actor, now=now)
+    invitee = invitations.Invitee(email=email, role=row.role, language=language)
+    invitation, _secret = invitations.invite(row.organisation, invitee, actor=actor, now=now)
     return invitation
 
 

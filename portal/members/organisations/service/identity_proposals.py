@@ -14,7 +14,11 @@ from portal.members.organisations import policy
 from portal.members.organisations.mails import identity_proposals
 from portal.members.organisations.rules import organisations
 from portal.members.organisations.service import company_figures
-from portal.members.organisations.service.affiliations import administrators_of, live, lock
+from portal.members.organisations.service.affiliations import (
+    administrators_of,
+    live_affiliation,
+    lock,
+)
 from portal.members.organisations.workflow import PROPOSAL
 from portal.models import (
     Actor,
@@ -53,7 +57,7 @@ def identity_of(row: Organisation | OrganisationProposal) -> Identity:
 
 
 def check(identity: Identity, organisation: Organisation) -> None:
-    """Insist that a number can be one, and is nobody else's."""
+    """Require a valid number that no other organisation has."""
     kind, number, country = identity.number_kind, identity.number, identity.country
     if wrong := organisations.wrong_number(kind, number or "", country):
         raise Mistake("number", wrong)
@@ -91,7 +95,7 @@ def replace_proposal(
     actor: Actor,
     now: datetime,
 ) -> OrganisationProposal:
-    """Put a proposal in the place of the one that waits: part of a deed."""
+    """Add a proposal in the place of the open one. The caller checks rights."""
     lock(organisation.id)
     if identity == identity_of(organisation):
         raise Mistake("display_name", NOTHING)
@@ -113,7 +117,7 @@ def replace_proposal(
 
 
 def replace(organisation: Organisation, *, actor: Actor, now: datetime) -> None:
-    """Let the proposal that waits be over, since there is something newer: part of a deed."""
+    """Close the open proposal as replaced. The caller checks rights."""
     waits = select(OrganisationProposal).where(
         OrganisationProposal.organisation_id == organisation.id,
         OrganisationProposal.state == ProposalState.OPEN,
@@ -187,7 +191,7 @@ def decline_proposal(
 def people_to_notify(row: OrganisationProposal) -> list[Person]:
     """Return who hears the answer: whoever asked; administrators if they belong there no more."""
     if (
-        live(row.proposed_by_id, row.organisation_id)
+        live_affiliation(row.proposed_by_id, row.organisation_id)
         and row.proposed_by.state is PersonState.ACTIVE
     ):
         return [row.proposed_by]

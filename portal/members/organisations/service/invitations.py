@@ -59,7 +59,7 @@ def invite(
     """
     affiliations.lock(organisation.id)
     refuse_needless(organisation, wish.email)
-    if reason := seats.full(organisation.id, now=now):
+    if reason := seats.cannot_add_person(organisation.id, now=now):
         raise Mistake("email", reason)
     token = tokens.fresh()
     row = Invitation(
@@ -151,8 +151,8 @@ def accept_invitation(row: Invitation, *, actor: Actor, now: datetime) -> Affili
     if not sender_may_invite(row, now=now):
         raise Refused(NO_LONGER)
     person = db.session.get_one(Person, actor.id)
-    found = affiliations.live(person.id, row.organisation_id)
-    joined = found or affiliations.grant(
+    affiliation = affiliations.live_affiliation(person.id, row.organisation_id)
+    joined = affiliation or affiliations.grant(
         person, row.organisation, role=row.role, actor=actor, now=now
     )
     about = About(organisation_id=row.organisation_id, step=step)

@@ -73,7 +73,7 @@ def accept_request(row: JoinRequest, role: AffiliationRole, *, actor: Actor, now
     """Let somebody join, as what the organisation decides."""
     step = REQUEST.make("accept", row, actor=actor, now=now)
     record_answer(row, actor=actor, now=now)
-    if not affiliations.live(row.person_id, row.organisation_id):
+    if not affiliations.live_affiliation(row.person_id, row.organisation_id):
         affiliations.grant(row.person, row.organisation, role=role, actor=actor, now=now)
     mail.queue(organisations.join_answered(row, accepted=True))
     about = About(organisation_id=row.organisation_id, step=step, note=row.person.name)

@@ -49,7 +49,7 @@ OWN = Sentence(N_("You belong to this organisation, so somebody else of the staf
 
 @dataclass(frozen=True, kw_only=True)
 class Registration:
-    """Where an organisation is registered, if it is; settled when it is created."""
+    """Where an organisation is registered, if it is; fixed when it is created."""
 
     number_kind: NumberKind
     number: str | None = None
@@ -160,14 +160,14 @@ def organisation_by_number(country: str, number: str) -> Organisation | None:
 
 def free_slug(name: str) -> str:
     """Return an address for a name that no other organisation has."""
-    wish = organisations_rules.slug_of(name)
+    base = organisations_rules.slug_of(name)
     taken = RESERVED | set(
         db.session.scalars(
-            select(Organisation.slug).where(Organisation.slug.startswith(wish, autoescape=True))
+            select(Organisation.slug).where(Organisation.slug.startswith(base, autoescape=True))
         )
     )
-    tries = (f"{wish}-{number}" for number in range(2, len(taken) + 3))
-    return wish if wish not in taken else next(slug for slug in tries if slug not in taken)
+    tries = (f"{base}-{number}" for number in range(2, len(taken) + 3))
+    return base if base not in taken else next(slug for slug in tries if slug not in taken)
 
 
 def save_logo(row: Organisation, logo: Upload, *, actor: Actor) -> None:
@@ -191,12 +191,12 @@ def edit_organisation(
     Another name of a confirmed organisation is for staff to check: its people only propose it.
     """
     require_version(row, version, theirs=stored_facts(row))
-    told = asdict(facts) | asdict(shown)
-    told["place"] = organisations_rules.town_of(facts.place, row.country)
+    values = asdict(facts) | asdict(shown)
+    values["place"] = organisations_rules.town_of(facts.place, row.country)
     if proposes_names(row, facts, actor=actor):
-        identity = replace(identity_proposals.identity_of(row), **{n: told.pop(n) for n in NAMES})
+        identity = replace(identity_proposals.identity_of(row), **{n: values.pop(n) for n in NAMES})
         identity_proposals.replace_proposal(row, identity, actor=actor, now=now)
-    for name, value in told.items():
+    for name, value in values.items():
         setattr(row, name, value)
     row.tags = list(tags)
     if logo:
@@ -223,7 +223,7 @@ def stored_facts(row: Organisation) -> dict[str, object]:
 
 
 def confirm(row: Organisation, *, actor: Actor, now: datetime) -> None:
-    """Say that an organisation is what it says it is."""
+    """Confirm an organisation as checked by staff."""
     if row.confirmed_at is not None:
         raise Refused(CONFIRMED)
     if not organisations_policy.confirms_organisation(actor, row):

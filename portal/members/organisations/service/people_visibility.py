@@ -11,14 +11,14 @@ from portal.platform import audit
 from portal.platform.audit import About
 
 
-def choose(chosen: Mapping[Field, Reach], *, actor: Actor, now: datetime) -> None:
+def choose(reaches: Mapping[Field, Reach], *, actor: Actor, now: datetime) -> None:
     """Say who sees which detail, from this moment on."""
     person = db.session.get_one(Person, actor.id, with_for_update=True)
     row = people_visibility.choice(actor=actor)
     if row is None:
         row = PersonVisibility(person_id=person.id, created_at=now)
         db.session.add(row)
-    for field, reach in chosen.items():
+    for field, reach in reaches.items():
         setattr(row, field.value, reach)
-    about = About(details={field.value: reach.value for field, reach in chosen.items()})
+    about = About(details={field.value: reach.value for field, reach in reaches.items()})
     audit.record(MemberAction.SHOWN_CHANGED, person, actor=actor, now=now, about=about)

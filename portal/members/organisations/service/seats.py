@@ -19,7 +19,7 @@ TOO_MANY = N_(
 )
 
 
-def full(organisation_id: UUID, *, now: datetime) -> Sentence | None:
+def cannot_add_person(organisation_id: UUID, *, now: datetime) -> Sentence | None:
     """Say that an organisation has no place for one more person, if so."""
     row = seats.seats(organisation_id, now=now)
     if row is None or row.seats is None or row.people < row.seats:
@@ -29,7 +29,7 @@ def full(organisation_id: UUID, *, now: datetime) -> Sentence | None:
 
 def require_free_seat(organisation_id: UUID, *, now: datetime) -> None:
     """Refuse one more person where all places are taken: asked under the organisation’s lock."""
-    if reason := full(organisation_id, now=now):
+    if reason := cannot_add_person(organisation_id, now=now):
         raise Refused(reason)
 
 

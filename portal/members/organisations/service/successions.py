@@ -1,4 +1,4 @@
-"""Roles that nobody can be reached in any more: when somebody new is needed, and when found."""
+"""Successions: opened when a role's holder cannot be reached, closed when it is filled."""
 
 from datetime import datetime
 
@@ -31,31 +31,31 @@ COVERS = {
 
 
 def require_successor(row: Affiliation, *, cause: SuccessionCause, now: datetime) -> None:
-    """Ask for a successor of a representative, or of the last administrator: part of a deed."""
+    """Open a succession for a representative, or for the last administrator."""
     if row.role is AffiliationRole.MEMBER:
         return
-    held = select(Organisation.id).where(Organisation.id == row.organisation_id)
-    db.session.execute(held.with_for_update())
+    organisation = select(Organisation.id).where(Organisation.id == row.organisation_id)
+    db.session.execute(organisation.with_for_update())
     keepers = reachable_administrators(row)
     if row.role is AffiliationRole.ADMINISTRATOR and keepers:
         return
-    found = open_succession(row)
-    if found is None:
-        found = Succession(
+    succession = open_succession(row)
+    if succession is None:
+        succession = Succession(
             organisation_id=row.organisation_id,
             person_id=row.person_id,
             role=row.role,
             cause=cause,
             created_at=now,
         )
-        db.session.add(found)
+        db.session.add(succession)
         db.session.flush()
-        mail.queue(*successions.successor_needed(found, keepers))
-    found.role, found.cause = row.role, cause
+        mail.queue(*successions.successor_needed(succession, keepers))
+    succession.role, succession.cause = row.role, cause
 
 
 def open_succession(row: Affiliation) -> Succession | None:
-    """Find what is asked already about somebody in an organisation."""
+    """Find the open succession for somebody in an organisation."""
     return db.session.scalar(
         select(Succession).where(
             Succession.organisation_id == row.organisation_id,
@@ -72,7 +72,7 @@ def reachable_administrators(row: Affiliation) -> list[Person]:
         EmailAddress.is_primary.is_(True),
         EmailAddress.delivery == Delivery.UNREACHABLE,
     )
-    found = (
+    statement = (
         select(Person)
         .join(Affiliation, Affiliation.person_id == Person.id)
         .where(
@@ -85,15 +85,15 @@ def reachable_administrators(row: Affiliation) -> list[Person]:
         )
         .order_by(Person.id)
     )
-    return list(db.session.scalars(found))
+    return list(db.session.scalars(statement))
 
 
-def unreachable(person: Person, *, now: datetime) -> None:
+def on_unreachable(person: Person, *, now: datetime) -> None:
     """Ask for successors of somebody whose mail comes back."""
     require_successors(person, cause=SuccessionCause.UNREACHABLE, now=now)
 
 
-def blocked(person: Person, *, now: datetime) -> None:
+def on_blocked(person: Person, *, now: datetime) -> None:
     """Ask for successors of somebody who may not sign in any more."""
     require_successors(person, cause=SuccessionCause.BLOCKED, now=now)
 
@@ -107,31 +107,31 @@ def require_successors(person: Person, *, cause: SuccessionCause, now: datetime)
         require_successor(row, cause=cause, now=now)
 
 
-def unblocked(person: Person, *, actor: Actor, now: datetime) -> None:
-    """Ask for nobody in the place of somebody who may sign in again."""
+def on_unblocked(person: Person, *, actor: Actor, now: datetime) -> None:
+    """Cancel the successions of somebody who may sign in again."""
     theirs = (Succession.person_id == person.id, Succession.cause == SuccessionCause.BLOCKED)
-    call_off(*theirs, actor=actor, now=now)
+    cancel_successions(*theirs, actor=actor, now=now)
 
 
-def call_off(*which: ColumnElement[bool], actor: Actor, now: datetime) -> None:
-    """Ask for nobody any more, of all that is asked, where this is true: part of a deed."""
-    asked = select(Succession).where(Succession.state == SuccessionState.OPEN, *which)
-    for row in db.session.scalars(asked).all():
+def cancel_successions(*which: ColumnElement[bool], actor: Actor, now: datetime) -> None:
+    """Cancel the open successions that meet these conditions."""
+    statement = select(Succession).where(Succession.state == SuccessionState.OPEN, *which)
+    for row in db.session.scalars(statement).all():
         SUCCESSION.make("return", row, actor=actor, now=now)
         row.closed_at, row.closed_by_id = now, actor.id
 
 
 def close_filled(row: Affiliation, *, actor: Actor, now: datetime) -> None:
-    """Note that somebody has a role that was to be filled: part of a deed."""
+    """Close the successions that this new role fills."""
     covered = COVERS[row.role]
     if not covered:
         return
-    asked = select(Succession).where(
+    statement = select(Succession).where(
         Succession.organisation_id == row.organisation_id,
         Succession.role.in_(covered),
         Succession.state == SuccessionState.OPEN,
     )
-    for each in db.session.scalars(asked.order_by(Succession.id)).all():
+    for each in db.session.scalars(statement.order_by(Succession.id)).all():
         SUCCESSION.make("fill", each, actor=actor, now=now)
         each.closed_at, each.closed_by_id = now, actor.id
         each.successor_id = row.person_id

@@ -4,7 +4,7 @@ from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
-from portal.members.accounts.views.onward import next_path
+from portal.members.accounts.views.redirects import next_path
 from portal.members.blueprint import bp
 from portal.members.organisations import policy
 from portal.members.organisations.forms.contact_notes import CorrectNoteForm, NoteTalkForm

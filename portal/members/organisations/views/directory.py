@@ -4,7 +4,7 @@ from flask import render_template, request
 from flask.typing import ResponseReturnValue
 
 from portal.core.alphabet import name_key
-from portal.members.accounts.views.onward import redirect_from_former
+from portal.members.accounts.views.redirects import redirect_from_former
 from portal.members.blueprint import bp
 from portal.members.organisations.queries import directory as directory_queries
 from portal.members.organisations.queries import directory_filters, profile
@@ -19,12 +19,12 @@ from portal.web.access import everyone, find_actor_if_known, request_time, sees
 @everyone
 def directory() -> ResponseReturnValue:
     """List the members that chose to be shown, perhaps only those that fit."""
-    now, chosen = request_time(), directory_filters.read_filters(request.args)
+    now, filters = request_time(), directory_filters.read_filters(request.args)
     services = {service: translate(service.label) for service in Service}
     return render_template(
         "members/directory.html",
-        found=directory_filters.directory(chosen, request.args.get("mark"), now=now),
-        chosen=chosen,
+        found=directory_filters.directory(filters, request.args.get("mark"), now=now),
+        chosen=filters,
         sectors=directory_filters.sectors(),
         towns=directory_filters.towns(now=now),
         sizes=SizeClass,

@@ -29,12 +29,12 @@ def domains(organisation: Organisation, form: DomainForm) -> ResponseReturnValue
         )
         flash(_("The domain is confirmed.") if row.verified_at else _("We look at it soon."))
         return redirect(url_for(".domains", slug=organisation.slug))
-    found = domains_queries.domains_of(organisation.id, actor=actor)
+    rows = domains_queries.domains_of(organisation.id, actor=actor)
     return form.page(
         "members/domains/domains.html",
         organisation=organisation,
-        found=found,
-        verifiable={row.id for row in found if organisations_policy.verifies_domain(actor, row)},
+        found=rows,
+        verifiable={row.id for row in rows if organisations_policy.verifies_domain(actor, row)},
     )
 
 
@@ -48,7 +48,7 @@ def verify_domain(row: OrganisationDomain, form: Form) -> ResponseReturnValue:
 
 
 @bp.post("/organisations/<slug>/domains/<uuid:id>/remove")
-@allows(organisations_policy.keeps_domain, on=domains_queries.domain, form=Form)
+@allows(organisations_policy.manages_domain, on=domains_queries.domain, form=Form)
 def remove_domain(row: OrganisationDomain, form: Form) -> ResponseReturnValue:
     """Name a domain no longer."""
     slug = row.organisation.slug

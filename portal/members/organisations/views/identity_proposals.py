@@ -25,7 +25,7 @@ def identity(organisation: Organisation, form: IdentityForm) -> ResponseReturnVa
     """Propose another name or number; staff, who have checked it, change it at once."""
     at_once = organisations_policy.checks_identity(current_actor(), organisation)
     if not form.accepted:
-        page = "members/proposing/identity.html"
+        page = "members/proposals/identity.html"
         waits = identity_proposals_queries.open_proposal_id(organisation)
         return form.page(page, organisation=organisation, at_once=at_once, waits=waits)
     save_identity(organisation, form, at_once=at_once)
@@ -34,13 +34,15 @@ def identity(organisation: Organisation, form: IdentityForm) -> ResponseReturnVa
 
 def save_identity(organisation: Organisation, form: IdentityForm, *, at_once: bool) -> None:
     """Make the change, or pass it on to staff."""
-    actor, now, wanted = current_actor(), request_time(), form.identity()
+    actor, now, new_identity = current_actor(), request_time(), form.identity()
     if at_once:
-        identity_proposals_service.change_identity(organisation, wanted, actor=actor, now=now)
+        identity_proposals_service.change_identity(organisation, new_identity, actor=actor, now=now)
         flash(_("The change is made."))
         return
     message = form.message.data or ""
-    identity_proposals_service.propose(organisation, wanted, message=message, actor=actor, now=now)
+    identity_proposals_service.propose(
+        organisation, new_identity, message=message, actor=actor, now=now
+    )
     flash(_("The cluster’s staff look at it. You get an e-mail when they have."))
 
 
@@ -55,7 +57,7 @@ def show_proposal(row: OrganisationProposal, form: DeclineForm) -> ResponseRetur
     """Draw the page, with what this person may do."""
     answers = organisations_policy.answers_proposal(current_actor(), row)
     return form.page(
-        "members/proposing/proposal.html",
+        "members/proposals/proposal.html",
         row=row,
         moves={move.name for move in PROPOSAL.open_to(row, actor=current_actor())},
         taken=identity_proposals_queries.holder_of_number(row) if answers else None,
@@ -103,4 +105,4 @@ def proposals() -> ResponseReturnValue:
     found = identity_proposals_queries.open_proposals(
         request.args.get("mark"), actor=current_actor()
     )
-    return render_template("members/proposing/proposals.html", found=found)
+    return render_template("members/proposals/proposals.html", found=found)

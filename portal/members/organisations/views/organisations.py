@@ -10,7 +10,7 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.core.errors import NotAllowed, present
-from portal.members.accounts.views.onward import next_path, redirect_from_former, url_with_next
+from portal.members.accounts.views.redirects import next_path, redirect_from_former, url_with_next
 from portal.members.blueprint import bp
 from portal.members.organisations import policy
 from portal.members.organisations.forms.companies import ChooseCompanyForm, CompanySearch
@@ -56,11 +56,15 @@ def new_organisation(form: NumberForm) -> ResponseReturnValue:
     if not form.accepted:
         search = CompanySearch.of_request()
         return form.page("members/new_organisation.html", search=search, next=next_path())
-    given = form.registration()
-    if given.number and organisations_service.organisation_by_number(given.country, given.number):
-        ask = url_for(".ask_to_join", country=given.country, number=given.number)
+    registration = form.registration()
+    if registration.number and organisations_service.organisation_by_number(
+        registration.country, registration.number
+    ):
+        ask = url_for(".ask_to_join", country=registration.country, number=registration.number)
         return redirect(ask)
-    return redirect(url_to_details(given.number_kind, given.number, country=given.country))
+    return redirect(
+        url_to_details(registration.number_kind, registration.number, country=registration.country)
+    )
 
 
 def url_to_details(kind: NumberKind, number: str | None, *, country: str | None = None) -> str:
@@ -75,7 +79,7 @@ def choose_company(form: ChooseCompanyForm) -> ResponseReturnValue:
     """Register a company as its register has it, and go on to where its person was heading."""
     actor, now = current_actor(), request_time()
     require_confirmed_email(actor=actor)
-    company = form.chosen
+    company = form.registered_company
     number = company.number if company else form.company.data or ""
     if here := organisations_service.organisation_by_number("NO", number):
         if actor.belongs_to(here.id):  # as after a double click
@@ -87,7 +91,7 @@ def choose_company(form: ChooseCompanyForm) -> ResponseReturnValue:
     organisation = organisations_service.create_organisation(
         registration_of(company), facts, actor=actor, now=now
     )
-    company_records.keep_record(organisation, company, now=now)
+    company_records.store_record(organisation, company, now=now)
     flash(_("%(name)s is registered. We look at it soon.", name=organisation.display_name))
     own = url_for(".organisation", slug=organisation.slug)
     return redirect(lead_on(next_path() or own, organisation))
@@ -185,12 +189,12 @@ def organisation_permissions(organisation: Organisation, *, actor: Actor) -> dic
     return {
         "may_edit": policy.edits_organisation(actor, organisation),
         "may_confirm": policy.confirms_organisation(actor, organisation),
-        "may_keep_membership": policy.keeps_membership(actor, organisation),
+        "may_keep_membership": policy.manages_membership(actor, organisation),
     }
 
 
 def panels_beside(organisation: Organisation, *, is_member: bool, now: datetime) -> Sequence[Panel]:
-    """Return what this room shows of a member, and others of any organisation."""
+    """Return the panels beside an organisation's page."""
     actor, shown = current_actor(), [*(OF_MEMBER if is_member else ()), *panels.OWN_ORGANISATION]
     return panels.sort_panels(show(organisation, actor=actor, now=now) for show in shown)
 
@@ -211,7 +215,7 @@ def save(organisation: Organisation, form: OrganisationForm) -> None:
     organisations_service.edit_organisation(
         organisation,
         form.facts(),
-        shown=form.shown(),
+        shown=form.visibility(),
         tags=form.chosen_tags(),
         logo=form.logo.upload,
         version=form.edited_version.data,
@@ -239,14 +243,14 @@ def preview(organisation: Organisation) -> ResponseReturnValue:
     )
 
 
-#: Whom an organisation's people can be while they look at its page.
+#: The kinds of viewer that the preview offers.
 AS = (Viewer.PUBLIC, Viewer.MEMBER, Viewer.COLLEAGUE, Viewer.STAFF)
 
 
 def chosen_viewer(among: Sequence[Viewer]) -> Viewer:
     """Read from the address who is looking; by default everybody."""
-    asked = request.args.get("viewer", "")
-    return next((each for each in among if each.value == asked), Viewer.PUBLIC)
+    value = request.args.get("viewer", "")
+    return next((each for each in among if each.value == value), Viewer.PUBLIC)
 
 
 def actor_as_viewer(viewer: Viewer, organisation: Organisation, *, actor: Actor) -> Actor | None:

@@ -7,7 +7,7 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.members.accounts.forms.accounts import INTRODUCED
-from portal.members.accounts.views.onward import next_path
+from portal.members.accounts.views.redirects import next_path
 from portal.members.blueprint import bp
 from portal.members.organisations import policy
 from portal.members.organisations.forms.people import (
@@ -47,7 +47,7 @@ def invite(organisation: Organisation, form: InviteForm) -> ResponseReturnValue:
     """Invite somebody by mail, and go back to where colleagues were missed."""
     back = next_path() or url_for(".people", slug=organisation.slug)
     if form.accepted:
-        invitations.invite(organisation, form.wish(), actor=current_actor(), now=request_time())
+        invitations.invite(organisation, form.invitee(), actor=current_actor(), now=request_time())
         flash(_("The invitation is on its way to %(email)s.", email=form.email.data))
         return redirect(back)
     return form.page("members/invite.html", organisation=organisation, back=back)

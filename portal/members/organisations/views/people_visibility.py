@@ -12,17 +12,19 @@ from portal.members.organisations.views.organisations import chosen_viewer
 from portal.models import Viewer
 from portal.web.access import current_actor, request_time, sees, signed_in
 
-#: Whom people can be while they look at their own page.
+#: The kinds of viewer that the preview offers.
 AS = (Viewer.PUBLIC, Viewer.MEMBER, Viewer.COLLEAGUE, Viewer.KEEPER, Viewer.STAFF)
 
 
-@bp.route("/account/shown", methods=["GET", "POST"])
+@bp.route("/account/shown", methods=["GET", "POST"], endpoint="shown")
 @signed_in(form=ShownForm)
-def shown(form: ShownForm) -> ResponseReturnValue:
+def choose_visibility(form: ShownForm) -> ResponseReturnValue:
     """Choose who sees which detail."""
     if not form.accepted:
-        return form.page("members/showing/shown.html", viewers=AS)
-    people_visibility_service.choose(form.chosen(), actor=current_actor(), now=request_time())
+        return form.page("members/visibility/shown.html", viewers=AS)
+    people_visibility_service.choose(
+        form.chosen_reaches(), actor=current_actor(), now=request_time()
+    )
     flash(_("Your choice counts from now on, on every page."))
     return redirect(url_for(".shown"))
 
@@ -31,7 +33,7 @@ def shown(form: ShownForm) -> ResponseReturnValue:
 @sees(on=people_visibility_queries.visible_person, public=True)
 def somebody(page: people_visibility_queries.Page) -> ResponseReturnValue:
     """Show somebody, as far as they let this visitor see them."""
-    return render_template("members/showing/person.html", page=page, preview=None, viewers=AS)
+    return render_template("members/visibility/person.html", page=page, preview=None, viewers=AS)
 
 
 @bp.get("/account/shown/as")
@@ -43,5 +45,5 @@ def shown_as() -> ResponseReturnValue:
     seen = people_visibility_queries.person_if_visible(
         actor.id, viewer=viewer, actor=actor, now=now
     )
-    page = "members/showing/person.html" if seen else "members/showing/not_shown.html"
+    page = "members/visibility/person.html" if seen else "members/visibility/not_shown.html"
     return render_template(page, page=seen, preview=viewer, viewers=AS)

@@ -25,9 +25,9 @@ from portal.web.forms.form import Form
 @signed_in(may=accounts_policy.membership_staff)
 def staff_organisations() -> ResponseReturnValue:
     """List organisations, perhaps those alone that nobody confirmed or can act for."""
-    wanted, show = request.args.get("begins", "").strip(), request.args.get("show", "")
-    found = staff_organisations_queries.organisations(
-        wanted,
+    search, show = request.args.get("begins", "").strip(), request.args.get("show", "")
+    page = staff_organisations_queries.organisations(
+        search,
         show == "unconfirmed",
         mark=request.args.get("mark"),
         actor=current_actor(),
@@ -35,8 +35,8 @@ def staff_organisations() -> ResponseReturnValue:
     )
     return render_template(
         "members/staff_organisations.html",
-        found=found,
-        wanted=wanted,
+        found=page,
+        search=search,
         show=show if show in ("unconfirmed", "unrepresented") else "",
     )
 
@@ -128,7 +128,7 @@ def holder(form: RegisterForForm) -> Person:
     organisations_policy.confirms_organisation, on=organisations_queries.own_organisation, form=Form
 )
 def confirm(organisation: Organisation, form: Form) -> ResponseReturnValue:
-    """Say that an organisation is what it says it is."""
+    """Confirm an organisation as checked by staff."""
     organisations_service.confirm(organisation, actor=current_actor(), now=request_time())
     flash(_("The organisation is confirmed, and its administrators get an e-mail."))
     return redirect(url_for(".organisation", slug=organisation.slug))

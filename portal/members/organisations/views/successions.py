@@ -22,17 +22,17 @@ def hand_over(row: Succession, form: SuccessorForm) -> ResponseReturnValue:
     """Name a successor: a colleague at once, or somebody who is invited."""
     if not form.accepted:
         waits = row.state is SuccessionState.OPEN
-        still = handovers.live_of(row)
+        still = handovers.holder_affiliation(row)
         page = "members/succession/hand_over.html"
         return form.page(page, row=row, waits=waits, still=still)
-    pass_on(row, form)
+    apply_choice(row, form)
     return redirect(url_for(".people", slug=row.organisation.slug))
 
 
-def pass_on(row: Succession, form: SuccessorForm) -> None:
-    """Do what was chosen."""
+def apply_choice(row: Succession, form: SuccessorForm) -> None:
+    """Hand the role to the chosen colleague, or invite the address."""
     actor, now = current_actor(), request_time()
-    if id := form.chosen():
+    if id := form.chosen_successor_id():
         successor = db.session.get_one(Person, id)
         handovers.hand_over(row, successor, ends=form.ends.data, actor=actor, now=now)
         flash(_("%(name)s has taken over.", name=successor.name))

@@ -1,8 +1,8 @@
 """What the members' room keeps of an account, and of signing in with it."""
 
 from portal.core.wording import N_
+from portal.members.privacy.personal_data.account_bound import deleted_with_account
 from portal.members.privacy.personal_data.reasons import ENDS, PROOF
-from portal.members.privacy.personal_data.unkept import deleted_with_account
 from portal.models import (
     AddressClaim,
     AuthenticatorApp,

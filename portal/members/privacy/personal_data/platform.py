@@ -1,10 +1,10 @@
-"""What the floor keeps about people: the audit, letters, work, files."""
+"""Personal data in the platform's tables: the audit, e-mails, jobs, files."""
 
 from sqlalchemy import ColumnElement, false, func, or_
 
 from portal.core.wording import N_
+from portal.members.privacy.personal_data.account_bound import deleted_with_account
 from portal.members.privacy.personal_data.reasons import ACCOUNTABLE
-from portal.members.privacy.personal_data.unkept import deleted_with_account
 from portal.models import AuditEvent, Job, OutgoingMail, PersonalExport, PrivacyRequest, StoredFile
 from portal.platform.personal_data import (
     DataCategory,
@@ -40,10 +40,10 @@ def letters_about(whose: DataSubject) -> ColumnElement[bool]:
     named, name = OutgoingMail.named, whose.name
     filled = name if whose.has_distinct_name else f"\n{name}\n"
     unknown = func.coalesce(named, "") == ""
-    anywhere = or_(false(), *(told.icontains(name, autoescape=True) for told in WORDS))
+    anywhere = or_(false(), *(column.icontains(name, autoescape=True) for column in WORDS))
     return or_(
         false(),
-        *(told.icontains(at, autoescape=True) for told in WORDS for at in whose.addresses),
+        *(column.icontains(at, autoescape=True) for column in WORDS for at in whose.addresses),
         named.icontains(filled, autoescape=True) if name else false(),
         unknown & anywhere if len(name) >= SHORT else false(),
     )

@@ -9,7 +9,7 @@ from sqlalchemy.orm import aliased, joinedload
 
 from portal.core.errors import present
 from portal.extensions import db
-from portal.members.accounts.queries.standing_texts import TEXTS
+from portal.members.accounts.queries.current_texts import TEXTS
 from portal.models import (
     Actor,
     Affiliation,
@@ -132,7 +132,7 @@ def texts_to_read(person_id: UUID) -> Sequence[Any]:
     return db.session.execute(rows).all()
 
 
-def announceable() -> Sequence[Any]:
+def announceable_texts() -> Sequence[Any]:
     """Return the texts as they stand, and whether everybody was asked to read them."""
     rows = (
         select(
@@ -171,7 +171,7 @@ def queue(everything: bool, mark: str | None, *, actor: Actor) -> PageOfRows:
 
 
 def runs(mark: str | None, *, actor: Actor) -> PageOfRows:
-    """Return a page of clearings, the newest first."""
+    """Return a page of retention runs, the newest first."""
     order = Order(RetentionRun.counted_at, RetentionRun.id, descending=True)
     rows = (
         RetentionRun.visible_to(actor)
@@ -185,7 +185,7 @@ def runs(mark: str | None, *, actor: Actor) -> PageOfRows:
 
 
 def run(id: UUID, *, actor: Actor) -> RetentionRun:
-    """Find a clearing."""
+    """Find a retention run."""
     return present(db.session.scalar(RetentionRun.visible_to(actor).where(RetentionRun.id == id)))
 
 
@@ -218,8 +218,8 @@ def alone_in(person_id: UUID) -> Sequence[str]:
     return db.session.scalars(alone.order_by(Organisation.name_key)).all()
 
 
-def live_places(person_id: UUID) -> Sequence[Affiliation]:
-    """Return what somebody is in organisations now."""
+def live_affiliations(person_id: UUID) -> Sequence[Affiliation]:
+    """Return somebody's current affiliations."""
     rows = select(Affiliation).where(
         Affiliation.person_id == person_id, Affiliation.ends_at.is_(None)
     )
@@ -240,7 +240,7 @@ def is_under_way(person_id: UUID, kind: PrivacyKind) -> bool:
     return db.session.scalar(rows.limit(1)) is not None
 
 
-def standing_text(id: UUID, *, actor: Actor) -> PageRevision:
+def current_text(id: UUID, *, actor: Actor) -> PageRevision:
     """Find a text that everybody accepts, as it stands now."""
     rows = PageRevision.visible_to(actor).where(
         PageRevision.id == id, PageRevision.id.in_(select(Page.revision_id)),

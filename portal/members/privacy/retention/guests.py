@@ -1,4 +1,4 @@
-"""People who came to events by themselves: how long we know them who have no account."""
+"""Retention of event guests who have no account."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -52,10 +52,10 @@ def forget_guests(keys: Sequence[UUID], *, now: datetime) -> None:
 
 def forget_unconfirmed(keys: Sequence[UUID], *, now: datetime) -> None:
     """Delete registrations that nobody confirmed, and our letters about them."""
-    asked = UnconfirmedRegistration.id.in_(keys)
-    addresses = db.session.scalars(select(UnconfirmedRegistration.email).where(asked)).all()
+    in_batch = UnconfirmedRegistration.id.in_(keys)
+    addresses = db.session.scalars(select(UnconfirmedRegistration.email).where(in_batch)).all()
     forget_letters(addresses)
-    write(delete(UnconfirmedRegistration).where(asked))
+    write(delete(UnconfirmedRegistration).where(in_batch))
 
 
 def forget_letters(addresses: Sequence[str]) -> None:
@@ -69,5 +69,5 @@ def forget_letters(addresses: Sequence[str]) -> None:
 
 
 def write(statement: Executable) -> None:
-    """Change rows by a statement; no object of the session stands for them."""
+    """Run a bulk statement without synchronising the session."""
     db.session.execute(statement, execution_options={"synchronize_session": False})

@@ -70,9 +70,9 @@ def select_ended(*, now: datetime) -> Select[UUID]:
     months = db.session.scalars(select(Programme.retention_months).distinct()).all()
     over = [ended_before(number, now=now) for number in months]
     took_part = select(Participation.id).where(Participation.application_id == Application.id)
-    found = select(Application.id).join(Application.call).join(Call.programme)
-    kept = (Application.cleared_at.is_(None), ~took_part.exists())
-    return found.where(*kept, or_(false(), *over)).order_by(Application.id)
+    statement = select(Application.id).join(Application.call).join(Call.programme)
+    conditions = (Application.cleared_at.is_(None), ~took_part.exists())
+    return statement.where(*conditions, or_(false(), *over)).order_by(Application.id)
 
 
 def ended_before(months: int, *, now: datetime) -> Any:
@@ -87,14 +87,14 @@ def ended_before(months: int, *, now: datetime) -> Any:
 
 def clear_applications(keys: Sequence[UUID], *, now: datetime) -> None:
     """Empty what was written, and remove files and contacts. States, dates and scores stay."""
-    found = select(Application).where(Application.id.in_(keys)).order_by(Application.id)
+    statement = select(Application).where(Application.id.in_(keys)).order_by(Application.id)
     organisation = joinedload(Application.organisation, innerjoin=True)
-    for row in db.session.scalars(found.options(organisation).with_for_update(of=Application)):
+    for row in db.session.scalars(statement.options(organisation).with_for_update(of=Application)):
         row.cleared_at, row.closed_reason = now, ""
         row.save_reason(None)
         if row.figures_agreed_at is None:
             row.remove_contact()
-    db.session.flush()  # what is only added to may be emptied from here on
+    db.session.flush()  # the append-only tables allow emptying from here on
     theirs = (StoredFile.owner_type.in_(OWNERS), StoredFile.owner_id.in_(keys))
     for file in db.session.scalars(select(StoredFile).where(*theirs)):
         files.discard(file)
@@ -116,24 +116,24 @@ def select_extensions(keys: Sequence[UUID]) -> Select[UUID]:
         Application.organisation_id == DeadlineExtension.organisation_id,
     )
     cleared = select(Application.id).where(*theirs, Application.id.in_(keys))
-    kept = select(Application.id).where(*theirs, Application.cleared_at.is_(None))
-    return select(DeadlineExtension.id).where(cleared.exists(), ~kept.exists())
+    uncleared = select(Application.id).where(*theirs, Application.cleared_at.is_(None))
+    return select(DeadlineExtension.id).where(cleared.exists(), ~uncleared.exists())
 
 
 def is_about_extension(extended: Sequence[UUID]) -> ColumnElement[bool]:
     """Return what is true of lines in a call's timeline that say why somebody had more time."""
-    given = select(DeadlineExtension.id).where(
+    extensions = select(DeadlineExtension.id).where(
         DeadlineExtension.id.in_(extended),
         DeadlineExtension.call_id == AuditEvent.subject_id,
         DeadlineExtension.organisation_id == AuditEvent.organisation_id,
     )
-    return given.exists()
+    return extensions.exists()
 
 
 def empty_texts(keys: Sequence[UUID]) -> None:
     """Empty what was sent, and what was written about it."""
-    sent = update(ApplicationRevision).where(ApplicationRevision.application_id.in_(keys))
-    write(sent.values(answers={}, checksum=""))
+    revisions = update(ApplicationRevision).where(ApplicationRevision.application_id.in_(keys))
+    write(revisions.values(answers={}, checksum=""))
     for table, columns in TEXTS.items():
         about = update(table).where(table.application_id.in_(keys))
         write(about.values(dict.fromkeys(columns, "")))

@@ -1,7 +1,6 @@
-"""A rule about what is kept no longer: what is due by it, and how that is cleared.
+"""A retention rule: which rows are due, and how they are cleared.
 
-What was cleared is not due any more, so that a clearing that is cut short goes on where it stopped,
-and a second one changes nothing.
+Cleared rows are no longer due, so an interrupted run can go on, and a second changes nothing.
 """
 
 from collections.abc import Callable, Sequence
@@ -36,7 +35,7 @@ class Clear(Protocol):
 
 @dataclass(frozen=True, kw_only=True)
 class Rule:
-    """What is kept no longer than for some time. `nightly` rules run by themselves."""
+    """A retention rule. `nightly` rules run by themselves."""
 
     key: str
     label: str
@@ -47,12 +46,12 @@ class Rule:
     nightly: bool = False
 
 
-def older(*columns: Any, than: timedelta) -> Callable[[datetime], Any]:
+def older_than(*columns: Any, than: timedelta) -> Callable[[datetime], Any]:
     """Return what is true of rows one of whose moments was longer ago."""
     return lambda now: or_(*(column < now - than for column in columns))
 
 
-def due(key: Any, *so: Any, when: Callable[[datetime], Any]) -> Due:
+def due_selector(key: Any, *so: Any, when: Callable[[datetime], Any]) -> Due:
     """Return what selects the keys of the rows that are due."""
     return lambda *, now: select(key).where(*so, when(now)).order_by(key)
 
@@ -89,7 +88,7 @@ def expiring_rows(
         label=label,
         after=after,
         because=because,
-        due=due(column, when=older(*moments, than=than)),
+        due=due_selector(column, when=older_than(*moments, than=than)),
         clear=remove(column),
         nightly=True,
     )

@@ -1,4 +1,4 @@
-"""Every rule about what is kept no longer: after how long, and why."""
+"""All retention rules, each with its period and its reason."""
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
@@ -27,10 +27,10 @@ from portal.members.privacy.retention.programme_results import (
 from portal.members.privacy.retention.rule import (
     NOT_NEEDED,
     Rule,
-    due,
+    due_selector,
     empty,
     expiring_rows,
-    older,
+    older_than,
     remove,
 )
 from portal.models import (
@@ -66,8 +66,8 @@ from portal.models import (
 
 def empty_applications(keys: Sequence[UUID], *, now: datetime) -> None:
     """Empty what applications that came to nothing say, and what was said about them."""
-    said = ("billing_email", "invoice_reference", "reason", "reason_en", "reason_nb")
-    empty(MembershipApplication.id, answers={}, **dict.fromkeys(said, ""))(keys, now=now)
+    columns = ("billing_email", "invoice_reference", "reason", "reason_en", "reason_nb")
+    empty(MembershipApplication.id, answers={}, **dict.fromkeys(columns, ""))(keys, now=now)
     empty(JoiningMessage.application_id, text="")(keys, now=now)
 
 
@@ -112,7 +112,7 @@ RULES = (
         label=N_("Applications for membership that were declined or withdrawn"),
         after=N_("12 months after the decision: answers, messages, reasons, addresses"),
         because=CAME_TO_NOTHING,
-        due=due(
+        due=due_selector(
             MembershipApplication.id,
             MembershipApplication.state.in_((JoiningState.DECLINED, JoiningState.WITHDRAWN)),
             or_(
@@ -124,7 +124,7 @@ RULES = (
                     JoiningMessage.text != "",
                 ),
             ),
-            when=older(MembershipApplication.decided_at, than=YEAR),
+            when=older_than(MembershipApplication.decided_at, than=YEAR),
         ),
         clear=empty_applications,
     ),
@@ -133,7 +133,9 @@ RULES = (
         label=N_("Notes of talks with organisations"),
         after=N_("5 years after the talk"),
         because=FOLLOWED_AFTER,
-        due=due(ContactNote.id, when=lambda now: ContactNote.held_on < (now - FIVE_YEARS).date()),
+        due=due_selector(
+            ContactNote.id, when=lambda now: ContactNote.held_on < (now - FIVE_YEARS).date()
+        ),
         clear=remove(ContactNote.id),
     ),
     Rule(
@@ -141,14 +143,14 @@ RULES = (
         label=N_("Notes of times with mentors, and what was agreed there"),
         after=N_("5 years after they met. The hours stay"),
         because=FOLLOWED_AFTER,
-        due=due(
+        due=due_selector(
             MentorSession.id,
             or_(
                 MentorSession.notes != "",
                 MentorSession.agreed != "",
                 MentorSession.staff_notes != "",
             ),
-            when=older(MentorSession.starts_at, than=FIVE_YEARS),
+            when=older_than(MentorSession.starts_at, than=FIVE_YEARS),
         ),
         clear=empty(MentorSession.id, notes="", agreed="", staff_notes=""),
     ),
@@ -157,10 +159,10 @@ RULES = (
         label=N_("Aid that organisations were given"),
         after=N_("10 years after it was entered"),
         because=N_("Proof of aid is kept for ten years (Regulation (EU) 2023/2831, article 6)."),
-        due=due(
+        due=due_selector(
             AidEntry.id,
             AidEntry.reverses_id.is_(None),
-            when=older(AidEntry.created_at, than=TEN_YEARS),
+            when=older_than(AidEntry.created_at, than=TEN_YEARS),
         ),
         clear=remove_aid,
     ),
@@ -169,7 +171,9 @@ RULES = (
         label=N_("Figures that companies told"),
         after=N_("10 years after the day that they tell of"),
         because=FOLLOWED,
-        due=due(FigureRequest.id, when=lambda now: FigureRequest.as_of < (now - TEN_YEARS).date()),
+        due=due_selector(
+            FigureRequest.id, when=lambda now: FigureRequest.as_of < (now - TEN_YEARS).date()
+        ),
         clear=remove_figures,
     ),
     Rule(
@@ -177,7 +181,7 @@ RULES = (
         label=N_("The lists of companies in reports to funders"),
         after=N_("10 years after the first day of the report. Its totals stay"),
         because=FOLLOWED,
-        due=due(
+        due=due_selector(
             FunderReport.id,
             HAS_LISTS,
             when=lambda now: FunderReport.from_on < (now - TEN_YEARS).date(),
@@ -189,10 +193,10 @@ RULES = (
         label=N_("Enquiries about membership that are answered or closed"),
         after=N_("12 months after the answer"),
         because=CAME_TO_NOTHING,
-        due=due(
+        due=due_selector(
             MembershipEnquiry.id,
             MembershipEnquiry.state.in_((EnquiryState.ANSWERED, EnquiryState.CLOSED)),
-            when=older(MembershipEnquiry.handled_at, than=YEAR),
+            when=older_than(MembershipEnquiry.handled_at, than=YEAR),
         ),
         clear=remove(MembershipEnquiry.id),
     ),
@@ -266,11 +270,11 @@ RULES = (
         label=N_("The words of e-mails that were sent"),
         after=N_("90 days"),
         because=NOT_NEEDED,
-        due=due(
+        due=due_selector(
             OutgoingMail.id,
             OutgoingMail.state == MailState.SENT,
             or_(OutgoingMail.text != "", OutgoingMail.html != ""),
-            when=older(OutgoingMail.sent_at, than=QUARTER),
+            when=older_than(OutgoingMail.sent_at, than=QUARTER),
         ),
         clear=empty(OutgoingMail.id, text="", html="", calendar="", named=""),
         nightly=True,
@@ -289,14 +293,14 @@ RULES = (
         label=N_("Rows of lists that were imported"),
         after=N_("30 days"),
         because=NOT_NEEDED,
-        due=due(
+        due=due_selector(
             MemberImport.id,
             MemberImport.state.not_in((ImportState.WRITING, ImportState.DISCARDED)),
             or_(
                 MemberImport.state != ImportState.DONE,
                 exists().where(ImportRow.import_id == MemberImport.id),
             ),
-            when=older(MemberImport.moved_at, than=service.RETENTION),
+            when=older_than(MemberImport.moved_at, than=service.RETENTION),
         ),
         clear=forget_lists,
         nightly=True,
@@ -324,9 +328,9 @@ RULES = (
         label=N_("Registrations for events that nobody confirmed"),
         after=N_("30 days"),
         because=NOT_NEEDED,
-        due=due(
+        due=due_selector(
             UnconfirmedRegistration.id,
-            when=older(UnconfirmedRegistration.expires_at, than=MONTH),
+            when=older_than(UnconfirmedRegistration.expires_at, than=MONTH),
         ),
         clear=forget_unconfirmed,
         nightly=True,
@@ -336,7 +340,7 @@ RULES = (
         label=N_("Copies of people’s data"),
         after=N_("7 days"),
         because=NOT_NEEDED,
-        due=due(
+        due=due_selector(
             PersonalExport.id,
             PersonalExport.state == ExportState.READY,
             when=lambda now: PersonalExport.expires_at <= now,
@@ -358,7 +362,7 @@ RULES = (
         after=N_("60 days after the letter"),
         because=NOT_NEEDED,
         due=inactive_accounts.select_unanswered,
-        clear=inactive_accounts.clear,
+        clear=inactive_accounts.anonymise_people,
     ),
 )
 BY_KEY = {rule.key: rule for rule in RULES}

@@ -4,7 +4,7 @@ from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
-from portal.members.accounts.views.onward import next_path
+from portal.members.accounts.views.redirects import next_path
 from portal.members.blueprint import bp
 from portal.members.privacy import consents, data_exports, mails, policy, service
 from portal.members.privacy.forms import AcceptForm, AskForm
@@ -25,7 +25,7 @@ def privacy() -> ResponseReturnValue:
         requests=requests.own_requests(actor=actor),
         consents=requests.consents(actor=actor),
         to_read=requests.texts_to_read(actor.id),
-        asked=mails.ASKED,
+        request_texts=mails.REQUEST_TEXTS,
     )
 
 
@@ -67,9 +67,9 @@ def accepted_text(text: PageRevision) -> ResponseReturnValue:
     return render_template("members/privacy/text.html", text=text)
 
 
-def what_is_new(person: Person, wanted: str) -> str | None:
+def what_is_new(person: Person, next_page: str) -> str | None:
     """Lead somebody who signs in past what is new in the texts, if anything is."""
-    return url_for(".text_changes", next=wanted) if requests.texts_to_read(person.id) else None
+    return url_for(".text_changes", next=next_page) if requests.texts_to_read(person.id) else None
 
 
 @bp.route("/account/privacy/changes", methods=["GET", "POST"])
@@ -79,7 +79,7 @@ def text_changes(form: AcceptForm) -> ResponseReturnValue:
     actor = current_actor()
     onward = next_path() or url_for("site.desk")
     if form.accepted:
-        consents.accept(form.accepts.shown, actor=actor, now=request_time())
+        consents.accept(form.accepts.revision_ids, actor=actor, now=request_time())
         flash(_("Thank you. It is noted which version you accepted."))
         return redirect(onward)
     to_read = requests.texts_to_read(actor.id)

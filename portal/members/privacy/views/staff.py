@@ -4,7 +4,7 @@ from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
-from portal.members.accounts.first_of_two import to_check_anew
+from portal.members.accounts.approval_messages import recheck_message
 from portal.members.accounts.policy import administrator, membership_staff
 from portal.members.blueprint import bp
 from portal.members.privacy import consents, erasure, policy, retention_runs, service
@@ -87,8 +87,8 @@ def step_privacy_request(row: PrivacyRequest, form: StepForm) -> ResponseReturnV
     move = (request.view_args or {})["move"]
     if not form.accepted:
         return form.ask(move).page("members/privacy/step.html", row=row, move=move)
-    deed = {name: getattr(service, name) for name in STEPS}[move]
-    deed(row, form.words.data, actor=current_actor(), now=request_time())
+    action = {name: getattr(service, name) for name in STEPS}[move]
+    action(row, form.words.data, actor=current_actor(), now=request_time())
     flash(_("Saved."))
     return redirect(url_for(".privacy_request", id=row.id))
 
@@ -103,7 +103,7 @@ def erase_person(row: PrivacyRequest, form: EraseForm) -> ResponseReturnValue:
         if erasure.erase(row, form.answer.data or "", actor=current_actor(), now=now):
             flash(_("The data is erased. One last letter says so."))
         else:
-            flash(to_check_anew(before), "warning")
+            flash(recheck_message(before), "warning")
         return redirect(url_for(".privacy_request", id=row.id))
     return form.page(
         "members/privacy/erase.html",
@@ -128,7 +128,7 @@ def clearings(form: CountForm) -> ResponseReturnValue:
 @bp.get("/admin/clearing/<uuid:id>")
 @sees(on=requests.run)
 def clearing(row: RetentionRun) -> ResponseReturnValue:
-    """Show what was counted, how far its clearing has come, and what it did."""
+    """Show a retention run: its counts, its progress and its result."""
     template = "working" if row.state is RunState.RUNNING else "clearing"
     return render_template(
         f"members/privacy/{template}.html",
@@ -141,7 +141,7 @@ def clearing(row: RetentionRun) -> ResponseReturnValue:
 @bp.post("/admin/clearing/<uuid:id>/run")
 @allows(policy.clears, on=requests.run, form=Form, fresh=True)
 def run_clearing(row: RetentionRun, form: Form) -> ResponseReturnValue:
-    """Have cleared what was counted."""
+    """Start a retention run."""
     retention_runs.start(row, actor=current_actor(), now=request_time())
     return redirect(url_for(".clearing", id=row.id))
 
@@ -150,11 +150,11 @@ def run_clearing(row: RetentionRun, form: Form) -> ResponseReturnValue:
 @signed_in(may=administrator)
 def announceable_texts() -> ResponseReturnValue:
     """List the texts that everybody accepts, and whether they were asked to."""
-    return render_template("members/privacy/texts.html", texts=requests.announceable())
+    return render_template("members/privacy/texts.html", texts=requests.announceable_texts())
 
 
 @bp.route("/admin/privacy/texts/<uuid:id>/announce", methods=["GET", "POST"])
-@allows(policy.announces, on=requests.standing_text, form=AnnounceForm)
+@allows(policy.announces, on=requests.current_text, form=AnnounceForm)
 def announce_text(text: PageRevision, form: AnnounceForm) -> ResponseReturnValue:
     """Ask everybody to accept a text as it stands, and say what is new."""
     if not form.accepted:

@@ -145,7 +145,7 @@ def test_a_run_is_cut_short_and_goes_on_and_done_again_renews_nobody_twice(
     run = begun()
     browser.press("members.renewal_run", "Renew 5 members", id=run.id)
     with app.app_context(), transaction():
-        assert renewal_runs.renew_lot(run.id, now=run.moved_at)
+        assert renewal_runs.renew_batch(run.id, now=run.moved_at)
     browser.send("members.stop_renewals", id=run.id)
     work()
     session.expire_all()
