@@ -4,7 +4,6 @@ Rows are written through the services that pages use, so each change is in the a
 """
 
 from collections.abc import Sequence
-from dataclasses import replace
 from datetime import datetime
 from typing import Any
 from uuid import UUID
@@ -44,7 +43,6 @@ from portal.models import (
     NumberKind,
     Organisation,
     Person,
-    PersonState,
 )
 from portal.platform import audit
 from portal.platform.audit import About
@@ -65,10 +63,7 @@ def write_batch(list_id: UUID, *, now: datetime) -> bool:
     row = db.session.get_one(MemberImport, list_id, with_for_update=True)
     if row.state is not ImportState.WRITING:
         return False
-    person = db.session.get_one(Person, row.confirmed_by_id)
-    actor = actor_of(person, now=now)  # with the rights of now: blocked, with none
-    if person.state is not PersonState.ACTIVE:
-        actor = replace(actor, staff=frozenset())
+    actor = actor_of(db.session.get_one(Person, row.confirmed_by_id), now=now)
     waiting = next_rows(row)
     if not waiting:
         step = IMPORT.make("finish", row, actor=PORTAL, now=now)

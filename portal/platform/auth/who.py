@@ -61,6 +61,7 @@ SESSION = (
         Person.email,
         Person.language,
         Person.zone,
+        Person.state,
         Person.verified_at,
         Person.factor_since,
     )
@@ -105,10 +106,11 @@ def make_actor(
 
     None does before their address is proven: whoever opened the account may be another than the
     one whom staff or colleagues gave a role by that address. Nor does any once they should have had
-    a second factor.
+    a second factor, or while their account is blocked or closed.
     """
     proven = person.verified_at is not None
-    roles = read_roles(person.id, now=now) if proven else Roles()
+    is_active = person.state is PersonState.ACTIVE
+    roles = read_roles(person.id, now=now) if proven and is_active else Roles()
     due = factor_by(roles) if person.factor_since is None else None
     barred = due is not None and due <= now and not is_demo()
     return Actor(

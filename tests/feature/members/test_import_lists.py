@@ -14,6 +14,7 @@ from portal.models import (
     Organisation,
     OutgoingMail,
     Person,
+    PersonState,
 )
 from tests.feature.members.importing import checked, newest, upload, verdicts, written, xlsx
 
@@ -305,6 +306,19 @@ def test_a_list_without_headings_is_read_from_its_first_row(browser, session, wo
     browser.fill("members.import_columns", {"column_0": "display_name"}, id=row.id)
     work()
     assert newest(session).tallies == {"new": 2}
+
+
+def test_whoever_was_blocked_after_sending_invitations_invites_nobody(
+    browser, session, staff, work
+):
+    written(
+        browser, session, work, b"Bedrift;Kontaktperson;E-post\nFjord;Ada Lie;ada@fjord.example"
+    )
+    browser.send("members.invite_people")
+    staff.state = PersonState.BLOCKED
+    session.commit()
+    work()
+    assert session.scalars(select(OutgoingMail)).all() == []
 
 
 def test_everybody_who_was_imported_is_invited_once(app, browser, session, work, monkeypatch):

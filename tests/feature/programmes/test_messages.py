@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import ApplicationMessage, ApplicationState, OutgoingMail
+from portal.models import ApplicationMessage, ApplicationState, OutgoingMail, PersonState
 from tests.feature.programmes.records import actions, mails
 from tests.support.statements import recorded_statements
 
@@ -95,6 +95,18 @@ def test_whoever_of_the_team_wrote_last_hears_the_answer(
     browser.sign_in(founder)
     write(browser, application, "Twelve.")
     assert mails(session)[-1][0] == colleague.email
+
+
+def test_the_contact_hears_the_answer_when_who_wrote_last_is_blocked(
+    browser, session, application, team, colleague, founder
+):
+    application.call.contact = team
+    browser.sign_in(colleague)
+    write(browser, application, "How many have you sold?", staff=True)
+    colleague.state = PersonState.BLOCKED
+    browser.sign_in(founder)
+    write(browser, application, "Twelve.")
+    assert mails(session)[-1][0] == team.email
 
 
 def test_what_needs_no_answer_leaves_the_desk(browser, session, application, team, founder):

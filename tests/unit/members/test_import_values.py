@@ -98,8 +98,8 @@ def test_days_are_read_as_norway_and_as_machines_write_them(text, day):
 
 
 def test_a_month_or_a_year_ends_on_its_last_day():
-    assert [read("last_on", text) for text in ("2025", "feb 2024")] == [
-        date(2025, 12, 31), date(2024, 2, 29),
+    assert [read("last_on", text) for text in ("2025", "feb 2024", "2199")] == [
+        date(2025, 12, 31), date(2024, 2, 29), date(2199, 12, 31),
     ]  # fmt: skip
 
 
@@ -111,7 +111,7 @@ def test_a_month_or_a_year_ends_on_its_last_day():
         ("neste uke", "like 31.12.2026"),
         ("36", "like 31.12.2026"),
         ("01.01.0001", "between 1900 and 2199"),
-        ("01.01.2999", "between 1900 and 2199"),
+        ("01.01.2200", "between 1900 and 2199"),
     ],
 )
 def test_what_is_no_day_is_told(text, words):

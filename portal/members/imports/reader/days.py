@@ -4,7 +4,7 @@ import re
 from calendar import monthrange
 from datetime import date, timedelta
 
-from portal.core.dates import ASK, MONTH_FIRST, MONTHS
+from portal.core.dates import ASK, MONTH_FIRST, MONTHS, is_meant
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 
@@ -71,7 +71,7 @@ def span_of(year: int, month: int, day: int) -> tuple[date, date]:
         first = date(year, month or 1, day or 1)
     except ValueError as error:
         raise Refused(NOT_A_DAY) from error
-    if not 1900 <= year <= 2198:
+    if not is_meant(first):
         raise Refused(NOT_MEANT)
     last = first.replace(month=month or 12)
     return first, last if day else last.replace(day=monthrange(year, last.month)[1])

@@ -2,7 +2,6 @@
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from datetime import date, datetime
 from uuid import UUID
 
@@ -30,7 +29,6 @@ from portal.models import (
     MembershipTier,
     Organisation,
     Person,
-    PersonState,
     RenewalLine,
     RenewalOutcome,
     RenewalRun,
@@ -90,9 +88,7 @@ def next_lines(run: RenewalRun) -> Sequence[RenewalLine]:
 
 def starting_actor(run: RenewalRun, *, now: datetime) -> Actor:
     """Return who started the run, with the rights that they have now: blocked, with none."""
-    person = db.session.get_one(Person, run.confirmed_by_id)
-    actor = actor_of(person, now=now)
-    return actor if person.state is PersonState.ACTIVE else replace(actor, staff=frozenset())
+    return actor_of(db.session.get_one(Person, run.confirmed_by_id), now=now)
 
 
 def renew(

@@ -23,7 +23,6 @@ from portal.models import (
     InvitationState,
     Organisation,
     Person,
-    PersonState,
 )
 from portal.platform import audit, mail, tokens
 from portal.platform.audit import About
@@ -162,9 +161,7 @@ def accept_invitation(row: Invitation, *, actor: Actor, now: datetime) -> Affili
 
 def sender_may_invite(row: Invitation, *, now: datetime) -> bool:
     """Tell whether whoever sent an invitation may still let people in."""
-    inviter = row.invited_by
-    still = policy.manages_invitation(actor_of(inviter, now=now), row)
-    return still and inviter.state is PersonState.ACTIVE
+    return policy.manages_invitation(actor_of(row.invited_by, now=now), row)
 
 
 def decline_invitation(row: Invitation, *, actor: Actor, now: datetime) -> None:
