@@ -40,7 +40,7 @@ TYPES: dict[str, Any] = {
 
 
 class Rows(Protocol):
-    """What waits for somebody."""
+    """A query for the rows of one kind of desk line."""
 
     def __call__(self, *, actor: Actor, now: datetime) -> Select[Any] | None:
         """Select the rows through `columns`, or nothing where this person has none."""
@@ -63,21 +63,21 @@ def add(*parts: Part) -> None:
     PARTS.update({part.key: part for part in parts})
 
 
-def columns(**given: Any) -> Sequence[ColumnElement[Any]]:
+def columns(**expressions: Any) -> Sequence[ColumnElement[Any]]:
     """Return the columns of a row in their order; those that are not given are empty."""
-    empty = {name: cast(null(), kind) for name, kind in TYPES.items() if name not in given}
-    known = {name: type_coerce(column, TYPES[name]) for name, column in given.items()}
-    return [(known | empty)[name].label(name) for name in TYPES]
+    empty = {name: cast(null(), kind) for name, kind in TYPES.items() if name not in expressions}
+    typed_columns = {name: type_coerce(column, TYPES[name]) for name, column in expressions.items()}
+    return [(typed_columns | empty)[name].label(name) for name in TYPES]
 
 
 def lines(*, actor: Actor, now: datetime) -> Iterator[Line]:
     """Yield what the room has for this person: at most one statement."""
-    wanted = []
+    selects = []
     for part in PARTS.values():
         rows = part.rows(actor=actor, now=now)
         if rows is not None:
             some = rows.limit(MOST).subquery()
-            wanted.append(select(literal(part.key).label("part"), *some.c))
-    if wanted:
-        for row in db.session.execute(union_all(*wanted)):
+            selects.append(select(literal(part.key).label("part"), *some.c))
+    if selects:
+        for row in db.session.execute(union_all(*selects)):
             yield PARTS[row.part].line(row)

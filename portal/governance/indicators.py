@@ -47,7 +47,7 @@ DECIDING = (BodyKind.BOARD, BodyKind.ASSEMBLY)
 HELD = (BodyMeetingState.HELD, BodyMeetingState.MINUTED, BodyMeetingState.APPROVED)
 #: A strategy is looked over at least so often, and members are heard before it, in months.
 STRATEGY_MONTHS = 36
-#: What is asked every year comes some weeks later in one than in the other: it holds for so long.
+#: How many months a yearly item stays valid: its date varies from year to year.
 YEARLY_MONTHS = 15
 #: A group works if it met so often in a year.
 MEETINGS = 2
@@ -79,30 +79,30 @@ def bodies(at: AsOf, *kinds: BodyKind) -> Sequence[Any]:
     members = members_on(at.today, at.grace_since)
     votes = case((Body.kind == BodyKind.ASSEMBLY, members.exists()), else_=seats.exists())
     live = or_(Body.dissolved_on.is_(None), Body.dissolved_on > at.today)
-    found = select(Body, met + voted, votes).where(Body.kind.in_(kinds), live)
-    return db.session.execute(found.order_by(Body.name_en)).all()
+    query = select(Body, met + voted, votes).where(Body.kind.in_(kinds), live)
+    return db.session.execute(query.order_by(Body.name_en)).all()
 
 
 def was_held(at: AsOf) -> ColumnElement[bool]:
-    """Return what is true of a meeting that was held in the year before."""
+    """Return the condition for a meeting that was held in the year before."""
     began = at.earlier.now < BodyMeeting.starts_at
     return began & (BodyMeeting.starts_at <= at.now) & BodyMeeting.state.in_(HELD)
 
 
 def deciding_bodies(at: AsOf) -> Reading:
     """Tell whether there are bodies in which members decide."""
-    counted: list[ListedRow] = []
+    qualifying: list[ListedRow] = []
     missing: list[ListedRow] = []
     for body, met, votes in bodies(at, *DECIDING):
         lacks = "" if body.mandate_en or body.mandate_nb else N_("Has no mandate")
         lacks = lacks or ("" if votes else N_("Nobody has a vote"))
         lacks = lacks or ("" if met else N_("Neither met nor voted in 12 months"))
         row = ListedRow(name=Bilingual.of(body, "name"), about=lacks, number=None if lacks else met)
-        (missing if lacks else counted).append(row)
+        (missing if lacks else qualifying).append(row)
     return Reading(
-        value=exists(counted),
-        numbers={"bodies": len(counted)},
-        counted=counted,
+        value=exists(qualifying),
+        numbers={"bodies": len(qualifying)},
+        counted=qualifying,
         missing=missing,
     )
 
@@ -122,7 +122,7 @@ def working_groups(at: AsOf) -> Reading:
     )
 
 
-def adopted(at: AsOf) -> Select[Strategy]:
+def select_adopted(at: AsOf) -> Select[Strategy]:
     """Select the strategies that a body had adopted on a day, the last first."""
     return (
         select(Strategy)
@@ -139,7 +139,7 @@ def adopted(at: AsOf) -> Select[Strategy]:
 def in_force(at: AsOf) -> Strategy | None:
     """Return the strategy of a day. One that was adopted for later years does not end it yet."""
     has_begun = Strategy.first_year <= at.today.year
-    return db.session.scalar(adopted(at).where(has_begun))
+    return db.session.scalar(select_adopted(at).where(has_begun))
 
 
 def strategy_process(at: AsOf) -> Reading:
@@ -151,7 +151,7 @@ def strategy_process(at: AsOf) -> Reading:
     asks_more = select(ConsultationQuestion.consultation_id).where(
         ConsultationQuestion.satisfaction.is_(False)
     )
-    found = db.session.execute(
+    consultations = db.session.execute(
         select(Consultation, func.count(ConsultationResponse.id).label("voices"))
         .join(ConsultationResponse, ConsultationResponse.consultation_id == Consultation.id)
         .where(
@@ -165,15 +165,18 @@ def strategy_process(at: AsOf) -> Reading:
         .order_by(Consultation.closes_on.desc())
     ).all()
     return Reading(
-        value=exists(found),
-        numbers={"consultations": len(found), "voices": sum(row.voices for row in found)},
+        value=exists(consultations),
+        numbers={
+            "consultations": len(consultations),
+            "voices": sum(row.voices for row in consultations),
+        },
         counted=[
             ListedRow(
                 name=Bilingual.of(row.Consultation, "title"),
                 on=row.Consultation.closes_on,
                 number=row.voices,
             )
-            for row in found
+            for row in consultations
         ],
     )
 
@@ -195,20 +198,20 @@ def actions(at: AsOf) -> Sequence[tuple[StrategyAction, StrategyReading | None]]
     strategy = in_force(at)
     if strategy is None:
         return []
-    found = db.session.scalars(
+    plan_actions = db.session.scalars(
         select(StrategyAction)
         .join(StrategyAim, StrategyAim.id == StrategyAction.aim_id)
         .where(StrategyAim.strategy_id == strategy.id)
         .order_by(StrategyAim.position, StrategyAction.position, StrategyAction.id)
     ).all()
     read = select(StrategyReading).where(
-        StrategyReading.action_id.in_([action.history_id for action in found]),
+        StrategyReading.action_id.in_([action.history_id for action in plan_actions]),
         StrategyReading.value.is_not(None),
         StrategyReading.read_on <= at.today,
     )
     in_order = read.order_by(StrategyReading.read_on, StrategyReading.id)
     last = {reading.action_id: reading for reading in db.session.scalars(in_order)}
-    return [(action, last.get(action.history_id)) for action in found]
+    return [(action, last.get(action.history_id)) for action in plan_actions]
 
 
 def action_plan(at: AsOf) -> Reading:
@@ -229,7 +232,7 @@ def action_plan(at: AsOf) -> Reading:
 
 def strategy_review(at: AsOf) -> Reading:
     """Tell whether the plan was reviewed for the last year, and the strategy in three years."""
-    strategy = db.session.scalar(adopted(at))
+    strategy = db.session.scalar(select_adopted(at))
     since = months_after(at.today, -STRATEGY_MONTHS)
     fresh = strategy and strategy.resolution and strategy.resolution.decided_on > since
     reviews = db.session.scalars(
@@ -415,5 +418,5 @@ CALCULATIONS = (
 
 
 def init_app() -> None:
-    """Offer them to the label."""
+    """Register the calculations of these indicators."""
     register(*CALCULATIONS)

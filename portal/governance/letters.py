@@ -34,14 +34,14 @@ def write_to_next(
     after: UUID | None,
     now: datetime,
 ) -> UUID | None:
-    """Write to the next people after somebody, once; return after whom it goes on, if it does."""
+    """Write once to the next batch of people; return the last id if more may follow."""
     part = f"{news}:{after or ''}"
     written = select(Reminder.id).where(Reminder.subject_id == subject_id, Reminder.rule == part)
     if db.session.scalar(written):
         return None
     if after:
         people = people.where(Person.id > after)
-    found = db.session.scalars(people.order_by(Person.id).limit(AT_ONCE)).all()
+    batch = db.session.scalars(people.order_by(Person.id).limit(AT_ONCE)).all()
     db.session.add(Reminder(subject_id=subject_id, rule=part, sent_at=now))
-    mail.queue(*write(found))
-    return found[-1].id if len(found) == AT_ONCE else None
+    mail.queue(*write(batch))
+    return batch[-1].id if len(batch) == AT_ONCE else None

@@ -10,7 +10,7 @@ from sqlalchemy import func, select
 from portal.core import clock
 from portal.extensions import db
 from portal.governance.strategy.service import responses
-from portal.governance.strategy.service.responses import Given
+from portal.governance.strategy.service.responses import ResponseData
 from portal.models import Consultation, ConsultationAnswer, ConsultationResponse
 from portal.platform.database import transaction
 from tests.races.rushing import Rush, acting, as_it_is
@@ -24,7 +24,7 @@ def answer(voice: UUID, question: UUID, who: UUID) -> str:
     """Answer with the voice as it was on the screen of everybody: untouched."""
     with transaction():
         response = db.session.get_one(ConsultationResponse, voice)
-        given = Given(answers={question: f"By {who}"})
+        given = ResponseData(answers={question: f"By {who}"})
         responses.answer(response, given, version=1, actor=acting(who), now=clock.now())
     return "done"
 
@@ -33,7 +33,7 @@ def ask(consultation: UUID) -> str:
     """Give everybody a voice who is asked, as the worker does and whoever publishes."""
     with transaction():
         asked = db.session.get_one(Consultation, consultation)
-        responses.add_voices(asked, now=clock.now())
+        responses.add_responses(asked, now=clock.now())
     return "done"
 
 

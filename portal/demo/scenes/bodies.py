@@ -6,7 +6,7 @@ from portal.demo.content import Entry, read
 from portal.demo.staff import OFFICE
 from portal.demo.steps import Demo, one
 from portal.governance.bodies import rules
-from portal.governance.bodies.service import bodies, joining, seats
+from portal.governance.bodies.service import applications, bodies, seats
 from portal.governance.bodies.service.competition import standing_rules
 from portal.models import (
     Body,
@@ -76,4 +76,4 @@ def join_body(demo: Demo, entry: Entry, request: tuple[str, str], *, now: dateti
     name, message = request
     body, standing = demo.bodies[entry["key"]], standing_rules()
     rules_id = standing.id if standing and body.rivals else None
-    joining.join(body, message, shown=rules_id, actor=demo.actor(name, now=now), now=now)
+    applications.join(body, message, revision_id=rules_id, actor=demo.actor(name, now=now), now=now)

@@ -85,7 +85,7 @@ def consultation_of(entry: Entry) -> Consultation:
 def invite_voices(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Ask everybody who has a voice."""
     consultation = consultation_of(entry)
-    responses.add_voices(consultation, now=now)
+    responses.add_responses(consultation, now=now)
     for response in voices(consultation):
         responses.invite(response, now=now)
 
@@ -111,7 +111,7 @@ def answer_consultation(demo: Demo, entry: Entry, answers: Entry, *, now: dateti
     response = voice_of(entry, demo.organisations[key])
     values = [*answers["numbers"], answers.get("text", "")]
     questions = response.consultation.questions
-    reply = responses.Given(
+    reply = responses.ResponseData(
         answers={each.id: value for each, value in zip(questions, values, strict=True)},
         named=answers.get("named", False),
     )

@@ -1,11 +1,11 @@
-"""What is done about bodies, as the audit keeps it and a timeline tells it."""
+"""What is done about bodies, as audit actions."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction
 
 
 class BodyAction(AuditAction):
-    """The deeds of bodies and their seats."""
+    """Audit actions of bodies and their seats."""
 
     MADE = "body.made", N_("Board or group made")
     EDITED = "body.edited", N_("Board or group edited")

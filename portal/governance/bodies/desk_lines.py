@@ -1,4 +1,4 @@
-"""What waits about seats: for the office, for chairs, for organisations and for who has a seat."""
+"""Desk lines about seats: for the office, chairs, organisations and seat holders."""
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
@@ -34,8 +34,8 @@ AHEAD = timedelta(days=60)
 OF_BODY = {"slug": Body.slug, "name_en": Body.name_en, "name_nb": Body.name_nb}
 
 
-def looked_after(actor: Actor) -> ColumnElement[bool]:
-    """Return what is true of the bodies in which somebody gives seats."""
+def is_managed_by(actor: Actor) -> ColumnElement[bool]:
+    """Return the condition for the bodies in which the actor appoints people."""
     if policy.office(actor):
         return true()
     led = [id for id in actor.body_ids if actor.leads(id)]
@@ -48,23 +48,23 @@ def gives_seats(actor: Actor) -> bool:
 
 
 def ending_terms(*, actor: Actor, now: datetime) -> Select[Any] | None:
-    """Select the seats whose term ends soon, and that nobody has been given yet."""
+    """Select the seats whose term ends soon and that have no successor yet."""
     if not gives_seats(actor):
         return None
-    found = select(*columns(id=BodySeat.id, text=Person.name, at=BodySeat.ends_at, **OF_BODY))
-    found = found.select_from(BodySeat).join(BodySeat.body).join(BodySeat.person)
-    due = (*ends_soon(now=now), ~is_filled_then(), looked_after(actor))
-    return found.where(*due).order_by(BodySeat.ends_at)
+    query = select(*columns(id=BodySeat.id, text=Person.name, at=BodySeat.ends_at, **OF_BODY))
+    query = query.select_from(BodySeat).join(BodySeat.body).join(BodySeat.person)
+    due = (*ends_soon(now=now), ~is_filled_then(), is_managed_by(actor))
+    return query.where(*due).order_by(BodySeat.ends_at)
 
 
 def ends_soon(*, now: datetime) -> Sequence[ColumnElement[bool]]:
-    """Return what is true of a seat whose term ends soon while nobody follows."""
+    """Return the conditions for a seat whose term ends soon without a successor."""
     ends = (BodySeat.ends_at > now, BodySeat.ends_at <= now + AHEAD, BodySeat.reason == "")
     return *ends, ~is_followed()
 
 
 def is_followed() -> ColumnElement[bool]:
-    """Return what is true of a seat whose person has another term, or whose role has another."""
+    """Return the condition for a seat whose person has another term, or whose role has another."""
     return exists().where(
         LaterSeat.body_id == BodySeat.body_id,
         or_(
@@ -89,8 +89,8 @@ def ending_term(row: Any) -> Line:
 
 
 def is_filled_then() -> ColumnElement[bool]:
-    """Return what is true of a seat when every one of its body is taken once its term is over."""
-    taken = select(func.count()).where(
+    """Return the condition that a seat's body is full after the seat's term has ended."""
+    occupied = select(func.count()).where(
         LaterSeat.body_id == BodySeat.body_id,
         LaterSeat.votes,
         LaterSeat.deputy_of_id.is_(None),
@@ -98,23 +98,23 @@ def is_filled_then() -> ColumnElement[bool]:
         or_(LaterSeat.ends_at.is_(None), LaterSeat.ends_at > BodySeat.ends_at),
     )
     takes_room = (BodySeat.votes, BodySeat.deputy_of_id.is_(None), BodySeat.role.not_in(SINGLE))
-    full = taken.correlate(BodySeat).scalar_subquery() >= Body.size
+    full = occupied.correlate(BodySeat).scalar_subquery() >= Body.size
     return and_(Body.size.is_not(None), *takes_room, full)
 
 
 def ended_terms(*, actor: Actor, now: datetime) -> Select[Any] | None:
-    """Select the seats whose term ran out before anybody said what follows.
+    """Select the expired seats that were neither renewed, handed on nor ended.
 
     Where a body has a set number of seats, those that are empty say so.
     """
     if not gives_seats(actor):
         return None
-    found = select(*columns(id=BodySeat.id, text=Person.name, at=BodySeat.ends_at, **OF_BODY))
-    found = found.select_from(BodySeat).join(BodySeat.body).join(BodySeat.person)
+    query = select(*columns(id=BodySeat.id, text=Person.name, at=BodySeat.ends_at, **OF_BODY))
+    query = query.select_from(BodySeat).join(BodySeat.body).join(BodySeat.person)
     ran_out = (BodySeat.ends_at <= now, BodySeat.created_at < BodySeat.ends_at)
     undecided = (BodySeat.reason == "", ~is_followed())
     uncounted = (Body.size.is_(None), Body.dissolved_on.is_(None))
-    return found.where(*ran_out, *undecided, *uncounted, looked_after(actor))
+    return query.where(*ran_out, *undecided, *uncounted, is_managed_by(actor))
 
 
 def ended_term(row: Any) -> Line:
@@ -134,11 +134,11 @@ def former_members(*, actor: Actor, now: datetime) -> Select[Any] | None:
     """Select the seats of organisations whose membership is over, for the office to decide."""
     if not policy.office(actor):
         return None
-    shown = {"text": Person.name, "whose": Organisation.display_name}
-    found = select(*columns(**shown, **OF_BODY)).select_from(BodySeat)
-    found = found.join(BodySeat.body).join(BodySeat.person).join(BodySeat.organisation)
+    labels = {"text": Person.name, "whose": Organisation.display_name}
+    query = select(*columns(**labels, **OF_BODY)).select_from(BodySeat)
+    query = query.join(BodySeat.body).join(BodySeat.person).join(BodySeat.organisation)
     for_members = Body.kind != BodyKind.ADVISORY_BOARD
-    return found.where(*seat_counts(now=now), for_members, was_member(now=now))
+    return query.where(*seat_counts(now=now), for_members, was_member(now=now))
 
 
 def former_member(row: Any) -> Line:
@@ -154,19 +154,19 @@ def former_member(row: Any) -> Line:
     )  # fmt: skip
 
 
-def resting_seats(*, actor: Actor, now: datetime) -> Select[Any] | None:
-    """Select the seats that do not count: who has them does not belong to the organisation."""
+def inactive_seats(*, actor: Actor, now: datetime) -> Select[Any] | None:
+    """Select the seats that are inactive because the holder is not in the organisation."""
     if not gives_seats(actor):
         return None
-    shown = {"text": Person.name, "whose": Organisation.display_name, "at": BodySeat.starts_at}
-    found = select(*columns(**shown, **OF_BODY)).select_from(BodySeat)
-    found = found.join(BodySeat.body).join(BodySeat.person).join(BodySeat.organisation)
-    begun = (BodySeat.starts_at <= now, not_over(now=now))
-    return found.where(*begun, ~belongs_there(now=now), looked_after(actor))
+    labels = {"text": Person.name, "whose": Organisation.display_name, "at": BodySeat.starts_at}
+    query = select(*columns(**labels, **OF_BODY)).select_from(BodySeat)
+    query = query.join(BodySeat.body).join(BodySeat.person).join(BodySeat.organisation)
+    is_current = (BodySeat.starts_at <= now, not_over(now=now))
+    return query.where(*is_current, ~belongs_there(now=now), is_managed_by(actor))
 
 
-def resting_seat(row: Any) -> Line:
-    """Point to the body in which the seat of somebody rests."""
+def inactive_seat(row: Any) -> Line:
+    """Point to the body that has an inactive seat."""
     values = {"name": row.text, "organisation": row.whose, "body": Bilingual.of(row, "name")}
     return Line(
         title=Sentence(N_("The seat of %(name)s in “%(body)s” does not count"), values),
@@ -184,8 +184,8 @@ def bodies_without_chair(*, actor: Actor, now: datetime) -> Select[Any] | None:
         return None
     chair = exists().where(BodySeat.body_id == Body.id, BodySeat.role == SeatRole.CHAIR)
     follows = or_(not_over(now=now), BodySeat.awaits_successor)
-    found = select(*columns(**OF_BODY)).where(Body.dissolved_on.is_(None), looked_after(actor))
-    return found.where(chair, ~chair.where(follows))
+    query = select(*columns(**OF_BODY)).where(Body.dissolved_on.is_(None), is_managed_by(actor))
+    return query.where(chair, ~chair.where(follows))
 
 
 def body_without_chair(row: Any) -> Line:
@@ -203,8 +203,8 @@ def own_ending_terms(*, actor: Actor, now: datetime) -> Select[Any] | None:
     """Select the own seats whose term ends soon, where others give seats."""
     if not actor.seats:
         return None
-    found = select(*columns(at=BodySeat.ends_at, **OF_BODY)).join_from(BodySeat, Body)
-    return found.where(*ends_soon(now=now), BodySeat.person_id == actor.id, ~looked_after(actor))
+    query = select(*columns(at=BodySeat.ends_at, **OF_BODY)).join_from(BodySeat, Body)
+    return query.where(*ends_soon(now=now), BodySeat.person_id == actor.id, ~is_managed_by(actor))
 
 
 def own_ending_term(row: Any) -> Line:
@@ -224,9 +224,9 @@ def left_seats(*, actor: Actor, now: datetime) -> Select[Any] | None:
     own = BodySeat.organisation_id.in_(actor.represented_ids) & Body.kind.in_(policy.GROUPS)
     if not gives_seats(actor) and not actor.represented_ids:
         return None
-    found = select(*columns(id=BodySeat.id, text=Person.name, at=BodySeat.ends_at, **OF_BODY))
-    found = found.select_from(BodySeat).join(BodySeat.body).join(BodySeat.person)
-    return found.where(BodySeat.awaits_successor, or_(looked_after(actor), own))
+    query = select(*columns(id=BodySeat.id, text=Person.name, at=BodySeat.ends_at, **OF_BODY))
+    query = query.select_from(BodySeat).join(BodySeat.body).join(BodySeat.person)
+    return query.where(BodySeat.awaits_successor, or_(is_managed_by(actor), own))
 
 
 def left_seat(row: Any) -> Line:
@@ -248,16 +248,16 @@ def empty_seats(*, actor: Actor, now: datetime) -> Select[Any] | None:
     """
     if not gives_seats(actor):
         return None
-    taken = (
+    occupied = (
         select(func.count())
         .where(BodySeat.body_id == Body.id, BodySeat.votes, BodySeat.deputy_of_id.is_(None))
         .where(or_(not_over(now=now) & (BodySeat.reason == ""), BodySeat.awaits_successor))
         .correlate(Body)
         .scalar_subquery()
     )
-    found = select(*columns(number=Body.size - taken, at=Body.created_at, **OF_BODY))
+    query = select(*columns(number=Body.size - occupied, at=Body.created_at, **OF_BODY))
     appointed = (Body.dissolved_on.is_(None), Body.kind != BodyKind.ASSEMBLY)
-    return found.where(*appointed, Body.size > taken, looked_after(actor))
+    return query.where(*appointed, Body.size > occupied, is_managed_by(actor))
 
 
 def empty_seat(row: Any) -> Line:
@@ -273,13 +273,13 @@ def empty_seat(row: Any) -> Line:
 
 
 def seat_requests(*, actor: Actor, now: datetime) -> Select[Any] | None:
-    """Select who would like a seat."""
+    """Select the open requests for a seat."""
     if not gives_seats(actor):
         return None
-    found = select(*columns(text=Person.name, at=SeatRequest.created_at, **OF_BODY))
-    found = found.select_from(SeatRequest).join(SeatRequest.body).join(SeatRequest.person)
-    asked = (SeatRequest.state == RequestState.OPEN, looked_after(actor))
-    return found.where(*asked).order_by(SeatRequest.created_at)
+    query = select(*columns(text=Person.name, at=SeatRequest.created_at, **OF_BODY))
+    query = query.select_from(SeatRequest).join(SeatRequest.body).join(SeatRequest.person)
+    conditions = (SeatRequest.state == RequestState.OPEN, is_managed_by(actor))
+    return query.where(*conditions).order_by(SeatRequest.created_at)
 
 
 def seat_request(row: Any) -> Line:
@@ -296,9 +296,9 @@ def seat_request(row: Any) -> Line:
 
 def unread_rules(*, actor: Actor, now: datetime) -> Select[Any]:
     """Select the own seats that do not count before the rules on competition are accepted."""
-    found = select(*columns(id=BodySeat.id, at=BodySeat.starts_at, **OF_BODY))
+    query = select(*columns(id=BodySeat.id, at=BodySeat.starts_at, **OF_BODY))
     mine = (BodySeat.person_id == actor.id, BodySeat.rules_id.is_(None), Body.rivals)
-    return found.join_from(BodySeat, Body).where(*mine, not_over(now=now))
+    return query.join_from(BodySeat, Body).where(*mine, not_over(now=now))
 
 
 def unread_rule(row: Any) -> Line:
@@ -317,7 +317,7 @@ PARTS = (
     Part(key="ending_term", rows=ending_terms, line=ending_term),
     Part(key="ended_term", rows=ended_terms, line=ended_term),
     Part(key="former_member", rows=former_members, line=former_member),
-    Part(key="resting_seat", rows=resting_seats, line=resting_seat),
+    Part(key="inactive_seat", rows=inactive_seats, line=inactive_seat),
     Part(key="without_chair", rows=bodies_without_chair, line=body_without_chair),
     Part(key="own_ending_term", rows=own_ending_terms, line=own_ending_term),
     Part(key="left_seat", rows=left_seats, line=left_seat),

@@ -115,7 +115,7 @@ class BodyForm(Form):
     )
 
     def terms(self) -> BodyTerms:
-        """Return what was decided."""
+        """Return the submitted terms."""
         texts = ("name_en", "name_nb", "mandate_en", "mandate_nb")
         others = ("kind", "audience", "joining", "names_public", "rivals", "size", "term_months",
                   "notice_days", "quorum_percent")  # fmt: skip
@@ -127,11 +127,11 @@ class BodyForm(Form):
 
 
 class NewBodyForm(BodyForm, BlankForm):
-    """The same about one that there is not yet."""
+    """Create a body."""
 
 
 class EditBodyForm(Edited, BodyForm):
-    """The same about one that there is."""
+    """Edit an existing body."""
 
 
 class SuccessorForm(InvitationFields):
@@ -192,7 +192,7 @@ class NextTermForm(SuccessorForm):
 
     @classmethod
     def about(cls, *subjects: Any) -> SuccessorForm:
-        """Want an address where whoever sat there has left."""
+        """Require an e-mail address if the previous holder has left."""
         if subjects[0].awaits_successor:
             return SuccessorForm.about(*subjects)
         form = super().about(*subjects)
@@ -226,13 +226,13 @@ class AppointForm(SuccessorForm):
 
     @classmethod
     def about(cls, *subjects: Any) -> Self:
-        """Begin with a whole term, and offer whom there is to stand in for."""
+        """Default to a whole term, and offer the seats that can have a deputy."""
         body: Body = subjects[0]
         first = today()
-        given: dict[str, Any] = {"starts_on": first, "ends_on": last_day_of_term(body, first)}
+        defaults: dict[str, Any] = {"starts_on": first, "ends_on": last_day_of_term(body, first)}
         if body.kind is BodyKind.ASSEMBLY:
-            given["role"] = SeatRole.CHAIR
-        form = cls(data=given)
+            defaults["role"] = SeatRole.CHAIR
+        form = cls(data=defaults)
         seats = [s for s in queries.open_seats(body, now=request_time()) if s.deputy_of_id is None]
         form.deputy_of_id.choices = [SelectChoice("", _("Nobody"))] + [
             SelectChoice(seat.id, seat.person.name) for seat in seats
@@ -243,11 +243,11 @@ class AppointForm(SuccessorForm):
 
     def terms(self) -> SeatTerms:
         """Return what they are, for whom, and for how long."""
-        found = self.organisation.found
+        organisation = self.organisation.found
         return SeatTerms(
             role=self.role.data,
             votes=bool(self.votes.data),
-            organisation_id=found.id if found else None,
+            organisation_id=organisation.id if organisation else None,
             deputy_of_id=self.deputy_of_id.data,
             days=self.days(),
         )
@@ -312,7 +312,7 @@ class JoinForm(RulesForm):
         """Return what was said, and which rules were accepted."""
         return {
             "message": self.message.data or "" if self.message else "",
-            "shown": self.shown.version if self.shown else None,
+            "revision_id": self.shown.version if self.shown else None,
         }
 
 

@@ -1,4 +1,4 @@
-"""Letters about seats, and those that the chair writes."""
+"""Letters about seats, and the chair's letters to a body."""
 
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.governance.bodies import policy
@@ -17,11 +17,14 @@ SAID = "%(said)s"
 
 
 def values(row: BodySeat | SeatRequest) -> dict[str, object]:
-    """Return what stands in the gaps of letters about a seat."""
-    found: dict[str, object] = {"body": Bilingual.of(row.body, "name"), "name": row.person.name}
+    """Return the placeholder values of letters about a seat."""
+    placeholders: dict[str, object] = {
+        "body": Bilingual.of(row.body, "name"),
+        "name": row.person.name,
+    }
     if row.organisation is not None:
-        found["organisation"] = row.organisation.display_name
-    return found
+        placeholders["organisation"] = row.organisation.display_name
+    return placeholders
 
 
 def page_of(body: Body) -> str:
@@ -34,7 +37,7 @@ def has_rules_to_accept(seat: BodySeat) -> bool:
     return seat.body.rivals and seat.rules_id is None
 
 
-def appointed(seat: BodySeat, link: str, *, belongs: bool) -> Letter:
+def appointment_letter(seat: BodySeat, link: str, *, belongs: bool) -> Letter:
     """Tell somebody that they have a seat, and what it waits for if it does not count yet."""
     day = language.day_of(seat.starts_at, language.zone())
     about = values(seat) | {"role": seat.role, "day": day}
@@ -42,15 +45,15 @@ def appointed(seat: BodySeat, link: str, *, belongs: bool) -> Letter:
         about["last"] = language.day_of(seat.ends_at, language.zone()) - DAY
     rules = N_("Companies that compete sit here together. Read the rules on competition, and accept"
                " them: your seat counts from then on.")  # fmt: skip
-    held = N_("You sit there for %(organisation)s, as long as you belong to it.")
+    whose = N_("You sit there for %(organisation)s, as long as you belong to it.")
     if not belongs:
-        held = N_("You sit there for %(organisation)s. Your seat counts once you belong to it in"
-                  " the portal: ask to join it there, or have it invite you.")  # fmt: skip
+        whose = N_("You sit there for %(organisation)s. Your seat counts once you belong to it in"
+                   " the portal: ask to join it there, or have it invite you.")  # fmt: skip
     texts = (
         N_("Hello %(name)s,"),
         N_("You have a seat in “%(body)s”: %(role)s, from %(day)s."),
         *((N_("Your term lasts until %(last)s."),) if seat.ends_at else ()),
-        *((held,) if seat.organisation else ()),
+        *((whose,) if seat.organisation else ()),
         *((rules,) if has_rules_to_accept(seat) else ()),
     )
     return Letter(
@@ -77,8 +80,8 @@ def rules_to_accept(seat: BodySeat) -> Letter:
     )
 
 
-def ended(seat: BodySeat) -> Letter:
-    """Tell somebody that their seat has ended; with their place in an organisation, if it did."""
+def seat_ended_letter(seat: BodySeat) -> Letter:
+    """Tell somebody that their seat has ended, and whether leaving an organisation ended it."""
     about = values(seat)
     text = N_("Your seat in “%(body)s” has ended. Thank you for your work.")
     if seat.awaits_successor and seat.organisation:
@@ -98,7 +101,7 @@ def ended(seat: BodySeat) -> Letter:
 def successor_wanted(seat: BodySeat, reader: Person) -> Letter:
     """Ask an organisation for a successor of somebody who left it. In a board the office does."""
     about = values(seat)
-    left = N_(
+    departure_text = N_(
         "%(name)s sat in “%(body)s” for %(organisation)s, and does not belong to it any more."
     )
     names = seat.body.kind in policy.GROUPS
@@ -108,13 +111,13 @@ def successor_wanted(seat: BodySeat, reader: Person) -> Letter:
     return Letter(
         **mail.to(reader),
         subject=Sentence(N_("A seat of %(organisation)s in “%(body)s” is empty"), about),
-        paragraphs=(Sentence(left, about), Sentence(next_one)),
+        paragraphs=(Sentence(departure_text, about), Sentence(next_one)),
         button=(NAME, mail.link(f"/boards/seats/{seat.id}/hand-on")) if names else None,
         why=Sentence(SPEAKS, about),
     )
 
 
-def asked(request: SeatRequest, reader: Person) -> Letter:
+def seat_request_letter(request: SeatRequest, reader: Person) -> Letter:
     """Tell who leads a body that somebody would like a seat."""
     about = values(request) | {"message": request.message}
     texts = [N_("%(name)s of %(organisation)s would like a seat in “%(body)s”.")]
@@ -128,7 +131,7 @@ def asked(request: SeatRequest, reader: Person) -> Letter:
     )
 
 
-def declined(request: SeatRequest, reason: str) -> Letter:
+def request_declined_letter(request: SeatRequest, reason: str) -> Letter:
     """Tell somebody that they get no seat, and why if that was said."""
     about = values(request) | {"reason": reason}
     texts = [
@@ -147,7 +150,7 @@ def declined(request: SeatRequest, reason: str) -> Letter:
 def letter_from_chair(
     body: Body, reader: Person, *, subject: str, text: str, writer: Actor
 ) -> Letter:
-    """Bring somebody what the chair writes to all; answers go to the chair."""
+    """Send the chair's message to one person; replies go to the chair."""
     about = {"body": Bilingual.of(body, "name"), "writer": writer.name, "said": subject}
     return Letter(
         **mail.to(reader),

@@ -17,7 +17,7 @@ from portal.web.panels import Panel, sort_panels
 
 
 class AboutBody(Protocol):
-    """What a subject of the room has to say of a body."""
+    """A provider of a panel on the page of a body."""
 
     def __call__(self, body: Body, *, actor: Actor | None, now: datetime) -> Panel | None:
         """Return its panel for this visitor, if it has one."""
@@ -28,7 +28,7 @@ OF_BODY: list[AboutBody] = []
 
 
 def of_body(body: Body, *, actor: Actor | None, now: datetime) -> Sequence[Panel]:
-    """Return what the other subjects have to say of a body."""
+    """Return the panels that other subjects add to the page of a body."""
     return sort_panels(subject(body, actor=actor, now=now) for subject in OF_BODY)
 
 
@@ -58,7 +58,7 @@ PLACES: tuple[tuple[list[Any], Any], ...] = (
 
 
 def init_app() -> None:
-    """Put bodies where others show them."""
+    """Register the panels and sitemap entries of bodies."""
     item = Item(key="governance", label=N_("Boards"), endpoint="governance.bodies", rank=35)
     navigation.add(item)
     desk.add(*desk_lines.PARTS)

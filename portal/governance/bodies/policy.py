@@ -20,7 +20,7 @@ def office(actor: Actor) -> bool:
     return actor.works_on(StaffRole.MEMBERSHIP)
 
 
-def keeps(actor: Actor, _body: Body) -> bool:
+def manages(actor: Actor, _body: Body) -> bool:
     """Staff who look after members."""
     return office(actor)
 

@@ -34,13 +34,13 @@ class Days:
 
 @dataclass(frozen=True)
 class Term:
-    """From a moment and perhaps to one, which does not count."""
+    """A span of time; the end is exclusive and optional."""
 
     starts_at: datetime
     ends_at: datetime | None
 
     def meets(self, seat: BodySeat) -> bool:
-        """Tell whether a seat is held in a part of this time."""
+        """Tell whether a seat overlaps this term."""
         begins_before = self.ends_at is None or seat.starts_at < self.ends_at
         return begins_before and (seat.ends_at is None or seat.ends_at > self.starts_at)
 
@@ -85,14 +85,16 @@ def reason_against_seat(
 
 
 def most_at_once(term: Term, seats: Iterable[BodySeat]) -> int:
-    """Count the seats that are taken when most are, of those that are held in a part of a term.
+    """Return the highest number of seats occupied at the same time during a term.
 
     Somebody who follows somebody else, or themselves, has the same seat.
     """
-    taken = [seat for seat in seats if takes_room(seat)]
-    moments = {max(seat.starts_at, term.starts_at) for seat in taken}
-    held = [[seat for seat in taken if is_held(seat, at=moment)] for moment in moments]
-    return max(map(len, held), default=0)
+    voting_seats = [seat for seat in seats if takes_room(seat)]
+    moments = {max(seat.starts_at, term.starts_at) for seat in voting_seats}
+    seats_by_moment = [
+        [seat for seat in voting_seats if is_held(seat, at=moment)] for moment in moments
+    ]
+    return max(map(len, seats_by_moment), default=0)
 
 
 def is_held(seat: BodySeat, *, at: datetime) -> bool:
@@ -101,5 +103,5 @@ def is_held(seat: BodySeat, *, at: datetime) -> bool:
 
 
 def takes_room(seat: BodySeat) -> bool:
-    """Tell whether a seat is one of those that a body has: it votes, and not for another."""
+    """Tell whether a seat counts towards the size of its body: it votes and is no deputy's."""
     return seat.votes and seat.deputy_of_id is None

@@ -1,11 +1,11 @@
-"""The deeds about meetings and resolutions."""
+"""Audit actions about meetings and resolutions."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction
 
 
 class MeetingAction(AuditAction):
-    """The deeds of those who prepare meetings, and of those who come."""
+    """Audit actions of those who prepare meetings, and of those who come."""
 
     PLANNED = "body_meeting.planned", N_("Meeting planned")
     EDITED = "body_meeting.edited", N_("Meeting changed")
@@ -31,7 +31,7 @@ class MeetingAction(AuditAction):
 
 
 class ResolutionAction(AuditAction):
-    """The deeds about what bodies resolved."""
+    """Audit actions about what bodies resolved."""
 
     RESOLVED = "resolution.made", N_("Resolution written down")
     ENTRUSTED = "follow_up.entrusted", N_("Chosen who sees to a resolution")

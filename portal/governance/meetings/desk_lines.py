@@ -74,7 +74,7 @@ def init_app() -> None:
             N_("Correct the minutes: %(title)s"), N_("Somebody who was there asks for it."),
             "governance.minutes", over=True,
         )),
-        Part(key="silence", rows=minutes_to_settle, line=line(
+        Part(key="silence", rows=minutes_to_finalise, line=line(
             N_("Close the approval: %(title)s"),
             N_("Everybody had a week to read the minutes. Silence is consent."),
             "governance.minutes", over=True,
@@ -85,7 +85,7 @@ def init_app() -> None:
 def line(
     title: str, why: str, endpoint: str, *, over: bool = False, waits: bool = True
 ) -> Callable[[Any], Line]:
-    """Return how a row reads; what is `over` has waited since then, else its moment is to come."""
+    """Return a function that makes a desk line of a row; with `over`, its moment is past."""
     return lambda row: Line(
         title=Sentence(title, {"title": row.text}),
         why=Sentence(why),
@@ -98,11 +98,11 @@ def line(
 
 
 def follow_ups(*, actor: Actor, now: datetime) -> Select[Any]:
-    """Select what somebody sees to after resolutions."""
+    """Select the open follow-ups of resolutions that the actor owns."""
     day = cast(FollowUp.due_on, String)
-    found = select(*columns(**OF_RESOLUTION, slug=day))
+    query = select(*columns(**OF_RESOLUTION, slug=day))
     return (
-        found.select_from(FollowUp)
+        query.select_from(FollowUp)
         .join(FollowUp.resolution)
         .where(FollowUp.owner_id == actor.id, FollowUp.state == FollowUpState.OPEN)
         .order_by(FollowUp.due_on)
@@ -110,7 +110,7 @@ def follow_ups(*, actor: Actor, now: datetime) -> Select[Any]:
 
 
 def follow_up(row: Any) -> Line:
-    """Point to a resolution that somebody sees to, until it is done."""
+    """Point to an open follow-up."""
     by = datetime.combine(date.fromisoformat(row.slug), time(22), UTC) if row.slug else None
     return Line(
         title=Sentence(N_("To do: %(title)s"), {"title": Bilingual.of(row, "name")}),
@@ -122,13 +122,13 @@ def follow_up(row: Any) -> Line:
 
 
 def left_follow_ups(*, actor: Actor, now: datetime) -> Select[Any] | None:
-    """Select what nobody sees to any more, since whoever did has left, for who can choose."""
+    """Select the follow-ups whose owner has left, for those who can reassign them."""
     led = led_by(actor)
     if not led and not policy.office(actor):
         return None
-    found = select(*columns(**OF_RESOLUTION)).select_from(FollowUp)
+    query = select(*columns(**OF_RESOLUTION)).select_from(FollowUp)
     gone = (
-        found.join(FollowUp.resolution)
+        query.join(FollowUp.resolution)
         .join(FollowUp.owner)
         .where(FollowUp.state == FollowUpState.OPEN, has_left(now=now))
     )
@@ -136,7 +136,7 @@ def left_follow_ups(*, actor: Actor, now: datetime) -> Select[Any] | None:
 
 
 def left_follow_up(row: Any) -> Line:
-    """Point to a resolution that needs somebody else to see to it."""
+    """Point to a follow-up that needs a new owner."""
     return Line(
         title=Sentence(N_("Choose who sees to “%(title)s”"), {"title": Bilingual.of(row, "name")}),
         why=Sentence(N_("Whoever did has left.")),
@@ -157,16 +157,16 @@ def meetings_to_come(*, actor: Actor, now: datetime) -> Select[Any] | None:
 
 
 def count_answers(actor: Actor) -> ColumnElement[int]:
-    """Count what somebody said of whether they come, for themselves and for their members."""
+    """Count the actor's attendance answers, for themselves and for their members."""
     seats = select(BodySeat.id).where(BodySeat.person_id == actor.id)
-    counted = [
+    counts = [
         select(func.count()).where(answer.meeting_id == BodyMeeting.id, mine).scalar_subquery()
         for answer, mine in (
             (MeetingAttendance, MeetingAttendance.seat_id.in_(seats)),
             (MemberAttendance, MemberAttendance.organisation_id.in_(actor.represented_ids)),
         )
     ]
-    return counted[0] + counted[1]
+    return counts[0] + counts[1]
 
 
 def meeting_to_come(row: Any) -> Line:
@@ -194,7 +194,7 @@ def meetings_under_way(*, actor: Actor, now: datetime) -> Select[Any] | None:
 
 
 def minutes_to_approve(*, actor: Actor, now: datetime) -> Select[Any] | None:
-    """Select the minutes that wait for a word of somebody, or of a member that they represent.
+    """Select the minutes that await approval by the actor or a member they represent.
 
     Those were there: the person with a vote, the member whoever spoke for it.
     """
@@ -241,10 +241,10 @@ def proposals_to_answer(*, actor: Actor, now: datetime) -> Select[Any] | None:
     answered = exists().where(
         WrittenAnswer.procedure_id == WrittenProcedure.id, WrittenAnswer.seat_id.in_(own)
     )
-    found = columns(
+    row_columns = columns(
         id=WrittenProcedure.id, text=WrittenProcedure.title, at=WrittenProcedure.closes_at
     )
-    return select(*found).where(
+    return select(*row_columns).where(
         WrittenProcedure.body_id.in_(votes),
         WrittenProcedure.state == WrittenState.OPEN,
         WrittenProcedure.closes_at > now,
@@ -261,11 +261,11 @@ def proposals_to_count(*, actor: Actor, now: datetime) -> Select[Any] | None:
     """Select the proposals that wait, for those who lead the body, to say what they replace."""
     if not (led := led_by(actor)):
         return None
-    found = columns(
+    row_columns = columns(
         id=WrittenProcedure.id, text=WrittenProcedure.title, at=WrittenProcedure.closes_at
     )
     return (
-        select(*found)
+        select(*row_columns)
         .join(WrittenProcedure.replaces)
         .where(WrittenProcedure.body_id.in_(led), WrittenProcedure.state == WrittenState.OPEN)
         .where(WrittenProcedure.closes_at <= now, Resolution.is_replaced())
@@ -276,9 +276,9 @@ def meetings_without_minutes(*, actor: Actor, now: datetime) -> Select[Any] | No
     """Select the meetings that have begun, of the bodies that somebody leads."""
     if not (led := led_by(actor)):
         return None
-    called = (BodyMeeting.state == BodyMeetingState.CALLED) & (BodyMeeting.starts_at <= now)
+    has_begun = (BodyMeeting.state == BodyMeetingState.CALLED) & (BodyMeeting.starts_at <= now)
     return select(*columns(**OF_MEETING)).where(
-        BodyMeeting.body_id.in_(led), (BodyMeeting.state == BodyMeetingState.HELD) | called
+        BodyMeeting.body_id.in_(led), (BodyMeeting.state == BodyMeetingState.HELD) | has_begun
     )
 
 
@@ -291,7 +291,7 @@ def minutes_to_correct(*, actor: Actor, now: datetime) -> Select[Any] | None:
     )
 
 
-def minutes_to_settle(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def minutes_to_finalise(*, actor: Actor, now: datetime) -> Select[Any] | None:
     """Select the minutes that everybody had time to read, for those who lead the body."""
     if not (led := led_by(actor)):
         return None

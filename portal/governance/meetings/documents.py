@@ -39,7 +39,11 @@ def contents(meeting: BodyMeeting, read: ReadableMinutes) -> Mapping[str, object
         "people": [
             {"heading": translate(presence.label), "names": ", ".join(names)}
             for presence in Presence
-            if (names := [seat.person.name for seat, said in read.seats if said is presence])
+            if (
+                names := [
+                    seat.person.name for seat, attendance in read.seats if attendance is presence
+                ]
+            )
         ]
         + members_there(read)
         + how_approved(read),
@@ -59,9 +63,9 @@ def members_there(read: ReadableMinutes) -> list[Mapping[str, str]]:
         return []
     text = N_("%(there)s of %(of)s present; it takes %(needed)s to decide.")
     names = ", ".join(f"{row.name} ({row.votes})" for row in read.members.rows)
-    counted = translate(text, **asdict(read.members.quorum))
+    summary = translate(text, **asdict(read.members.quorum))
     return [
-        {"heading": translate(N_("Members")), "names": counted},
+        {"heading": translate(N_("Members")), "names": summary},
         {"heading": translate(N_("Members that were there, with their votes")), "names": names},
     ]
 
@@ -71,12 +75,14 @@ def how_approved(read: ReadableMinutes) -> list[Mapping[str, str]]:
     if read.approval is None:
         return []
     day = read.approval.day
-    said = {
+    details = {
         N_("Approved on"): language.day(day) if day else "",
         N_("Approved by"): ", ".join(read.approval.by),
         N_("Did not answer"): ", ".join(read.approval.silent),
     }
-    return [{"heading": translate(text), "names": names} for text, names in said.items() if names]
+    return [
+        {"heading": translate(text), "names": names} for text, names in details.items() if names
+    ]
 
 
 def item_contents(item: MinutedItem) -> Mapping[str, object]:

@@ -22,8 +22,8 @@ def close_written_procedures() -> None:
 def call_newcomer(seat: str) -> None:
     """Call somebody whose seat begins today to the meetings that are called already."""
     with transaction():
-        if found := db.session.get(BodySeat, UUID(seat)):
-            meetings.call_newcomer(found, now=clock.now())
+        if new_seat := db.session.get(BodySeat, UUID(seat)):
+            meetings.call_newcomer(new_seat, now=clock.now())
 
 
 @jobs.job(letters.WRITE)

@@ -21,9 +21,9 @@ def init_app() -> None:
 def of_body(body: Body, *, actor: Actor | None, now: datetime) -> Panel | None:
     """Show what a body resolved last, and to its people when they meet next."""
     reads = actor is not None and policy.reads_meetings(actor, body)
-    found = resolutions.newest_of(body, actor=actor)
-    if not reads and not found:
+    newest = resolutions.newest_of(body, actor=actor)
+    if not reads and not newest:
         return None
     ahead = meetings.next_meeting(body, actor=actor, now=now) if actor and reads else None
-    context = {"resolutions": found, "reads": reads, "ahead": ahead}
+    context = {"resolutions": newest, "reads": reads, "ahead": ahead}
     return Panel(template="governance/meetings/of_body.html", rank=10, context=context)

@@ -85,9 +85,9 @@ def attends_or_prepares_item(actor: Actor, item: AgendaItem) -> bool:
     return attends_item(actor, item) or prepares_item(actor, item)
 
 
-def answers_meeting(actor: Actor, found: OfMeeting) -> bool:
+def answers_meeting(actor: Actor, answer: OfMeeting) -> bool:
     """Those who have a seat in the body."""
-    return attends(actor, found.meeting)
+    return attends(actor, answer.meeting)
 
 
 def prepares_paper(actor: Actor, paper: OfItem) -> bool:

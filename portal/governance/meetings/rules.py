@@ -50,9 +50,9 @@ def is_late(meeting: BodyMeeting, *, now: datetime, starts_at: datetime | None =
 
 def is_joined_now(meeting: BodyMeeting, *, now: datetime) -> bool:
     """Tell whether people are about to join a video meeting, or late for it."""
-    called = meeting.state in {BodyMeetingState.CALLED, BodyMeetingState.HELD}
+    is_called = meeting.state in {BodyMeetingState.CALLED, BodyMeetingState.HELD}
     is_time = meeting.starts_at - JOINED_BEFORE <= now < meeting.ends_at
-    return called and is_time and bool(meeting.link)
+    return is_called and is_time and bool(meeting.link)
 
 
 def not_to_be_called(meeting: BodyMeeting, *, now: datetime) -> Sentence | None:
@@ -79,7 +79,7 @@ def came_too_late(item: AgendaItem) -> bool:
 
 
 def can_be_entrusted(resolution: Resolution, follow_up: FollowUp | None) -> bool:
-    """Tell whether somebody can be chosen to see to a resolution: it holds and is not done."""
+    """Tell whether a resolution can get a new owner: it is in force and not done."""
     holds = resolution.outcome is ResolutionOutcome.ADOPTED and resolution.replaced_by is None
     return holds and (follow_up is None or follow_up.state is FollowUpState.OPEN)
 
@@ -102,7 +102,7 @@ class Quorum:
     needed: int
 
     @property
-    def reached(self) -> bool:
+    def is_reached(self) -> bool:
         """Whether the body can decide."""
         return self.there >= self.needed
 
@@ -119,7 +119,7 @@ def count_quorum(
     percent: int,
     without: Collection[UUID] = (),
 ) -> Quorum:
-    """Count the votes that are there: of each seat its holder, or a deputy, also once it is empty.
+    """Count the votes present: one for each seat whose holder or deputy attends.
 
     `without` are the people who stepped out. Their seats do not count, neither there nor missing.
     """
@@ -128,11 +128,11 @@ def count_quorum(
         for seat in seats
         if presence.get(seat.id) is Presence.PRESENT and seat.person_id not in without
     }
-    held = {seat.id for seat in seats}
+    seat_ids = {seat.id for seat in seats}
     votes = {
         seat.deputy_of_id or seat.id
         for seat in seats
-        if seat.votes and seat.deputy_of_id not in held and seat.person_id not in without
+        if seat.votes and seat.deputy_of_id not in seat_ids and seat.person_id not in without
     }
     return Quorum(there=len(there & votes), of=len(votes), needed=votes_needed(len(votes), percent))
 
@@ -185,7 +185,7 @@ class WrittenResult:
     no: int
 
     @property
-    def adopted(self) -> bool:
+    def is_adopted(self) -> bool:
         """Whether more were for the proposal than against it."""
         return self.yes > self.no
 
@@ -195,13 +195,13 @@ def count_answers(
 ) -> WrittenResult:
     """Count the answers, by person, of those who have a vote. Who stepped out does not count."""
     votes = [seat.person_id for seat in seats if seat.votes and seat.deputy_of_id is None]
-    given = [answers.get(vote) for vote in votes]
-    of = len(votes) - given.count(WrittenChoice.STEPPED_OUT)
-    there = len([each for each in given if each not in {None, WrittenChoice.STEPPED_OUT}])
+    choices = [answers.get(vote) for vote in votes]
+    of = len(votes) - choices.count(WrittenChoice.STEPPED_OUT)
+    there = len([each for each in choices if each not in {None, WrittenChoice.STEPPED_OUT}])
     return WrittenResult(
         quorum=Quorum(there=there, of=of, needed=votes_needed(of, percent)),
-        yes=given.count(WrittenChoice.YES),
-        no=given.count(WrittenChoice.NO),
+        yes=choices.count(WrittenChoice.YES),
+        no=choices.count(WrittenChoice.NO),
     )
 
 

@@ -14,7 +14,7 @@ from portal.search.texts import join_texts
 
 
 def init_app() -> None:
-    """Let our rows be found."""
+    """Register the sources of the search index."""
     declare(RESOLUTIONS)
 
 

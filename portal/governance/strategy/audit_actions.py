@@ -1,11 +1,11 @@
-"""What is done with the strategy and in consultations, as the audit keeps it."""
+"""What is done with the strategy and in consultations, as audit actions."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction
 
 
 class StrategyAuditAction(AuditAction):
-    """The deeds of a version of the strategy, of its actions and its reviews."""
+    """Audit actions of a version of the strategy, of its actions and its reviews."""
 
     BEGUN = "strategy.begun", N_("Version of the strategy begun")
     EDITED = "strategy.edited", N_("Strategy changed")
@@ -23,7 +23,7 @@ class StrategyAuditAction(AuditAction):
 
 
 class ConsultationAuditAction(AuditAction):
-    """The deeds of a consultation, from its draft to what became of each thought."""
+    """Audit actions of a consultation, from its draft to what became of each thought."""
 
     MADE = "consultation.made", N_("Consultation drafted")
     EDITED = "consultation.edited", N_("Consultation changed")

@@ -21,13 +21,13 @@ log = logging.getLogger("portal.jobs")
 
 @jobs.job(responses.INVITE, every=timedelta(minutes=10))
 def invite() -> None:
-    """Ask everybody who has a voice in what is open, also who became a member meanwhile."""
+    """Invite every respondent of the open consultations, new members included."""
     now = clock.now()
     with transaction(writing=False):
-        found = queries.open_consultations(today=rules.local_day(now=now))
-    for id in found:
+        open_ids = queries.open_consultations(today=rules.local_day(now=now))
+    for id in open_ids:
         with transaction():
-            responses.add_voices(db.session.get_one(Consultation, id), now=now)
+            responses.add_responses(db.session.get_one(Consultation, id), now=now)
             waiting = queries.responses_to_invite(id)
         for_each(waiting, responses.invite, now=now)
 
@@ -50,12 +50,12 @@ def notify_contributors(consultation: str) -> None:
     for_each(due, responses.notify_contributors, now=now)
 
 
-def for_each(ids: Iterable[UUID], deed: Callable[..., None], *, now: datetime) -> None:
-    """Write to each voice in a transaction of its own."""
+def for_each(ids: Iterable[UUID], action: Callable[..., None], *, now: datetime) -> None:
+    """Apply an action to each response in a transaction of its own."""
     for id in ids:
         try:
             with transaction():
                 response: ConsultationResponse = queries.any_response(id)
-                deed(response, now=now)
+                action(response, now=now)
         except Missing:
             log.info("left alone", extra={"row": str(id)})

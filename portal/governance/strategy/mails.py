@@ -25,7 +25,7 @@ INTO_AIM = N_("It went into the aim “%(title)s” of our strategy")
 MOST_QUOTED, MOST_THOUGHTS = 200, 10
 
 
-def invited(response: ConsultationResponse, reader: Person) -> Letter:
+def invitation_letter(response: ConsultationResponse, reader: Person) -> Letter:
     """Ask for thoughts."""
     return letter(
         response,
@@ -40,7 +40,7 @@ def invited(response: ConsultationResponse, reader: Person) -> Letter:
     )  # fmt: skip
 
 
-def reminded(response: ConsultationResponse, reader: Person) -> Letter:
+def reminder_letter(response: ConsultationResponse, reader: Person) -> Letter:
     """Remind of the last day, once; also of a draft that nobody has sent."""
     silent = N_("We have not heard from you yet: “%(title)s”.")
     draft = N_("There is a draft of your answer to “%(title)s”. It counts once you send it.")
@@ -59,7 +59,7 @@ def letter(
     response: ConsultationResponse, reader: Person, *, subject: str, paragraphs: tuple[str, ...]
 ) -> Letter:
     """Put a letter about a consultation together."""
-    values = gaps(response)
+    values = placeholders(response)
     return Letter(
         **mail.to(reader),
         subject=Sentence(subject, values),
@@ -69,8 +69,8 @@ def letter(
     )
 
 
-def gaps(response: ConsultationResponse) -> dict[str, object]:
-    """Return what fills the gaps of a letter."""
+def placeholders(response: ConsultationResponse) -> dict[str, object]:
+    """Return the placeholder values of a letter."""
     consultation, organisation = response.consultation, response.organisation
     return {
         "title": title_of(consultation),
@@ -86,11 +86,13 @@ def title_of(row: Consultation | StrategyAim | StrategyAction) -> Bilingual:
 
 def why(response: ConsultationResponse) -> Sentence:
     """Say why somebody is written to."""
-    return Sentence(WHY, gaps(response)) if response.organisation else Sentence(WHY_IN_PERSON)
+    return (
+        Sentence(WHY, placeholders(response)) if response.organisation else Sentence(WHY_IN_PERSON)
+    )
 
 
 def address(response: ConsultationResponse) -> str:
-    """Return the address at which a voice is heard."""
+    """Return the URL of a response's page."""
     return mail.link(f"/consultations/responses/{response.id}")
 
 
@@ -101,7 +103,7 @@ def thoughts_answered(
 
     Only the versions of the strategy that are `readable` to whom it goes are named.
     """
-    values = gaps(response)
+    values = placeholders(response)
     thoughts = [each for each in response.answers if each.text][:MOST_THOUGHTS]
     return Letter(
         **mail.to(reader),
@@ -133,9 +135,9 @@ def describe_outcome(
         yield went, mail.link(f"/strategy/versions/{thought.aim.strategy_id}")
 
 
-def corrected(response: ConsultationResponse, reader: Person) -> Letter:
+def correction_letter(response: ConsultationResponse, reader: Person) -> Letter:
     """Put right that a thought went into an adopted strategy: no body has adopted it."""
-    values = gaps(response)
+    values = placeholders(response)
     return Letter(
         **mail.to(reader),
         subject=Sentence(N_("A correction about your thoughts: %(title)s"), values),

@@ -1,4 +1,4 @@
-"""What people find on their desk of the strategy and its consultations, and what anybody finds."""
+"""Desk lines and sitemap entries of the strategy and its consultations."""
 
 from collections.abc import Iterable
 from datetime import date, datetime, time, timedelta
@@ -30,21 +30,21 @@ from portal.platform import language
 from portal.web import panels
 from portal.web.panels import Line
 
-#: Whoever answers for an action tells how far it is once in so long.
-TOLD_EVERY = timedelta(days=90)
+#: How often the owner of an action is asked to report progress.
+UPDATE_EVERY = timedelta(days=90)
 MINUTES = N_("It takes a few minutes, and you hear what became of it.")
 FOR_COMPANY = N_("For %(company)s. It takes a few minutes, and you hear what became of it.")
 TITLE = {"name_en": Consultation.title_en, "name_nb": Consultation.title_nb}
 
 
-def open_voices(*, actor: Actor, now: datetime) -> Select[Any] | None:
-    """Select the voices of this person that were not heard yet, while they can be."""
+def unsent_responses(*, actor: Actor, now: datetime) -> Select[Any] | None:
+    """Select the actor's unsent responses to open consultations."""
     if not (actor.standings or actor.seats):
         return None
     today, last = rules.local_day(now=now), cast(Consultation.closes_on, String)
     whose = Organisation.display_name
-    found = select(*columns(id=ConsultationResponse.id, text=last, whose=whose, **TITLE))
-    both = found.join_from(ConsultationResponse, Consultation)
+    query = select(*columns(id=ConsultationResponse.id, text=last, whose=whose, **TITLE))
+    both = query.join_from(ConsultationResponse, Consultation)
     return both.outerjoin(ConsultationResponse.organisation).where(
         Consultation.state == ConsultationState.PUBLISHED,
         Consultation.opens_on <= today,
@@ -56,10 +56,10 @@ def open_voices(*, actor: Actor, now: datetime) -> Select[Any] | None:
     )
 
 
-def open_voice(row: Any) -> Line:
+def unsent_response(row: Any) -> Line:
     """Ask for an answer before the last day is over."""
     return Line(
-        title=Sentence(N_("Tell us what you think: “%(title)s”"), titled(row)),
+        title=Sentence(N_("Tell us what you think: “%(title)s”"), title_values(row)),
         why=Sentence(FOR_COMPANY if row.whose else MINUTES, {"company": row.whose}),
         endpoint="governance.consultation_response",
         values={"id": row.id},
@@ -73,13 +73,13 @@ def end_of(last_day: str) -> datetime:
     return datetime.combine(after, time(), ZoneInfo(language.zone()))
 
 
-def titled(row: Any) -> dict[str, object]:
+def title_values(row: Any) -> dict[str, object]:
     """Return the title of a row for a sentence."""
     return {"title": Bilingual.of(row, "name")}
 
 
 def closed_consultations(*, actor: Actor, now: datetime) -> Select[Any] | None:
-    """Select the consultations that are over and of which nobody has said yet what became."""
+    """Select the closed consultations whose outcomes are not published yet."""
     if not policy.office(actor):
         return None
     last = cast(Consultation.closes_on, String)
@@ -88,8 +88,8 @@ def closed_consultations(*, actor: Actor, now: datetime) -> Select[Any] | None:
         ConsultationResponse.sent_at.is_not(None),
     )
     number = case((answered, 1), else_=0)
-    found = select(*columns(id=Consultation.id, text=last, number=number, **TITLE))
-    return found.where(
+    query = select(*columns(id=Consultation.id, text=last, number=number, **TITLE))
+    return query.where(
         Consultation.state == ConsultationState.PUBLISHED,
         Consultation.closes_on < rules.local_day(now=now),
     )
@@ -100,7 +100,7 @@ def closed_consultation(row: Any) -> Line:
     heard = N_("It is closed, and members wait to hear.")
     silent = N_("It is closed, and nobody answered. Publish that, and it is over.")
     return Line(
-        title=Sentence(N_("Say what became of “%(title)s”"), titled(row)),
+        title=Sentence(N_("Say what became of “%(title)s”"), title_values(row)),
         why=Sentence(heard if row.number else silent),
         endpoint="governance.consultation",
         values={"id": row.id},
@@ -109,21 +109,25 @@ def closed_consultation(row: Any) -> Line:
 
 
 def silent_actions(*, actor: Actor, now: datetime) -> Select[Any]:
-    """Select the actions in force that this person answers for and has not told of for long."""
-    told_since = rules.local_day(now=now) - TOLD_EVERY
+    """Select the actor's actions in force that have no recent progress report."""
+    cutoff = rules.local_day(now=now) - UPDATE_EVERY
     of_action = StrategyReading.action_id == func.coalesce(
         StrategyAction.first_id, StrategyAction.id
     )
-    told = exists().where(of_action, StrategyReading.read_on > told_since)
+    has_update = exists().where(of_action, StrategyReading.read_on > cutoff)
     last = select(func.max(StrategyReading.created_at)).where(of_action).correlate(StrategyAction)
     since = func.coalesce(last.scalar_subquery(), StrategyAction.created_at)
     title = {"name_en": StrategyAction.title_en, "name_nb": StrategyAction.title_nb}
-    found = select(*columns(id=StrategyAction.id, at=since, **title))
+    query = select(*columns(id=StrategyAction.id, at=since, **title))
     return (
-        found.select_from(StrategyAction)
+        query.select_from(StrategyAction)
         .join(StrategyAction.aim)
         .join(StrategyAim.strategy)
-        .where(StrategyAction.owner_id == actor.id, Strategy.state == StrategyState.ADOPTED, ~told)
+        .where(
+            StrategyAction.owner_id == actor.id,
+            Strategy.state == StrategyState.ADOPTED,
+            ~has_update,
+        )
     )
 
 
@@ -132,15 +136,15 @@ def left_actions(*, actor: Actor, now: datetime) -> Select[Any] | None:
     if not policy.office(actor):
         return None
     title = {"name_en": StrategyAction.title_en, "name_nb": StrategyAction.title_nb}
-    found = select(*columns(id=StrategyAction.id, **title)).select_from(StrategyAction)
-    whole = found.join(StrategyAction.aim).join(StrategyAim.strategy).join(StrategyAction.owner)
+    query = select(*columns(id=StrategyAction.id, **title)).select_from(StrategyAction)
+    whole = query.join(StrategyAction.aim).join(StrategyAim.strategy).join(StrategyAction.owner)
     return whole.where(Strategy.state == StrategyState.ADOPTED, has_left(now=now))
 
 
 def left_action(row: Any) -> Line:
     """Point to an action that needs somebody else to answer for it."""
     return Line(
-        title=Sentence(N_("Choose who answers for “%(title)s”"), titled(row)),
+        title=Sentence(N_("Choose who answers for “%(title)s”"), title_values(row)),
         why=Sentence(N_("Whoever did has left.")),
         endpoint="governance.hand_over_strategy_action",
         values={"id": row.id},
@@ -152,9 +156,9 @@ def missing_reviews(*, actor: Actor, now: datetime) -> Select[Any] | None:
     if not policy.office(actor):
         return None
     last_year = rules.local_day(now=now).year - 1
-    found = select(*columns(id=Strategy.id, number=literal(last_year)))
+    query = select(*columns(id=Strategy.id, number=literal(last_year)))
     in_force = Strategy.state == StrategyState.ADOPTED
-    return found.where(in_force, queries.waits_for_review(last_year))
+    return query.where(in_force, queries.waits_for_review(last_year))
 
 
 def missing_review(row: Any) -> Line:
@@ -170,7 +174,7 @@ def missing_review(row: Any) -> Line:
 def silent_action(row: Any) -> Line:
     """Ask whoever answers for an action how far it is."""
     return Line(
-        title=Sentence(N_("How far is “%(title)s”?"), titled(row)),
+        title=Sentence(N_("How far is “%(title)s”?"), title_values(row)),
         why=Sentence(N_("A figure and a word are enough. Readers of the strategy see them.")),
         endpoint="governance.update_strategy_action",
         values={"id": row.id},
@@ -179,7 +183,7 @@ def silent_action(row: Any) -> Line:
 
 
 PARTS = (
-    Part(key="consultation_voice", rows=open_voices, line=open_voice),
+    Part(key="consultation_voice", rows=unsent_responses, line=unsent_response),
     Part(key="consultation_closed", rows=closed_consultations, line=closed_consultation),
     Part(key="left_action", rows=left_actions, line=left_action),
     Part(key="missing_review", rows=missing_reviews, line=missing_review),
@@ -195,7 +199,7 @@ def in_sitemap(*, now: datetime) -> Iterable[str]:
 
 
 def init_app() -> None:
-    """Put the strategy where others show it."""
+    """Register the desk lines and sitemap entries of the strategy."""
     desk.add(*PARTS)
     if in_sitemap not in panels.SITEMAP:
         panels.SITEMAP.append(in_sitemap)

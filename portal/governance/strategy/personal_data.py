@@ -10,7 +10,7 @@ RECORD = N_("How the cluster came to its strategy is part of its record.")
 
 
 def are_written_by(subject: DataSubject) -> ColumnElement[bool]:
-    """Return what is true of answers that somebody gave, for themselves or an organisation."""
+    """Return the condition for answers that somebody gave, for themselves or an organisation."""
     responses = select(ConsultationResponse.id).where(
         or_(
             ConsultationResponse.person_id == subject.id,
@@ -69,5 +69,5 @@ CATEGORIES = (
 
 
 def init_app() -> None:
-    """Say what is kept, why, and what a copy tells of it."""
+    """Register the personal data that is stored, its purpose, and how it is exported."""
     register(*CATEGORIES)

@@ -1,4 +1,4 @@
-"""What came in, as it is drawn."""
+"""Charts and readable answers of a consultation."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -45,15 +45,15 @@ def charts(
             yield chart(question, tallies.get(question.id, {}))
 
 
-def chart(question: ConsultationQuestion, counted: Mapping[int, int]) -> Chart:
+def chart(question: ConsultationQuestion, counts: Mapping[int, int]) -> Chart:
     """Return the answers to a question as bars."""
-    answered = sum(counted.values())
+    answered = sum(counts.values())
     bars = [
-        Bar(label=label, number=counted.get(n, 0), share=share(counted.get(n, 0), answered))
+        Bar(label=label, number=counts.get(n, 0), share=share(counts.get(n, 0), answered))
         for n, label in labels(question)
     ]
     rated = question.kind is ConsultationQuestionKind.RATING and answered
-    total = sum(n * times for n, times in counted.items())
+    total = sum(n * times for n, times in counts.items())
     mean = round(total / answered, 1) if rated else None
     return Chart(question=question, answered=answered, bars=bars, mean=mean)
 
@@ -74,7 +74,7 @@ def labels(question: ConsultationQuestion) -> Iterator[tuple[int, str]]:
 
 @dataclass(frozen=True, kw_only=True)
 class WrittenAnswer:
-    """What a voice answered to a question, as people read it; a text is a thought."""
+    """A respondent's answer to a question, as text; a free-text answer is a thought."""
 
     question: ConsultationQuestion
     text: str
@@ -83,9 +83,9 @@ class WrittenAnswer:
 
 def written_answers(response: ConsultationResponse) -> Iterator[WrittenAnswer]:
     """Yield what was answered to each question."""
-    given = {each.question_id: each for each in response.answers}
+    answers = {each.question_id: each for each in response.answers}
     for question in response.consultation.questions:
-        answer = given.get(question.id)
+        answer = answers.get(question.id)
         if answer is None or question.kind is ConsultationQuestionKind.TEXT:
             thought = answer if answer and answer.text else None
             text = thought.text if thought else ""

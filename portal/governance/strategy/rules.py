@@ -35,8 +35,8 @@ ASKED_ALREADY = Sentence(
 
 def came_too_late(thought: ConsultationAnswer, strategy: Strategy) -> bool:
     """Tell whether a version of the strategy was adopted before somebody gave a thought."""
-    given, resolution = thought.response.sent_at, strategy.resolution
-    return bool(given and resolution and resolution.decided_on < local_day(now=given))
+    sent_at, resolution = thought.response.sent_at, strategy.resolution
+    return bool(sent_at and resolution and resolution.decided_on < local_day(now=sent_at))
 
 
 def local_day(*, now: datetime) -> date:
@@ -78,7 +78,7 @@ def is_not_over(consultation: Consultation, *, now: datetime) -> Sentence | None
     return NOT_OVER if consultation.closes_on >= local_day(now=now) else None
 
 
-def frozen(strategy: Strategy) -> Sentence | None:
+def why_frozen(strategy: Strategy) -> Sentence | None:
     """Say why the words of a version cannot be changed."""
     return None if strategy.state in UNFROZEN else FROZEN
 

@@ -23,7 +23,7 @@ from portal.search.texts import in_both_languages, join_texts, plain
 
 
 def init_app() -> None:
-    """Let our rows be found."""
+    """Register the sources of the search index."""
     for source in (STRATEGY, ACTIONS, CONSULTATIONS):
         declare(source)
 
@@ -32,7 +32,7 @@ def strategy_documents(ids: Sequence[UUID]) -> Iterator[Document]:
     """Make documents of versions of the strategy, with their aims."""
     rows = select(Strategy).where(Strategy.id.in_(ids)).options(selectinload(Strategy.aims))
     for row in db.session.scalars(rows):
-        yield from with_parts(row, row.aims, f"/strategy/versions/{row.id}", named="title")
+        yield from with_parts(row, row.aims, f"/strategy/versions/{row.id}", part_field="title")
 
 
 def with_parts(
@@ -40,13 +40,13 @@ def with_parts(
     parts: Sequence[StrategyAim | ConsultationQuestion],
     address: str,
     *,
-    named: str,
+    part_field: str,
 ) -> Iterator[Document]:
     """Make a document of each language in which a row has a title, with what its parts say."""
     for language in LANGUAGES[:2]:
         if title := getattr(row, f"title_{language}"):
             texts = [plain(getattr(row, f"text_{language}"))]
-            texts += [getattr(part, f"{named}_{language}") for part in parts]
+            texts += [getattr(part, f"{part_field}_{language}") for part in parts]
             yield Document(
                 subject_id=row.id,
                 language=language,
@@ -67,7 +67,7 @@ def consultation_documents(ids: Sequence[UUID]) -> Iterator[Document]:
     """Make documents of consultations, with their questions."""
     rows = select(Consultation).where(Consultation.id.in_(ids))
     for row in db.session.scalars(rows.options(selectinload(Consultation.questions))):
-        yield from with_parts(row, row.questions, f"/consultations/{row.id}", named="label")
+        yield from with_parts(row, row.questions, f"/consultations/{row.id}", part_field="label")
 
 
 def visible_strategies(actor: Actor | None) -> Select[Strategy]:

@@ -1,11 +1,11 @@
-"""What is done about votes, as the audit keeps it. No line tells what somebody chose."""
+"""What is done about votes, as audit actions. No line tells what somebody chose."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction
 
 
 class BallotAction(AuditAction):
-    """The deeds of a vote, from its draft until it is certified."""
+    """Audit actions of a vote, from its draft until it is certified."""
 
     MADE = "ballot.made", N_("Vote prepared")
     EDITED = "ballot.edited", N_("Vote changed")

@@ -29,19 +29,19 @@ def votes_to_cast(*, actor: Actor, now: datetime) -> Select[Any] | None:
     """Select the open votes that the organisations of somebody have not used."""
     if not (actor.standings or actor.seats):
         return None
-    named = select(BallotDeputy.organisation_id).where(
+    as_deputy = select(BallotDeputy.organisation_id).where(
         BallotDeputy.ballot_id == BallotEntitlement.ballot_id, BallotDeputy.person_id == actor.id
     )
     mine = or_(
         BallotEntitlement.organisation_id.in_(actor.represented_ids),
-        BallotEntitlement.organisation_id.in_(named),
+        BallotEntitlement.organisation_id.in_(as_deputy),
     )
-    # Of no vote in particular, so that the database begins with these few, not with all members.
+    # Not tied to a vote, so that the database starts from these few rows, not from all members.
     ever = select(BallotDeputy.organisation_id).where(BallotDeputy.person_id == actor.id)
     few = ever.union(select(Organisation.id).where(Organisation.id.in_(actor.represented_ids)))
-    found = select(*columns(text=Organisation.display_name, at=Ballot.closes_at, **OF_BALLOT))
+    query = select(*columns(text=Organisation.display_name, at=Ballot.closes_at, **OF_BALLOT))
     return (
-        found.select_from(Ballot)
+        query.select_from(Ballot)
         .join(BallotEntitlement, BallotEntitlement.ballot_id == Ballot.id)
         .join(Organisation, Organisation.id == BallotEntitlement.organisation_id)
         .where(Ballot.state == BallotState.OPEN, Ballot.closes_at > now, Ballot.secret.is_(False))
@@ -68,13 +68,13 @@ def votes_to_certify(*, actor: Actor, now: datetime) -> Select[Any] | None:
     if not policy.office(actor) and not led:
         return None
     stands = exists().where(BallotOption.ballot_id == Ballot.id, BallotOption.person_id == actor.id)
-    found = select(*columns(at=Ballot.closes_at, **OF_BALLOT)).where(
+    query = select(*columns(at=Ballot.closes_at, **OF_BALLOT)).where(
         Ballot.state.in_([BallotState.OPEN, BallotState.CLOSED]),
         Ballot.closes_at <= now,
         ~stands,
         or_(Ballot.first_certified_by_id.is_(None), Ballot.first_certified_by_id != actor.id),
     )
-    return found if policy.office(actor) else found.where(Ballot.body_id.in_(led))
+    return query if policy.office(actor) else query.where(Ballot.body_id.in_(led))
 
 
 def vote_to_certify(row: Any) -> Line:
@@ -92,9 +92,9 @@ def elected_without_seat(*, actor: Actor, now: datetime) -> Select[Any] | None:
     """Select who was elected to a body that had no empty seat."""
     if not policy.office(actor):
         return None
-    shown = {"slug": Body.slug, "name_en": Body.name_en, "name_nb": Body.name_nb}
-    given = columns(text=Person.name, at=Ballot.certified_at, **shown)
-    return select_unseated(now=now).with_only_columns(*given)
+    labels = {"slug": Body.slug, "name_en": Body.name_en, "name_nb": Body.name_nb}
+    row_columns = columns(text=Person.name, at=Ballot.certified_at, **labels)
+    return select_unseated(now=now).with_only_columns(*row_columns)
 
 
 def elected_person(row: Any) -> Line:

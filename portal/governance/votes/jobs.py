@@ -31,8 +31,8 @@ def write_to_voters() -> None:
     """Tell members that a vote is open, and remind once those who have not voted."""
     now = clock.now()
     with transaction(writing=False):
-        found = queries.open_ballots(now=now)
-        due = [(ballot.id, letters.is_time_to_remind(ballot, now=now)) for ballot in found]
+        ballots = queries.open_ballots(now=now)
+        due = [(ballot.id, letters.is_time_to_remind(ballot, now=now)) for ballot in ballots]
     for id, reminding in due:
         more = True
         while more:
@@ -40,17 +40,19 @@ def write_to_voters() -> None:
                 more = letters.write_to_some(id, reminding=reminding, now=now)
 
 
-@jobs.job(letters.TELL_CANCELLED)
+@jobs.job(letters.ANNOUNCE_CANCELLATION)
 def announce_cancellation(ballot: str, after: str = "") -> None:
     """Tell some of those who may vote that a vote is cancelled."""
     last = UUID(after) if after else None
     with transaction():
-        letters.write_of_end(UUID(ballot), letters.TELL_CANCELLED, after=last, now=clock.now())
+        letters.write_of_end(
+            UUID(ballot), letters.ANNOUNCE_CANCELLATION, after=last, now=clock.now()
+        )
 
 
-@jobs.job(letters.TELL_RESULT)
+@jobs.job(letters.ANNOUNCE_RESULT)
 def announce_result(ballot: str, after: str = "") -> None:
     """Tell some of those who may vote, and of the candidates, how a vote ended."""
     last = UUID(after) if after else None
     with transaction():
-        letters.write_of_end(UUID(ballot), letters.TELL_RESULT, after=last, now=clock.now())
+        letters.write_of_end(UUID(ballot), letters.ANNOUNCE_RESULT, after=last, now=clock.now())

@@ -16,7 +16,7 @@ WAS_CONCERNED = N_("You get this because you could vote, or stood for election."
 ONE_ENOUGH = N_("One of you votes for %(organisation)s; the others see what was cast.")
 
 
-def opened(
+def opening_letters(
     entitlement: BallotEntitlement, ballot: Ballot, people: Iterable[Person]
 ) -> list[Letter]:
     """Say that a vote is open, to each of those who may vote for an organisation."""
@@ -70,7 +70,7 @@ def stands(ballot: Ballot, person: Person, *, now: datetime) -> Letter:
     )
 
 
-def certified(ballot: Ballot, people: Iterable[Person]) -> list[Letter]:
+def result_letters(ballot: Ballot, people: Iterable[Person]) -> list[Letter]:
     """Tell those who may vote, and the candidates, how a vote ended."""
     elected = [each.person.name for each in ballot.options if each.elected and each.person]
     values = {"title": Bilingual.of(ballot, "title"), "names": ", ".join(elected)}
@@ -87,7 +87,7 @@ def certified(ballot: Ballot, people: Iterable[Person]) -> list[Letter]:
     )
 
 
-def cancelled(ballot: Ballot, people: Iterable[Person]) -> list[Letter]:
+def cancellation_letters(ballot: Ballot, people: Iterable[Person]) -> list[Letter]:
     """Tell those who may vote that a vote is cancelled, and why."""
     values = {"title": Bilingual.of(ballot, "title"), "reason": ballot.cancel_reason}
     text = N_("The vote on “%(title)s” is cancelled. Votes that were cast count for nothing.")
@@ -158,7 +158,7 @@ def what_it_replaces(ballot: Ballot) -> Sequence[Sentence]:
 
 
 def values_of(ballot: Ballot, organisation: str) -> dict[str, object]:
-    """Return what fills the gaps of letters about a vote."""
+    """Return the placeholder values of letters about a vote."""
     return {
         "title": Bilingual.of(ballot, "title"),
         "organisation": organisation,

@@ -23,9 +23,9 @@ MOST_NAMED = 3_000
 
 def write_protocol(ballot: Ballot, *, now: datetime) -> bytes:
     """Write the protocol of a vote that was counted."""
-    counted = rules.phase(ballot, now=now) in {BallotState.CLOSED, BallotState.CERTIFIED}
+    is_counted = rules.phase(ballot, now=now) in {BallotState.CLOSED, BallotState.CERTIFIED}
     turnout = electorate.turnout(ballot)
-    result = read_result(ballot, turnout) if counted else None
+    result = read_result(ballot, turnout) if is_counted else None
     if result is None:
         raise Refused(NOT_COUNTED)
     profile = cluster.profile()
@@ -49,7 +49,7 @@ def result_part(ballot: Ballot, result: Result, turnout: Turnout) -> Mapping[str
     numbers += [
         [translate(N_("Votes cast")), str(turnout.used)],
         [translate(N_("Votes in all")), str(turnout.total)],
-        [translate(N_("Votes needed for a quorum")), str(turnout.needed)],
+        [translate(N_("Votes needed for a quorum")), str(turnout.votes_needed)],
     ]
     if ballot.kind is BallotKind.RESOLUTION and result.outcome:
         numbers += [
@@ -61,8 +61,8 @@ def result_part(ballot: Ballot, result: Result, turnout: Turnout) -> Mapping[str
     else:
         names = [name_option(option) for option in result.votes if result.has_seat(option)]
         numbers.append([translate(N_("Elected")), "; ".join(names) or translate(N_("Nobody"))])
-    named = [{"name": name, "value": value} for name, value in numbers]
-    return {"heading": translate(N_("Result")), "numbers": named}
+    entries = [{"name": name, "value": value} for name, value in numbers]
+    return {"heading": translate(N_("Result")), "numbers": entries}
 
 
 def voters_part(ballot: Ballot) -> Iterator[Mapping[str, Any]]:
@@ -77,11 +77,11 @@ def voters_part(ballot: Ballot) -> Iterator[Mapping[str, Any]]:
         yield {"heading": heading, "numbers": [{"name": where, "value": ""}]}
         return
     names = {option.id: name_option(option) for option in ballot.options}
-    chosen = ["; ".join(names[id] for id in row.chosen) for row in rows]
+    choice_texts = ["; ".join(names[id] for id in row.chosen) for row in rows]
     columns = (
         (N_("Organisation"), [row.organisation_name for row in rows]),
         (N_("Votes"), [str(row.weight) for row in rows]),
-        (N_("Choice"), chosen),
+        (N_("Choice"), choice_texts),
     )
     yield {
         "heading": heading,

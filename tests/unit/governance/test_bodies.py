@@ -66,7 +66,7 @@ asked = Thing(body=group, person_id=PEOPLE["colleague"].id)
 
 OFFICE = {"office", "portal admin"}
 TABLE = [
-    ("keeps", group, OFFICE),
+    ("manages", group, OFFICE),
     ("appoints", group, OFFICE | {"chair of both"}),
     ("appoints", board, OFFICE),
     ("writes", board, OFFICE | {"chair of both"}),

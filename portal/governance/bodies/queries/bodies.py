@@ -54,8 +54,8 @@ class SeatShown:
 
 def bodies(*, actor: Actor | None) -> Sequence[Body]:
     """List the bodies that a visitor may read of, boards first."""
-    found = Body.visible_to(actor).where(Body.dissolved_on.is_(None)).limit(MOST)
-    rows = db.session.scalars(found.order_by(Body.id)).all()
+    query = Body.visible_to(actor).where(Body.dissolved_on.is_(None)).limit(MOST)
+    rows = db.session.scalars(query.order_by(Body.id)).all()
     return sorted(rows, key=lambda body: KINDS[body.kind])
 
 
@@ -70,7 +70,7 @@ def seats_of(body: Body, *, actor: Actor | None, now: datetime) -> Sequence[Seat
     Who leads it comes first. Of more than `MOST` the others are left out.
     """
     counts = and_(*seat_counts(now=now)).label("counts")
-    found = (
+    query = (
         BodySeat.visible_to(actor)
         .add_columns(counts, Person.name, Organisation.display_name, Deputised.name)
         .join(BodySeat.person)
@@ -81,24 +81,24 @@ def seats_of(body: Body, *, actor: Actor | None, now: datetime) -> Sequence[Seat
         .order_by(case(RANK, value=BodySeat.role), Person.name_key, BodySeat.id)
         .limit(MOST)
     )
-    return [SeatShown(*row) for row in db.session.execute(found)]
+    return [SeatShown(*row) for row in db.session.execute(query)]
 
 
 def seats_of_organisation(
     organisation: Organisation, *, actor: Actor | None, now: datetime
 ) -> Sequence[BodySeat]:
     """Return the seats that count for an organisation, as far as a visitor may know."""
-    found = BodySeat.visible_to(actor).where(
+    query = BodySeat.visible_to(actor).where(
         BodySeat.organisation_id == organisation.id, *seat_counts(now=now)
     )
     whole = (joinedload(BodySeat.person), joinedload(BodySeat.body))
-    return db.session.scalars(found.options(*whole).order_by(BodySeat.id).limit(MOST)).all()
+    return db.session.scalars(query.options(*whole).order_by(BodySeat.id).limit(MOST)).all()
 
 
 def former_seats(body: Body, mark: str | None, *, actor: Actor, now: datetime) -> PageOfRows:
     """List who sat in a body before, the latest first."""
     over = (BodySeat.body_id == body.id, BodySeat.ends_at <= now)
-    found = (
+    query = (
         BodySeat.visible_to(actor)
         .with_only_columns(
             BodySeat.id, BodySeat.role, BodySeat.starts_at, BodySeat.ends_at,
@@ -108,29 +108,29 @@ def former_seats(body: Body, mark: str | None, *, actor: Actor, now: datetime) -
         .outerjoin(Organisation, BodySeat.organisation_id == Organisation.id)
         .where(*over)
     )  # fmt: skip
-    return paging.page(found, Order(BodySeat.ends_at, BodySeat.id, descending=True), mark)
+    return paging.page(query, Order(BodySeat.ends_at, BodySeat.id, descending=True), mark)
 
 
 def open_requests(body: Body, *, actor: Actor) -> Sequence[SeatRequest]:
     """Return the requests for a seat that this person may read: their own, or all."""
-    found = SeatRequest.visible_to(actor).where(
+    query = SeatRequest.visible_to(actor).where(
         SeatRequest.body_id == body.id, SeatRequest.state == RequestState.OPEN
     )
     whole = (joinedload(SeatRequest.person), joinedload(SeatRequest.organisation))
-    return db.session.scalars(found.options(*whole).order_by(SeatRequest.id).limit(MOST)).all()
+    return db.session.scalars(query.options(*whole).order_by(SeatRequest.id).limit(MOST)).all()
 
 
 def members_of_assembly(mark: str | None, *, now: datetime) -> PageOfRows:
     """List the members in good standing, each with who represents it in the assembly."""
     columns = (Organisation.id, Organisation.display_name, Organisation.name_key)
-    found = select(*columns).where(is_member(now=now))
-    return paging.page(found, Order(Organisation.name_key, Organisation.id), mark, size=50)
+    query = select(*columns).where(is_member(now=now))
+    return paging.page(query, Order(Organisation.name_key, Organisation.id), mark, size=50)
 
 
 def representatives(members: PageOfRows, *, now: datetime) -> dict[Any, list[str]]:
     """Return the names of those who represent these members, by organisation."""
     roles = (AffiliationRole.REPRESENTATIVE, AffiliationRole.ADMINISTRATOR)
-    found = (
+    query = (
         select(Affiliation.organisation_id, Person.name)
         .join(Affiliation.person)
         .where(
@@ -141,6 +141,6 @@ def representatives(members: PageOfRows, *, now: datetime) -> dict[Any, list[str
         .order_by(func.lower(Person.name), Person.id)
     )
     names: dict[Any, list[str]] = {row.id: [] for row in members.rows}
-    for organisation_id, name in db.session.execute(found):
+    for organisation_id, name in db.session.execute(query):
         names[organisation_id].append(name)
     return names

@@ -19,7 +19,7 @@ from portal.platform import cluster
 
 
 def is_member(*, now: datetime) -> ColumnElement[bool]:
-    """Return what is true of an organisation that is a member in good standing at a moment."""
+    """Return the condition for an organisation that is a member in good standing at a moment."""
     return exists().where(
         Membership.organisation_id == Organisation.id,
         *counts_now(*cluster.counting_days(now=now)),
@@ -27,7 +27,7 @@ def is_member(*, now: datetime) -> ColumnElement[bool]:
 
 
 def was_member(*, now: datetime) -> ColumnElement[bool]:
-    """Return what is true of an organisation whose membership lapsed or ended, and is over."""
+    """Return the condition for an organisation whose membership lapsed or ended, and is over."""
     today, grace_since = cluster.counting_days(now=now)
     any_of = exists().where(Membership.organisation_id == Organisation.id)
     goes_on = any_of.where(
@@ -43,8 +43,8 @@ def select_voting_members(day: date) -> Select[UUID, int]:
 
     A kind of membership without votes has none, whatever the statutes say of the others.
     """
-    counted = select(MembershipTerms.votes_counted).limit(1).scalar_subquery()
-    weight = case((counted == VotesCounted.BY_TIER, MembershipTier.votes), else_=literal(1))
+    counting_rule = select(MembershipTerms.votes_counted).limit(1).scalar_subquery()
+    weight = case((counting_rule == VotesCounted.BY_TIER, MembershipTier.votes), else_=literal(1))
     return (
         select(Membership.organisation_id, func.max(weight).label("weight"))
         .join(MembershipPeriod, MembershipPeriod.membership_id == Membership.id)

@@ -1,4 +1,4 @@
-"""Seats as pages and deeds read them."""
+"""Seats as pages and services read them."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -33,18 +33,18 @@ LEADING = (SeatRole.CHAIR, SeatRole.VICE_CHAIR, SeatRole.SECRETARY)
 def seat(id: UUID, *, actor: Actor) -> BodySeat:
     """Find a seat that this person may know of."""
     whole = (joinedload(BodySeat.body), joinedload(BodySeat.person))
-    found = BodySeat.visible_to(actor).where(BodySeat.id == id).options(*whole)
-    return present(db.session.scalar(found))
+    query = BodySeat.visible_to(actor).where(BodySeat.id == id).options(*whole)
+    return present(db.session.scalar(query))
 
 
 def request(id: UUID, *, actor: Actor) -> SeatRequest:
     """Find a request for a seat that this person may know of."""
-    found = SeatRequest.visible_to(actor).where(SeatRequest.id == id)
-    return present(db.session.scalar(found.options(joinedload(SeatRequest.body))))
+    query = SeatRequest.visible_to(actor).where(SeatRequest.id == id)
+    return present(db.session.scalar(query.options(joinedload(SeatRequest.body))))
 
 
 def not_over(*, now: datetime) -> ColumnElement[bool]:
-    """Return what is true of a seat whose term is not over, whether it has begun or not."""
+    """Return the condition for a seat whose term is not over, whether it has begun or not."""
     return or_(BodySeat.ends_at.is_(None), BodySeat.ends_at > now)
 
 
@@ -61,9 +61,9 @@ def people_to_write_to(body: Body, *, now: datetime) -> Sequence[Person]:
 
 def has_people(body: Body, *, now: datetime) -> bool:
     """Tell whether anybody sits in a body now who can be written to. The assembly has members."""
-    held = (BodySeat.body_id == body.id, *seat_counts(now=now), *is_notified())
-    found = select(BodySeat.id).join(BodySeat.person).where(*held)
-    return body.kind is BodyKind.ASSEMBLY or db.session.scalar(found.limit(1)) is not None
+    conditions = (BodySeat.body_id == body.id, *seat_counts(now=now), *is_notified())
+    query = select(BodySeat.id).join(BodySeat.person).where(*conditions)
+    return body.kind is BodyKind.ASSEMBLY or db.session.scalar(query.limit(1)) is not None
 
 
 def select_people(body: Body, *, now: datetime) -> Select[Person]:
@@ -76,7 +76,7 @@ def select_people(body: Body, *, now: datetime) -> Select[Person]:
 
 
 def has_left(*, now: datetime) -> ColumnElement[bool]:
-    """Return what is true of somebody who cannot answer for anything any more.
+    """Return the condition for a person who can no longer own an action or a resolution.
 
     They have no account, or neither a seat nor a role in the staff.
     """
@@ -91,8 +91,8 @@ def people_in_charge(*, now: datetime) -> Sequence[Any]:
         select(StaffGrant.person_id).where(*in_force(StaffGrant, now=now)),
         select(BodySeat.person_id).where(*seat_counts(now=now)),
     )
-    found = select(Person.id, Person.name).where(Person.id.in_(concerned), *is_notified())
-    return db.session.execute(found.order_by(Person.name, Person.id).limit(MOST_PEOPLE)).all()
+    query = select(Person.id, Person.name).where(Person.id.in_(concerned), *is_notified())
+    return db.session.execute(query.order_by(Person.name, Person.id).limit(MOST_PEOPLE)).all()
 
 
 def leaders(body: Body, *, now: datetime) -> Sequence[Person]:

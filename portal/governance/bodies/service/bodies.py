@@ -30,7 +30,7 @@ from portal.models import (
 from portal.platform import audit, cluster, mail
 from portal.platform.versions import require_version
 
-#: Words that the portal itself uses in the place where a body's address stands.
+#: Slugs that the portal's own routes use.
 RESERVED = frozenset({"meetings", "new", "requests", "resolutions", "seats", "votes"})
 #: Why a seat ended, as its row keeps it.
 DISSOLVED = "dissolved"
@@ -66,10 +66,10 @@ def make_body(terms: BodyTerms, *, actor: Actor, now: datetime) -> Body:
     if not policy.office(actor):
         raise NotAllowed
     require_one_assembly(terms)
-    wanted = slug(terms.name_en or terms.name_nb) or "board"
-    alike = select(Body.slug).where(Body.slug.startswith(wanted))
-    taken = RESERVED | set(db.session.scalars(alike))
-    body = Body(slug=distinct(wanted, taken), **asdict(terms), created_at=now)
+    base_slug = slug(terms.name_en or terms.name_nb) or "board"
+    alike = select(Body.slug).where(Body.slug.startswith(base_slug))
+    used_slugs = RESERVED | set(db.session.scalars(alike))
+    body = Body(slug=distinct(base_slug, used_slugs), **asdict(terms), created_at=now)
     db.session.add(body)
     if terms.rivals:
         competition.write_first_rules(now=now)
@@ -81,8 +81,8 @@ def require_one_assembly(terms: BodyTerms, *, but: Body | None = None) -> None:
     """Refuse a second assembly: its people are those of all members."""
     if terms.kind is not BodyKind.ASSEMBLY:
         return
-    found = select(Body).where(Body.kind == BodyKind.ASSEMBLY, Body.dissolved_on.is_(None))
-    for other in db.session.scalars(found):
+    query = select(Body).where(Body.kind == BodyKind.ASSEMBLY, Body.dissolved_on.is_(None))
+    for other in db.session.scalars(query):
         if other is not but:
             raise Mistake("kind", Sentence(ONE_ASSEMBLY, {"name": Bilingual.of(other, "name")}))
 
@@ -90,16 +90,16 @@ def require_one_assembly(terms: BodyTerms, *, but: Body | None = None) -> None:
 def edit_body(
     body: Body, terms: BodyTerms, *, version: int | None, actor: Actor, now: datetime
 ) -> None:
-    """Change what a body is. Once rivals sit in it, all are asked to accept the rules."""
-    if not policy.keeps(actor, body):
+    """Edit a body. Once it is marked as seating competitors, all must accept the rules."""
+    if not policy.manages(actor, body):
         raise NotAllowed
     require_present(body)
     require_version(body, version, theirs={name: getattr(body, name) for name in asdict(terms)})
     require_one_assembly(terms, but=body)
     seats = queries.open_seats(body, now=now)
-    held = len([seat for seat in seats if seat.starts_at <= now and rules.takes_room(seat)])
-    if terms.size is not None and terms.size < held:
-        raise Mistake("size", Sentence(TAKEN, {"number": held}))
+    occupied = len([seat for seat in seats if seat.starts_at <= now and rules.takes_room(seat)])
+    if terms.size is not None and terms.size < occupied:
+        raise Mistake("size", Sentence(TAKEN, {"number": occupied}))
     became_rivals = terms.rivals and not body.rivals
     for name, value in asdict(terms).items():
         setattr(body, name, value)
@@ -110,14 +110,14 @@ def edit_body(
 
 
 def require_present(body: Body) -> None:
-    """Lock a body, and refuse what was asked for if it was dissolved."""
+    """Lock a body; refuse if it is dissolved."""
     db.session.refresh(body, with_for_update=True)
     if body.dissolved_on is not None:
         raise Refused(OVER)
 
 
 def still_to_come(body: Body, *, now: datetime) -> str | None:
-    """Return the title of a meeting or a proposal of which people wait to hear."""
+    """Return the title of a pending meeting or written proposal, if there is one."""
     meetings = select(BodyMeeting.title).where(
         BodyMeeting.body_id == body.id,
         BodyMeeting.state == BodyMeetingState.CALLED,
@@ -131,7 +131,7 @@ def still_to_come(body: Body, *, now: datetime) -> str | None:
 
 def dissolve_body(body: Body, *, actor: Actor, now: datetime) -> None:
     """End a body and every seat in it, and tell its people. What it did stays to be read."""
-    if not policy.keeps(actor, body):
+    if not policy.manages(actor, body):
         raise NotAllowed
     require_present(body)
     if title := still_to_come(body, now=now):
@@ -142,8 +142,8 @@ def dissolve_body(body: Body, *, actor: Actor, now: datetime) -> None:
         if not seat.awaits_successor:
             seat.ends_at, seat.ended_by_id = max(now, seat.starts_at), actor.id
             seat.reason = DISSOLVED
-            mail.queue(mails.ended(seat))
+            mail.queue(mails.seat_ended_letter(seat))
         seat.awaits_successor = False
-    asked = close_requests(SeatRequest.body_id == body.id, now=now)
-    mail.queue(*(mails.declined(request, "") for request in asked))
+    closed_requests = close_requests(SeatRequest.body_id == body.id, now=now)
+    mail.queue(*(mails.request_declined_letter(request, "") for request in closed_requests))
     audit.record(BodyAction.DISSOLVED, body, actor=actor, now=now)

@@ -19,12 +19,12 @@ NEWER = Sentence(N_("The rules were changed a moment ago. Read them again, and t
 
 def standing_rules() -> PageRevision | None:
     """Return the rules as they stand now."""
-    found = select(PageRevision).join(Page, Page.revision_id == PageRevision.id)
-    return db.session.scalar(found.where(Page.key == KEY))
+    query = select(PageRevision).join(Page, Page.revision_id == PageRevision.id)
+    return db.session.scalar(query.where(Page.key == KEY))
 
 
 def write_first_rules(*, now: datetime) -> None:
-    """Give a cluster the rules that editors make their own, unless it has some."""
+    """Create the default competition rules for editors to adapt, unless there are some."""
     if standing_rules():
         return
     words: dict[str, str] = {}
@@ -38,12 +38,12 @@ def write_first_rules(*, now: datetime) -> None:
     db.session.flush()
 
 
-def accepted_rules(shown: UUID | None) -> PageRevision | None:
+def accepted_rules(revision_id: UUID | None) -> PageRevision | None:
     """Return the rules that somebody accepts, as they were shown.
 
     Raises Mistake when they were changed since.
     """
     standing = standing_rules()
-    if standing and shown != standing.id:
+    if standing and revision_id != standing.id:
         raise Mistake("accepts", NEWER)
     return standing

@@ -29,15 +29,18 @@ LEFT = "left"
 
 def end_with_affiliation(person_id: UUID, organisation_id: UUID, *, now: datetime) -> None:
     """End the seats that somebody held for an organisation, and ask it for successors."""
-    held = (BodySeat.person_id == person_id, BodySeat.organisation_id == organisation_id)
-    ended = end_seats(*held, now=now)
-    asked = (SeatRequest.person_id == person_id, SeatRequest.organisation_id == organisation_id)
-    close_requests(*asked, now=now)
+    own_seats = (BodySeat.person_id == person_id, BodySeat.organisation_id == organisation_id)
+    ended = end_seats(*own_seats, now=now)
+    own_requests = (
+        SeatRequest.person_id == person_id,
+        SeatRequest.organisation_id == organisation_id,
+    )
+    close_requests(*own_requests, now=now)
     waiting = [seat for seat in ended if seat.awaits_successor]
     if waiting:
         people = representatives(organisation_id, but=person_id)
         mail.queue(*(mails.successor_wanted(seat, each) for seat in waiting for each in people))
-        mail.queue(*(mails.ended(seat) for seat in waiting))
+        mail.queue(*(mails.seat_ended_letter(seat) for seat in waiting))
 
 
 def end_with_account(person: Person, *, now: datetime) -> None:
@@ -50,26 +53,26 @@ def end_seats(*which: ColumnElement[bool], now: datetime) -> Sequence[BodySeat]:
     """End seats; those that had begun wait for a successor."""
     rows = select(BodySeat).where(*which, queries.not_over(now=now)).order_by(BodySeat.id)
     whole = (joinedload(BodySeat.body), joinedload(BodySeat.organisation))
-    found = db.session.scalars(rows.options(*whole)).all()
-    for seat in found:
+    seats = db.session.scalars(rows.options(*whole)).all()
+    for seat in seats:
         seat.awaits_successor = seat.starts_at <= now and seat.body.dissolved_on is None
         seat.ends_at, seat.reason = max(now, seat.starts_at), LEFT
-    return found
+    return seats
 
 
 def close_requests(*which: ColumnElement[bool], now: datetime) -> Sequence[SeatRequest]:
-    """Close what was asked of somebody, or by somebody, who is not there any more."""
-    asked = select(SeatRequest).where(*which, SeatRequest.state == RequestState.OPEN)
-    found = db.session.scalars(asked).all()
-    for request in found:
+    """Close the open seat requests that match the conditions."""
+    query = select(SeatRequest).where(*which, SeatRequest.state == RequestState.OPEN)
+    open_requests = db.session.scalars(query).all()
+    for request in open_requests:
         SEAT_REQUEST.make("lapse", request, actor=PORTAL, now=now)
         request.answered_at = now
-    return found
+    return open_requests
 
 
 def representatives(organisation_id: UUID, *, but: UUID) -> Sequence[Person]:
     """Return who may bind an organisation and can be written to, without the one who left."""
-    found = (
+    query = (
         select(Person)
         .join(Affiliation, Affiliation.person_id == Person.id)
         .where(
@@ -80,4 +83,4 @@ def representatives(organisation_id: UUID, *, but: UUID) -> Sequence[Person]:
             *is_notified(),
         )
     )
-    return db.session.scalars(found.order_by(Person.id)).all()
+    return db.session.scalars(query.order_by(Person.id)).all()

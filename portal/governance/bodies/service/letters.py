@@ -18,9 +18,9 @@ from portal.platform import audit, mail
 from portal.platform.audit import About
 
 NOBODY = Sentence(N_("Nobody sits here yet who can be written to."))
-#: By which a letter is known that was sent.
+#: The reminder rule that records a sent letter.
 SENT = "body-letter"
-#: Who sends the same words again within this time pressed twice, or went back in the browser.
+#: The same text within this time counts as a duplicate submission.
 SENT_AGAIN = timedelta(hours=1)
 
 
@@ -36,8 +36,8 @@ def write_to_all(body: Body, subject: str, text: str, *, actor: Actor, now: date
     if not people:
         raise Refused(NOBODY)
     same = uuid5(body.id, "\n".join((str(actor.id), subject, text)))
-    found = select(Reminder).where(Reminder.subject_id == same, Reminder.rule == SENT)
-    sent = db.session.scalar(found) or Reminder(subject_id=same, rule=SENT)
+    query = select(Reminder).where(Reminder.subject_id == same, Reminder.rule == SENT)
+    sent = db.session.scalar(query) or Reminder(subject_id=same, rule=SENT)
     if sent.sent_at is None or sent.sent_at < now - SENT_AGAIN:
         sent.sent_at = now
         db.session.add(sent)

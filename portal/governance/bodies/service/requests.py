@@ -11,13 +11,13 @@ from portal.models import Actor, Body, Person, RequestState, SeatRequest
 
 
 def open_request(body: Body, person: Person) -> SeatRequest | None:
-    """Return what somebody asked of a body and is not answered yet, if they did."""
+    """Return a person's unanswered request for a seat in a body, if any."""
     of = {"body_id": body.id, "person_id": person.id}
     return db.session.scalar(select(SeatRequest).filter_by(**of, state=RequestState.OPEN))
 
 
 def answer(request: SeatRequest, move: str, *, actor: Actor, now: datetime) -> None:
-    """Close a request in one way, once: part of a deed."""
+    """Close a request in one way, once."""
     require_present(request.body)
     db.session.refresh(request)
     SEAT_REQUEST.make(move, request, actor=actor, now=now)

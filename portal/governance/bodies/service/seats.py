@@ -37,12 +37,12 @@ from portal.platform.auth.roles import in_force
 from portal.platform.newcomers import Invited
 
 ENDED, HANDED_ON = "ended", "handed_on"
-#: By which a letter is known that a term is over, and for how long it is still news.
+#: The reminder rule for an ended term, and how long after its end the letter is still sent.
 TERM_OVER, IS_NEWS = "body_seat.over", timedelta(days=30)
-#: What a seat and its terms have in common where somebody is the same in a body, and for the same.
+#: The fields on which a seat and new terms must agree to count as the same seat.
 HAS_THE_ROLE = ("role", "deputy_of_id")
 IS_THE_SAME = (*HAS_THE_ROLE, "organisation_id")
-#: What stays of the seat of a deputy when another has the seat for which they stand in.
+#: The fields copied to a deputy's new seat when the principal seat changes hands.
 KEPT_BY_DEPUTIES = (
     "body_id", "person_id", "organisation_id", "role", "votes", "ends_at", "appointed_by_id",
     "rules_id", "rules_accepted_at",
@@ -83,7 +83,7 @@ def appoint(
     mine = leave_other_seats(body, person, terms, unless=IS_THE_SAME, actor=actor, now=now)
     seat = give_seat(body, person, terms, actor=actor, now=now)
     for earlier in (*mine, *seats_with_deputies(seat)):
-        go_on(earlier, seat, now=now)
+        carry_over(earlier, seat, now=now)
     answer_request(seat, actor=actor, now=now)
     announce(seat, now=now)
     record(BodyAction.APPOINTED, seat, actor=actor, now=now)
@@ -101,8 +101,8 @@ def seats_with_deputies(seat: BodySeat) -> Sequence[BodySeat]:
         (deputy.ends_at.is_(None)) | (deputy.ends_at > seat.starts_at),
     )
     own = (BodySeat.body_id == seat.body_id, BodySeat.person_id == seat.person_id)
-    found = select(BodySeat).where(*own, BodySeat.ends_at <= seat.starts_at, stand_in)
-    return db.session.scalars(found.order_by(BodySeat.id)).all()
+    query = select(BodySeat).where(*own, BodySeat.ends_at <= seat.starts_at, stand_in)
+    return db.session.scalars(query.order_by(BodySeat.id)).all()
 
 
 def leave_other_seats(
@@ -114,13 +114,15 @@ def leave_other_seats(
     actor: Actor,
     now: datetime,
 ) -> Sequence[BodySeat]:
-    """End what somebody is in a body otherwise, when they are to have these terms: part of a deed.
+    """End a person's other seats in a body before they get one on these terms.
 
     Return those seats: a deputy who becomes a member has one, and a member who becomes the chair.
     Seats stay that are like the terms in all that `unless` names.
     """
-    held = [each for each in queries.open_seats(body, now=now) if each.person_id == person.id]
-    others = [each for each in held if any(getattr(each, n) != getattr(terms, n) for n in unless)]
+    own_seats = [each for each in queries.open_seats(body, now=now) if each.person_id == person.id]
+    others = [
+        each for each in own_seats if any(getattr(each, n) != getattr(terms, n) for n in unless)
+    ]
     for earlier in others:
         vacate(earlier, terms.days, actor=actor, now=now)
     return others
@@ -128,12 +130,12 @@ def leave_other_seats(
 
 def answer_request(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
     """Answer whoever asked for a seat and has one now; the rules that they accepted then hold."""
-    asked = requests.open_request(seat.body, seat.person)
-    if asked is None:
+    request = requests.open_request(seat.body, seat.person)
+    if request is None:
         return
-    requests.answer(asked, "accept", actor=actor, now=now)
-    if asked.rules_id and not seat.rules_id:
-        seat.rules_id, seat.rules_accepted_at = asked.rules_id, asked.created_at
+    requests.answer(request, "accept", actor=actor, now=now)
+    if request.rules_id and not seat.rules_id:
+        seat.rules_id, seat.rules_accepted_at = request.rules_id, request.created_at
 
 
 def give_seat(
@@ -145,7 +147,7 @@ def give_seat(
     actor: Actor,
     now: datetime,
 ) -> BodySeat:
-    """Put somebody in a seat if the body has room: part of a deed."""
+    """Put somebody in a seat if the body has room."""
     require_present(body)
     if person.state is not PersonState.ACTIVE:
         raise Mistake("email", CLOSED)
@@ -158,20 +160,20 @@ def give_seat(
         created_at=now,
     )  # fmt: skip
     others = queries.open_seats(body, now=min(now, term.starts_at))
-    if found := rules.reason_against_seat(body, seat, term, others=others):
-        raise Mistake(*found)
+    if objection := rules.reason_against_seat(body, seat, term, others=others):
+        raise Mistake(*objection)
     db.session.add(seat)
     db.session.flush()
     return seat
 
 
 def announce(seat: BodySeat, *, now: datetime) -> None:
-    """Write to somebody about their seat, unless it is long over: part of a deed."""
+    """Write to somebody about their seat, unless it is long over."""
     if seat.ends_at is None or seat.ends_at > now:
         page = f"/boards/seats/{seat.id}/rules" if mails.has_rules_to_accept(seat) else None
         link = newcomers.link_for(seat.person, page or f"/boards/{seat.body.slug}", now=now)
         belongs = why_not_there(seat.person, seat.organisation, now=now) is None
-        mail.queue(mails.appointed(seat, link, belongs=belongs))
+        mail.queue(mails.appointment_letter(seat, link, belongs=belongs))
         signals.send(signals.SEAT_GIVEN, seat, now=now)
 
 
@@ -189,12 +191,12 @@ def end_seat(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
         ask_who_follows(seat)
     close(seat, ENDED, actor=actor, now=now)
     if actor.id != seat.person_id:
-        mail.queue(mails.ended(seat))
+        mail.queue(mails.seat_ended_letter(seat))
     record(BodyAction.ENDED, seat, actor=actor, now=now)
 
 
 def ask_who_follows(seat: BodySeat) -> None:
-    """Let a term that ends be on the desk again when somebody who was to follow does not come."""
+    """Put an ending term back on the desk when its successor drops out."""
     handed_on = select(BodySeat).where(
         BodySeat.body_id == seat.body_id,
         BodySeat.role == seat.role,
@@ -224,7 +226,7 @@ def require_undecided(seat: BodySeat, *, now: datetime) -> None:
 
 
 def close(seat: BodySeat, reason: str, *, actor: Actor, now: datetime) -> None:
-    """End a seat at a moment, no later than its term does: part of a deed."""
+    """End a seat at a moment, no later than its term does."""
     seat.ends_at = max(seat.starts_at, min(now, seat.ends_at or now))
     seat.reason = reason
     seat.ended_by_id = actor.id
@@ -239,14 +241,14 @@ def notify_former_holders(*, now: datetime) -> None:
         later.person_id == BodySeat.person_id,
         (later.ends_at.is_(None)) | (later.ends_at > BodySeat.ends_at),
     )
-    told = exists().where(Reminder.subject_id == BodySeat.id, Reminder.rule == TERM_OVER)
+    was_notified = exists().where(Reminder.subject_id == BodySeat.id, Reminder.rule == TERM_OVER)
     over = (BodySeat.ends_at <= now, BodySeat.ends_at > now - IS_NEWS, Body.dissolved_on.is_(None))
     was_held = (BodySeat.reason.in_(("", HANDED_ON)), BodySeat.created_at < BodySeat.ends_at)
-    found = select(BodySeat).join(BodySeat.person).join(BodySeat.body)
-    found = found.where(*over, *was_held, *is_notified(), ~goes_on, ~told)
-    for seat in db.session.scalars(found.order_by(BodySeat.id)).all():
+    query = select(BodySeat).join(BodySeat.person).join(BodySeat.body)
+    query = query.where(*over, *was_held, *is_notified(), ~goes_on, ~was_notified)
+    for seat in db.session.scalars(query.order_by(BodySeat.id)).all():
         db.session.add(Reminder(subject_id=seat.id, rule=TERM_OVER, sent_at=now))
-        mail.queue(mails.ended(seat))
+        mail.queue(mails.seat_ended_letter(seat))
 
 
 def hand_on(
@@ -278,7 +280,7 @@ def hand_on(
     terms = replace(terms, organisation_id=sits_for)
     following = give_seat(seat.body, person, terms, actor=actor, now=now)
     for earlier in (seat, *others):
-        go_on(earlier, following, now=now)
+        carry_over(earlier, following, now=now)
     announce(following, now=now)
     record(BodyAction.HANDED_ON, following, actor=actor, now=now)
     return following
@@ -305,7 +307,7 @@ def own_organisation(
 
 
 def vacate(seat: BodySeat, days: Days, *, actor: Actor, now: datetime) -> None:
-    """Let somebody keep a seat until the day on which another has it: part of a deed.
+    """End a seat on the day on which its successor begins.
 
     That may be a day that has passed: what a meeting decided is entered later.
     """
@@ -316,8 +318,8 @@ def vacate(seat: BodySeat, days: Days, *, actor: Actor, now: datetime) -> None:
     db.session.flush()
 
 
-def go_on(seat: BodySeat, following: BodySeat, *, now: datetime) -> None:
-    """Let deputies stand in for whoever follows, from their first day on: part of a deed.
+def carry_over(seat: BodySeat, following: BodySeat, *, now: datetime) -> None:
+    """Carry deputies over to the successor's seat from its first day.
 
     Who follows themselves has accepted the rules on competition already.
     """
@@ -346,16 +348,16 @@ def stand_in_for(following: BodySeat, deputy: BodySeat, *, now: datetime) -> Non
 
 def belongs(person: Person, organisation_id: UUID | None, *, now: datetime) -> bool:
     """Tell whether somebody belongs to an organisation now."""
-    found = select(Affiliation.id).where(
+    query = select(Affiliation.id).where(
         Affiliation.person_id == person.id,
         Affiliation.organisation_id == organisation_id,
         Affiliation.starts_at <= now,
         (Affiliation.ends_at.is_(None)) | (Affiliation.ends_at > now),
     )
-    return db.session.scalar(found.limit(1)) is not None
+    return db.session.scalar(query.limit(1)) is not None
 
 
-def why_it_rests(seat: BodySeat, *, now: datetime) -> Sentence | None:
+def why_inactive(seat: BodySeat, *, now: datetime) -> Sentence | None:
     """Say why a seat gives no rights yet, if it does not: it begins later, or awaits a company."""
     if seat.starts_at > now:
         return Sentence(BEGINS_LATER, {"day": language.day_of(seat.starts_at, language.zone())})
@@ -371,20 +373,20 @@ def why_not_there(
     return Sentence(NOT_THERE_YET, {"organisation": organisation.display_name})
 
 
-def accept_rules(seat: BodySeat, shown: UUID | None, *, actor: Actor, now: datetime) -> None:
+def accept_rules(seat: BodySeat, revision_id: UUID | None, *, actor: Actor, now: datetime) -> None:
     """Accept the rules on competition as they were shown: from then on the seat counts."""
     if not policy.holds(actor, seat):
         raise NotAllowed
     lock(seat)
     require_open(seat, now=now)
-    if accepted := accepted_rules(shown):
+    if accepted := accepted_rules(revision_id):
         seat.rules_id, seat.rules_accepted_at = accepted.id, now
         record(BodyAction.RULES_ACCEPTED, seat, actor=actor, now=now)
         db.session.flush()
         signals.send(signals.SEAT_GIVEN, seat, now=now)
 
 
-def record(deed: BodyAction, seat: BodySeat, *, actor: Actor, now: datetime) -> None:
+def record(action: BodyAction, seat: BodySeat, *, actor: Actor, now: datetime) -> None:
     """Record what became of a seat, also for the organisation that it is held for."""
     about = About(organisation_id=seat.organisation_id)
-    audit.record(deed, seat, actor=actor, now=now, about=about)
+    audit.record(action, seat, actor=actor, now=now, about=about)

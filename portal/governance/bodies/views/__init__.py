@@ -1,5 +1,5 @@
 """Pages of bodies."""
 
-from portal.governance.bodies.views import bodies, joining, seats
+from portal.governance.bodies.views import applications, bodies, seats
 
-__all__ = ["bodies", "joining", "seats"]
+__all__ = ["applications", "bodies", "seats"]

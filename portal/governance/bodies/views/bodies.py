@@ -45,14 +45,14 @@ def bodies() -> ResponseReturnValue:
 def body(body: Body) -> ResponseReturnValue:
     """Show what a body is for, who sits in it, and what can be done there."""
     actor, now = find_actor_if_known(), request_time()
-    found = queries.seats_of(body, actor=actor, now=now)
-    seats = [each for each in found if not each.seat.awaits_successor]
+    all_seats = queries.seats_of(body, actor=actor, now=now)
+    seats = [each for each in all_seats if not each.seat.awaits_successor]
     return render_template(
         "governance/bodies/body.html",
         body=body,
         seats=seats,
         sits=actor is not None and any(each.seat.person_id == actor.id for each in seats),
-        waiting=[each for each in found if each.seat.awaits_successor],
+        waiting=[each for each in all_seats if each.seat.awaits_successor],
         most=queries.MOST,
         panels=of_body(body, actor=actor, now=now),
         **rights(body, actor=actor),
@@ -62,10 +62,12 @@ def body(body: Body) -> ResponseReturnValue:
 def rights(body: Body, *, actor: Actor | None) -> dict[str, Any]:
     """Return what a visitor may do on the page of a body, and who asks for a seat there."""
     if actor is None:
-        return dict.fromkeys(("asked", "office", "appoints", "writes", "may_join", "reads_names"))
+        return dict.fromkeys(
+            ("own_request", "office", "appoints", "writes", "may_join", "reads_names")
+        )
     requests = queries.open_requests(body, actor=actor)
     return {
-        "asked": next((row for row in requests if row.person_id == actor.id), None),
+        "own_request": next((row for row in requests if row.person_id == actor.id), None),
         "office": policy.office(actor),
         "appoints": policy.appoints(actor, body),
         "writes": policy.writes(actor, body),
@@ -96,16 +98,16 @@ def make_body(form: NewBodyForm) -> ResponseReturnValue:
     """Make a board or a group."""
     if not form.accepted:
         return form.page("governance/bodies/edit.html", body=None)
-    made = service.make_body(form.terms(), actor=current_actor(), now=request_time())
-    if made.kind is BodyKind.ASSEMBLY:
+    new_body = service.make_body(form.terms(), actor=current_actor(), now=request_time())
+    if new_body.kind is BodyKind.ASSEMBLY:
         flash(_("Made. Whoever may act for a member sits in it. Now choose who leads it."), "good")
     else:
         flash(_("Made. Now give people their seats."), "good")
-    return redirect(url_for(".body", slug=made.slug))
+    return redirect(url_for(".body", slug=new_body.slug))
 
 
 @bp.route("/boards/<slug>/edit", methods=["GET", "POST"])
-@allows(policy.keeps, on=queries.body, form=EditBodyForm)
+@allows(policy.manages, on=queries.body, form=EditBodyForm)
 def edit_body(body: Body, form: EditBodyForm) -> ResponseReturnValue:
     """Change what a board or a group is."""
     if not form.accepted:
@@ -118,7 +120,7 @@ def edit_body(body: Body, form: EditBodyForm) -> ResponseReturnValue:
 
 
 @bp.post("/boards/<slug>/dissolve")
-@allows(policy.keeps, on=queries.body)
+@allows(policy.manages, on=queries.body)
 def dissolve_body(body: Body) -> ResponseReturnValue:
     """End a board or a group, and all seats in it."""
     service.dissolve_body(body, actor=current_actor(), now=request_time())

@@ -23,7 +23,7 @@ def appoint(body: Body, form: AppointForm) -> ResponseReturnValue:
     actor, now = current_actor(), request_time()
     seat = service.appoint(body, form.invited(), form.terms(), actor=actor, now=now)
     flash(_("%(name)s has a seat, and gets a letter about it.", name=seat.person.name), "good")
-    if reason := service.why_it_rests(seat, now=now):
+    if reason := service.why_inactive(seat, now=now):
         flash(translate_sentence(reason), "wait")
     return redirect(url_for(".body", slug=body.slug))
 
@@ -43,7 +43,7 @@ def hand_on_seat(seat: BodySeat, form: NextTermForm) -> ResponseReturnValue:
         seat, form.invited(), form.days(), organisation=organisation, actor=actor, now=now
     )
     flash(_("%(name)s has a seat, and gets a letter about it.", name=following.person.name), "good")
-    if reason := service.why_it_rests(following, now=now):
+    if reason := service.why_inactive(following, now=now):
         flash(translate_sentence(reason), "wait")
     return redirect(back)
 
@@ -67,7 +67,7 @@ def accept_rules(seat: BodySeat, form: RulesForm) -> ResponseReturnValue:
         return form.page("governance/bodies/rules.html", seat=seat)
     now = request_time()
     service.accept_rules(seat, form.shown.version, actor=current_actor(), now=now)
-    if reason := service.why_it_rests(seat, now=now):
+    if reason := service.why_inactive(seat, now=now):
         flash(_("Thank you for accepting the rules.") + " " + translate_sentence(reason), "wait")
         return redirect(url_for(".bodies"))
     flash(_("Thank you. Your seat counts from now on."), "good")

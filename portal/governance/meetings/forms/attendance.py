@@ -38,7 +38,7 @@ class AttendanceForm(BlankForm):
     came: set[UUID] = set()
 
     @classmethod
-    def about(cls, *subjects: Any, **_given: object) -> "AttendanceForm":
+    def about(cls, *subjects: Any, **_kwargs: object) -> "AttendanceForm":
         """Offer everybody who has a seat, and of the members' assembly a page of members, too."""
         meeting: BodyMeeting = subjects[0]
         form = MembersForm.of_page(meeting) if member_queries.of_members(meeting) else cls()
@@ -57,7 +57,7 @@ class AttendanceForm(BlankForm):
             self.there.data = [each.seat.id for each in places if each.seat.id in self.came]
             self.there_before.data = as_words(self.came)
 
-    def said(self) -> dict[UUID, Presence]:
+    def presence_by_seat(self) -> dict[UUID, Presence]:
         """Return who came; who did not, and had said so, sent apologies."""
         if "there" not in self:
             return {}
@@ -72,7 +72,7 @@ class AttendanceForm(BlankForm):
             for choice in self.there.choices
         }
 
-    def members_said(self) -> Mapping[UUID, Presence]:
+    def presence_by_member(self) -> Mapping[UUID, Presence]:
         """Return which members came: of bodies that have seats, none."""
         return {}
 
@@ -109,7 +109,7 @@ class MembersForm(AttendanceForm):
             form.ticked_before.data = as_words(came)
         return form
 
-    def members_said(self) -> Mapping[UUID, Presence]:
+    def presence_by_member(self) -> Mapping[UUID, Presence]:
         """Return the members whose tick was changed."""
         before = read_ids(self.ticked_before.data)
         changed = before ^ set(self.members.data or ())
@@ -129,12 +129,12 @@ class MembersForm(AttendanceForm):
 
 
 def as_words(ids: Iterable[UUID]) -> str:
-    """Write down who was ticked."""
+    """Serialise the ticked ids for a hidden field."""
     return " ".join(str(id) for id in ids)
 
 
 def read_ids(words: str | None) -> set[UUID]:
-    """Read who was ticked; what is no id was nobody."""
+    """Parse the ticked ids; invalid ones are ignored."""
     return {id for id in map(as_id, (words or "").split()) if id}
 
 

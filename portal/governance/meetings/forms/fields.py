@@ -20,7 +20,7 @@ TEXT = Length(max=10_000, message=_("Write at most 10,000 characters."))
 
 
 def as_id(value: Any) -> UUID | None:
-    """Read the id of a choice; what is none is no choice."""
+    """Parse the id of a choice; an invalid one counts as no choice."""
     try:
         return value if isinstance(value, UUID) else UUID(str(value))
     except ValueError:
@@ -76,19 +76,19 @@ def replaces_field(description: LazyString) -> SelectField:
         _("Does it replace an earlier one?"),
         description=description,
         coerce=as_id,
-        validate_choice=False,  # the deed says what replaced it meanwhile
+        validate_choice=False,  # the service says what replaced it meanwhile
     )
 
 
 def resolution_choices(
     resolutions: Iterable[Resolution], *, also: Resolution | None = None
 ) -> list[SelectChoice]:
-    """Return resolutions as choices, after none; `also` one that is told by its number."""
-    offered = {each.id: f"{each.number} {localized_text(each.titles)}" for each in resolutions}
+    """Return resolutions as choices after an empty one; `also` is listed by number only."""
+    labels = {each.id: f"{each.number} {localized_text(each.titles)}" for each in resolutions}
     if also:
-        offered.setdefault(also.id, also.number)
+        labels.setdefault(also.id, also.number)
     return [SelectChoice("", _("No, it is new"))] + [
-        SelectChoice(id, label) for id, label in offered.items()
+        SelectChoice(id, label) for id, label in labels.items()
     ]
 
 

@@ -90,7 +90,7 @@ class EnterMeetingForm(MeetingFields, CalledField, BlankForm):
     key = NewKey()
 
     @classmethod
-    def about(cls, *_subjects: Any, **_given: object) -> Self:
+    def about(cls, *_subjects: Any, **_kwargs: object) -> Self:
         """Ask about what is past."""
         form = cls()
         form.starts_at.label.text = gettext("When did it begin?")
@@ -115,19 +115,19 @@ class EditMeetingForm(Edited, MeetingFields, NoticeField, CalledField):
 
     @classmethod
     def about(cls, *subjects: Any) -> Self:
-        """Begin with what is kept."""
+        """Fill in the stored values."""
         form: Self = super().about(*subjects)
-        called = subjects[0].called_elsewhere
-        if not called:
+        call_note = subjects[0].called_elsewhere
+        if not call_note:
             del form.called
         elif not form.is_submitted():
-            form.called.data = called
+            form.called.data = call_note
         return form
 
     def words(self) -> dict[str, str]:
         """Return why it is moved at short notice, or how it was called elsewhere."""
-        called = self.called.data if "called" in self else ""
-        return {"reason": self.reason.data or "", "called": called or ""}
+        call_note = self.called.data if "called" in self else ""
+        return {"reason": self.reason.data or "", "call_note": call_note or ""}
 
 
 class CallForm(NoticeField, BlankForm):
@@ -171,7 +171,7 @@ class ItemFields(Form):
     )
 
     def words(self) -> ItemWords:
-        """Return what was written."""
+        """Return the submitted values."""
         return ItemWords(
             title=self.title.data or "",
             purpose=self.purpose.data,
@@ -187,7 +187,7 @@ class NewItemForm(ItemFields, BlankForm):
 
 
 class EditItemForm(Edited, ItemFields):
-    """The same about an item that there is."""
+    """Edit an existing item."""
 
 
 class StepOutForm(BlankForm):
@@ -199,7 +199,7 @@ class StepOutForm(BlankForm):
     )
 
     @classmethod
-    def about(cls, *subjects: Any, **_given: object) -> Self:
+    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
         """Offer those who lead the body everybody who has a seat."""
         item: AgendaItem = subjects[0]
         form, actor = cls(), current_actor()
@@ -212,10 +212,10 @@ class StepOutForm(BlankForm):
             form.person_id.data = actor.id
         return form
 
-    def chosen(self) -> UUID:
+    def chosen_person_id(self) -> UUID:
         """Return who steps out."""
-        found: UUID = self.person_id.data if "person_id" in self else current_actor().id
-        return found
+        person_id: UUID = self.person_id.data if "person_id" in self else current_actor().id
+        return person_id
 
 
 def people_at(meeting: BodyMeeting) -> list[Any]:

@@ -90,7 +90,7 @@ class OwnerForm(Form):
 
 
 class VoteOfReason:
-    """Want to know how somebody voted whose reason is written down."""
+    """Require a vote from whoever has a reason recorded."""
 
     def __call__(self, form: Any, field: Any) -> None:
         """Look at both answers."""
@@ -139,7 +139,7 @@ class ResolutionForm(BlankForm):
     due_on = due_field()
 
     @classmethod
-    def about(cls, *subjects: Any, **_given: object) -> Self:
+    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
         """Begin with the proposal, or with what is to be replaced."""
         item: AgendaItem = subjects[0]
         there = votes_on(item, now=request_time())
@@ -161,7 +161,7 @@ class ResolutionForm(BlankForm):
     earlier: dict[UUID, Resolution] = {}
 
     def refuse(self, refusal: Mistake | Clash) -> None:
-        """Say what is wrong; what was resolved meanwhile is known then."""
+        """Show the error, and remember what was resolved in the meantime."""
         super().refuse(refusal)
         self.resolved.data = numbers_about(self.item)
 
@@ -192,20 +192,22 @@ class ResolutionForm(BlankForm):
 
     def votes(self) -> Sequence[NamedVote]:
         """Return how those voted who want the minutes to say so."""
-        asked = zip(self.there.seats, self.vote_questions, strict=True)
+        seat_questions = zip(self.there.seats, self.vote_questions, strict=True)
         return [
             NamedVote(seat_id=seat.id, choice=vote.data, comment=why.data or "")
-            for seat, (vote, why) in asked
+            for seat, (vote, why) in seat_questions
             if vote.data
         ]
 
     @property
     def replaces(self) -> Resolution | None:
         """Return what it replaces, if anything."""
-        chosen = self.replaces_id.data
-        if chosen is None:
+        resolution_id = self.replaces_id.data
+        if resolution_id is None:
             return None
-        return self.earlier.get(chosen) or queries.resolution(chosen, actor=current_actor())
+        return self.earlier.get(resolution_id) or queries.resolution(
+            resolution_id, actor=current_actor()
+        )
 
     def words(self) -> ResolutionWords:
         """Return what was resolved."""

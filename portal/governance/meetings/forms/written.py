@@ -16,7 +16,7 @@ from portal.governance.meetings.forms.fields import (
     title_field,
     words_field,
 )
-from portal.governance.meetings.forms.replacing import Replacing
+from portal.governance.meetings.forms.replacement import Replacing
 from portal.governance.meetings.queries import written as queries
 from portal.governance.meetings.service.resolutions import ResolutionWords
 from portal.governance.meetings.service.written import Proposal
@@ -53,7 +53,7 @@ class ProposalForm(Replacing, BlankForm):
     due_on = due_field()
 
     @classmethod
-    def about(cls, *subjects: Any, **_given: object) -> Self:
+    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
         """Offer the people of the body as those who see to it."""
         body: Body = subjects[0]
         form = cls()
@@ -63,7 +63,7 @@ class ProposalForm(Replacing, BlankForm):
             form.audience.data = first_audience(body)
         return form
 
-    def written(self) -> Proposal:
+    def to_proposal(self) -> Proposal:
         """Return the proposal."""
         closes_at: Any = self.closes_at.data  # which is required
         words = ResolutionWords(
@@ -94,12 +94,12 @@ class AnswerForm(BlankForm):
     comment = words_field(_("Do you want to add anything?"))
 
     @classmethod
-    def about(cls, *subjects: Any, **_given: object) -> Self:
+    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
         """Begin with what they answered before."""
         form = cls()
-        given = queries.own_answer(subjects[0], actor=current_actor())
-        if given and not form.is_submitted():
-            form.choice.data, form.comment.data = given.choice, given.comment
+        answer = queries.own_answer(subjects[0], actor=current_actor())
+        if answer and not form.is_submitted():
+            form.choice.data, form.comment.data = answer.choice, answer.comment
         if form.choice.data is not WrittenChoice.STEPPED_OUT:  # a button that asks first
             form.choice.choices = choices(VOTES)
         return form

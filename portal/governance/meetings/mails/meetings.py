@@ -24,7 +24,9 @@ READ = N_("Open the page to read them before the meeting.")
 ASK = N_("Open the page to read the papers, and say whether you come.")
 
 
-def called(meeting: BodyMeeting, people: Iterable[Person], *, now: datetime) -> Sequence[Letter]:
+def invitation_letters(
+    meeting: BodyMeeting, people: Iterable[Person], *, now: datetime
+) -> Sequence[Letter]:
     """Call people to a meeting: when, where, and what it talks about."""
     agenda = [
         Sentence(ITEM, {"number": number, "title": item.title})
@@ -39,7 +41,7 @@ def called(meeting: BodyMeeting, people: Iterable[Person], *, now: datetime) -> 
     )  # fmt: skip
 
 
-def added(
+def item_added_letters(
     meeting: BodyMeeting, people: Iterable[Person], *, item: AgendaItem, now: datetime
 ) -> Sequence[Letter]:
     """Tell people who were called what else is to be decided."""
@@ -48,7 +50,7 @@ def added(
     return letters(meeting, people, subject, first=(MEETS,), last=(ASK,), agenda=(new,), now=now)
 
 
-def edited(
+def item_edited_letters(
     meeting: BodyMeeting,
     people: Iterable[Person],
     *,
@@ -64,7 +66,7 @@ def edited(
     return letters(meeting, inside, subject, first=(MEETS,), last=(READ,), agenda=(new,), now=now)
 
 
-def dropped(
+def item_dropped_letters(
     meeting: BodyMeeting,
     people: Iterable[Person],
     *,
@@ -72,7 +74,7 @@ def dropped(
     out: Collection[UUID],
     now: datetime,
 ) -> Sequence[Letter]:
-    """Tell people who were called what is not dealt with after all. Who stepped `out` reads no why.
+    """Announce a dropped item to those invited; people who stepped `out` get no reason.
 
     The reason stands in the minutes of the item, which are not for them.
     """
@@ -90,7 +92,9 @@ def dropped(
     ]
 
 
-def changed(meeting: BodyMeeting, people: Iterable[Person], *, now: datetime) -> Sequence[Letter]:
+def change_letters(
+    meeting: BodyMeeting, people: Iterable[Person], *, now: datetime
+) -> Sequence[Letter]:
     """Tell people that a meeting has moved, or is somewhere else."""
     subject = N_("Changed: %(body)s meets on %(when)s")
     first = N_("%(body)s now meets on %(when)s, for %(minutes)s minutes.")
@@ -100,16 +104,20 @@ def changed(meeting: BodyMeeting, people: Iterable[Person], *, now: datetime) ->
     return letters(meeting, people, subject, first=first_lines, last=(anew, IN_CALENDAR), now=now)
 
 
-def released(meeting: BodyMeeting, people: Iterable[Person], *, now: datetime) -> Sequence[Letter]:
+def release_letters(
+    meeting: BodyMeeting, people: Iterable[Person], *, now: datetime
+) -> Sequence[Letter]:
     """Tell deputies who were called that they are not needed any more."""
     subject = N_("You need not stand in: %(body)s on %(when)s")
     first = N_("You were called to “%(title)s” as a deputy. Nobody is away for whom you stand in.")
-    found = letters(meeting, people, subject, first=(first,), last=(OUT,), now=now)
+    notices = letters(meeting, people, subject, first=(first,), last=(OUT,), now=now)
     return [replace(each, entry=each.entry and replace(each.entry, cancelled=True))
-            for each in found]  # fmt: skip
+            for each in notices]  # fmt: skip
 
 
-def cancelled(meeting: BodyMeeting, people: Iterable[Person], *, now: datetime) -> Sequence[Letter]:
+def cancellation_letters(
+    meeting: BodyMeeting, people: Iterable[Person], *, now: datetime
+) -> Sequence[Letter]:
     """Tell people that a meeting is cancelled, or that it did not take place."""
     subject = N_("Cancelled: %(body)s on %(when)s")
     first = N_("%(body)s does not meet on %(when)s.")
@@ -122,7 +130,7 @@ def cancelled(meeting: BodyMeeting, people: Iterable[Person], *, now: datetime) 
 
 def places(meeting: BodyMeeting) -> Sequence[str]:
     """Return the lines about where a meeting is, where that is known."""
-    return [line for line, said in ((WHERE, meeting.place), (LINK, meeting.link)) if said]
+    return [line for line, value in ((WHERE, meeting.place), (LINK, meeting.link)) if value]
 
 
 def letters(

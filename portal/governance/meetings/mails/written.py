@@ -12,7 +12,7 @@ from portal.platform import mail, newcomers
 from portal.platform.mail import Letter
 
 
-def asked(
+def proposal_letters(
     procedure: WrittenProcedure, people: Iterable[Person], *, out: Collection[UUID], now: datetime
 ) -> Sequence[Letter]:
     """Ask everybody with a vote for their answer.
@@ -32,24 +32,24 @@ def asked(
     ]  # fmt: skip
 
 
-def counted(
+def result_letters(
     procedure: WrittenProcedure, people: Iterable[Person], *, now: datetime
 ) -> Sequence[Letter]:
     """Tell people what came of the answers."""
-    made = procedure.resolution
+    resolution = procedure.resolution
     subject = N_("Too few answered: %(title)s")
     text = N_("Too few in %(body)s answered “%(title)s”, so nothing is resolved. It can be proposed"
               " again, or decided at a meeting.")  # fmt: skip
-    if made and made.outcome is ResolutionOutcome.ADOPTED:
+    if resolution and resolution.outcome is ResolutionOutcome.ADOPTED:
         subject = N_("Adopted: %(title)s")
         text = N_("%(body)s has adopted “%(title)s” in writing, as resolution %(number)s.")
-    elif made:
+    elif resolution:
         subject = N_("Not adopted: %(title)s")
         text = N_("%(body)s has not adopted “%(title)s” in writing.")
     return letters(procedure, people, subject, texts=(text,), now=now)
 
 
-def cancelled(
+def cancellation_letters(
     procedure: WrittenProcedure, people: Iterable[Person], *, now: datetime
 ) -> Sequence[Letter]:
     """Tell people that a proposal is taken back."""

@@ -1,4 +1,4 @@
-"""What members that were at their assembly say of its minutes, whoever speaks for them."""
+"""Approval of the assembly's minutes by the members that attended."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -31,7 +31,7 @@ from portal.models.members.people import is_notified
 from portal.platform.auth.roles import in_force
 from portal.platform.organisations import BINDING
 
-#: The deeds by which minutes are approved.
+#: The audit actions that approve minutes.
 APPROVALS = (MeetingAction.MINUTES_APPROVED.value, MeetingAction.MINUTES_SETTLED.value)
 #: What is true of a meeting when somebody asks for a correction of its minutes.
 IS_DISPUTED = or_(
@@ -96,21 +96,21 @@ def members_on_minutes(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> 
     if not of_members(meeting):
         return MembersOnMinutes()
     own = MemberAttendance.organisation_id.in_(actor.represented_ids)
-    shown = and_(*were_there(meeting), or_(own, MemberAttendance.correction != ""))
-    is_asked = meeting.state is BodyMeetingState.MINUTED
-    waiting = select_waiting(meeting, now=now).scalar_subquery() if is_asked else literal(0)
+    is_listed = and_(*were_there(meeting), or_(own, MemberAttendance.correction != ""))
+    awaits_approval = meeting.state is BodyMeetingState.MINUTED
+    waiting = select_waiting(meeting, now=now).scalar_subquery() if awaits_approval else literal(0)
     rows = db.session.execute(
         select(waiting, MemberAttendance)
         .select_from(BodyMeeting)
-        .outerjoin(MemberAttendance, shown)
+        .outerjoin(MemberAttendance, is_listed)
         .where(BodyMeeting.id == meeting.id)
         .options(joinedload(MemberAttendance.organisation))
         .order_by(MemberAttendance.id)
     ).all()
-    found = [row for _waiting, row in rows if row]
+    attendances = [row for _waiting, row in rows if row]
     return MembersOnMinutes(
-        own=[row for row in found if actor.represents(row.organisation_id)],
-        disputing=[row for row in found if row.correction],
+        own=[row for row in attendances if actor.represents(row.organisation_id)],
+        disputing=[row for row in attendances if row.correction],
         waiting=rows[0][0],
     )
 
@@ -118,7 +118,7 @@ def members_on_minutes(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> 
 def corrections_to_make(
     meeting: BodyMeeting, *, actor: Actor, now: datetime
 ) -> Mapping[str, Sequence[str]]:
-    """Return what those who correct minutes are asked to correct; nothing while nobody does."""
+    """Return the requested corrections while the minutes are reopened, else nothing."""
     if not (meeting.state is BodyMeetingState.HELD and policy.prepares(actor, meeting)):
         return {}
     if not is_disputed(meeting):
@@ -139,16 +139,16 @@ def by_text(
     people: Iterable[MeetingAttendance], members: Iterable[MemberAttendance]
 ) -> Mapping[str, Sequence[str]]:
     """Return which corrections are asked for, each with the names of those who ask."""
-    asked: defaultdict[str, list[str]] = defaultdict(list)
+    names_by_text: defaultdict[str, list[str]] = defaultdict(list)
     for row in people:
-        asked[row.correction].append(row.seat.person.name)
+        names_by_text[row.correction].append(row.seat.person.name)
     for member in members:
-        asked[member.correction].append(member.organisation.display_name)
-    return asked
+        names_by_text[member.correction].append(member.organisation.display_name)
+    return names_by_text
 
 
 def were_there(meeting: BodyMeeting) -> Sequence[ColumnElement[bool]]:
-    """Return what is true of the members that were at a meeting."""
+    """Return the condition for the members that were at a meeting."""
     return MemberAttendance.meeting_id == meeting.id, MemberAttendance.presence == Presence.PRESENT
 
 
@@ -161,8 +161,8 @@ def own_members_there(meeting: BodyMeeting, *, actor: Actor) -> Sequence[MemberA
 
 def is_disputed(meeting: BodyMeeting) -> bool:
     """Tell whether somebody asks for a correction of the minutes."""
-    found = select(BodyMeeting.id).where(BodyMeeting.id == meeting.id, IS_DISPUTED)
-    return db.session.scalar(found) is not None
+    query = select(BodyMeeting.id).where(BodyMeeting.id == meeting.id, IS_DISPUTED)
+    return db.session.scalar(query) is not None
 
 
 def count_waiting(meeting: BodyMeeting, *, now: datetime) -> int:

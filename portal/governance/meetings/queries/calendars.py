@@ -27,24 +27,24 @@ MOST = 200
 
 
 def is_called(actor: Actor, *, now: datetime) -> ColumnElement[bool]:
-    """Return what is true of a meeting to which somebody is called."""
+    """Return the condition for a meeting to which somebody is called."""
     members = [seat.body_id for seat in actor.seats if seat.kind is BodyKind.ASSEMBLY]
     own = BodyMeeting.body_id.in_(actor.body_ids) & has_called_seat(actor.id, now=now)
     return own | BodyMeeting.body_id.in_(members) if members else own
 
 
 def has_called_seat(person_id: UUID, *, now: datetime) -> ColumnElement[bool]:
-    """Return what is true of a meeting where somebody sits: a deputy once their member cannot.
+    """Return the condition for a meeting to which a person is called by their seat.
 
     Whoever has left their seat cannot, either, or whose term is over by then.
     """
-    left = exists().where(Member.id == BodySeat.deputy_of_id, Member.ends_at <= now)
+    has_left = exists().where(Member.id == BodySeat.deputy_of_id, Member.ends_at <= now)
     away = (
         exists()
         .where(MeetingAttendance.meeting_id == BodyMeeting.id)
         .where(MeetingAttendance.seat_id == BodySeat.deputy_of_id)
         .where(MeetingAttendance.presence == Presence.APOLOGIES)
-        .correlate(BodyMeeting, BodySeat)  # also what lies further out than the seat
+        .correlate(BodyMeeting, BodySeat)  # correlate with the outer queries too
     )
     return exists().where(
         BodySeat.body_id == BodyMeeting.body_id,
@@ -53,19 +53,21 @@ def has_called_seat(person_id: UUID, *, now: datetime) -> ColumnElement[bool]:
             BodySeat.ends_at.is_(None),
             and_(BodySeat.ends_at > now, BodySeat.ends_at > BodyMeeting.starts_at),
         ),
-        or_(BodySeat.deputy_of_id.is_(None), away, left),
+        or_(BodySeat.deputy_of_id.is_(None), away, has_left),
     )
 
 
 def meetings_in_calendar(person_id: UUID, *, now: datetime) -> Sequence[BodyMeeting]:
     """Return the meetings that were called, of the bodies in which somebody sits."""
-    held = select(BodySeat.body_id).where(BodySeat.person_id == person_id, *seat_counts(now=now))
+    own_bodies = select(BodySeat.body_id).where(
+        BodySeat.person_id == person_id, *seat_counts(now=now)
+    )
     assembly = select(Body.id).where(
         Body.kind == BodyKind.ASSEMBLY, represents_member(person_id, now=now)
     )
     rows = select(BodyMeeting).where(
         or_(
-            BodyMeeting.body_id.in_(held) & has_called_seat(person_id, now=now),
+            BodyMeeting.body_id.in_(own_bodies) & has_called_seat(person_id, now=now),
             BodyMeeting.body_id.in_(assembly),
         ),
         BodyMeeting.called_at.is_not(None),

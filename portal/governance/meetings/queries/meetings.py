@@ -1,4 +1,4 @@
-"""Meetings as pages and deeds read them: their agenda, papers and people."""
+"""Meetings as pages and services read them: their agenda, papers and people."""
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
@@ -47,9 +47,9 @@ WITH_OWNER = joinedload(Resolution.follow_up).joinedload(FollowUp.owner)
 WITH_VOTES = (
     joinedload(Resolution.named_votes).joinedload(WrittenAnswer.seat).joinedload(BodySeat.person)
 )
-#: By which deeds an item changes that people have read.
+#: The audit actions that change an agenda item.
 CHANGES = (MeetingAction.ITEM_EDITED.value, MeetingAction.PAPER_REMOVED.value)
-#: So many of what is still owed stand on the page of a meeting.
+#: The most open follow-ups shown on the page of a meeting.
 MOST_OWED = 20
 
 
@@ -60,15 +60,15 @@ def body(slug: str, *, actor: Actor) -> Body:
 
 def meeting(id: UUID, *, actor: Actor) -> BodyMeeting:
     """Find a meeting with its body. Raises Missing for others than its people."""
-    found = BodyMeeting.visible_to(actor).where(BodyMeeting.id == id)
-    return present(db.session.scalar(found.options(joinedload(BodyMeeting.body))))
+    query = BodyMeeting.visible_to(actor).where(BodyMeeting.id == id)
+    return present(db.session.scalar(query.options(joinedload(BodyMeeting.body))))
 
 
 def item(id: UUID, *, actor: Actor) -> AgendaItem:
     """Find an item of an agenda. Raises Missing also for those who stepped out of it."""
     whole = joinedload(AgendaItem.meeting).joinedload(BodyMeeting.body)
-    found = AgendaItem.visible_to(actor).where(AgendaItem.id == id)
-    return present(db.session.scalar(found.options(whole)))
+    query = AgendaItem.visible_to(actor).where(AgendaItem.id == id)
+    return present(db.session.scalar(query.options(whole)))
 
 
 @dataclass(frozen=True)
@@ -81,9 +81,11 @@ class ItemPaper:
 
 def item_paper(id: UUID, paper_id: UUID, *, actor: Actor) -> ItemPaper:
     """Find a paper of an item. Raises Missing otherwise."""
-    found = item(id, actor=actor)
-    papers = papers_of([found.id]).get(found.id, ())
-    return ItemPaper(found, present(next((row for row in papers if row.id == paper_id), None)))
+    agenda_item = item(id, actor=actor)
+    papers = papers_of([agenda_item.id]).get(agenda_item.id, ())
+    return ItemPaper(
+        agenda_item, present(next((row for row in papers if row.id == paper_id), None))
+    )
 
 
 @dataclass(frozen=True)
@@ -117,8 +119,8 @@ def may_see_papers(id: UUID, *, actor: Actor | None) -> bool:
     """Tell whether a visitor sees the papers of an item."""
     if actor is None:
         return False
-    found = AgendaItem.visible_to(actor).where(AgendaItem.id == id)
-    return db.session.scalar(found.with_only_columns(AgendaItem.id)) is not None
+    query = AgendaItem.visible_to(actor).where(AgendaItem.id == id)
+    return db.session.scalar(query.with_only_columns(AgendaItem.id)) is not None
 
 
 def meetings(of: Body, mark: str | None, *, actor: Actor) -> PageOfRows:
@@ -139,12 +141,12 @@ def next_meeting(of: Body, *, actor: Actor, now: datetime) -> BodyMeeting | None
 
 def unminuted_meetings(seat: BodySeat) -> Sequence[BodyMeeting]:
     """Return the meetings since somebody has a seat that were called, and have no minutes yet."""
-    found = select(BodyMeeting).where(
+    query = select(BodyMeeting).where(
         BodyMeeting.body_id == seat.body_id,
         BodyMeeting.state.in_((BodyMeetingState.CALLED, BodyMeetingState.HELD)),
         BodyMeeting.starts_at >= seat.starts_at,
     )
-    return db.session.scalars(found.order_by(BodyMeeting.starts_at, BodyMeeting.id)).all()
+    return db.session.scalars(query.order_by(BodyMeeting.starts_at, BodyMeeting.id)).all()
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -169,8 +171,8 @@ def agenda(of: BodyMeeting, *, actor: Actor) -> Sequence[AgendaLine]:
         .where(AgendaItem.meeting_id == of.id)
         .order_by(AgendaItem.position, AgendaItem.id)
     ).all()
-    seen = [item.id for item, is_out, _changed_at in rows if not is_out]
-    papers, resolved = papers_of(seen), resolutions_of(seen)
+    visible_ids = [item.id for item, is_out, _changed_at in rows if not is_out]
+    papers, resolved = papers_of(visible_ids), resolutions_of(visible_ids)
     out = people_who_stepped_out(of)
     return [
         AgendaLine(
@@ -203,23 +205,23 @@ def papers_of(item_ids: Collection[UUID]) -> Mapping[UUID, Sequence[StoredFile]]
     rows = select(StoredFile).where(
         StoredFile.owner_type == AgendaItem.__tablename__, StoredFile.owner_id.in_(item_ids)
     )
-    found: defaultdict[UUID, list[StoredFile]] = defaultdict(list)
+    papers_by_item: defaultdict[UUID, list[StoredFile]] = defaultdict(list)
     for paper in db.session.scalars(rows.order_by(StoredFile.id)):
-        found[paper.owner_id].append(paper)
-    return found
+        papers_by_item[paper.owner_id].append(paper)
+    return papers_by_item
 
 
 def resolutions_of(item_ids: Collection[UUID]) -> Mapping[UUID, Sequence[Resolution]]:
     """Return what was resolved about items, but for what was replaced since."""
     rows = select(Resolution).where(Resolution.item_id.in_(item_ids))
-    found: defaultdict[UUID, list[Resolution]] = defaultdict(list)
+    resolutions_by_item: defaultdict[UUID, list[Resolution]] = defaultdict(list)
     rows = rows.options(WITH_OWNER, WITH_VOTES).order_by(Resolution.id)
     every = db.session.scalars(rows).unique().all()
     replaced = {each.supersedes_id for each in every}
     for resolution in every:
         if resolution.item_id and resolution.id not in replaced:
-            found[resolution.item_id].append(resolution)
-    return found
+            resolutions_by_item[resolution.item_id].append(resolution)
+    return resolutions_by_item
 
 
 def people_who_stepped_out(of: BodyMeeting) -> Mapping[UUID, Sequence[Person]]:
@@ -231,10 +233,10 @@ def people_who_stepped_out(of: BodyMeeting) -> Mapping[UUID, Sequence[Person]]:
         .where(AgendaItem.meeting_id == of.id)
         .order_by(Recusal.id)
     )
-    found: defaultdict[UUID, list[Person]] = defaultdict(list)
+    people_by_item: defaultdict[UUID, list[Person]] = defaultdict(list)
     for item_id, person in db.session.execute(rows):
-        found[item_id].append(person)
-    return found
+        people_by_item[item_id].append(person)
+    return people_by_item
 
 
 @dataclass(frozen=True)
@@ -255,7 +257,7 @@ class Place:
 
 
 def counts_at(of: BodyMeeting, *, that_day: bool, now: datetime) -> ColumnElement[bool]:
-    """Return what is true of a seat that counts at a meeting.
+    """Return the condition for a seat that counts at a meeting.
 
     One that began later on its day does if its holder came; all of `that_day` can be noted.
     """
@@ -281,20 +283,20 @@ def places(of: BodyMeeting, *, that_day: bool = False, now: datetime) -> Sequenc
     )
     every = [Place(seat, attendance) for seat, attendance in db.session.execute(rows)]
     sat = {place.seat.person_id for place in every if not place.began_later(of)}
-    found = [each for each in every if not (each.began_later(of) and each.seat.person_id in sat)]
-    return sorted(found, key=lambda place: (RANK[place.seat.role], place.seat.person.name))
+    counting = [each for each in every if not (each.began_later(of) and each.seat.person_id in sat)]
+    return sorted(counting, key=lambda place: (RANK[place.seat.role], place.seat.person.name))
 
 
 def people_to_call(of: BodyMeeting, *, now: datetime) -> Sequence[Person]:
     """Return who is written to about a meeting: a deputy once their member cannot come, or left."""
-    found = places(of, now=now)
-    come = {place.seat.id for place in found if place.presence is not Presence.APOLOGIES}
-    called = [
+    all_places = places(of, now=now)
+    come = {place.seat.id for place in all_places if place.presence is not Presence.APOLOGIES}
+    person_ids = [
         place.seat.person_id
-        for place in found
+        for place in all_places
         if place.seat.deputy_of_id is None or place.seat.deputy_of_id not in come
     ]
-    people = select(Person).where(Person.id.in_(called), *is_notified())
+    people = select(Person).where(Person.id.in_(person_ids), *is_notified())
     return db.session.scalars(people.order_by(Person.id)).all()
 
 
@@ -311,15 +313,15 @@ def people_expected(of: BodyMeeting, *, now: datetime) -> Sequence[Person]:
 def people_who_lead(of: BodyMeeting, *, now: datetime) -> Sequence[Person]:
     """Return the chair, the deputy chair and the secretary of a body."""
     leading = (SeatRole.CHAIR, SeatRole.VICE_CHAIR, SeatRole.SECRETARY)
-    held = select(BodySeat.person_id).where(
+    leader_ids = select(BodySeat.person_id).where(
         BodySeat.body_id == of.body_id, BodySeat.role.in_(leading), *seat_counts(now=now)
     )
-    people = select(Person).where(Person.id.in_(held), *is_notified())
+    people = select(Person).where(Person.id.in_(leader_ids), *is_notified())
     return db.session.scalars(people.order_by(Person.id)).all()
 
 
-def owed(of: BodyMeeting, *, actor: Actor) -> Sequence[FollowUp]:
-    """Return what is still to be done of what a body resolved before, the next day first."""
+def open_follow_ups(of: BodyMeeting, *, actor: Actor) -> Sequence[FollowUp]:
+    """Return the open follow-ups of a body's resolutions, the earliest due first."""
     day = language.day_of(of.starts_at, language.zone())
     rows = (
         Resolution.visible_to(actor)

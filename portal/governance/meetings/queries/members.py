@@ -86,12 +86,12 @@ class MemberAnswers:
 
 def read_answers(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> MemberAnswers:
     """Count what members answered, in one statement."""
-    said, own = MemberAttendance.presence, Organisation.id.in_(actor.represented_ids)
+    presence, own = MemberAttendance.presence, Organisation.id.in_(actor.represented_ids)
     members = select_members(meeting, now=now).where(own).subquery()
     counts = {
-        "coming": func.count().filter(said == Presence.COMING),
-        "away": func.count().filter(said == Presence.APOLOGIES),
-        "there": func.count().filter(said == Presence.PRESENT),
+        "coming": func.count().filter(presence == Presence.COMING),
+        "away": func.count().filter(presence == Presence.APOLOGIES),
+        "there": func.count().filter(presence == Presence.PRESENT),
         "votes": select_votes_there(meeting).scalar_subquery(),
         "represents": select(func.count()).select_from(members).scalar_subquery(),
         "presence": select(func.min(members.c.presence)).scalar_subquery(),
@@ -195,7 +195,7 @@ def members_there(meeting: BodyMeeting, *, most: int | None) -> MembersThere:
     own = voting.with_only_columns(voting.selected_columns.weight).where(
         Membership.organisation_id == Organisation.id
     )
-    found = (
+    query = (
         select(
             Organisation.display_name.label("name"),
             func.coalesce(own.scalar_subquery(), 0).label("votes"),
@@ -207,7 +207,7 @@ def members_there(meeting: BodyMeeting, *, most: int | None) -> MembersThere:
         .where(MemberAttendance.presence == Presence.PRESENT)
         .order_by(Organisation.name_key, Organisation.id)
     )
-    rows = db.session.execute(found.limit(most + 1 if most else None)).all()
+    rows = db.session.execute(query.limit(most + 1 if most else None)).all()
     quorum = quorum_of(meeting, rows[0].counted if rows else 0)
     return MembersThere(rows=rows[:most], more=len(rows) > (most or len(rows)), quorum=quorum)
 

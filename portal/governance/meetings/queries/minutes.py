@@ -121,9 +121,9 @@ def seats_of(minutes: MeetingMinutes) -> Sequence[tuple[BodySeat, Presence]]:
     return [
         (
             db.session.get_one(BodySeat, UUID(id), options=[joinedload(BodySeat.person)]),
-            there if Presence.of(said) is there else Presence.ABSENT,
+            there if Presence.of(stored_value) is there else Presence.ABSENT,
         )
-        for id, said in minutes.presence.items()
+        for id, stored_value in minutes.presence.items()
     ]
 
 

@@ -58,67 +58,67 @@ class ResolutionFilter:
     words: str = ""
 
     @classmethod
-    def from_address(cls, given: Mapping[str, str]) -> "ResolutionFilter":
-        """Read a filter from an address; what is none of ours is left out."""
+    def from_address(cls, args: Mapping[str, str]) -> "ResolutionFilter":
+        """Read a filter from query arguments; unknown values are ignored."""
         outcomes = {word.value: word for word in ResolutionOutcome}
         states = {word.value: word for word in FollowUpState}
         return cls(
-            body=given.get("body", "")[:200],
-            outcome=outcomes.get(given.get("outcome", "")),
-            state=states.get(given.get("state", "")),
-            words=given.get("q", "").strip()[:200],
+            body=args.get("body", "")[:200],
+            outcome=outcomes.get(args.get("outcome", "")),
+            state=states.get(args.get("state", "")),
+            words=args.get("q", "").strip()[:200],
         )
 
     def to_address(self) -> dict[str, str]:
-        """Return the filter as parts of an address."""
-        asked = {
+        """Return the filter as query arguments."""
+        args = {
             "body": self.body,
             "outcome": self.outcome.value if self.outcome else "",
             "state": self.state.value if self.state else "",
             "q": self.words,
         }
-        return {name: value for name, value in asked.items() if value}
+        return {name: value for name, value in args.items() if value}
 
 
-def narrowed(chosen: ResolutionFilter, *, actor: Actor | None) -> Select[Resolution]:
-    """Select what a visitor may read of what they ask for."""
+def select_resolutions(filters: ResolutionFilter, *, actor: Actor | None) -> Select[Resolution]:
+    """Select the resolutions that match a filter and that a visitor may read."""
     rows = Resolution.visible_to(actor)
-    if chosen.body:
-        of = select(Body.id).where(Body.slug == chosen.body)
+    if filters.body:
+        of = select(Body.id).where(Body.slug == filters.body)
         rows = rows.where(Resolution.body_id.in_(of))
-    if chosen.outcome:
-        rows = rows.where(Resolution.outcome == chosen.outcome)
-    if chosen.state:
-        of = select(FollowUp.resolution_id).where(FollowUp.state == chosen.state)
+    if filters.outcome:
+        rows = rows.where(Resolution.outcome == filters.outcome)
+    if filters.state:
+        of = select(FollowUp.resolution_id).where(FollowUp.state == filters.state)
         rows = rows.where(Resolution.id.in_(of))
-    if chosen.words:
-        matches = (column.icontains(chosen.words, autoescape=True) for column in SEARCHED)
+    if filters.words:
+        matches = (column.icontains(filters.words, autoescape=True) for column in SEARCHED)
         rows = rows.where(or_(*matches))
     return rows
 
 
-def resolutions(chosen: ResolutionFilter, mark: str | None, *, actor: Actor | None) -> PageOfRows:
+def resolutions(filters: ResolutionFilter, mark: str | None, *, actor: Actor | None) -> PageOfRows:
     """Return a page of resolutions, the newest first.
 
     Whose they are is known from `bodies_with_resolutions`, which the page reads before.
     """
-    return page(narrowed(chosen, actor=actor).options(WITH_LATER), NEWEST_FIRST, mark)
+    return page(select_resolutions(filters, actor=actor).options(WITH_LATER), NEWEST_FIRST, mark)
 
 
 def rows_for_file(
-    chosen: ResolutionFilter, *, actor: Actor | None
+    filters: ResolutionFilter, *, actor: Actor | None
 ) -> Sequence[Row[Resolution, FollowUp | None, str | None]]:
-    """Return the same for a file, with what came of each; who sees to it is for people inside."""
+    """Return the rows of the export, with each resolution's follow-up and its owner."""
     rows = (
-        narrowed(chosen, actor=actor)
+        select_resolutions(filters, actor=actor)
         .add_columns(FollowUp, Person.name)
         .outerjoin(FollowUp, FollowUp.resolution_id == Resolution.id)
         .outerjoin(Person, Person.id == FollowUp.owner_id)
         .options(joinedload(Resolution.body), WITH_LATER)
         .order_by(Resolution.decided_on.desc(), Resolution.id.desc())
     )
-    found: Any = db.session.execute(rows.limit(MOST_IN_FILE)).all()
-    return found  # type: ignore[no-any-return]  # of the columns that were added
+    result: Any = db.session.execute(rows.limit(MOST_IN_FILE)).all()
+    return result  # type: ignore[no-any-return]  # of the columns that were added
 
 
 def bodies_with_resolutions(*, actor: Actor | None) -> Sequence[Body]:
@@ -140,16 +140,16 @@ def newest_of(body: Body, *, actor: Actor | None) -> Sequence[Resolution]:
 
 def resolution(id: UUID, *, actor: Actor | None) -> Resolution:
     """Find a resolution that a visitor may read. Raises Missing otherwise."""
-    found = Resolution.visible_to(actor).where(Resolution.id == id)
-    return present(db.session.scalar(found.options(joinedload(Resolution.body))))
+    query = Resolution.visible_to(actor).where(Resolution.id == id)
+    return present(db.session.scalar(query.options(joinedload(Resolution.body))))
 
 
 def is_readable(of: Resolution | None, *, actor: Actor) -> bool:
     """Tell whether a visitor may read a resolution, and not only its number."""
     if of is None:
         return False
-    found = Resolution.visible_to(actor).where(Resolution.id == of.id)
-    return db.session.scalar(found.with_only_columns(Resolution.id)) is not None
+    query = Resolution.visible_to(actor).where(Resolution.id == of.id)
+    return db.session.scalar(query.with_only_columns(Resolution.id)) is not None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -188,8 +188,8 @@ def latest_in_place_of(old: Resolution) -> Resolution:
 def neighbours(of: Resolution, *, actor: Actor | None) -> Mapping[UUID | None, Resolution]:
     """Return what a resolution replaced, and what replaced it, where a visitor may read it."""
     around = (Resolution.id == of.supersedes_id) | (Resolution.supersedes_id == of.id)
-    found = db.session.scalars(Resolution.visible_to(actor).where(around))
-    return {row.id: row for row in found}
+    rows = db.session.scalars(Resolution.visible_to(actor).where(around))
+    return {row.id: row for row in rows}
 
 
 def follow_up_of(of: Resolution) -> FollowUp | None:

@@ -25,24 +25,24 @@ from portal.models import (
 
 #: So many stand on the page of a body's meetings.
 MOST = 10
-#: Who sends the same again within this time went back in the browser.
+#: The same proposal within this time counts as a duplicate submission.
 SENT_AGAIN = timedelta(hours=1)
 
 
 def procedure(id: UUID, *, actor: Actor) -> WrittenProcedure:
     """Find a proposal in writing. Raises Missing also for those who stepped out of it."""
-    found = WrittenProcedure.visible_to(actor).where(WrittenProcedure.id == id)
+    query = WrittenProcedure.visible_to(actor).where(WrittenProcedure.id == id)
     whole = [
         joinedload(each)
         for each in (WrittenProcedure.body, WrittenProcedure.resolution, WrittenProcedure.owner)
     ]
-    return present(db.session.scalar(found.options(*whole)))
+    return present(db.session.scalar(query.options(*whole)))
 
 
-def same_procedure(asked: Mapping[str, Any], *, now: datetime) -> WrittenProcedure | None:
+def same_procedure(values: Mapping[str, Any], *, now: datetime) -> WrittenProcedure | None:
     """Return what was proposed a moment ago just like this, if it is open."""
-    found = select(WrittenProcedure).filter_by(state=WrittenState.OPEN, **asked)
-    return db.session.scalar(found.where(WrittenProcedure.created_at > now - SENT_AGAIN).limit(1))
+    query = select(WrittenProcedure).filter_by(state=WrittenState.OPEN, **values)
+    return db.session.scalar(query.where(WrittenProcedure.created_at > now - SENT_AGAIN).limit(1))
 
 
 def known_procedure(id: UUID, *, actor: Actor) -> WrittenProcedure:
@@ -50,12 +50,12 @@ def known_procedure(id: UUID, *, actor: Actor) -> WrittenProcedure:
 
     Raises Missing for others than its people.
     """
-    found = WrittenProcedure.known_to(actor).where(WrittenProcedure.id == id)
+    query = WrittenProcedure.known_to(actor).where(WrittenProcedure.id == id)
     whole = [
         joinedload(each)
         for each in (WrittenProcedure.body, WrittenProcedure.resolution, WrittenProcedure.replaces)
     ]
-    return present(db.session.scalar(found.options(*whole)))
+    return present(db.session.scalar(query.options(*whole)))
 
 
 def own_departure(of: WrittenProcedure, *, actor: Actor) -> WrittenAnswer | None:
@@ -68,8 +68,8 @@ def may_see_papers(id: UUID, *, actor: Actor | None) -> bool:
     """Tell whether a visitor sees the papers of a proposal."""
     if actor is None:
         return False
-    found = WrittenProcedure.visible_to(actor).where(WrittenProcedure.id == id)
-    return db.session.scalar(found.with_only_columns(WrittenProcedure.id)) is not None
+    query = WrittenProcedure.visible_to(actor).where(WrittenProcedure.id == id)
+    return db.session.scalar(query.with_only_columns(WrittenProcedure.id)) is not None
 
 
 def procedures(of: Body, *, actor: Actor) -> Sequence[WrittenProcedure]:
@@ -99,16 +99,16 @@ def voters(of: WrittenProcedure, *, now: datetime) -> Sequence[BodySeat]:
 
 def people(of: Body, *, now: datetime) -> Sequence[Person]:
     """Return who has a seat in a body now."""
-    held = select(BodySeat.person_id).where(BodySeat.body_id == of.id, *seat_counts(now=now))
-    found = select(Person).where(Person.id.in_(held)).order_by(Person.name, Person.id)
-    return db.session.scalars(found).all()
+    holder_ids = select(BodySeat.person_id).where(BodySeat.body_id == of.id, *seat_counts(now=now))
+    query = select(Person).where(Person.id.in_(holder_ids)).order_by(Person.name, Person.id)
+    return db.session.scalars(query).all()
 
 
 def answers(of: WrittenProcedure) -> Mapping[UUID, WrittenAnswer]:
     """Return the answers to a proposal, by person: another term or role does not undo them."""
     rows = select(BodySeat.person_id, WrittenAnswer).join(WrittenAnswer.seat)
-    found = db.session.execute(rows.where(WrittenAnswer.procedure_id == of.id))
-    return {person_id: answer for person_id, answer in found}
+    result = db.session.execute(rows.where(WrittenAnswer.procedure_id == of.id))
+    return {person_id: answer for person_id, answer in result}
 
 
 def own_answer(of: WrittenProcedure, *, actor: Actor) -> WrittenAnswer | None:
@@ -134,8 +134,8 @@ def departure(id: UUID, person_id: UUID, *, actor: Actor) -> WrittenAnswer:
 
 def people_who_left(of: WrittenProcedure) -> set[UUID]:
     """Return who stepped out of a proposal."""
-    found = answers(of).items()
-    return {id for id, answer in found if answer.choice is WrittenChoice.STEPPED_OUT}
+    answers_by_person = answers(of).items()
+    return {id for id, answer in answers_by_person if answer.choice is WrittenChoice.STEPPED_OUT}
 
 
 def papers(of: WrittenProcedure) -> Sequence[StoredFile]:

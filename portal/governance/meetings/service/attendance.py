@@ -48,28 +48,28 @@ def answer(meeting: BodyMeeting, presence: Presence, *, actor: Actor, now: datet
         raise NotAllowed
     if meeting.state is not BodyMeetingState.CALLED or meeting.starts_at <= now:
         raise Refused(NOT_NOW)
-    said = {member.presence for member in members} or {place.presence if place else None}
-    if said == {presence}:
+    previous = {member.presence for member in members} or {place.presence if place else None}
+    if previous == {presence}:
         return
     if members:
-        keep_members(meeting, {member.id: presence for member in members})
+        save_member_presence(meeting, {member.id: presence for member in members})
     elif place:
-        keep_answer(meeting, place, presence, now=now)
+        save_answer(meeting, place, presence, now=now)
     audit.record(MeetingAction.ANSWERED, meeting, actor=actor, now=now)
 
 
-def keep_answer(meeting: BodyMeeting, place: Place, presence: Presence, *, now: datetime) -> None:
-    """Keep whether who has a seat comes. Deputies are called when their member cannot."""
+def save_answer(meeting: BodyMeeting, place: Place, presence: Presence, *, now: datetime) -> None:
+    """Save a seat holder's answer, and call the deputy if the holder cannot come."""
     before = queries.people_to_call(meeting, now=now)
     save_presence(meeting, place, presence)
-    called = queries.people_to_call(meeting, now=now)
-    deputies = [person for person in called if person not in before]
-    mail.queue(*letters.called(meeting, deputies, now=now))
+    invitees = queries.people_to_call(meeting, now=now)
+    deputies = [person for person in invitees if person not in before]
+    mail.queue(*letters.invitation_letters(meeting, deputies, now=now))
     release_deputies(meeting, before, now=now)
 
 
 def save_presence(meeting: BodyMeeting, place: Place, presence: Presence) -> None:
-    """Keep whether somebody comes, or came."""
+    """Save whether somebody comes, or came."""
     if place.attendance:
         place.attendance.presence = presence
     else:
@@ -80,39 +80,40 @@ def save_presence(meeting: BodyMeeting, place: Place, presence: Presence) -> Non
 
 def save_attendance(
     meeting: BodyMeeting,
-    said: Mapping[UUID, Presence],
+    presence_by_seat: Mapping[UUID, Presence],
     *,
     members: Mapping[UUID, Presence] | None = None,
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Keep who came, by seat, and of the members' assembly by member. The meeting is then held."""
+    """Save who attended, by seat or in the assembly by member, and mark the meeting as held."""
     lock(meeting)
     MEETING.make("hold", meeting, actor=actor, now=now)
     if of_members(meeting):
-        keep_members(meeting, members or {})
+        save_member_presence(meeting, members or {})
         meeting.electorate = meeting.electorate or count_electorate(meeting)
     for place in queries.places(meeting, that_day=True, now=now):
-        if place.seat.id in said:
-            note(meeting, place, said[place.seat.id])
+        if place.seat.id in presence_by_seat:
+            note(meeting, place, presence_by_seat[place.seat.id])
     audit.record(MeetingAction.ATTENDANCE_SAVED, meeting, actor=actor, now=now)
 
 
 def note(meeting: BodyMeeting, place: Place, presence: Presence) -> None:
-    """Keep whether somebody came. Who got the seat later that day is not missed otherwise."""
+    """Save whether somebody attended; one seated later that day is not marked absent."""
     if presence is Presence.PRESENT or not place.began_later(meeting):
         save_presence(meeting, place, presence)
     elif place.attendance:
         db.session.delete(place.attendance)
 
 
-def keep_members(meeting: BodyMeeting, said: Mapping[UUID, Presence]) -> None:
-    """Keep whether members come, or came."""
+def save_member_presence(meeting: BodyMeeting, presence_by_member: Mapping[UUID, Presence]) -> None:
+    """Save whether members come, or came."""
     rows = select(MemberAttendance).where(
-        MemberAttendance.meeting_id == meeting.id, MemberAttendance.organisation_id.in_(said)
+        MemberAttendance.meeting_id == meeting.id,
+        MemberAttendance.organisation_id.in_(presence_by_member),
     )
     existing = {row.organisation_id: row for row in db.session.scalars(rows)}
-    for id, presence in said.items():
+    for id, presence in presence_by_member.items():
         if row := existing.get(id):
             row.presence = presence
         else:

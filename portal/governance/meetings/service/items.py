@@ -91,7 +91,7 @@ def announce_item(item: AgendaItem, news: str = "added", *, now: datetime) -> No
     """Tell those who were called that there is something more to decide, or in other words."""
     meeting = item.meeting
     if meeting.state is BodyMeetingState.CALLED and meeting.called_at and meeting.starts_at > now:
-        meeting.changed_at = now  # each change is news of its own
+        meeting.changed_at = now  # each change gets a letter of its own
         db.session.flush()
         write_to_people(meeting, f"{news}:{item.id}", now=now)
 
@@ -109,12 +109,12 @@ def lock_item(item: AgendaItem, *, actor: Actor) -> None:
         raise NotAllowed
     lock_agenda(item.meeting)
     lock(item)
-    require_kept(item)
+    require_not_dropped(item)
     if queries.resolutions_of([item.id]):
         raise Refused(FROZEN)
 
 
-def require_kept(item: AgendaItem) -> None:
+def require_not_dropped(item: AgendaItem) -> None:
     """Refuse to go on with an item that was dropped."""
     if item.drop_reason:
         raise Refused(DROPPED)
@@ -147,7 +147,7 @@ def edit(
 
 
 def add_paper(item: AgendaItem, paper: Upload | None, *, actor: Actor) -> None:
-    """Keep a paper with its item."""
+    """Store a paper with its item."""
     if paper is not None:
         db.session.flush()
         files.keep(paper, owner_type=AgendaItem.__tablename__, owner_id=item.id, actor=actor)

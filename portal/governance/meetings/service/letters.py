@@ -23,20 +23,24 @@ from portal.platform.mail import Letter
 
 WRITE = "body_meetings.write"
 MINUTES = "minutes"
-LETTERS = {"called": mails.called, "changed": mails.changed, "cancelled": mails.cancelled}
+LETTERS = {
+    "called": mails.invitation_letters,
+    "changed": mails.change_letters,
+    "cancelled": mails.cancellation_letters,
+}
 
 
 def writer(
     meeting: BodyMeeting, news: str, *, now: datetime
 ) -> Callable[[Iterable[Person]], Sequence[Letter]]:
-    """Return what writes the letters about some news; those about an item end in its id."""
+    """Return the function that writes the letters of a kind; kinds about an item end in its id."""
     name, _colon, item_id = news.partition(":")
     if item_id:
         item = db.session.get_one(AgendaItem, UUID(item_id))
         if name == "added":
-            return partial(mails.added, meeting, item=item, now=now)
+            return partial(mails.item_added_letters, meeting, item=item, now=now)
         out = {row.person_id for row in queries.recusals_of(item)}
-        write = mails.edited if name == "edited" else mails.dropped
+        write = mails.item_edited_letters if name == "edited" else mails.item_dropped_letters
         return partial(write, meeting, item=item, out=out, now=now)
     if news == MINUTES:
         return partial(to_approve, present(latest_minutes(meeting)))
@@ -61,7 +65,7 @@ def write_to_people(meeting: BodyMeeting, news: str, *, now: datetime) -> None:
 
 def write_later(meeting: BodyMeeting, news: str) -> None:
     """Let the worker write to the people of the members' assembly."""
-    db.session.flush()  # the version is that of this deed
+    db.session.flush()  # the job needs the version after this change
     arguments = {"meeting": str(meeting.id), "news": news, "version": meeting.version}
     jobs.enqueue(WRITE, arguments)
 
@@ -69,17 +73,17 @@ def write_later(meeting: BodyMeeting, news: str) -> None:
 def call(meeting: BodyMeeting, people: Iterable[Person], *, now: datetime) -> None:
     """Call people to a meeting, each once: also whoever has another seat or term since."""
     rule = f"called:{meeting.id}"
-    told = set(db.session.scalars(select(Reminder.subject_id).where(Reminder.rule == rule)))
-    new = [person for person in people if person.id not in told]
+    notified_ids = set(db.session.scalars(select(Reminder.subject_id).where(Reminder.rule == rule)))
+    new = [person for person in people if person.id not in notified_ids]
     db.session.add_all(Reminder(subject_id=each.id, rule=rule, sent_at=now) for each in new)
-    mail.queue(*mails.called(meeting, new, now=now))
+    mail.queue(*mails.invitation_letters(meeting, new, now=now))
 
 
-def release_deputies(meeting: BodyMeeting, asked: Iterable[Person], *, now: datetime) -> None:
+def release_deputies(meeting: BodyMeeting, invitees: Iterable[Person], *, now: datetime) -> None:
     """Tell deputies who were called that nobody is away any more for whom they stand in."""
     needed = {person.id for person in queries.people_to_call(meeting, now=now)}
-    spared = [each for each in asked if each.id not in needed]
-    mail.queue(*mails.released(meeting, spared, now=now))
+    spared = [each for each in invitees if each.id not in needed]
+    mail.queue(*mails.release_letters(meeting, spared, now=now))
 
 
 def is_outdated(meeting: BodyMeeting, news: str) -> bool:

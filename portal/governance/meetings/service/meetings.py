@@ -61,7 +61,7 @@ def plan(body: Body, facts: MeetingFacts, *, key: UUID, actor: Actor, now: datet
     lock(body)
     if here := db.session.get(BodyMeeting, key):
         return here
-    check_time(facts, held=False, now=now)
+    check_time(facts, is_past=False, now=now)
     meeting = BodyMeeting(id=key, body=body, created_at=now, changed_at=now, **asdict(facts))
     db.session.add(meeting)
     audit.record(MeetingAction.PLANNED, meeting, actor=actor, now=now)
@@ -69,35 +69,35 @@ def plan(body: Body, facts: MeetingFacts, *, key: UUID, actor: Actor, now: datet
 
 
 def enter(
-    body: Body, facts: MeetingFacts, *, called: str, key: UUID, actor: Actor, now: datetime
+    body: Body, facts: MeetingFacts, *, call_note: str, key: UUID, actor: Actor, now: datetime
 ) -> BodyMeeting:
-    """Enter a meeting that was held, and how it was `called`; sent twice, it is entered once."""
+    """Enter a past meeting and how it was called (`call_note`); idempotent by key."""
     if not policy.plans(actor, body):
         raise NotAllowed
     lock(body)
     if here := db.session.get(BodyMeeting, key):
         return here
-    check_time(facts, held=True, now=now)
+    check_time(facts, is_past=True, now=now)
     meeting = BodyMeeting(id=key, body=body, created_at=now, **asdict(facts))
     db.session.add(meeting)
     db.session.flush()
-    enter_call(meeting, called, actor=actor, now=now)
+    enter_call(meeting, call_note, actor=actor, now=now)
     return meeting
 
 
-def enter_call(meeting: BodyMeeting, called: str, *, actor: Actor, now: datetime) -> None:
+def enter_call(meeting: BodyMeeting, call_note: str, *, actor: Actor, now: datetime) -> None:
     """Say how people were called to a meeting that was held. The portal writes to nobody."""
     lock(meeting)
     with db.session.no_autoflush:  # a meeting that was called says how
         MEETING.make("enter_call", meeting, actor=actor, now=now)
-        meeting.called_elsewhere, meeting.changed_at = called, now
+        meeting.called_elsewhere, meeting.changed_at = call_note, now
     audit.record(MeetingAction.CALL_ENTERED, meeting, actor=actor, now=now)
 
 
-def check_time(facts: MeetingFacts, *, held: bool, now: datetime) -> None:
+def check_time(facts: MeetingFacts, *, is_past: bool, now: datetime) -> None:
     """Refuse a past time for a meeting to come, and one to come for a meeting that was held."""
-    if (facts.starts_at <= now) is not held:
-        raise Mistake("starts_at", TOO_LATE if held else TOO_EARLY)
+    if (facts.starts_at <= now) is not is_past:
+        raise Mistake("starts_at", TOO_LATE if is_past else TOO_EARLY)
 
 
 def edit(
@@ -106,28 +106,28 @@ def edit(
     *,
     version: int | None,
     reason: str = "",
-    called: str = "",
+    call_note: str = "",
     actor: Actor,
     now: datetime,
 ) -> None:
     """Change a meeting to come. Once it is called, everybody hears of it, and calendars follow.
 
     To move it to a time within the notice needs a `reason`, like a late call. What was entered
-    after it was held, how it was `called` too, can be put right until its minutes are sent.
+    after it was held, how it was `call_note` too, can be put right until its minutes are sent.
     """
     lock_open(meeting, actor=actor, now=now)
     before = {name: getattr(meeting, name) for name in asdict(facts)}
     require_version(meeting, version, theirs=before | {"called": meeting.called_elsewhere})
-    check_time(facts, held=bool(meeting.called_elsewhere), now=now)
+    check_time(facts, is_past=bool(meeting.called_elsewhere), now=now)
     if meeting.called_elsewhere:
-        correct_entry(meeting, facts, called, actor=actor, now=now)
+        correct_entry(meeting, facts, call_note, actor=actor, now=now)
         return
     if asdict(facts) == before:
         return
     moved = facts.starts_at != before["starts_at"]
     if meeting.called_at and moved:
         meeting.short_notice = check_notice(meeting, facts.starts_at, reason, now=now)
-    asked = queries.people_to_call(meeting, now=now)
+    invitees = queries.people_to_call(meeting, now=now)
     for name, value in asdict(facts).items():
         setattr(meeting, name, value)
     meeting.changed_at = now
@@ -137,11 +137,11 @@ def edit(
     if moved:
         forget_answers(meeting)
     write_to_people(meeting, "changed", now=now)
-    release_deputies(meeting, asked, now=now)
+    release_deputies(meeting, invitees, now=now)
 
 
 def correct_entry(
-    meeting: BodyMeeting, facts: MeetingFacts, called: str, *, actor: Actor, now: datetime
+    meeting: BodyMeeting, facts: MeetingFacts, call_note: str, *, actor: Actor, now: datetime
 ) -> None:
     """Put right what was entered of a meeting that was held. What was resolved keeps its day."""
     moved = facts.starts_at != meeting.starts_at
@@ -149,7 +149,7 @@ def correct_entry(
         raise Mistake("starts_at", RESOLVED_THEN)
     for name, value in asdict(facts).items():
         setattr(meeting, name, value)
-    meeting.called_elsewhere, meeting.changed_at = called, now
+    meeting.called_elsewhere, meeting.changed_at = call_note, now
     audit.record(MeetingAction.EDITED, meeting, actor=actor, now=now)
     if moved:
         db.session.flush()
@@ -181,8 +181,8 @@ def lock_open(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> None:
     open_states = {BodyMeetingState.PLANNED, BodyMeetingState.CALLED}
     if meeting.called_elsewhere:
         open_states.add(BodyMeetingState.HELD)
-    begun = meeting.called_at and meeting.starts_at <= now
-    if meeting.state not in open_states or begun:
+    has_begun = meeting.called_at and meeting.starts_at <= now
+    if meeting.state not in open_states or has_begun:
         raise Refused(OVER)
 
 
@@ -213,23 +213,23 @@ def call_newcomer(seat: BodySeat, *, now: datetime) -> None:
         return
     ask_newcomer(seat, now=now)
     for meeting in queries.unminuted_meetings(seat):
-        if keep_earlier_answer(meeting, seat) or meeting.starts_at <= now:
+        if transfer_earlier_answer(meeting, seat) or meeting.starts_at <= now:
             continue
         if seat.person_id in {each.id for each in queries.people_expected(meeting, now=now)}:
             call_people(meeting, [seat.person], now=now)
 
 
-def keep_earlier_answer(meeting: BodyMeeting, seat: BodySeat) -> bool:
-    """Let what somebody answered hold for the seat that they have now; return whether they did."""
+def transfer_earlier_answer(meeting: BodyMeeting, seat: BodySeat) -> bool:
+    """Move a person's earlier answer to their current seat; return whether there was one."""
     answers = select(MeetingAttendance).join(MeetingAttendance.seat)
     own = answers.where(
         MeetingAttendance.meeting_id == meeting.id, BodySeat.person_id == seat.person_id
     )
-    said = db.session.scalars(own).all()
-    if said and seat.id not in {answer.seat_id for answer in said}:
-        said[0].seat_id = seat.id
+    earlier = db.session.scalars(own).all()
+    if earlier and seat.id not in {answer.seat_id for answer in earlier}:
+        earlier[0].seat_id = seat.id
         db.session.flush()
-    return bool(said)
+    return bool(earlier)
 
 
 def cancel(meeting: BodyMeeting, *, reason: str, actor: Actor, now: datetime) -> None:

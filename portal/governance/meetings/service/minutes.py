@@ -96,8 +96,10 @@ def send(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> MeetingMinutes
     readers = people_to_approve(there)
     others = [person for person in readers if person.id != actor.id]
     mail.queue(*letters.to_approve(minutes, others))
-    told = {actor.id, *(person.id for person in readers)}
-    mail.queue(*letters.to_read(minutes, other_readers(meeting, there, told=told, now=now)))
+    notified_ids = {actor.id, *(person.id for person in readers)}
+    mail.queue(
+        *letters.to_read(minutes, other_readers(meeting, there, notified_ids=notified_ids, now=now))
+    )
     if of_members(meeting):
         write_later(meeting, MINUTES)
     return minutes
@@ -120,7 +122,7 @@ def require_quorum(
         for row in resolved.get(item.id, ()):
             if row.outcome in rules.DECISIONS and row.id not in replaced:
                 quorum = votes_on(item, now=now).quorum
-                if not quorum.reached:
+                if not quorum.is_reached:
                     values = {"title": row.title, "there": quorum.there, "needed": quorum.needed}
                     raise Refused(Sentence(TOO_FEW, values))
 
@@ -170,12 +172,14 @@ def other_readers(
     meeting: BodyMeeting,
     there: Sequence[MeetingAttendance],
     *,
-    told: Collection[UUID],
+    notified_ids: Collection[UUID],
     now: datetime,
 ) -> Sequence[Person]:
-    """Return who sits in the body and was expected, but for those who are `told` already."""
+    """Return who sits in the body and was expected, but for those notified already."""
     expected = {row.seat.person_id for row in there if was_expected(row)}
-    people = select_people(meeting.body, now=now).where(Person.id.in_(expected.difference(told)))
+    people = select_people(meeting.body, now=now).where(
+        Person.id.in_(expected.difference(notified_ids))
+    )
     return db.session.scalars(people.order_by(Person.id)).all()
 
 
@@ -203,16 +207,18 @@ def own_answers(
     return [*own, *unanswered]
 
 
-def approve(meeting: BodyMeeting, *, shown: int | None = None, actor: Actor, now: datetime) -> None:
+def approve(
+    meeting: BodyMeeting, *, read_number: int | None = None, actor: Actor, now: datetime
+) -> None:
     """Approve the minutes. When everybody has who was there with a vote, they are approved.
 
     In the members' assembly each member has, too, that was there.
 
-    `shown` is the number of the version that was read; a later one is to be read first.
+    `read_number` is the number of the version that was read; a later one is to be read first.
     """
     answers = own_answers(meeting, actor=actor)
     latest = present(latest_minutes(meeting)).number
-    if shown is not None and shown != latest:
+    if read_number is not None and read_number != latest:
         raise Refused(CORRECTED)
     for row in answers:
         row.approved_number, row.correction = latest, ""
@@ -231,7 +237,7 @@ def ask_correction(meeting: BodyMeeting, text: str, *, actor: Actor, now: dateti
 
 
 def close_approval(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> None:
-    """Take silence for consent, once everybody had a week to read the minutes."""
+    """Approve the minutes by default once everybody has had a week to read them."""
     lock(meeting)
     until = present(latest_minutes(meeting)).created_at + rules.SILENCE
     if until > now:

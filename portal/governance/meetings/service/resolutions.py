@@ -19,7 +19,7 @@ from portal.governance.meetings.queries import resolutions as queries
 from portal.governance.meetings.queries.members import votes_on
 from portal.governance.meetings.queries.minutes import has_stepped_out
 from portal.governance.meetings.rules import DECISIONS, came_too_late
-from portal.governance.meetings.service.items import require_kept
+from portal.governance.meetings.service.items import require_not_dropped
 from portal.governance.meetings.service.minutes import require_held
 from portal.governance.meetings.workflow import FOLLOW_UP
 from portal.models import (
@@ -94,27 +94,28 @@ def resolve(
     *,
     key: UUID,
     replaces: Resolution | None,
-    shown: str | None = None,
+    seen_numbers: str | None = None,
     votes: Sequence[NamedVote] = (),
     actor: Actor,
     now: datetime,
 ) -> Resolution:
-    """Write down what a meeting resolved about an item; sent twice, it is there once.
+    """Record a meeting's resolution on an item; idempotent by key.
 
-    `shown` is what `numbers_about` said when the page was read: of two who write, the second hears.
+    `seen_numbers` is what `numbers_about` returned when the page was read; it detects concurrent
+    edits.
     """
     if not policy.prepares_item(actor, item):
         raise NotAllowed
     require_held(item.meeting)
-    require_kept(item)
+    require_not_dropped(item)
     if here := db.session.get(Resolution, key):
         return here
     written = numbers_about(item)
-    if replaces is None and shown is not None and shown != written:
+    if replaces is None and seen_numbers is not None and seen_numbers != written:
         raise Mistake("replaces_id", Sentence(MEANWHILE, {"numbers": written}))
     there = votes_on(item, now=now)
     quorum = there.quorum
-    if words.outcome in DECISIONS and not quorum.reached:
+    if words.outcome in DECISIONS and not quorum.is_reached:
         values = {"there": quorum.there, "needed": quorum.needed}
         raise Mistake("outcome", Sentence(TOO_FEW, values))
     if words.outcome in DECISIONS and came_too_late(item):
@@ -124,12 +125,14 @@ def resolve(
     on = language.day_of(item.meeting.starts_at, language.zone())
     check_follow_up(words, decided_on=on)
     require_voters(there.seats, votes)
-    made = Resolution(id=key, item_id=item.id, decided_on=on)
-    write(made, item.meeting.body, words, replaces=replaces, actor=actor, now=now)
+    resolution = Resolution(id=key, item_id=item.id, decided_on=on)
+    write(resolution, item.meeting.body, words, replaces=replaces, actor=actor, now=now)
     for vote in votes:
-        answer = WrittenAnswer(resolution=made, answered_at=now, created_at=now, **asdict(vote))
+        answer = WrittenAnswer(
+            resolution=resolution, answered_at=now, created_at=now, **asdict(vote)
+        )
         db.session.add(answer)
-    return made
+    return resolution
 
 
 def require_voters(seats: Sequence[BodySeat], votes: Sequence[NamedVote]) -> None:
@@ -141,7 +144,7 @@ def require_voters(seats: Sequence[BodySeat], votes: Sequence[NamedVote]) -> Non
 
 
 def name_vote(seat_id: UUID) -> str:
-    """Return what the question is called that asks how somebody voted."""
+    """Return the name of the form field for a seat's vote."""
     return f"vote_{seat_id.hex}"
 
 
@@ -170,7 +173,7 @@ def write(
     actor: Actor,
     now: datetime,
 ) -> Resolution:
-    """Number a new resolution, and keep who sees to it. Who may do so is for callers to ask."""
+    """Number and save a new resolution with its follow-up. Callers check permission."""
     if words.due_on and not words.owner_id:
         raise Mistake("owner_id", WHO)
     dropped = None
@@ -230,7 +233,7 @@ def require_replaceable(id: UUID | None, body: Body, *, actor: Actor) -> None:
 
 
 def replace(old: Resolution, new: Resolution, *, now: datetime) -> FollowUp | None:
-    """Put a new resolution in the place of an earlier one; return what nobody has to do any more.
+    """Let a new resolution supersede an earlier one; return the follow-up that lapses.
 
     The words of the earlier one stay. Refuses one that was replaced. The new one is not kept yet:
     no resolution is changed.
@@ -261,14 +264,14 @@ def choose_replaced(old: Resolution | None, chosen_id: UUID | None) -> Resolutio
 
 
 def notify_owner(follow_up: FollowUp, *, actor: Actor, now: datetime) -> None:
-    """Write to whoever sees to a resolution, unless they wrote it down themselves."""
+    """Notify the owner of a follow-up, unless they assigned it themselves."""
     owner = db.session.get_one(Person, follow_up.owner_id)
     if owner.id != actor.id:
         mail.queue(letters.to_owner(follow_up, owner, now=now))
 
 
 def notify_former_owner(follow_up: FollowUp | None, *, actor: Actor, now: datetime) -> None:
-    """Write to whoever does not see to a resolution any more, while they sit or work here."""
+    """Notify the former owner of a follow-up, if they still have a seat or a staff role."""
     if follow_up and follow_up.owner_id != actor.id:
         here = (Person.id == follow_up.owner_id, ~has_left(now=now), *is_notified())
         people = db.session.scalars(select(Person).where(*here))
@@ -279,7 +282,7 @@ def notify_former_owner(follow_up: FollowUp | None, *, actor: Actor, now: dateti
 def entrust(
     resolution: Resolution, owner_id: UUID, due_on: date | None, *, actor: Actor, now: datetime
 ) -> None:
-    """Choose who sees to a resolution from now on, and by when. Its words stay."""
+    """Reassign the follow-up of a resolution and set its due date."""
     if not policy.prepares(actor, resolution):
         raise NotAllowed
     lock(resolution)
@@ -318,7 +321,7 @@ def drop(follow_up: FollowUp, *, actor: Actor, now: datetime) -> None:
 def close(follow_up: FollowUp, move: str, *, actor: Actor, now: datetime) -> None:
     """Close what is to be done, under a lock."""
     lock(follow_up)
-    with db.session.no_autoflush:  # closed and its moment are kept together
+    with db.session.no_autoflush:  # state and time must be saved together
         FOLLOW_UP.make(move, follow_up, actor=actor, now=now)
         follow_up.closed_at = now
 

@@ -80,20 +80,20 @@ def propose(
         raise Refused(VOTE)
     lock(body)
     words = proposal.words
-    asked: dict[str, Any] = {
+    values: dict[str, Any] = {
         "body_id": body.id, "title": words.title, "text": proposal.reasons,
         "proposal": words.text, "audience": words.audience, "closes_at": proposal.closes_at,
         "owner_id": words.owner_id, "due_on": words.due_on, "replaces_id": proposal.replaces_id,
         "sent_by_id": actor.id,
     }  # fmt: skip
     here = db.session.get(WrittenProcedure, key)
-    if here := here or (None if paper else queries.same_procedure(asked, now=now)):
+    if here := here or (None if paper else queries.same_procedure(values, now=now)):
         return here
     if proposal.closes_at <= now:
         raise Mistake("closes_at", TOO_EARLY)
     check_follow_up(words, decided_on=language.day_of(proposal.closes_at, language.zone()))
     require_replaceable(proposal.replaces_id, body, actor=actor)
-    procedure = WrittenProcedure(id=key, body=body, created_at=now, **asked)
+    procedure = WrittenProcedure(id=key, body=body, created_at=now, **values)
     db.session.add(procedure)
     db.session.flush()
     voters = queries.voters(procedure, now=now)
@@ -110,10 +110,12 @@ def propose(
 def ask(procedure: WrittenProcedure, people: Iterable[Person], *, now: datetime) -> None:
     """Ask people for their answer, each once: also whoever has another seat or term since."""
     rule = f"asked:{procedure.id}"
-    told = set(db.session.scalars(select(Reminder.subject_id).where(Reminder.rule == rule)))
-    new = [person for person in people if person.id not in told]
+    notified_ids = set(db.session.scalars(select(Reminder.subject_id).where(Reminder.rule == rule)))
+    new = [person for person in people if person.id not in notified_ids]
     db.session.add_all(Reminder(subject_id=each.id, rule=rule, sent_at=now) for each in new)
-    mail.queue(*letters.asked(procedure, new, out=unaware_of(procedure.replaces), now=now))
+    mail.queue(
+        *letters.proposal_letters(procedure, new, out=unaware_of(procedure.replaces), now=now)
+    )
 
 
 def ask_newcomer(seat: BodySeat, *, now: datetime) -> None:
@@ -155,13 +157,13 @@ def answer(
     audit.record(ResolutionAction.ANSWERED, procedure, actor=actor, now=now)
 
 
-def let_back(given: WrittenAnswer, *, actor: Actor, now: datetime) -> None:
+def let_back(recusal: WrittenAnswer, *, actor: Actor, now: datetime) -> None:
     """Let somebody who stepped out of a proposal answer it after all."""
-    procedure = given.procedure
+    procedure = recusal.procedure
     lock(procedure)
     if procedure.state is not WrittenState.OPEN or not rules.written_is_open(procedure, now=now):
         raise Refused(OVER)
-    db.session.delete(given)
+    db.session.delete(recusal)
     audit.record(ResolutionAction.LET_BACK, procedure, actor=actor, now=now)
 
 
@@ -181,15 +183,15 @@ def close(
     result = rules.count_answers(voters, choices, percent=procedure.body.quorum_percent)
     out = {id for id, choice in choices.items() if choice is WrittenChoice.STEPPED_OUT}
     readers = [seat.person for seat in voters if seat.person_id not in {*out, actor.id}]
-    if not result.quorum.reached:
+    if not result.quorum.is_reached:
         WRITTEN.make("lapse", procedure, actor=actor, now=now)
         audit.record(ResolutionAction.LAPSED, procedure, actor=actor, now=now)
-        mail.queue(*letters.counted(procedure, readers, now=now))
+        mail.queue(*letters.result_letters(procedure, readers, now=now))
         return
-    words = words_of(procedure, adopted=result.adopted, without=out)
-    old = choose_replaced(procedure.replaces, replaces_id) if result.adopted else None
+    words = words_of(procedure, adopted=result.is_adopted, without=out)
+    old = choose_replaced(procedure.replaces, replaces_id) if result.is_adopted else None
     decide(procedure, words, replaces=old, actor=actor, now=now)
-    mail.queue(*letters.counted(procedure, readers, now=now))
+    mail.queue(*letters.result_letters(procedure, readers, now=now))
 
 
 def decide(
@@ -201,11 +203,11 @@ def decide(
     now: datetime,
 ) -> None:
     """Write down what a body resolved in writing."""
-    with db.session.no_autoflush:  # decided and its resolution are kept together
+    with db.session.no_autoflush:  # state and resolution must be saved together
         WRITTEN.make("decide", procedure, actor=actor, now=now)
         procedure.resolution = Resolution(decided_on=language.day_of(now, language.zone()))
-        made, body = procedure.resolution, procedure.body
-        write_resolution(made, body, words, replaces=replaces, actor=actor, now=now)
+        resolution, body = procedure.resolution, procedure.body
+        write_resolution(resolution, body, words, replaces=replaces, actor=actor, now=now)
     audit.record(ResolutionAction.DECIDED, procedure, actor=actor, now=now)
 
 
@@ -249,4 +251,4 @@ def cancel(procedure: WrittenProcedure, *, reason: str, actor: Actor, now: datet
     voters = queries.voters(procedure, now=now)
     out = queries.people_who_left(procedure)
     people = [seat.person for seat in voters if seat.person_id not in out]
-    mail.queue(*letters.cancelled(procedure, people, now=now))
+    mail.queue(*letters.cancellation_letters(procedure, people, now=now))

@@ -19,14 +19,14 @@ from portal.web.access import allows, current_actor, request_time
 
 @bp.post("/boards/meetings/<uuid:id>/<any(coming, apologies):answer>")
 @allows(policy.answers_meeting, on=queries.meeting_answer)
-def answer_meeting(found: MeetingAnswer) -> ResponseReturnValue:
+def answer_meeting(answer: MeetingAnswer) -> ResponseReturnValue:
     """Say whether one comes: one press."""
-    service.answer(found.meeting, found.presence, actor=current_actor(), now=request_time())
-    comes = found.presence is Presence.COMING
+    service.answer(answer.meeting, answer.presence, actor=current_actor(), now=request_time())
+    comes = answer.presence is Presence.COMING
     flash(
         _("Thank you. You are expected.") if comes else _("Thank you. The others see it."), "good"
     )
-    return redirect_to_meeting(found.meeting)
+    return redirect_to_meeting(answer.meeting)
 
 
 @bp.route("/boards/meetings/<uuid:id>/attendance", methods=["GET", "POST"])
@@ -34,11 +34,11 @@ def answer_meeting(found: MeetingAnswer) -> ResponseReturnValue:
 def meeting_attendance(meeting: BodyMeeting, form: AttendanceForm) -> ResponseReturnValue:
     """Say who came."""
     if not form.accepted:
-        begun, office = meeting.starts_at <= request_time(), policy.office(current_actor())
+        has_begun, office = meeting.starts_at <= request_time(), policy.office(current_actor())
         page = "governance/meetings/attendance.html"
-        return form.page(page, meeting=meeting, begun=begun, office=office)
-    actor, now, members = current_actor(), request_time(), form.members_said()
-    service.save_attendance(meeting, form.said(), members=members, actor=actor, now=now)
+        return form.page(page, meeting=meeting, begun=has_begun, office=office)
+    actor, now, members = current_actor(), request_time(), form.presence_by_member()
+    service.save_attendance(meeting, form.presence_by_seat(), members=members, actor=actor, now=now)
     if (following := form.next_page()) is not None:
         flash(_("Saved."), "good")
         return redirect(url_for(".meeting_attendance", id=meeting.id, **following))
@@ -54,13 +54,13 @@ def step_out(item: AgendaItem, form: StepOutForm) -> ResponseReturnValue:
         leads = policy.prepares_item(current_actor(), item)
         out = queries.recusals_of(item) if leads else ()
         return form.page("governance/meetings/step_out.html", item=item, out=out)
-    reason, actor, person_id = form.reason.data or "", current_actor(), form.chosen()
+    reason, actor, person_id = form.reason.data or "", current_actor(), form.chosen_person_id()
     service.step_out(item, person_id, reason=reason, actor=actor, now=request_time())
     if person_id == actor.id:
-        said = _("You stepped out. If that was a mistake, who leads the body lets you back in.")
+        message = _("You stepped out. If that was a mistake, who leads the body lets you back in.")
     else:
-        said = _("That is written down. The papers and minutes of this item are closed to them.")
-    flash(said, "good")
+        message = _("That is written down. The papers and minutes of this item are closed to them.")
+    flash(message, "good")
     return redirect(to_meeting(item))
 
 

@@ -35,9 +35,9 @@ def edit_item(item: AgendaItem, form: EditItemForm) -> ResponseReturnValue:
     """Change an item, and add papers to it."""
     if not form.accepted:
         papers = queries.papers_of([item.id]).get(item.id, ())
-        called = item.meeting.called_at and item.meeting.starts_at > request_time()
+        can_drop = item.meeting.called_at and item.meeting.starts_at > request_time()
         page = "governance/meetings/edit_item.html"
-        return form.page(page, item=item, papers=papers, can_drop=called)
+        return form.page(page, item=item, papers=papers, can_drop=can_drop)
     version, paper, actor = form.edited_version.data, form.paper.upload, current_actor()
     service.edit(item, form.words(), version=version, paper=paper, actor=actor, now=request_time())
     flash(_("Saved."), "good")
@@ -51,11 +51,13 @@ def to_meeting(item: AgendaItem) -> str:
 
 @bp.post("/boards/items/<uuid:id>/papers/<uuid:paper_id>/remove")
 @allows(policy.prepares_paper, on=queries.item_paper)
-def remove_paper(found: ItemPaper) -> ResponseReturnValue:
+def remove_paper(item_paper: ItemPaper) -> ResponseReturnValue:
     """Take a paper away."""
-    service.remove_paper(found.item, found.paper, actor=current_actor(), now=request_time())
+    service.remove_paper(
+        item_paper.item, item_paper.paper, actor=current_actor(), now=request_time()
+    )
     flash(_("The paper is taken away."))
-    return redirect(url_for("governance.edit_item", id=found.item.id))
+    return redirect(url_for("governance.edit_item", id=item_paper.item.id))
 
 
 @bp.post("/boards/items/<uuid:id>/up")

@@ -64,9 +64,9 @@ def enter_meeting(body: Body, form: EnterMeetingForm) -> ResponseReturnValue:
     """Enter a meeting that was held without a call from here."""
     if not form.accepted:
         return form.page("governance/meetings/enter.html", body=body)
-    called, key, now = form.called.data or "", form.key.data, request_time()
+    call_note, key, now = form.called.data or "", form.key.data, request_time()
     meeting = service.enter(
-        body, form.facts(), called=called, key=key, actor=current_actor(), now=now
+        body, form.facts(), call_note=call_note, key=key, actor=current_actor(), now=now
     )
     flash(ENTERED, "good")
     return redirect_to_meeting(meeting)
@@ -92,7 +92,7 @@ def meeting(meeting: BodyMeeting) -> ResponseReturnValue:
         "governance/meetings/meeting.html",
         meeting=meeting,
         agenda=queries.agenda(meeting, actor=actor),
-        owed=queries.owed(meeting, actor=actor),
+        owed=queries.open_follow_ups(meeting, actor=actor),
         corrections=approval.corrections_to_make(meeting, actor=actor, now=now),
         prepares=policy.prepares(actor, meeting),
         moves={move.name for move in MEETING.open_to(meeting, actor=actor)},

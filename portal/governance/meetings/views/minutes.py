@@ -35,8 +35,10 @@ def write_minutes(item: AgendaItem, form: MinutesForm) -> ResponseReturnValue:
     """Write what the minutes say of an item."""
     if not form.accepted:
         now = request_time()
-        asked = approval.corrections_to_make(item.meeting, actor=current_actor(), now=now)
-        return form.page("governance/meetings/write_minutes.html", item=item, corrections=asked)
+        corrections = approval.corrections_to_make(item.meeting, actor=current_actor(), now=now)
+        return form.page(
+            "governance/meetings/write_minutes.html", item=item, corrections=corrections
+        )
     text, version, actor = form.minutes_text.data or "", form.edited_version.data, current_actor()
     service.write(item, text, version=version, actor=actor, now=request_time())
     flash(_("Saved."), "good")
@@ -50,11 +52,20 @@ def resolve(item: AgendaItem, form: ResolutionForm) -> ResponseReturnValue:
     if not form.accepted:
         quorum = form.there.quorum
         return form.page("governance/meetings/resolve.html", item=item, quorum=quorum)
-    given = {"key": form.key.data, "replaces": form.replaces, "shown": form.resolved.data}
-    made = resolution_service.resolve(
-        item, form.words(), **given, votes=form.votes(), actor=current_actor(), now=request_time()
+    arguments = {
+        "key": form.key.data,
+        "replaces": form.replaces,
+        "seen_numbers": form.resolved.data,
+    }
+    resolution = resolution_service.resolve(
+        item,
+        form.words(),
+        **arguments,
+        votes=form.votes(),
+        actor=current_actor(),
+        now=request_time(),
     )
-    flash(_("This is resolution %(number)s.", number=made.number), "good")
+    flash(_("This is resolution %(number)s.", number=resolution.number), "good")
     return redirect(to_meeting(item))
 
 
@@ -82,7 +93,9 @@ def minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     members = approval.members_on_minutes(meeting, actor=actor, now=now)
     waiting = service.waiting(meeting, there, now=now) if minuted else ()
     came = [row for row in there if row.seat.person_id == actor.id and row.was_there]
-    asked = any(row.seat.votes and row.approved_number is None for row in came) or members.approves
+    may_approve = (
+        any(row.seat.votes and row.approved_number is None for row in came) or members.approves
+    )
     return render_template(
         "governance/meetings/minutes.html",
         meeting=meeting,
@@ -90,8 +103,8 @@ def minutes(meeting: BodyMeeting) -> ResponseReturnValue:
         waiting=[row.seat.person for row in waiting],
         members=members,
         corrections=corrections(there, members.disputing, read, actor=actor),
-        approves=asked and minuted,
-        corrects=(asked or bool(came)) and minuted,
+        approves=may_approve and minuted,
+        corrects=(may_approve or bool(came)) and minuted,
         moves={move.name for move in MEETING.open_to(meeting, actor=actor)},
         settled=read.minutes.created_at + rules.SILENCE <= now,
     )
@@ -132,8 +145,8 @@ def minutes_document(meeting: BodyMeeting) -> ResponseReturnValue:
 @allows(policy.approves, on=meeting_queries.meeting)
 def approve_minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     """Approve the minutes as somebody who was there."""
-    shown = request.form.get("number", type=int)
-    service.approve(meeting, shown=shown, actor=current_actor(), now=request_time())
+    read_number = request.form.get("number", type=int)
+    service.approve(meeting, read_number=read_number, actor=current_actor(), now=request_time())
     flash(_("Thank you. You have approved the minutes."), "good")
     if not policy.attends(current_actor(), meeting):
         return redirect(url_for("site.desk"))  # approved minutes are for those who sit there
@@ -155,7 +168,7 @@ def ask_correction(meeting: BodyMeeting, form: CorrectionForm) -> ResponseReturn
 @bp.post("/boards/meetings/<uuid:id>/minutes/settle")
 @allows(policy.prepares, on=meeting_queries.meeting)
 def settle_minutes(meeting: BodyMeeting) -> ResponseReturnValue:
-    """Take silence for consent."""
+    """Approve the minutes by default, after the time for objections."""
     service.close_approval(meeting, actor=current_actor(), now=request_time())
     flash(_("The minutes are approved."), "good")
     return redirect(url_for("governance.minutes", id=meeting.id))

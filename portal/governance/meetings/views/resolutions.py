@@ -30,15 +30,15 @@ from portal.web.access import (
 @everyone
 def resolutions() -> ResponseReturnValue:
     """List the resolutions that a visitor may read."""
-    actor, chosen = find_actor_if_known(), ResolutionFilter.from_address(request.args)
+    actor, filters = find_actor_if_known(), ResolutionFilter.from_address(request.args)
     bodies = queries.bodies_with_resolutions(actor=actor)
     return render_template(
         "governance/resolutions/list.html",
-        chosen=chosen,
+        chosen=filters,
         bodies=bodies,
         outcomes=list(ResolutionOutcome),
         states=list(FollowUpState),
-        found=queries.resolutions(chosen, request.args.get("mark"), actor=actor),
+        found=queries.resolutions(filters, request.args.get("mark"), actor=actor),
     )
 
 
@@ -46,8 +46,8 @@ def resolutions() -> ResponseReturnValue:
 @everyone
 def export_resolutions() -> ResponseReturnValue:
     """Give the list as a file, narrowed like the page. Who does what is for those inside."""
-    actor, chosen = find_actor_if_known(), ResolutionFilter.from_address(request.args)
-    rows = queries.rows_for_file(chosen, actor=actor)
+    actor, filters = find_actor_if_known(), ResolutionFilter.from_address(request.args)
+    rows = queries.rows_for_file(filters, actor=actor)
     headings = [
         _("Number"), _("Body"), _("Day"), _("Title"), _("Resolution"), _("Outcome"),
         _("Who sees to it"), _("To be done by"), _("Stands"), _("Replaced by"),

@@ -7,7 +7,7 @@ from flask_babel import gettext as _
 from portal.governance.blueprint import bp
 from portal.governance.meetings import policy, rules
 from portal.governance.meetings.forms.meetings import CancelForm
-from portal.governance.meetings.forms.replacing import ReplacedForm
+from portal.governance.meetings.forms.replacement import ReplacedForm
 from portal.governance.meetings.forms.written import AnswerForm, ProposalForm
 from portal.governance.meetings.queries import meetings as meeting_queries
 from portal.governance.meetings.queries import written as queries
@@ -31,7 +31,7 @@ def propose_in_writing(body: Body, form: ProposalForm) -> ResponseReturnValue:
         return form.page("governance/written/propose.html", body=body, anybody=anybody)
     key, paper, actor = form.key.data, form.paper.upload, current_actor()
     procedure = service.propose(
-        body, form.written(), key=key, paper=paper, actor=actor, now=request_time()
+        body, form.to_proposal(), key=key, paper=paper, actor=actor, now=request_time()
     )
     flash(_("The proposal is sent to everybody who has a vote."), "good")
     return redirect_to_procedure(procedure)
@@ -46,9 +46,9 @@ def procedure(procedure: WrittenProcedure) -> ResponseReturnValue:
     """
     actor, now = current_actor(), request_time()
     is_open = procedure.state is WrittenState.OPEN and rules.written_is_open(procedure, now=now)
-    if left := queries.own_departure(procedure, actor=actor):
+    if departure := queries.own_departure(procedure, actor=actor):
         page = "governance/written/left.html"
-        return render_template(page, procedure=procedure, answer=left, is_open=is_open)
+        return render_template(page, procedure=procedure, answer=departure, is_open=is_open)
     voters, answers = queries.voters(procedure, now=now), queries.answers(procedure)
     mine = next((seat for seat in voters if seat.person_id == actor.id), None)
     return render_template(
@@ -88,10 +88,10 @@ def answer_in_writing(procedure: WrittenProcedure, form: AnswerForm) -> Response
 
 @bp.post("/boards/written/<uuid:id>/people/<uuid:person_id>/back")
 @allows(policy.lets_back_in_writing, on=queries.departure)
-def let_back_in_writing(given: WrittenAnswer) -> ResponseReturnValue:
+def let_back_in_writing(recusal: WrittenAnswer) -> ResponseReturnValue:
     """Let somebody who stepped out of a proposal answer it after all."""
-    procedure = given.procedure
-    service.let_back(given, actor=current_actor(), now=request_time())
+    procedure = recusal.procedure
+    service.let_back(recusal, actor=current_actor(), now=request_time())
     flash(_("They see the proposal again, and can answer it."))
     return redirect_to_procedure(procedure)
 
@@ -102,10 +102,15 @@ def close_procedure(procedure: WrittenProcedure, form: ReplacedForm) -> Response
     """Count the answers, and ask what is replaced where that has changed."""
     if not form.accepted:
         back = url_for("governance.procedure", id=procedure.id)
-        title, deed = procedure.title, _("Count the answers")
-        return form.page("governance/resolutions/replaced.html", title=title, deed=deed, back=back)
-    chosen, actor = form.replaces_id.data, current_actor()
-    service.close(procedure, replaces_id=chosen, actor=actor, now=request_time())
+        title, button_label = procedure.title, _("Count the answers")
+        return form.page(
+            "governance/resolutions/replaced.html",
+            title=title,
+            button_label=button_label,
+            back=back,
+        )
+    replaces_id, actor = form.replaces_id.data, current_actor()
+    service.close(procedure, replaces_id=replaces_id, actor=actor, now=request_time())
     return redirect_to_procedure(procedure)
 
 

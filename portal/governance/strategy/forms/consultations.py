@@ -73,8 +73,8 @@ class ConsultationForm(TextsForm):
             SelectChoice(GovernanceAudience.BODY, _("Those who are asked")),
         ]
         present = subjects[0].bodies if subjects else []
-        found = [*strategy_queries.bodies(actor=current_actor()), *present]
-        form.offered = {body.id: body for body in found}
+        bodies = [*strategy_queries.bodies(actor=current_actor()), *present]
+        form.offered = {body.id: body for body in bodies}
         form.bodies.choices = [
             SelectChoice(id, localized_text(body, "name")) for id, body in form.offered.items()
         ]
@@ -92,7 +92,7 @@ class ConsultationForm(TextsForm):
         return [self.offered[id] for id in self.bodies.data or ()]
 
     def terms(self) -> ConsultationTerms:
-        """Return what was written."""
+        """Return the submitted values."""
         return ConsultationTerms(
             **self.texts(),
             opens_on=self.opens_on.data,
@@ -103,7 +103,7 @@ class ConsultationForm(TextsForm):
 
 
 class EditConsultationForm(Edited, ConsultationForm):
-    """The same about a consultation that there is."""
+    """Edit an existing consultation."""
 
 
 class QuestionForm(Form):
@@ -152,7 +152,7 @@ class QuestionForm(Form):
         return [{"en": en or nb, "nb": nb or en} for en, nb in both]
 
     def validate_options_en(self, _field: Prose) -> None:
-        """Want something to choose from, and the same in both languages."""
+        """Require something to choose from, and the same in both languages."""
         if self.kind.data is not ConsultationQuestionKind.CHOICE:
             return
         if not 2 <= len(self.options()) <= MOST_OPTIONS:
@@ -169,7 +169,7 @@ class QuestionForm(Form):
             raise ValidationError(_("Only a rating from 1 to 5 can tell this."))
 
     def terms(self) -> QuestionTerms:
-        """Return what was written."""
+        """Return the submitted values."""
         return QuestionTerms(
             position=self.position.data,
             kind=self.kind.data,
@@ -187,7 +187,7 @@ def lines(text: str | None) -> list[str]:
 
 
 class NewQuestionForm(QuestionForm):
-    """One thing more to ask."""
+    """Add a question."""
 
     @classmethod
     def about(cls, consultation: Consultation) -> Self:
@@ -198,7 +198,7 @@ class NewQuestionForm(QuestionForm):
 
 
 class EditQuestionForm(Edited, QuestionForm):
-    """The same about a question that there is."""
+    """Edit an existing question."""
 
     @classmethod
     def about(cls, question: ConsultationQuestion) -> Self:
@@ -241,13 +241,13 @@ class VerdictForm(ReasonInBothLanguages):
         """Offer the next thoughts without an answer, or the one that was asked for."""
         form = cls()
         only = request.args.get("only", type=UUID)
-        found = queries.thoughts_to_answer(consultation, only=only, actor=current_actor())
-        form.waiting = {each.id: each for each in found}
-        form.thoughts.choices = [SelectChoice(each.id, name_thought(each)) for each in found]
+        thoughts = queries.thoughts_to_answer(consultation, only=only, actor=current_actor())
+        form.waiting = {each.id: each for each in thoughts}
+        form.thoughts.choices = [SelectChoice(each.id, name_thought(each)) for each in thoughts]
         form.outcome.choices = choices(ThoughtOutcome)
         form.into.choices = [SelectChoice("", _("Nowhere")), *parts()]
-        if only and found and not form.is_submitted():
-            form.fill_in(found[0])
+        if only and thoughts and not form.is_submitted():
+            form.fill_in(thoughts[0])
         return form
 
     def fill_in(self, thought: ConsultationAnswer) -> None:
@@ -265,7 +265,7 @@ class VerdictForm(ReasonInBothLanguages):
         if field.data and self.outcome.data is ThoughtOutcome.NOT_TAKEN_UP:
             raise ValidationError(_("What was not taken up went nowhere. Choose “Nowhere”."))
 
-    def chosen(self) -> list[ConsultationAnswer]:
+    def chosen_thoughts(self) -> list[ConsultationAnswer]:
         """Return the thoughts that were chosen."""
         return [self.waiting[id] for id in self.thoughts.data]
 
@@ -287,11 +287,11 @@ def name_thought(thought: ConsultationAnswer) -> str:
 
 def parts() -> list[SelectChoice]:
     """Return the aims and actions of the newest version as choices."""
-    found = []
+    options = []
     for aim in queries.parts_to_choose():
-        found.append(SelectChoice(f"{AIM}:{aim.id}", str(localized_text(aim, "title"))))
-        found += [
+        options.append(SelectChoice(f"{AIM}:{aim.id}", str(localized_text(aim, "title"))))
+        options += [
             SelectChoice(f"{ACTION}:{each.id}", f"– {localized_text(each, 'title')}")
             for each in aim.actions
         ]
-    return found
+    return options

@@ -9,7 +9,7 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import Length, StopValidation
 
 from portal.core.wording import Bilingual
-from portal.governance.strategy.service.responses import Given, field_of, kept_answers
+from portal.governance.strategy.service.responses import ResponseData, field_of, saved_answers
 from portal.models import ConsultationQuestion, ConsultationQuestionKind, ConsultationResponse
 from portal.platform.language import localized_text
 from portal.web.forms.fields import Prose
@@ -20,13 +20,13 @@ RATINGS = ((5, _("5, highest")), (4, "4"), (3, "3"), (2, "2"), (1, _("1, lowest"
 
 
 class AnsweredToSend:
-    """Want an answer from who sends; a draft may have holes."""
+    """Require an answer on sending; a draft may be incomplete."""
 
     field_flags: ClassVar[dict[str, bool]] = {"required": True}
 
     def __call__(self, form: Any, field: Any) -> None:
         """Look at what was typed or chosen."""
-        if any(str(typed).strip() for typed in field.raw_data or ()):
+        if any(str(value).strip() for value in field.raw_data or ()):
             return
         field.errors = []
         raise StopValidation(None if form.is_draft else _("Answer this question."))
@@ -36,8 +36,8 @@ class Unanswered:
     """Let a question be left out."""
 
     def __call__(self, _form: Any, field: Any) -> None:
-        """Ask no more of what is empty."""
-        if not any(str(typed).strip() for typed in field.raw_data or ()):
+        """Stop validation for an empty field."""
+        if not any(str(value).strip() for value in field.raw_data or ()):
             field.errors = []
             raise StopValidation
 
@@ -55,16 +55,16 @@ def options_of(question: ConsultationQuestion) -> list[SelectChoice]:
 def field_for(question: ConsultationQuestion) -> Any:
     """Return the field that asks a question."""
     label = localized_text(question, "label")
-    asked: list[Any] = [AnsweredToSend() if question.required else Unanswered()]
+    validators: list[Any] = [AnsweredToSend() if question.required else Unanswered()]
     if question.kind is ConsultationQuestionKind.TEXT:
         longest = Length(max=5000, message=_("Write at most 5,000 characters."))
-        return Prose(label, validators=[*asked, longest])
+        return Prose(label, validators=[*validators, longest])
     none = [] if question.required else [SelectChoice("", _("No answer"))]
-    return RadioField(label, choices=[*options_of(question), *none], validators=asked)
+    return RadioField(label, choices=[*options_of(question), *none], validators=validators)
 
 
 class ResponseForm(Form):
-    """The answers of one voice, as a draft or to be sent."""
+    """The answers of one respondent, as a draft or to be sent."""
 
     response: ClassVar[ConsultationResponse]
     edited_version = EditedVersion()
@@ -76,25 +76,25 @@ class ResponseForm(Form):
 
     @classmethod
     def about(cls, response: ConsultationResponse) -> Self:
-        """Ask every question, filled in with what is kept."""
-        asked = response.consultation.questions
-        fields = {field_of(question.id): field_for(question) for question in asked}
-        made: Self = type(cls.__name__, (cls,), {"response": response, **fields})(
-            data=kept_answers(response)
+        """Make a field for every question, filled in with the saved answers."""
+        questions = response.consultation.questions
+        fields = {field_of(question.id): field_for(question) for question in questions}
+        form: Self = type(cls.__name__, (cls,), {"response": response, **fields})(
+            data=saved_answers(response)
         )
         if response.organisation_id is None:
-            made.named.label.text = gettext("My name may stand beside what I wrote")
-        if made.edited_version.data is None:
-            made.edited_version.data = response.version
-        return made
+            form.named.label.text = gettext("My name may stand beside what I wrote")
+        if form.edited_version.data is None:
+            form.edited_version.data = response.version
+        return form
 
     @property
     def is_draft(self) -> bool:
-        """Whether it is only to be kept. What was sent once is sent again."""
+        """Whether to save without sending. A response that was sent once is always sent."""
         return bool(self.keep.data) and self.response.sent_at is None
 
-    def given(self) -> Given:
+    def response_data(self) -> ResponseData:
         """Return what was answered."""
-        asked = self.response.consultation.questions
-        answers = {question.id: self[field_of(question.id)].data for question in asked}
-        return Given(answers=answers, named=bool(self.named.data))
+        questions = self.response.consultation.questions
+        answers = {question.id: self[field_of(question.id)].data for question in questions}
+        return ResponseData(answers=answers, named=bool(self.named.data))

@@ -77,7 +77,7 @@ class StrategyForm(TextsForm):
             raise ValidationError(_("The last year comes before the first."))
 
     def terms(self) -> StrategyTerms:
-        """Return what was written."""
+        """Return the submitted values."""
         return StrategyTerms(
             **self.texts(),
             first_year=self.first_year.data,
@@ -87,7 +87,7 @@ class StrategyForm(TextsForm):
 
 
 class EditStrategyForm(Edited, StrategyForm):
-    """The same about a version that there is."""
+    """Edit an existing version."""
 
 
 class AimForm(TextsForm):
@@ -103,12 +103,12 @@ class AimForm(TextsForm):
     )
 
     def terms(self) -> AimTerms:
-        """Return what was written."""
+        """Return the submitted values."""
         return AimTerms(**self.texts(), position=self.position.data)
 
 
 class NewAimForm(AimForm):
-    """An aim more."""
+    """Add an aim."""
 
     @classmethod
     def about(cls, strategy: Strategy) -> Self:
@@ -117,7 +117,7 @@ class NewAimForm(AimForm):
 
 
 class EditAimForm(Edited, AimForm):
-    """The same about an aim that there is."""
+    """Edit an existing aim."""
 
 
 class ActionForm(AimForm):
@@ -152,7 +152,7 @@ class ActionForm(AimForm):
         return self
 
     def validate_due_on(self, field: DayField) -> None:
-        """Want a day to come, in the years of the strategy. One that is kept may have passed."""
+        """Require a day to come, in the years of the strategy. One that is kept may have passed."""
         is_past = field.data and field.data < cluster.today(now=request_time())
         if is_past and field.data != field.object_data:
             raise ValidationError(_("Choose a day that is not past."))
@@ -164,42 +164,42 @@ class ActionForm(AimForm):
             )  # fmt: skip
 
     def validate_measure_en(self, _field: Trimmed) -> None:
-        """Want to know what the figures count."""
+        """Require to know what the figures count."""
         figures = self.start.data is not None or self.target.data is not None
         if figures and not (self.measure_en.data or self.measure_nb.data):
             raise ValidationError(_("Write what the figures count, in English or in Norwegian."))
 
     def validate_target(self, field: Hundredths) -> None:
-        """Want both figures or neither, and a way between them."""
+        """Require both figures or neither, and a way between them."""
         if (self.start.data is None) != (field.data is None):
             raise ValidationError(_("Write both figures, or neither."))
         if field.data is not None and field.data == self.start.data:
             raise ValidationError(_("The target is where it starts. Choose another."))
 
-    def counted(self, language: str) -> str:
+    def measure_text(self, language: str) -> str:
         """Return what is counted, with the “%” that was typed behind a figure."""
         text = self[f"measure_{language}"].data or ""
-        typed = self.start.percent or self.target.percent
-        said = any(word in text.lower() for word in ("%", "percent", "prosent"))
-        return f"{text} (%)" if text and typed and not said else text
+        typed_percent = self.start.percent or self.target.percent
+        names_percent = any(word in text.lower() for word in ("%", "percent", "prosent"))
+        return f"{text} (%)" if text and typed_percent and not names_percent else text
 
     def terms(self) -> ActionTerms:
-        """Return what was written."""
+        """Return the submitted values."""
         return ActionTerms(
             **self.texts(),
             position=self.position.data,
             owner_id=self.owner_id.data,
             body_id=self.body_id.data,
             due_on=self.due_on.data,
-            measure_en=self.counted("en"),
-            measure_nb=self.counted("nb"),
+            measure_en=self.measure_text("en"),
+            measure_nb=self.measure_text("nb"),
             start=self.start.data,
             target=self.target.data,
         )
 
 
 class NewActionForm(ActionForm):
-    """An action more."""
+    """Add an action."""
 
     @classmethod
     def about(cls, aim: StrategyAim) -> Self:
@@ -210,7 +210,7 @@ class NewActionForm(ActionForm):
 
 
 class EditActionForm(Edited, ActionForm):
-    """The same about an action that there is."""
+    """Edit an existing action."""
 
     @classmethod
     def about(cls, *subjects: Any) -> Self:
@@ -221,7 +221,7 @@ class EditActionForm(Edited, ActionForm):
 
 
 def with_owner(form: Any, action: StrategyAction) -> Any:
-    """Keep whoever answers for an action among those who can."""
+    """Add the current owner of an action to the choices."""
     if action.owner_id not in [choice.value for choice in form.owner_id.choices]:
         form.owner_id.choices.append(SelectChoice(action.owner_id, action.owner.name))
     return form
@@ -272,12 +272,12 @@ class UpdateForm(Form):
             raise ValidationError(_("This day has not come yet."))
 
     def validate_value(self, field: Hundredths) -> None:
-        """Want the figure."""
+        """Require the figure."""
         if field.data is None and not field.errors:
             raise ValidationError(_("Write the figure of that day."))
 
     def validate_note(self, field: Prose) -> None:
-        """Want something to tell where no figure does."""
+        """Require a note where the action has no figure."""
         if not self.measured and not field.data:
             raise ValidationError(_("Write a word about how far it is."))
 
@@ -298,15 +298,15 @@ class AdoptForm(Form):
     def about(cls, strategy: Strategy) -> Self:
         """Offer what can have adopted it."""
         form = cls()
-        found = queries.resolutions(strategy, actor=current_actor())
-        form.offered = {each.id: each for each in found}
+        resolutions = queries.resolutions(strategy, actor=current_actor())
+        form.offered = {each.id: each for each in resolutions}
         form.resolution_id.choices = [SelectChoice("", _("Choose a resolution"))] + [
             SelectChoice(each.id, f"{each.number} · {localized_text(each.titles)}")
-            for each in found
+            for each in resolutions
         ]
         return form
 
-    def chosen(self) -> Resolution:
+    def chosen_resolution(self) -> Resolution:
         """Return the resolution that was chosen."""
         return self.offered[self.resolution_id.data]
 
@@ -360,7 +360,7 @@ class ReviewForm(Form):
 
 
 class NewReviewForm(ReviewForm):
-    """The review of a year more."""
+    """Add the review of a year."""
 
     @classmethod
     def about(cls, *_subject: object) -> Self:
@@ -369,4 +369,4 @@ class NewReviewForm(ReviewForm):
 
 
 class EditReviewForm(Edited, ReviewForm):
-    """The same about a review that there is."""
+    """Edit an existing review."""

@@ -22,7 +22,7 @@ READERS = (GovernanceAudience.MEMBERS, GovernanceAudience.EVERYBODY)
 
 
 def as_id(value: object) -> UUID | None:
-    """Read the id of what was chosen; nothing is None. Raises ValueError for what is none."""
+    """Parse the id of a choice; empty is None. Raises ValueError if it is invalid."""
     return UUID(str(value)) if value else None
 
 
@@ -38,7 +38,7 @@ class TextsForm(Form):
     text_nb = MarkedText(_("Text in Norwegian"), description=MARKS, validators=[TEXT])
 
     def texts(self) -> dict[str, str]:
-        """Return what was written."""
+        """Return the submitted values."""
         return {
             name: self[name].data or "" for name in ("title_en", "title_nb", "text_en", "text_nb")
         }
@@ -57,14 +57,14 @@ class Hundredths(DisplayValue, Trimmed):
         return "" if self.data is None else language.number(Decimal(self.data) / 100)
 
     def process_formdata(self, valuelist: Sequence[str]) -> None:
-        """Read the figure. Raises ValueError for what is none, or may be two."""
-        typed = " ".join(valuelist).strip()
-        self.percent = typed.endswith("%")
-        typed = typed.removesuffix("%").strip()
+        """Parse the figure. Raises ValueError if it is invalid or ambiguous."""
+        text = " ".join(valuelist).strip()
+        self.percent = text.endswith("%")
+        text = text.removesuffix("%").strip()
         self.data = None
-        if not typed:
+        if not text:
             return
-        plain = read_number(typed, decimals=2)
+        plain = read_number(text, decimals=2)
         if plain is None:
             raise ValueError(_("Write a number, such as 12 or 4.5."))
         hundredths = int(Decimal(plain) * 100)

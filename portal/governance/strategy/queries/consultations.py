@@ -1,4 +1,4 @@
-"""Consultations, who has a voice in them, what came in, and thoughts with what became of them."""
+"""Queries for consultations, their respondents, answers, and thoughts with their outcomes."""
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
@@ -53,19 +53,19 @@ def consultations(mark: str | None, *, actor: Actor | None) -> PageOfRows:
 
 def consultation(id: UUID, *, actor: Actor | None) -> Consultation:
     """Find a consultation that this visitor may read."""
-    found = Consultation.visible_to(actor).where(Consultation.id == id)
-    loaded = found.options(selectinload(Consultation.questions), selectinload(Consultation.bodies))
+    query = Consultation.visible_to(actor).where(Consultation.id == id)
+    loaded = query.options(selectinload(Consultation.questions), selectinload(Consultation.bodies))
     return present(db.session.scalar(loaded))
 
 
 def question(id: UUID, *, actor: Actor) -> ConsultationQuestion:
     """Find a question of a consultation that somebody may read."""
-    found = ConsultationQuestion.visible_to(actor).where(ConsultationQuestion.id == id)
-    return present(db.session.scalar(found.options(joinedload(ConsultationQuestion.consultation))))
+    query = ConsultationQuestion.visible_to(actor).where(ConsultationQuestion.id == id)
+    return present(db.session.scalar(query.options(joinedload(ConsultationQuestion.consultation))))
 
 
 def with_names(responses: Select[Any]) -> Select[Any]:
-    """Load voices with whose they are."""
+    """Load responses with their organisation or person."""
     return responses.options(
         joinedload(ConsultationResponse.organisation),
         joinedload(ConsultationResponse.person),
@@ -74,48 +74,50 @@ def with_names(responses: Select[Any]) -> Select[Any]:
 
 
 def response(id: UUID, *, actor: Actor) -> ConsultationResponse:
-    """Find a voice that somebody has, with its answers."""
+    """Find one of the actor's responses, with its answers."""
     found = with_names(ConsultationResponse.visible_to(actor)).where(ConsultationResponse.id == id)
     loaded = found.options(
         joinedload(ConsultationResponse.consultation).selectinload(Consultation.questions),
         selectinload(ConsultationResponse.answers),
     )
-    voice: ConsultationResponse = present(db.session.scalar(loaded))
-    return voice
+    own_response: ConsultationResponse = present(db.session.scalar(loaded))
+    return own_response
 
 
 def own_responses(
     consultations: Collection[Consultation], *, actor: Actor | None
 ) -> Mapping[UUID, Sequence[ConsultationResponse]]:
-    """Return the voices that somebody has, by consultation."""
-    found: defaultdict[UUID, list[ConsultationResponse]] = defaultdict(list)
+    """Return the actor's responses, by consultation."""
+    by_consultation: defaultdict[UUID, list[ConsultationResponse]] = defaultdict(list)
     if actor is None:
-        return found
+        return by_consultation
     of_these = ConsultationResponse.consultation_id.in_([each.id for each in consultations])
     # Asked by itself, so that SQLite begins with these few and not with all who were asked.
     ids = ConsultationResponse.visible_to(actor).with_only_columns(ConsultationResponse.id)
     own = with_names(select(ConsultationResponse)).where(ConsultationResponse.id.in_(ids), of_these)
     for each in db.session.scalars(own.order_by(ConsultationResponse.id).limit(MOST_PARTS)):
-        found[each.consultation_id].append(each)
-    return found
+        by_consultation[each.consultation_id].append(each)
+    return by_consultation
 
 
 def organisations_to_ask(consultation: Consultation, *, now: datetime) -> set[UUID]:
-    """Return the organisations that have a voice now: members, and those with a seat for them."""
-    asked: set[UUID] = set()
+    """Return the organisations to consult: members, and those with a seat in a consulted body."""
+    organisation_ids: set[UUID] = set()
     if consultation.asks_members:
         today = rules.local_day(now=now)
         members = select(Membership.organisation_id).join(
             MembershipPeriod, MembershipPeriod.membership_id == Membership.id
         )
-        asked |= set(db.session.scalars(members.where(*counts_now(today, today - cluster.grace()))))
+        organisation_ids |= set(
+            db.session.scalars(members.where(*counts_now(today, today - cluster.grace())))
+        )
     seats = select_seats(consultation, now=now).with_only_columns(BodySeat.organisation_id)
-    asked |= {id for id in db.session.scalars(seats) if id}
-    return asked
+    organisation_ids |= {id for id in db.session.scalars(seats) if id}
+    return organisation_ids
 
 
 def people_to_ask(consultation: Consultation, *, now: datetime) -> set[UUID]:
-    """Return who has a voice of their own now: who sits in a body that is asked, in person."""
+    """Return the people to consult in person: those with a personal seat in a consulted body."""
     seats = select_seats(consultation, now=now).with_only_columns(BodySeat.person_id)
     return set(db.session.scalars(seats.where(BodySeat.organisation_id.is_(None))))
 
@@ -142,7 +144,7 @@ def open_consultations(*, today: date) -> Sequence[UUID]:
 
 
 def responses_to_invite(consultation_id: UUID) -> Sequence[UUID]:
-    """Return the voices that were not asked yet."""
+    """Return the responses whose invitation is not sent yet."""
     return db.session.scalars(
         select(ConsultationResponse.id).where(
             ConsultationResponse.consultation_id == consultation_id,
@@ -152,7 +154,7 @@ def responses_to_invite(consultation_id: UUID) -> Sequence[UUID]:
 
 
 def responses_to_remind(*, now: datetime) -> Sequence[UUID]:
-    """Return the voices that have not answered though the last day is near, and were not told."""
+    """Return the unsent responses that are due a reminder."""
     today, asked_before = rules.local_day(now=now), now - rules.REMINDED_BEFORE
     return db.session.scalars(
         select(ConsultationResponse.id)
@@ -169,7 +171,7 @@ def responses_to_remind(*, now: datetime) -> Sequence[UUID]:
 
 
 def responses_to_notify(consultation_id: UUID) -> Sequence[UUID]:
-    """Return the voices that gave thoughts and were not told yet what became of them."""
+    """Return the responses with thoughts whose authors were not told the outcome yet."""
     thoughts = select(ConsultationAnswer.response_id).where(ConsultationAnswer.text != "")
     return db.session.scalars(
         select(ConsultationResponse.id).where(
@@ -182,21 +184,21 @@ def responses_to_notify(consultation_id: UUID) -> Sequence[UUID]:
 
 
 def notified_responses(strategy: Strategy) -> Sequence[ConsultationResponse]:
-    """Return the voices that were told of a thought that went into a version of the strategy."""
+    """Return the responses whose authors were told that a thought went into this strategy."""
     aims = select(StrategyAim.id).where(StrategyAim.strategy_id == strategy.id)
     actions = select(StrategyAction.id).where(StrategyAction.aim_id.in_(aims))
     went = or_(ConsultationAnswer.aim_id.in_(aims), ConsultationAnswer.action_id.in_(actions))
     thoughts = select(ConsultationAnswer.response_id).where(went)
-    told = with_names(select(ConsultationResponse)).where(
+    query = with_names(select(ConsultationResponse)).where(
         ConsultationResponse.told_at.is_not(None), ConsultationResponse.id.in_(thoughts)
     )
-    return db.session.scalars(told.options(joinedload(ConsultationResponse.consultation))).all()
+    return db.session.scalars(query.options(joinedload(ConsultationResponse.consultation))).all()
 
 
 def any_response(id: UUID) -> ConsultationResponse:
-    """Return a voice to the portal itself, locked: one letter goes out once."""
-    found = select(ConsultationResponse).where(ConsultationResponse.id == id)
-    return present(db.session.scalar(found.with_for_update()))
+    """Return a response for a job, locked so that each letter is sent once."""
+    query = select(ConsultationResponse).where(ConsultationResponse.id == id)
+    return present(db.session.scalar(query.with_for_update()))
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -208,17 +210,17 @@ class Turnout:
 
 
 def turnout(consultation: Consultation) -> Turnout:
-    """Count the voices of a consultation."""
-    counted = select(
+    """Count who was invited to a consultation, and who answered."""
+    query = select(
         func.count(ConsultationResponse.id), func.count(ConsultationResponse.sent_at)
     ).where(ConsultationResponse.consultation_id == consultation.id)
-    asked, answered = db.session.execute(counted.limit(1)).one()
-    return Turnout(asked=asked, answered=answered)
+    invited, answered = db.session.execute(query.limit(1)).one()
+    return Turnout(asked=invited, answered=answered)
 
 
 def tallies(consultation: Consultation) -> Mapping[UUID, Mapping[int, int]]:
     """Count the answers to each question that is chosen or rated, by their number."""
-    counted = (
+    query = (
         select(ConsultationAnswer.question_id, ConsultationAnswer.number, func.count())
         .join(ConsultationAnswer.response)
         .where(
@@ -229,18 +231,18 @@ def tallies(consultation: Consultation) -> Mapping[UUID, Mapping[int, int]]:
         .group_by(ConsultationAnswer.question_id, ConsultationAnswer.number)
         .limit(MOST_ROWS)
     )
-    found: defaultdict[UUID, dict[int, int]] = defaultdict(dict)
-    for question_id, number, times in db.session.execute(counted):
-        found[question_id][number or 0] = times
-    return found
+    counts: defaultdict[UUID, dict[int, int]] = defaultdict(dict)
+    for question_id, number, times in db.session.execute(query):
+        counts[question_id][number or 0] = times
+    return counts
 
 
 def is_thought_of(consultation: Consultation) -> ColumnElement[bool]:
-    """Return what is true of an answer in words to a question of a consultation."""
-    asked = [
+    """Return the condition for an answer in words to a question of a consultation."""
+    question_ids = [
         each.id for each in consultation.questions if each.kind is ConsultationQuestionKind.TEXT
     ]
-    return ConsultationAnswer.question_id.in_(asked)
+    return ConsultationAnswer.question_id.in_(question_ids)
 
 
 def select_thoughts(consultation: Consultation, *, actor: Actor | None) -> Select[Any]:
@@ -261,22 +263,22 @@ def select_thoughts(consultation: Consultation, *, actor: Actor | None) -> Selec
 
 def thoughts(consultation: Consultation, mark: str | None, *, actor: Actor | None) -> PageOfRows:
     """Return a page of thoughts, in the order in which they came."""
-    found = select_thoughts(consultation, actor=actor)
-    return page(found, Order(ConsultationAnswer.id, ConsultationAnswer.id), mark)
+    query = select_thoughts(consultation, actor=actor)
+    return page(query, Order(ConsultationAnswer.id, ConsultationAnswer.id), mark)
 
 
 def thoughts_to_answer(
     consultation: Consultation, *, only: UUID | None = None, actor: Actor
 ) -> Sequence[ConsultationAnswer]:
-    """Return the next thoughts whose givers do not know yet what became of them, or `only` one."""
+    """Return the next thoughts without an outcome, or `only` one."""
     waits = ConsultationAnswer.outcome.is_(None) if only is None else ConsultationAnswer.id == only
-    found = select_thoughts(consultation, actor=actor).where(waits)
-    return db.session.scalars(found.order_by(ConsultationAnswer.id).limit(AT_ONCE)).all()
+    query = select_thoughts(consultation, actor=actor).where(waits)
+    return db.session.scalars(query.order_by(ConsultationAnswer.id).limit(AT_ONCE)).all()
 
 
 def unanswered_thought(consultation: Consultation) -> bool:
     """Tell whether nobody has said yet what became of some thought."""
-    found = (
+    query = (
         select(ConsultationAnswer.id)
         .join(ConsultationAnswer.response)
         .where(
@@ -286,7 +288,7 @@ def unanswered_thought(consultation: Consultation) -> bool:
             ConsultationAnswer.outcome.is_(None),
         )
     )
-    return db.session.scalar(found.limit(1)) is not None
+    return db.session.scalar(query.limit(1)) is not None
 
 
 def thought(id: UUID, *, actor: Actor | None) -> ConsultationAnswer:
@@ -294,7 +296,7 @@ def thought(id: UUID, *, actor: Actor | None) -> ConsultationAnswer:
     response = joinedload(ConsultationAnswer.response)
     strategy = joinedload(StrategyAim.strategy).joinedload(Strategy.resolution)
     into = joinedload(ConsultationAnswer.action).joinedload(StrategyAction.aim)
-    found = (
+    query = (
         ConsultationAnswer.visible_to(actor)
         .where(ConsultationAnswer.id == id)
         .options(
@@ -306,16 +308,16 @@ def thought(id: UUID, *, actor: Actor | None) -> ConsultationAnswer:
             into.options(strategy.joinedload(Resolution.body)),
         )
     )
-    return present(db.session.scalar(found))
+    return present(db.session.scalar(query))
 
 
 def reviews_since(thought: ConsultationAnswer, strategy: Strategy) -> Sequence[StrategyReview]:
     """Return the reviews of a version that were written after a thought came in."""
-    found = select(StrategyReview).where(
+    query = select(StrategyReview).where(
         StrategyReview.strategy_id == strategy.id,
         StrategyReview.created_at > thought.response.sent_at,
     )
-    return db.session.scalars(found.order_by(StrategyReview.year).limit(MOST_PARTS)).all()
+    return db.session.scalars(query.order_by(StrategyReview.year).limit(MOST_PARTS)).all()
 
 
 def strategies_from(consultation: Consultation, *, actor: Actor | None) -> Sequence[Strategy]:
@@ -327,8 +329,8 @@ def strategies_from(consultation: Consultation, *, actor: Actor | None) -> Seque
         .where(is_thought_of(consultation))
     )
     went = select(StrategyAim.strategy_id).where(StrategyAim.id.in_(aims))
-    found = Strategy.visible_to(actor).where(Strategy.id.in_(went))
-    loaded = found.options(joinedload(Strategy.resolution).joinedload(Resolution.body))
+    query = Strategy.visible_to(actor).where(Strategy.id.in_(went))
+    loaded = query.options(joinedload(Strategy.resolution).joinedload(Resolution.body))
     return db.session.scalars(loaded.order_by(Strategy.number).limit(MOST_PARTS)).all()
 
 
@@ -339,7 +341,7 @@ def parts_to_choose() -> Sequence[StrategyAim]:
     """
     over = (StrategyState.REPLACED, StrategyState.MISTAKEN)
     newest = select(func.max(Strategy.number)).where(Strategy.state.not_in(over))
-    found = (
+    query = (
         select(StrategyAim)
         .join(StrategyAim.strategy)
         .where(and_(Strategy.number == newest.limit(1).scalar_subquery()))
@@ -347,13 +349,13 @@ def parts_to_choose() -> Sequence[StrategyAim]:
         .order_by(StrategyAim.position, StrategyAim.id)
         .limit(MOST_PARTS)
     )
-    return db.session.scalars(found).all()
+    return db.session.scalars(query).all()
 
 
 def asks_satisfaction_elsewhere(consultation: Consultation) -> bool:
     """Tell whether another consultation of that year asks already how satisfied members are."""
     year = consultation.closes_on.year
-    found = (
+    query = (
         select(ConsultationQuestion.id)
         .join(ConsultationQuestion.consultation)
         .where(
@@ -362,11 +364,11 @@ def asks_satisfaction_elsewhere(consultation: Consultation) -> bool:
             Consultation.closes_on.between(date(year, 1, 1), date(year, 12, 31)),
         )
     )
-    return db.session.scalar(found.limit(1)) is not None
+    return db.session.scalar(query.limit(1)) is not None
 
 
 def readable_strategy(id: UUID, *, actor: Actor | None) -> Strategy | None:
     """Return a version that a thought went into, if this visitor may read it."""
-    found = Strategy.visible_to(actor).where(Strategy.id == id)
-    loaded = found.options(joinedload(Strategy.resolution).joinedload(Resolution.body))
+    query = Strategy.visible_to(actor).where(Strategy.id == id)
+    loaded = query.options(joinedload(Strategy.resolution).joinedload(Resolution.body))
     return db.session.scalar(loaded)

@@ -55,52 +55,52 @@ def with_content(strategies: Select[Strategy]) -> Select[Strategy]:
 
 def strategy_in_force(*, actor: Actor | None) -> Strategy | None:
     """Return the version in force, if this visitor may read it."""
-    found = Strategy.visible_to(actor).where(Strategy.state == StrategyState.ADOPTED)
-    return db.session.scalar(with_content(found))
+    query = Strategy.visible_to(actor).where(Strategy.state == StrategyState.ADOPTED)
+    return db.session.scalar(with_content(query))
 
 
 def last_replaced() -> Strategy | None:
     """Return the version that was in force before the one that is."""
-    found = (
+    query = (
         select(Strategy).join(Strategy.resolution).where(Strategy.state == StrategyState.REPLACED)
     )
-    latest = found.order_by(Resolution.decided_on.desc(), Strategy.number.desc())
+    latest = query.order_by(Resolution.decided_on.desc(), Strategy.number.desc())
     return db.session.scalar(latest.limit(1))
 
 
 def has_review(strategy: Strategy) -> bool:
     """Tell whether somebody wrote what a year of this version brought."""
-    found = select(StrategyReview.id).where(StrategyReview.strategy_id == strategy.id)
-    return db.session.scalar(found.limit(1)) is not None
+    query = select(StrategyReview.id).where(StrategyReview.strategy_id == strategy.id)
+    return db.session.scalar(query.limit(1)) is not None
 
 
 def strategy(id: UUID, *, actor: Actor | None) -> Strategy:
     """Find a version that this visitor may read."""
-    found = Strategy.visible_to(actor).where(Strategy.id == id)
-    return present(db.session.scalar(with_content(found)))
+    query = Strategy.visible_to(actor).where(Strategy.id == id)
+    return present(db.session.scalar(with_content(query)))
 
 
 def strategies(*, actor: Actor | None) -> Sequence[Strategy]:
     """Return the versions that this visitor may read, the latest first."""
-    found = Strategy.visible_to(actor).options(joinedload(Strategy.resolution))
-    return db.session.scalars(found.order_by(Strategy.number.desc()).limit(MOST)).all()
+    query = Strategy.visible_to(actor).options(joinedload(Strategy.resolution))
+    return db.session.scalars(query.order_by(Strategy.number.desc()).limit(MOST)).all()
 
 
 def draft_to_read(*, actor: Actor | None) -> Strategy | None:
     """Return the draft that is given to be read, if there is one for this visitor."""
-    found = Strategy.visible_to(actor).where(Strategy.state == StrategyState.PROPOSED)
-    return db.session.scalar(found.order_by(Strategy.number.desc()).limit(1))
+    query = Strategy.visible_to(actor).where(Strategy.state == StrategyState.PROPOSED)
+    return db.session.scalar(query.order_by(Strategy.number.desc()).limit(1))
 
 
 def aim(id: UUID, *, actor: Actor) -> StrategyAim:
     """Find an aim of a version that somebody may read."""
-    found = StrategyAim.visible_to(actor).where(StrategyAim.id == id)
-    return present(db.session.scalar(found.options(joinedload(StrategyAim.strategy))))
+    query = StrategyAim.visible_to(actor).where(StrategyAim.id == id)
+    return present(db.session.scalar(query.options(joinedload(StrategyAim.strategy))))
 
 
 def action(id: UUID, *, actor: Actor | None) -> StrategyAction:
     """Find an action of a version that this visitor may read."""
-    found = (
+    query = (
         StrategyAction.visible_to(actor)
         .where(StrategyAction.id == id)
         .options(
@@ -109,19 +109,19 @@ def action(id: UUID, *, actor: Actor | None) -> StrategyAction:
             joinedload(StrategyAction.aim).joinedload(StrategyAim.strategy),
         )
     )
-    return present(db.session.scalar(found))
+    return present(db.session.scalar(query))
 
 
 def review(id: UUID, *, actor: Actor) -> StrategyReview:
     """Find the review of a year."""
-    found = StrategyReview.visible_to(actor).where(StrategyReview.id == id)
-    return present(db.session.scalar(found))
+    query = StrategyReview.visible_to(actor).where(StrategyReview.id == id)
+    return present(db.session.scalar(query))
 
 
 def reviews(*, actor: Actor | None) -> Sequence[StrategyReview]:
     """Return what the cluster says of its years, the latest first."""
-    found = StrategyReview.visible_to(actor).order_by(StrategyReview.year.desc())
-    return db.session.scalars(found.limit(MOST)).all()
+    query = StrategyReview.visible_to(actor).order_by(StrategyReview.year.desc())
+    return db.session.scalars(query.limit(MOST)).all()
 
 
 def review_of_year(year: int | None) -> StrategyReview | None:
@@ -153,12 +153,12 @@ def latest_readings(actions: Collection[StrategyAction]) -> Mapping[UUID, Strate
         .scalar_subquery()
     )
     theirs = StrategyReading.action_id.in_([each.history_id for each in actions])
-    found = select(StrategyReading).where(theirs, StrategyReading.id == latest)
-    return {reading.action_id: reading for reading in db.session.scalars(found)}
+    query = select(StrategyReading).where(theirs, StrategyReading.id == latest)
+    return {reading.action_id: reading for reading in db.session.scalars(query)}
 
 
 def readings(action: StrategyAction, mark: str | None) -> PageOfRows:
-    """Return a page of the history of an action's figure, the latest first.
+    """Return a page of an action's readings, the latest first.
 
     What was told of a day once more puts right what was told before.
     """
@@ -167,9 +167,9 @@ def readings(action: StrategyAction, mark: str | None) -> PageOfRows:
         LaterReading.read_on == StrategyReading.read_on,
         LaterReading.id > StrategyReading.id,
     )
-    found = select(StrategyReading).where(StrategyReading.action_id == action.history_id)
-    found = found.where(~put_right)
-    return page(found, Order(StrategyReading.read_on, StrategyReading.id, descending=True), mark)
+    query = select(StrategyReading).where(StrategyReading.action_id == action.history_id)
+    query = query.where(~put_right)
+    return page(query, Order(StrategyReading.read_on, StrategyReading.id, descending=True), mark)
 
 
 def thoughts_in(action: StrategyAction, *, actor: Actor | None) -> Sequence[ConsultationAnswer]:
@@ -178,7 +178,7 @@ def thoughts_in(action: StrategyAction, *, actor: Actor | None) -> Sequence[Cons
     same = select(StrategyAction.id).where(
         or_(StrategyAction.id == history, StrategyAction.first_id == history)
     )
-    found = (
+    query = (
         ConsultationAnswer.visible_to(actor)
         .where(ConsultationAnswer.action_id.in_(same))
         .options(
@@ -189,7 +189,7 @@ def thoughts_in(action: StrategyAction, *, actor: Actor | None) -> Sequence[Cons
         .order_by(ConsultationAnswer.id)
         .limit(MOST_THOUGHTS)
     )
-    return db.session.scalars(found).all()
+    return db.session.scalars(query).all()
 
 
 def resolutions(of: Strategy, *, actor: Actor) -> Sequence[Resolution]:
@@ -199,14 +199,14 @@ def resolutions(of: Strategy, *, actor: Actor) -> Sequence[Resolution]:
     """
     deciding = select(Body.id).where(Body.kind.in_(DECIDING))
     used = select(Strategy.resolution_id).where(Strategy.state.in_(ONCE_IN_FORCE))
-    found = Resolution.visible_to(actor).where(
+    query = Resolution.visible_to(actor).where(
         Resolution.outcome == ResolutionOutcome.ADOPTED,
         ~Resolution.is_replaced(),
         Resolution.body_id.in_(deciding),
         Resolution.decided_on >= language.day_of(of.created_at, language.zone()),
         Resolution.id.not_in(used),
     )
-    latest = found.order_by(Resolution.decided_on.desc(), Resolution.id.desc()).limit(MOST)
+    latest = query.order_by(Resolution.decided_on.desc(), Resolution.id.desc()).limit(MOST)
     return db.session.scalars(latest.options(joinedload(Resolution.body))).all()
 
 
@@ -216,7 +216,7 @@ def resolution_by_mistake() -> Resolution | None:
     No meeting, no vote and no written procedure stands behind it.
     """
     elsewhere = (WrittenProcedure.resolution_id, Ballot.resolution_id)
-    found = (
+    query = (
         select(Resolution)
         .join(Strategy, Strategy.resolution_id == Resolution.id)
         .where(
@@ -226,22 +226,22 @@ def resolution_by_mistake() -> Resolution | None:
             ~Resolution.is_replaced(),
         )
     )
-    return db.session.scalar(found.order_by(Strategy.number.desc()).limit(1))
+    return db.session.scalar(query.order_by(Strategy.number.desc()).limit(1))
 
 
 def deciding_bodies() -> Sequence[Body]:
     """Return the bodies that can adopt a strategy."""
-    found = select(Body).where(Body.kind.in_(DECIDING))
-    return db.session.scalars(found.order_by(Body.kind.desc(), Body.id).limit(MOST)).all()
+    query = select(Body).where(Body.kind.in_(DECIDING))
+    return db.session.scalars(query.order_by(Body.kind.desc(), Body.id).limit(MOST)).all()
 
 
 def bodies(*, actor: Actor) -> Sequence[Body]:
     """Return the bodies that there are now."""
-    found = Body.visible_to(actor).where(Body.dissolved_on.is_(None))
-    return db.session.scalars(found.order_by(Body.name_en).limit(MOST_BODIES)).all()
+    query = Body.visible_to(actor).where(Body.dissolved_on.is_(None))
+    return db.session.scalars(query.order_by(Body.name_en).limit(MOST_BODIES)).all()
 
 
 def is_public() -> bool:
     """Tell whether everybody may read the strategy in force."""
-    found = Strategy.visible_to(None).where(Strategy.state == StrategyState.ADOPTED)
-    return db.session.scalar(found.with_only_columns(Strategy.id).limit(1)) is not None
+    query = Strategy.visible_to(None).where(Strategy.state == StrategyState.ADOPTED)
+    return db.session.scalar(query.with_only_columns(Strategy.id).limit(1)) is not None

@@ -80,10 +80,10 @@ def make_consultation(
     terms: ConsultationTerms, bodies: Collection[Body], *, actor: Actor, now: datetime
 ) -> Consultation:
     """Draft a consultation."""
-    made = Consultation(**asdict(terms), bodies=[*bodies])
-    db.session.add(made)
-    audit.record(ConsultationAuditAction.MADE, made, actor=actor, now=now)
-    return made
+    consultation = Consultation(**asdict(terms), bodies=[*bodies])
+    db.session.add(consultation)
+    audit.record(ConsultationAuditAction.MADE, consultation, actor=actor, now=now)
+    return consultation
 
 
 def edit_consultation(
@@ -97,8 +97,8 @@ def edit_consultation(
 ) -> None:
     """Change a consultation; one that is open can last longer and ask more people."""
     lock(consultation)
-    kept = {name: getattr(consultation, name) for name in asdict(terms)}
-    require_version(consultation, version, theirs=kept)
+    stored_values = {name: getattr(consultation, name) for name in asdict(terms)}
+    require_version(consultation, version, theirs=stored_values)
     if consultation.state is ConsultationState.ANSWERED:
         raise Refused(TOLD_ALREADY)
     opened = consultation.state is ConsultationState.PUBLISHED and rules.has_opened(
@@ -124,7 +124,7 @@ def require_draft(consultation: Consultation) -> None:
 def add_question(
     consultation: Consultation, terms: QuestionTerms, *, actor: Actor, now: datetime
 ) -> ConsultationQuestion:
-    """Ask one thing more."""
+    """Add a question."""
     require_draft(consultation)
     require_one_satisfaction(consultation, terms)
     question = ConsultationQuestion(consultation_id=consultation.id, **asdict(terms))
@@ -141,7 +141,7 @@ def edit_question(
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Ask it otherwise."""
+    """Edit a question."""
     require_version(question, version, theirs={"label_en": question.label_en})
     require_draft(question.consultation)
     require_one_satisfaction(question.consultation, terms, but=question)
@@ -180,7 +180,7 @@ def publish(consultation: Consultation, *, actor: Actor, now: datetime) -> None:
     """Announce a consultation. Whoever has a voice is asked by mail when it opens."""
     step = CONSULTATION.make("publish", consultation, actor=actor, now=now)
     if rules.is_open(consultation, now=now):
-        responses.add_voices(consultation, now=now)
+        responses.add_responses(consultation, now=now)
         jobs.enqueue(responses.INVITE)
     about = About(step=step)
     audit.record(ConsultationAuditAction.PUBLISHED, consultation, actor=actor, now=now, about=about)
@@ -212,12 +212,12 @@ def answer_thoughts(
         thought.outcome = verdict.outcome
         thought.aim_id, thought.action_id = verdict.aim_id, verdict.action_id
         thought.save_reason(verdict.reason)
-    about = About(details=numbered(len(thoughts)))
+    about = About(details=count_details(len(thoughts)))
     audit.record(ConsultationAuditAction.HANDLED, consultation, actor=actor, now=now, about=about)
 
 
-def numbered(number: int) -> dict[str, Any]:
-    """Return a number as the audit keeps it."""
+def count_details(number: int) -> dict[str, Any]:
+    """Return a count as audit details."""
     return {"number": number}
 
 

@@ -31,10 +31,10 @@ def take_back_adoption(strategy: Strategy, reason: str, *, actor: Actor, now: da
     lock(strategy)
     if queries.has_review(strategy):
         raise Refused(REVIEWED)
-    shown = as_it_was_shown(strategy, reason, now=now)
+    snapshot = snapshot_of_mistake(strategy, reason, now=now)
     step = STRATEGY.undo("adopt", strategy, StrategyState.DRAFT.value, actor=actor)
     strategy.resolution = None
-    db.session.add(shown)
+    db.session.add(snapshot)
     about = About(step=step, note=reason)
     audit.record(StrategyAuditAction.MISTAKEN, strategy, actor=actor, now=now, about=about)
     if former := queries.last_replaced():
@@ -44,7 +44,7 @@ def take_back_adoption(strategy: Strategy, reason: str, *, actor: Actor, now: da
         responses.correct(response, now=now)
 
 
-def as_it_was_shown(strategy: Strategy, reason: str, *, now: datetime) -> Strategy:
+def snapshot_of_mistake(strategy: Strategy, reason: str, *, now: datetime) -> Strategy:
     """Return what was entered as adopted, with its resolution and why that was a mistake."""
     terms = {name: getattr(strategy, name) for name in StrategyTerms.__dataclass_fields__}
     return Strategy(

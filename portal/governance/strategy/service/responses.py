@@ -1,4 +1,4 @@
-"""One voice for each organisation: who has one, what it says, and what is written to it."""
+"""Responses to consultations: one for each organisation or person, and the letters to them."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -35,65 +35,65 @@ INVITE = "consultations.invite"
 
 
 @dataclass(frozen=True, kw_only=True)
-class Given:
+class ResponseData:
     """The answers by question: a number for what is chosen or rated, else a text."""
 
     answers: Mapping[UUID, int | str | None]
     named: bool = False
 
 
-def add_voices(consultation: Consultation, *, now: datetime) -> None:
-    """Give a voice to everybody who is asked now and has none: one for each organisation."""
+def add_responses(consultation: Consultation, *, now: datetime) -> None:
+    """Create an empty response for each consulted organisation or person that has none."""
     organisations = queries.organisations_to_ask(consultation, now=now)
     people = queries.people_to_ask(consultation, now=now)
-    known = select(ConsultationResponse.organisation_id, ConsultationResponse.person_id).where(
+    existing = select(ConsultationResponse.organisation_id, ConsultationResponse.person_id).where(
         ConsultationResponse.consultation_id == consultation.id
     )
-    have = {id for row in db.session.execute(known) for id in row if id}
+    have = {id for row in db.session.execute(existing) for id in row if id}
     nobody: dict[str, Any] = {"organisation_id": None, "person_id": None}
     new = [nobody | {"organisation_id": id} for id in sorted(organisations - have)]
     new += [nobody | {"person_id": id} for id in sorted(people - have)]
     if new:
-        given = {"consultation_id": consultation.id, "version": 1, "created_at": now}
+        defaults = {"consultation_id": consultation.id, "version": 1, "created_at": now}
         once = insert(ConsultationResponse).on_conflict_do_nothing()
-        db.session.execute(once, [row | given for row in new])
+        db.session.execute(once, [row | defaults for row in new])
 
 
 def lock_response(response: ConsultationResponse) -> None:
-    """Let nobody else answer with the same voice meanwhile, and read what they said before."""
-    found = (
+    """Lock a response and reload its answers."""
+    query = (
         select(ConsultationResponse)
         .where(ConsultationResponse.id == response.id)
         .options(selectinload(ConsultationResponse.answers))
         .with_for_update()
         .execution_options(populate_existing=True)
     )
-    db.session.scalar(found)
+    db.session.scalar(query)
 
 
 def answer(
     response: ConsultationResponse,
-    given: Given,
+    data: ResponseData,
     *,
     version: int | None,
     send: bool = True,
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Keep what somebody answers, as a draft or for the cluster to read.
+    """Save a response, as a draft or as sent.
 
     What was sent can be changed until the last day is over, and counts as it then stands.
     """
     lock_response(response)
-    require_version(response, version, theirs=kept_answers(response))
+    require_version(response, version, theirs=saved_answers(response))
     require_open(response, now=now)
-    write_answers(response, given)
-    response.named, response.author_id, response.saved_at = given.named, actor.id, now
+    write_answers(response, data)
+    response.named, response.author_id, response.saved_at = data.named, actor.id, now
     if send or response.sent_at:
         response.sent_at = now
-    deed = ConsultationAuditAction.SENT if response.sent_at else ConsultationAuditAction.DRAFTED
+    action = ConsultationAuditAction.SENT if response.sent_at else ConsultationAuditAction.DRAFTED
     about = About(organisation_id=response.organisation_id)
-    audit.record(deed, response, actor=actor, now=now, about=about)
+    audit.record(action, response, actor=actor, now=now, about=about)
 
 
 def require_open(response: ConsultationResponse, *, now: datetime) -> None:
@@ -107,27 +107,27 @@ def field_of(question_id: UUID) -> str:
     return f"answer_{question_id.hex}"
 
 
-def kept_answers(response: ConsultationResponse) -> dict[str, object]:
-    """Return the answers that are kept, by field of the form."""
-    kept: dict[str, object] = {
+def saved_answers(response: ConsultationResponse) -> dict[str, object]:
+    """Return the saved answers, by form field."""
+    values: dict[str, object] = {
         field_of(each.question_id): each.text if each.number is None else str(each.number)
         for each in response.answers
     }
-    return kept | {"named": response.named}
+    return values | {"named": response.named}
 
 
-def write_answers(response: ConsultationResponse, given: Given) -> None:
+def write_answers(response: ConsultationResponse, data: ResponseData) -> None:
     """Write each answer into its row; what is emptied stays as an empty one."""
     rows = {each.question_id: each for each in response.answers}
     for question in response.consultation.questions:
-        value = given.answers.get(question.id)
+        value = data.answers.get(question.id)
         row = rows.get(question.id)
         if row is None:
             row = ConsultationAnswer(question_id=question.id)
             response.answers.append(row)
         if question.kind is ConsultationQuestionKind.TEXT:
             words = str(value or "")
-            if words != row.text:  # what became of it was said of other words
+            if words != row.text:  # the outcome applied to the earlier text
                 row.outcome = row.aim_id = row.action_id = None
             row.text = words
         else:
@@ -135,20 +135,20 @@ def write_answers(response: ConsultationResponse, given: Given) -> None:
 
 
 def people_behind(response: ConsultationResponse, *, now: datetime) -> Sequence[Person]:
-    """Return who is written to about a voice: those who bind the organisation, or its person."""
+    """Return the recipients for a response: the organisation's representatives, or the person."""
     if response.organisation_id:
         speaks = and_(Affiliation.role.in_(BINDING), *is_asked())
         return people_to_notify(response.organisation_id, speaks, now=now)
-    found = select(Person).where(Person.id == response.person_id, *is_asked())
-    return db.session.scalars(found).all()
+    query = select(Person).where(Person.id == response.person_id, *is_asked())
+    return db.session.scalars(query).all()
 
 
 def invite(response: ConsultationResponse, *, now: datetime) -> None:
-    """Ask whoever has a voice, once."""
+    """Send the invitation for a response, once."""
     if response.invited_at is None:
         response.invited_at = now
         people = people_behind(response, now=now)
-        mail.queue(*(mails.invited(response, person) for person in people))
+        mail.queue(*(mails.invitation_letter(response, person) for person in people))
 
 
 def remind(response: ConsultationResponse, *, now: datetime) -> None:
@@ -156,7 +156,7 @@ def remind(response: ConsultationResponse, *, now: datetime) -> None:
     if response.reminded_at is None and response.sent_at is None:
         response.reminded_at = now
         people = people_behind(response, now=now)
-        mail.queue(*(mails.reminded(response, person) for person in people))
+        mail.queue(*(mails.reminder_letter(response, person) for person in people))
 
 
 def recipients_of(response: ConsultationResponse, *, now: datetime) -> Sequence[Person]:
@@ -181,4 +181,4 @@ def notify_contributors(response: ConsultationResponse, *, now: datetime) -> Non
 def correct(response: ConsultationResponse, *, now: datetime) -> None:
     """Tell who gave thoughts that what they went into is not adopted after all."""
     people = recipients_of(response, now=now)
-    mail.queue(*(mails.corrected(response, person) for person in people))
+    mail.queue(*(mails.correction_letter(response, person) for person in people))

@@ -99,20 +99,20 @@ def change(row: Row, terms: Any) -> None:
 def require_unfrozen(strategy: Strategy) -> None:
     """Refuse to change words that a body adopted."""
     lock(strategy)
-    if reason := rules.frozen(strategy):
+    if reason := rules.why_frozen(strategy):
         raise Refused(reason)
 
 
 def begin_strategy(terms: StrategyTerms, *, actor: Actor, now: datetime) -> Strategy:
     """Begin a version, with the aims and actions of the one in force."""
-    made = Strategy(number=next_version(), created_at=now, **asdict(terms))
+    strategy = Strategy(number=next_version(), created_at=now, **asdict(terms))
     before = queries.strategy_in_force(actor=actor)
     if before:
         years = range(terms.first_year, terms.last_year + 1)
-        made.aims = [copy_aim(aim, years) for aim in before.aims]
-    db.session.add(made)
-    audit.record(StrategyAuditAction.BEGUN, made, actor=actor, now=now)
-    return made
+        strategy.aims = [copy_aim(aim, years) for aim in before.aims]
+    db.session.add(strategy)
+    audit.record(StrategyAuditAction.BEGUN, strategy, actor=actor, now=now)
+    return strategy
 
 
 def next_version() -> int:
@@ -211,7 +211,7 @@ def delete_action(action: StrategyAction) -> None:
 
 
 def hand_on_history(action: StrategyAction) -> StrategyAction | None:
-    """Let the first action that goes on with this one begin the history of the others."""
+    """Make the next copy of an action the root of the history that the copies share."""
     following = select(StrategyAction).where(StrategyAction.first_id == action.id)
     heir = None
     for each in db.session.scalars(following.order_by(StrategyAction.id)):
@@ -249,7 +249,7 @@ def propose(strategy: Strategy, *, actor: Actor, now: datetime) -> None:
 
 
 def take_back(strategy: Strategy, *, actor: Actor, now: datetime) -> None:
-    """Write on alone."""
+    """Withdraw a proposed draft, so that only staff see it."""
     step = STRATEGY.make("take_back", strategy, actor=actor, now=now)
     about = About(step=step)
     audit.record(StrategyAuditAction.TAKEN_BACK, strategy, actor=actor, now=now, about=about)
@@ -303,7 +303,7 @@ def adopt_first(
 def put_in_force(
     strategy: Strategy, resolution: Resolution, *, actor: Actor, now: datetime
 ) -> None:
-    """Let a version be the strategy: part of a deed."""
+    """Let a version be the strategy."""
     step = STRATEGY.make("adopt", strategy, actor=actor, now=now)
     strategy.resolution = resolution
     about = About(step=step, details={"title": resolution.number})

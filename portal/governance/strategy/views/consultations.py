@@ -38,11 +38,11 @@ def back_to(consultation: Consultation) -> ResponseReturnValue:
 def consultations() -> ResponseReturnValue:
     """List what members and bodies are asked, and were asked before."""
     actor, now = find_actor_if_known(), request_time()
-    found = queries.consultations(request.args.get("mark"), actor=actor)
+    page = queries.consultations(request.args.get("mark"), actor=actor)
     return render_template(
         "governance/consultations/list.html",
-        found=found,
-        own=queries.own_responses(found.rows, actor=actor),
+        found=page,
+        own=queries.own_responses(page.rows, actor=actor),
         phase_of=lambda row: rules.phase(row, now=now),
         writes=actor is not None and policy.office(actor),
     )
@@ -50,23 +50,27 @@ def consultations() -> ResponseReturnValue:
 
 @bp.get("/consultations/<uuid:id>")
 @sees(on=queries.consultation, public=True)
-def consultation(found: Consultation) -> ResponseReturnValue:
+def consultation(consultation: Consultation) -> ResponseReturnValue:
     """Show what is asked; when it is closed, what came in and what it led to."""
-    actor, phase = find_actor_if_known(), rules.phase(found, now=request_time())
+    actor, phase = find_actor_if_known(), rules.phase(consultation, now=request_time())
     over = phase in {ConsultationPhase.CLOSED, ConsultationPhase.ANSWERED}
     writes = actor is not None and policy.office(actor)
     return render_template(
         "governance/consultations/consultation.html",
-        consultation=found,
+        consultation=consultation,
         phase=phase,
         over=over,
-        own=queries.own_responses([found], actor=actor)[found.id] if actor else (),
-        turnout=queries.turnout(found) if over or writes else None,
-        charts=charts(found, queries.tallies(found)) if over else (),
-        strategies=queries.strategies_from(found, actor=actor) if over else (),
+        own=queries.own_responses([consultation], actor=actor)[consultation.id] if actor else (),
+        turnout=queries.turnout(consultation) if over or writes else None,
+        charts=charts(consultation, queries.tallies(consultation)) if over else (),
+        strategies=queries.strategies_from(consultation, actor=actor) if over else (),
         writes=writes,
-        waits=writes and phase is ConsultationPhase.CLOSED and queries.unanswered_thought(found),
-        moves={move.name for move in CONSULTATION.open_to(found, actor=actor)} if actor else set(),
+        waits=writes
+        and phase is ConsultationPhase.CLOSED
+        and queries.unanswered_thought(consultation),
+        moves={move.name for move in CONSULTATION.open_to(consultation, actor=actor)}
+        if actor
+        else set(),
     )
 
 
@@ -76,34 +80,38 @@ def make_consultation(form: ConsultationForm) -> ResponseReturnValue:
     """Draft a consultation."""
     if not form.accepted:
         return form.page("governance/consultations/edit.html", consultation=None)
-    made = service.make_consultation(
+    draft = service.make_consultation(
         form.terms(), form.chosen_bodies(), actor=current_actor(), now=request_time()
     )
     flash(_("The draft is kept. Write its questions next."), "good")
-    return back_to(made)
+    return back_to(draft)
 
 
 @bp.route("/consultations/<uuid:id>/edit", methods=["GET", "POST"])
 @allows(policy.consults, on=queries.consultation, form=EditConsultationForm)
-def edit_consultation(found: Consultation, form: EditConsultationForm) -> ResponseReturnValue:
+def edit_consultation(
+    consultation: Consultation, form: EditConsultationForm
+) -> ResponseReturnValue:
     """Change a consultation."""
     if not form.accepted:
-        return form.page("governance/consultations/edit.html", consultation=found)
+        return form.page("governance/consultations/edit.html", consultation=consultation)
     who = {"version": form.edited_version.data, "actor": current_actor(), "now": request_time()}
-    service.edit_consultation(found, form.terms(), form.chosen_bodies(), **who)
+    service.edit_consultation(consultation, form.terms(), form.chosen_bodies(), **who)
     flash(_("Saved."), "good")
-    return back_to(found)
+    return back_to(consultation)
 
 
 @bp.route("/consultations/<uuid:id>/questions/new", methods=["GET", "POST"])
 @allows(policy.consults, on=queries.consultation, form=NewQuestionForm)
-def add_consultation_question(found: Consultation, form: NewQuestionForm) -> ResponseReturnValue:
-    """Ask one thing more."""
+def add_consultation_question(
+    consultation: Consultation, form: NewQuestionForm
+) -> ResponseReturnValue:
+    """Add a question."""
     if not form.accepted:
-        return form.page("governance/consultations/question.html", consultation=found)
-    service.add_question(found, form.terms(), actor=current_actor(), now=request_time())
+        return form.page("governance/consultations/question.html", consultation=consultation)
+    service.add_question(consultation, form.terms(), actor=current_actor(), now=request_time())
     flash(_("The question is there."), "good")
-    return back_to(found)
+    return back_to(consultation)
 
 
 @bp.route("/consultations/questions/<uuid:id>/edit", methods=["GET", "POST"])
@@ -111,48 +119,48 @@ def add_consultation_question(found: Consultation, form: NewQuestionForm) -> Res
 def edit_consultation_question(
     question: ConsultationQuestion, form: EditQuestionForm
 ) -> ResponseReturnValue:
-    """Ask it otherwise."""
-    found = question.consultation
+    """Edit a question."""
+    consultation = question.consultation
     if not form.accepted:
-        return form.page("governance/consultations/question.html", consultation=found)
+        return form.page("governance/consultations/question.html", consultation=consultation)
     version, actor = form.edited_version.data, current_actor()
     service.edit_question(question, form.terms(), version=version, actor=actor, now=request_time())
     flash(_("Saved."), "good")
-    return back_to(found)
+    return back_to(consultation)
 
 
 @bp.post("/consultations/questions/<uuid:id>/remove")
 @allows(policy.consults, on=queries.question)
 def remove_consultation_question(question: ConsultationQuestion) -> ResponseReturnValue:
     """Leave a question out."""
-    found = question.consultation
+    consultation = question.consultation
     service.remove_question(question, actor=current_actor(), now=request_time())
     flash(_("The question is removed."), "good")
-    return back_to(found)
+    return back_to(consultation)
 
 
 @bp.post("/consultations/<uuid:id>/discard")
 @allows(policy.consults, on=queries.consultation)
-def discard_consultation(found: Consultation) -> ResponseReturnValue:
+def discard_consultation(consultation: Consultation) -> ResponseReturnValue:
     """Throw a draft away."""
-    service.discard_consultation(found, actor=current_actor(), now=request_time())
+    service.discard_consultation(consultation, actor=current_actor(), now=request_time())
     flash(_("The draft is gone."))
     return redirect(url_for(".consultations"))
 
 
 @bp.post("/consultations/<uuid:id>/publish")
 @allows(policy.consults, on=queries.consultation)
-def publish_consultation(found: Consultation) -> ResponseReturnValue:
+def publish_consultation(consultation: Consultation) -> ResponseReturnValue:
     """Announce a consultation."""
-    service.publish(found, actor=current_actor(), now=request_time())
+    service.publish(consultation, actor=current_actor(), now=request_time())
     flash(_("It is published. Whoever is asked gets a letter when it opens."), "good")
-    return back_to(found)
+    return back_to(consultation)
 
 
 @bp.post("/consultations/<uuid:id>/call-back")
 @allows(policy.consults, on=queries.consultation)
-def call_consultation_back(found: Consultation) -> ResponseReturnValue:
+def call_consultation_back(consultation: Consultation) -> ResponseReturnValue:
     """Take back a consultation that has not opened."""
-    service.call_back(found, actor=current_actor(), now=request_time())
+    service.call_back(consultation, actor=current_actor(), now=request_time())
     flash(_("It is a draft again."), "good")
-    return back_to(found)
+    return back_to(consultation)

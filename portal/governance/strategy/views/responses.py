@@ -1,4 +1,4 @@
-"""The page on which a voice is heard: answered while it is open, followed afterwards."""
+"""The page of a response: edited while the consultation is open, read afterwards."""
 
 from flask import flash, redirect, render_template, url_for
 from flask.typing import ResponseReturnValue
@@ -31,7 +31,7 @@ def consultation_response(
     sends, actor = not form.is_draft, current_actor()
     version = form.edited_version.data
     service.answer(
-        response, form.given(), version=version, send=sends, actor=actor, now=request_time()
+        response, form.response_data(), version=version, send=sends, actor=actor, now=request_time()
     )
     if sends:
         flash(_("Thank you. You can change your answer until it closes."), "good")

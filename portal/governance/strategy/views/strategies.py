@@ -41,28 +41,28 @@ def back_to(strategy: Strategy) -> ResponseReturnValue:
 def strategy() -> ResponseReturnValue:
     """Show the strategy in force: aims, actions, how far each is, and what the years brought."""
     actor = find_actor_if_known()
-    found = queries.strategy_in_force(actor=actor)
-    if found is None:
+    current = queries.strategy_in_force(actor=actor)
+    if current is None:
         draft = queries.draft_to_read(actor=actor)
         writes = actor is not None and policy.office(actor)
         return render_template("governance/strategy/none.html", draft=draft, writes=writes)
-    return show(found)
+    return show(current)
 
 
-def show(found: Strategy) -> ResponseReturnValue:
-    """Draw a version with its figures of today."""
+def show(strategy: Strategy) -> ResponseReturnValue:
+    """Render a version with its latest readings."""
     actor = find_actor_if_known()
-    actions = [action for aim in found.aims for action in aim.actions]
+    actions = [action for aim in strategy.aims for action in aim.actions]
     return render_template(
         "governance/strategy/strategy.html",
-        strategy=found,
+        strategy=strategy,
         readings=queries.latest_readings(actions),
         reviews=queries.reviews(actor=actor),
         draft=queries.draft_to_read(actor=actor),
         progress=rules.progress,
         writes=actor is not None and policy.office(actor),
-        moves={move.name for move in STRATEGY.open_to(found, actor=actor)} if actor else set(),
-        editable=rules.frozen(found) is None,
+        moves={move.name for move in STRATEGY.open_to(strategy, actor=actor)} if actor else set(),
+        editable=rules.why_frozen(strategy) is None,
     )
 
 
@@ -80,9 +80,9 @@ def strategy_versions() -> ResponseReturnValue:
 
 @bp.get("/strategy/versions/<uuid:id>")
 @sees(on=queries.strategy, public=True)
-def strategy_version(found: Strategy) -> ResponseReturnValue:
+def strategy_version(strategy: Strategy) -> ResponseReturnValue:
     """Show one version, also a draft and one that was replaced."""
-    return show(found)
+    return show(strategy)
 
 
 @bp.route("/strategy/versions/new", methods=["GET", "POST"])
@@ -91,109 +91,109 @@ def begin_strategy(form: StrategyForm) -> ResponseReturnValue:
     """Begin a version with what is in force."""
     if not form.accepted:
         return form.page("governance/strategy/begin.html")
-    made = service.begin_strategy(form.terms(), actor=current_actor(), now=request_time())
+    draft = service.begin_strategy(form.terms(), actor=current_actor(), now=request_time())
     flash(_("The draft is kept. Only staff see it until you let it be read."), "good")
-    return back_to(made)
+    return back_to(draft)
 
 
 @bp.route("/strategy/versions/<uuid:id>/edit", methods=["GET", "POST"])
 @allows(policy.writes_strategy, on=queries.strategy, form=EditStrategyForm)
-def edit_strategy(found: Strategy, form: EditStrategyForm) -> ResponseReturnValue:
+def edit_strategy(strategy: Strategy, form: EditStrategyForm) -> ResponseReturnValue:
     """Change what a version says of itself."""
     if not form.accepted:
-        return form.page("governance/strategy/edit.html", strategy=found)
+        return form.page("governance/strategy/edit.html", strategy=strategy)
     version, actor = form.edited_version.data, current_actor()
-    service.edit_strategy(found, form.terms(), version=version, actor=actor, now=request_time())
+    service.edit_strategy(strategy, form.terms(), version=version, actor=actor, now=request_time())
     flash(_("Saved."), "good")
-    return back_to(found)
+    return back_to(strategy)
 
 
 @bp.post("/strategy/versions/<uuid:id>/discard")
 @allows(policy.writes_strategy, on=queries.strategy)
-def discard_strategy(found: Strategy) -> ResponseReturnValue:
+def discard_strategy(strategy: Strategy) -> ResponseReturnValue:
     """Throw a draft away."""
-    service.discard_strategy(found, actor=current_actor(), now=request_time())
+    service.discard_strategy(strategy, actor=current_actor(), now=request_time())
     flash(_("The draft is gone."))
     return redirect(url_for(".strategy_versions"))
 
 
 @bp.post("/strategy/versions/<uuid:id>/propose")
 @allows(policy.writes_strategy, on=queries.strategy)
-def propose_strategy(found: Strategy) -> ResponseReturnValue:
+def propose_strategy(strategy: Strategy) -> ResponseReturnValue:
     """Let a draft be read before a body adopts it."""
-    service.propose(found, actor=current_actor(), now=request_time())
+    service.propose(strategy, actor=current_actor(), now=request_time())
     flash(_("Its readers see the draft now."), "good")
-    return back_to(found)
+    return back_to(strategy)
 
 
 @bp.post("/strategy/versions/<uuid:id>/take-back")
 @allows(policy.writes_strategy, on=queries.strategy)
-def take_strategy_back(found: Strategy) -> ResponseReturnValue:
-    """Write on alone."""
-    service.take_back(found, actor=current_actor(), now=request_time())
+def take_strategy_back(strategy: Strategy) -> ResponseReturnValue:
+    """Withdraw a proposed draft, so that only staff see it."""
+    service.take_back(strategy, actor=current_actor(), now=request_time())
     flash(_("Only staff see the draft now."), "good")
-    return back_to(found)
+    return back_to(strategy)
 
 
 @bp.route("/strategy/versions/<uuid:id>/adopt", methods=["GET", "POST"])
 @allows(policy.writes_strategy, on=queries.strategy, form=AdoptForm)
-def adopt_strategy(found: Strategy, form: AdoptForm) -> ResponseReturnValue:
+def adopt_strategy(strategy: Strategy, form: AdoptForm) -> ResponseReturnValue:
     """Enter which resolution adopted a version."""
     if not form.accepted:
         is_first = queries.strategy_in_force(actor=current_actor()) is None
-        return form.page("governance/strategy/adopt.html", strategy=found, is_first=is_first)
-    service.adopt(found, form.chosen(), actor=current_actor(), now=request_time())
+        return form.page("governance/strategy/adopt.html", strategy=strategy, is_first=is_first)
+    service.adopt(strategy, form.chosen_resolution(), actor=current_actor(), now=request_time())
     flash(_("The strategy is adopted, and its words stay as they are."), "good")
     return redirect(url_for(".strategy"))
 
 
 @bp.route("/strategy/versions/<uuid:id>/adopted-before", methods=["GET", "POST"])
 @allows(policy.writes_strategy, on=queries.strategy, form=AdoptFirstForm)
-def adopt_first_strategy(found: Strategy, form: AdoptFirstForm) -> ResponseReturnValue:
+def adopt_first_strategy(strategy: Strategy, form: AdoptFirstForm) -> ResponseReturnValue:
     """Enter the strategy that was in force before the portal."""
     if not form.accepted:
-        return form.page("governance/strategy/adopt_first.html", strategy=found)
+        return form.page("governance/strategy/adopt_first.html", strategy=strategy)
     decided_on, actor, now = form.decided_on.data, current_actor(), request_time()
-    service.adopt_first(found, form.body(), decided_on, actor=actor, now=now)
+    service.adopt_first(strategy, form.body(), decided_on, actor=actor, now=now)
     flash(_("The strategy is adopted, and its words stay as they are."), "good")
     return redirect(url_for(".strategy"))
 
 
 @bp.route("/strategy/versions/<uuid:id>/mistake", methods=["GET", "POST"])
 @allows(policy.writes_strategy, on=queries.strategy, form=MistakeForm)
-def take_back_adoption(found: Strategy, form: MistakeForm) -> ResponseReturnValue:
+def take_back_adoption(strategy: Strategy, form: MistakeForm) -> ResponseReturnValue:
     """Say that no body adopted a version after all."""
     if not form.accepted:
         former = queries.last_replaced()
-        return form.page("governance/strategy/mistake.html", strategy=found, former=former)
+        return form.page("governance/strategy/mistake.html", strategy=strategy, former=former)
     reason, actor = form.reason.data or "", current_actor()
-    mistakes.take_back_adoption(found, reason, actor=actor, now=request_time())
+    mistakes.take_back_adoption(strategy, reason, actor=actor, now=request_time())
     flash(_("It is a draft again, and only staff see it until you let it be read."), "good")
-    return back_to(found)
+    return back_to(strategy)
 
 
 @bp.post("/strategy/versions/<uuid:id>/share")
 @allows(policy.writes_strategy, on=queries.strategy)
-def share_strategy(found: Strategy) -> ResponseReturnValue:
+def share_strategy(strategy: Strategy) -> ResponseReturnValue:
     """Let everybody read a version that members read, or the other way round."""
-    service.share(found, actor=current_actor(), now=request_time())
-    public = found.audience is GovernanceAudience.EVERYBODY
+    service.share(strategy, actor=current_actor(), now=request_time())
+    public = strategy.audience is GovernanceAudience.EVERYBODY
     flash(_("Everybody can read it now.") if public else _("Members alone read it now."), "good")
-    return back_to(found)
+    return back_to(strategy)
 
 
 @bp.route("/strategy/versions/<uuid:id>/reviews/new", methods=["GET", "POST"])
 @allows(policy.writes_strategy, on=queries.strategy, form=NewReviewForm)
-def write_review(found: Strategy, form: NewReviewForm) -> ResponseReturnValue:
+def write_review(strategy: Strategy, form: NewReviewForm) -> ResponseReturnValue:
     """Say what a year brought."""
     if not form.accepted:
         written = queries.review_of_year(form.year.data)
-        return form.page("governance/strategy/review.html", strategy=found, written=written)
+        return form.page("governance/strategy/review.html", strategy=strategy, written=written)
     texts = {"text_en": form.text_en.data or "", "text_nb": form.text_nb.data or ""}
     actor, now = current_actor(), request_time()
-    service.write_review(found, form.year.data, **texts, actor=actor, now=now)
+    service.write_review(strategy, form.year.data, **texts, actor=actor, now=now)
     flash(_("The review stands below the strategy."), "good")
-    return back_to(found)
+    return back_to(strategy)
 
 
 @bp.route("/strategy/reviews/<uuid:id>/edit", methods=["GET", "POST"])

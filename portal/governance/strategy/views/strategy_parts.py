@@ -79,7 +79,7 @@ def strategy_action(action: StrategyAction) -> ResponseReturnValue:
         progress=rules.progress,
         updates=actor is not None and policy.updates(actor, action),
         writes=actor is not None and policy.office(actor),
-        editable=rules.frozen(action.aim.strategy) is None,
+        editable=rules.why_frozen(action.aim.strategy) is None,
     )
 
 
@@ -114,8 +114,8 @@ def update_strategy_action(action: StrategyAction, form: UpdateForm) -> Response
         latest = queries.latest_readings([action]).get(action.history_id)
         return form.page("governance/strategy/update.html", action=action, latest=latest)
     value = form.value.data if form.measured else None
-    told = {"read_on": form.read_on.data, "note": form.note.data or ""}
-    service.update_action(action, value, **told, actor=current_actor(), now=request_time())
+    reading = {"read_on": form.read_on.data, "note": form.note.data or ""}
+    service.update_action(action, value, **reading, actor=current_actor(), now=request_time())
     flash(_("Thank you. Readers of the strategy see it now."), "good")
     return redirect(url_for(".strategy_action", id=action.id))
 

@@ -49,8 +49,8 @@ def answer_thoughts(consultation: Consultation, form: VerdictForm) -> ResponseRe
     """Say what became of some thoughts; the next ones follow."""
     if not form.accepted:
         return form.page("governance/consultations/answer.html", consultation=consultation)
-    chosen, actor = form.chosen(), current_actor()
-    service.answer_thoughts(consultation, chosen, form.verdict(), actor=actor, now=request_time())
+    thoughts, actor = form.chosen_thoughts(), current_actor()
+    service.answer_thoughts(consultation, thoughts, form.verdict(), actor=actor, now=request_time())
     flash(_("Saved. Their givers are told when you publish what became of it all."), "good")
     return redirect(url_for(".answer_thoughts", id=consultation.id))
 

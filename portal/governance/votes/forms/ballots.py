@@ -9,7 +9,7 @@ from wtforms import BooleanField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, Length, NumberRange, StopValidation
 
-from portal.governance.meetings.forms.replacing import Replacing
+from portal.governance.meetings.forms.replacement import Replacing
 from portal.governance.votes.queries import ballots as queries
 from portal.governance.votes.service.ballots import BallotTerms
 from portal.models import Ballot, BallotKind, BallotMajority, Resolution
@@ -33,7 +33,7 @@ A_TIME = InputRequired(_("Choose a day and a time."))
 
 
 def as_id(value: Any) -> Any:
-    """Read a key; what is none fails as a choice."""
+    """Parse an id; an invalid one fails as a choice."""
     try:
         return UUID(str(value))
     except ValueError:
@@ -105,11 +105,11 @@ class BallotFields(Replacing, Form):
             ]
         else:
             del self.seats_body_id, self.seats
-            self.offer_earlier(queries.assembly(), chosen=replaces)
+            self.offer_earlier(queries.assembly(), current=replaces)
         return self
 
     def validate_text_en(self, field: MarkedText) -> None:
-        """Want the words of a resolution, in one of the languages."""
+        """Require the words of a resolution, in one of the languages."""
         if "majority" in self and not (field.data or self.text_nb.data):
             raise StopValidation(_("Write what members vote on, in English or in Norwegian."))
 

@@ -7,7 +7,7 @@ from wtforms import HiddenField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, Length, NumberRange
 
-from portal.governance.meetings.forms.replacing import ReplacedForm
+from portal.governance.meetings.forms.replacement import ReplacedForm
 from portal.governance.votes.forms.ballots import as_id
 from portal.governance.votes.presentation import name_option
 from portal.governance.votes.service.results import Counts, read_elected
@@ -46,10 +46,10 @@ class CountsForm(Form):
     @classmethod
     def about(cls, ballot: Ballot) -> Any:
         """Ask for a number for each option."""
-        asked = {f"votes_{n}": votes_field(name_option(o)) for n, o in enumerate(ballot.options)}
-        given = {f"votes_{n}": option.votes for n, option in enumerate(ballot.options)}
-        form: Any = type(cls.__name__, (cls,), asked)
-        return form(used=ballot.used_votes, notes=ballot.notes, **given)
+        fields = {f"votes_{n}": votes_field(name_option(o)) for n, o in enumerate(ballot.options)}
+        defaults = {f"votes_{n}": option.votes for n, option in enumerate(ballot.options)}
+        form: Any = type(cls.__name__, (cls,), fields)
+        return form(used=ballot.used_votes, notes=ballot.notes, **defaults)
 
     def counts(self, ballot: Ballot) -> Counts:
         """Return what was counted."""

@@ -73,18 +73,18 @@ class DeputyForm(Form):
     def about(cls, right: VotingRight) -> Self:
         """Offer the colleagues who do not vote anyway."""
         form = cls()
-        found = queries.colleagues(right.organisation_id, now=request_time())
+        colleagues = queries.colleagues(right.organisation_id, now=request_time())
         form.colleague.choices = [
             SelectChoice("", _("Choose a colleague")),
-            *(SelectChoice(row.id, row.name) for row in found),
+            *(SelectChoice(row.id, row.name) for row in colleagues),
         ]
         if not queries.allows_outside_deputies():
             del form.address
         return form
 
     def validate_colleague(self, field: SelectField) -> None:
-        """Want one of the two."""
-        typed = "address" in self and self.address.data
-        if bool(field.data) == bool(typed):
+        """Require one of the two."""
+        address = "address" in self and self.address.data
+        if bool(field.data) == bool(address):
             both = _("Choose a colleague or write an address, not both.")
-            raise StopValidation(both if typed else _("Choose a colleague."))
+            raise StopValidation(both if address else _("Choose a colleague."))

@@ -1,1 +1,1 @@
-"""What pages and deeds read of votes."""
+"""What pages and services read of votes."""

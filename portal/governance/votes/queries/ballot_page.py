@@ -8,7 +8,7 @@ from uuid import UUID
 from portal.governance.meetings.queries.resolutions import is_readable
 from portal.governance.votes import policy
 from portal.governance.votes.queries import electorate
-from portal.governance.votes.queries.ballots import unseated
+from portal.governance.votes.queries.ballots import unseated_winners
 from portal.governance.votes.queries.electorate import VotingRight
 from portal.governance.votes.queries.results import Result, read_result
 from portal.governance.votes.rules import ballots as rules
@@ -44,7 +44,7 @@ class BallotPage:
     history: PageOfRows | None
     counts: str
     arriving: bool
-    unseated: Sequence[BallotOption]
+    unseated_winners: Sequence[BallotOption]
     reads_earlier: bool
     without_voters: bool
 
@@ -56,7 +56,7 @@ def ballot_page(ballot: Ballot, *, actor: Actor, now: datetime) -> BallotPage:
     rights = sorted(rights, key=lambda right: not policy.votes(actor, right))
     voted = [right.organisation_id for right in rights if right.voted_at]
     turnout = electorate.turnout(ballot)
-    counted = phase in {BallotState.CLOSED, BallotState.CERTIFIED}
+    is_counted = phase in {BallotState.CLOSED, BallotState.CERTIFIED}
     certifies = phase is BallotState.CLOSED and policy.certifies(actor, ballot)
     moves = {move.name for move in BALLOT.open_to(ballot, actor=actor)} - {"certify"}
     if rules.has_result(ballot, now=now):
@@ -66,14 +66,14 @@ def ballot_page(ballot: Ballot, *, actor: Actor, now: datetime) -> BallotPage:
         turnout=turnout,
         rights=rights,
         choices=electorate.choices(ballot, voted) if voted else {},
-        result=read_result(ballot, turnout) if counted else None,
+        result=read_result(ballot, turnout) if is_counted else None,
         moves=frozenset(moves | {"certify"} if certifies else moves),
         runs=runs,
         reads_voters=policy.reads_voters(actor, ballot),
         history=audit.timeline(ballot, None, internal=True, most=10) if runs else None,
         counts=written_counts(ballot),
         arriving=phase is BallotState.CLOSED and rules.closes_later(ballot, now=now) is not None,
-        unseated=unseated(ballot, now=now) if runs else (),
+        unseated=unseated_winners(ballot, now=now) if runs else (),
         reads_earlier=is_readable(ballot.replaces, actor=actor),
         without_voters=runs and phase in electorate.BEFORE and not electorate.has_voters(ballot),
     )

@@ -61,20 +61,20 @@ def ballot(id: UUID, *, actor: Actor) -> Ballot:
 
 def candidate(id: UUID, option_id: UUID, *, actor: Actor) -> BallotOption:
     """Find a candidate of an election."""
-    found = ballot(id, actor=actor)
-    return present(next((each for each in found.options if each.id == option_id), None))
+    election = ballot(id, actor=actor)
+    return present(next((each for each in election.options if each.id == option_id), None))
 
 
 def count_votes(ballot: Ballot) -> Mapping[BallotOption, int]:
     """Return how many votes each option has: as certified or entered, else counted now."""
     if any(option.votes is not None for option in ballot.options) or ballot.secret:
         return {option: option.votes or 0 for option in ballot.options}
-    counted = (
+    query = (
         select(BallotVote.option_id, func.sum(BallotVote.weight))
         .where(BallotVote.option_id.in_([option.id for option in ballot.options]))
         .group_by(BallotVote.option_id)
     )
-    votes = {id: int(sum) for id, sum in db.session.execute(counted)}
+    votes = {id: int(sum) for id, sum in db.session.execute(query)}
     return {option: votes.get(option.id, 0) for option in ballot.options}
 
 
@@ -103,7 +103,7 @@ def select_unseated(*, now: datetime) -> Select[BallotOption]:
     )
 
 
-def unseated(ballot: Ballot, *, now: datetime) -> Sequence[BallotOption]:
+def unseated_winners(ballot: Ballot, *, now: datetime) -> Sequence[BallotOption]:
     """Return who was elected in a vote and has no seat yet."""
     if ballot.state is not BallotState.CERTIFIED or ballot.seats_body_id is None:
         return ()

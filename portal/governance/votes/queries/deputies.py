@@ -74,10 +74,10 @@ def allows_outside_deputies() -> bool:
 
 def outside_deputy(ballot: Ballot, address: str, *, now: datetime) -> Person | None:
     """Find who has an address and represents a member that may vote."""
-    found = select(Person).where(
+    query = select(Person).where(
         Person.email == address, Person.state == PersonState.ACTIVE, Person.verified_at.is_not(None)
     )
-    person = db.session.scalar(found)
+    person = db.session.scalar(query)
     if person is None:
         return None
     bound = (

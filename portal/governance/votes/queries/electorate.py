@@ -128,15 +128,15 @@ def own_rights(ballot: Ballot, *, actor: Actor) -> Sequence[VotingRight]:
 
 def make_right(ballot: Ballot, row: Any) -> VotingRight:
     """Return what a row of `select_rights` says."""
-    told = dict(row)
-    told |= {name: told[name] or "" for name in ("voted_by", "deputy_name")}
-    return VotingRight(ballot=ballot, **told)
+    values = dict(row)
+    values |= {name: values[name] or "" for name in ("voted_by", "deputy_name")}
+    return VotingRight(ballot=ballot, **values)
 
 
 def right(id: UUID, slug: str, *, actor: Actor) -> VotingRight:
     """Find the right of an organisation that somebody belongs to, or whose deputy they are."""
-    found = own_rights(find_ballot(id, actor=actor), actor=actor)
-    return present(next((each for each in found if each.slug == slug), None))
+    rights = own_rights(find_ballot(id, actor=actor), actor=actor)
+    return present(next((each for each in rights if each.slug == slug), None))
 
 
 def turnout(ballot: Ballot) -> Turnout:
@@ -157,21 +157,24 @@ def voters(ballot: Ballot, mark: str | None) -> PageOfRows:
         BallotEntitlement.ballot_id == ballot.id,
         BallotEntitlement.organisation_id == Organisation.id,
     )
-    found = page(select(Organisation.id, Organisation.name_key).where(may_vote), BY_NAME, mark)
-    shown = select(Organisation.id).where(Organisation.id.in_([row.id for row in found.rows]))
-    return replace(found, rows=db.session.execute(select_rights(ballot, shown)).all())
+    result = page(select(Organisation.id, Organisation.name_key).where(may_vote), BY_NAME, mark)
+    on_page = select(Organisation.id).where(Organisation.id.in_([row.id for row in result.rows]))
+    return replace(result, rows=db.session.execute(select_rights(ballot, on_page)).all())
 
 
 def choices(ballot: Ballot, organisation_ids: Sequence[UUID]) -> Mapping[UUID, list[BallotOption]]:
     """Return what some organisations chose."""
     options = {option.id: option for option in ballot.options}
-    chosen: dict[UUID, list[BallotOption]] = {id: [] for id in organisation_ids}
+    options_by_voter: dict[UUID, list[BallotOption]] = {id: [] for id in organisation_ids}
     rows = select(BallotVote.organisation_id, BallotVote.option_id).where(
         BallotVote.ballot_id == ballot.id, BallotVote.organisation_id.in_(organisation_ids)
     )
     for organisation_id, option_id in db.session.execute(rows):
-        chosen[organisation_id].append(options[option_id])
-    return {id: sorted(each, key=lambda option: option.position) for id, each in chosen.items()}
+        options_by_voter[organisation_id].append(options[option_id])
+    return {
+        id: sorted(each, key=lambda option: option.position)
+        for id, each in options_by_voter.items()
+    }
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -193,12 +196,12 @@ def votes_cast(ballot: Ballot, *, most: int) -> Sequence[CastVote]:
         .limit(most)
     )
     rows = db.session.execute(voted).all()
-    chosen = choices(ballot, [row.id for row in rows])
+    options_by_voter = choices(ballot, [row.id for row in rows])
     return [
         CastVote(
             organisation_name=row.display_name,
             weight=row.weight,
-            chosen=[option.id for option in chosen[row.id]],
+            chosen=[option.id for option in options_by_voter[row.id]],
         )
         for row in rows
     ]

@@ -75,11 +75,11 @@ def voters_of(
         .where(BallotDeputy.ballot_id == ballot.id)
         .where(BallotDeputy.organisation_id.in_(organisation_ids), *is_asked())
     )
-    found: defaultdict[UUID, dict[UUID, Person]] = defaultdict(dict)
+    voters: defaultdict[UUID, dict[UUID, Person]] = defaultdict(dict)
     for rows in (binding, deputies):
         for organisation_id, person in db.session.execute(rows):
-            found[organisation_id][person.id] = person
-    return found
+            voters[organisation_id][person.id] = person
+    return voters
 
 
 def select_voters(ballot: Ballot, *, now: datetime) -> Select[Person]:
@@ -103,11 +103,11 @@ def select_voters(ballot: Ballot, *, now: datetime) -> Select[Person]:
 
 
 def stands_for_election(ballot: Ballot) -> ColumnElement[bool]:
-    """Return what is true of the candidates in an election."""
+    """Return the condition for the candidates in an election."""
     return exists().where(BallotOption.person_id == Person.id, BallotOption.ballot_id == ballot.id)
 
 
 def candidates_to_write(ballot: Ballot) -> Sequence[Person]:
     """Return the candidates that can be written to."""
-    found = select(Person).where(stands_for_election(ballot), *is_notified())
-    return db.session.scalars(found.order_by(Person.id)).all()
+    query = select(Person).where(stands_for_election(ballot), *is_notified())
+    return db.session.scalars(query.order_by(Person.id)).all()

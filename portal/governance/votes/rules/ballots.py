@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from portal.core.wording import N_, Sentence
 from portal.models import Ballot, BallotAnswer, BallotKind, BallotState
 
-#: Whoever voted in the last second may wait for a lock: counting waits for so long.
+#: Counting waits this long for last-second votes that are queued on a lock.
 STILL_ARRIVING = timedelta(minutes=2)
 
 OVER_ALREADY = Sentence(N_("It would be over already. Choose a later end."))

@@ -18,14 +18,14 @@ class Turnout:
     percent: int
 
     @property
-    def needed(self) -> int:
+    def votes_needed(self) -> int:
         """How many votes must be used for the result to count."""
         return -(-self.total * self.percent // 100)
 
     @property
     def is_quorate(self) -> bool:
         """Whether enough votes were used; without any, nothing is decided."""
-        return self.used > 0 and self.used >= self.needed
+        return self.used > 0 and self.used >= self.votes_needed
 
 
 def is_adopted(majority: BallotMajority, votes: Mapping[BallotAnswer, int]) -> bool:
@@ -49,7 +49,7 @@ def outcome(
 
 
 def written_counts(ballot: Ballot) -> str:
-    """Write down the counts and lots of a vote, by which a page can say which ones it showed."""
+    """Return a fingerprint of a vote's counts and lots, to detect changes since a page was read."""
     options = sorted(ballot.options, key=lambda option: (option.position, option.id))
     counts = [f"{option.votes}{' drawn' if option.drawn else ''}" for option in options]
     return ", ".join([*counts, f"of {ballot.used_votes}"])

@@ -18,7 +18,7 @@ from portal.governance.votes.queries import ballots as queries
 from portal.governance.votes.queries.electorate import select_electorate
 from portal.governance.votes.queries.letters import candidates_to_write
 from portal.governance.votes.rules import ballots as rules
-from portal.governance.votes.service.letters import TELL_CANCELLED
+from portal.governance.votes.service.letters import ANNOUNCE_CANCELLATION
 from portal.governance.votes.workflow import BALLOT
 from portal.models import (
     PORTAL,
@@ -157,7 +157,7 @@ def cancel(ballot: Ballot, reason: str, *, actor: Actor, now: datetime) -> None:
     about = About(step=step, note=reason)
     audit.record(BallotAction.CANCELLED, ballot, actor=actor, now=now, about=about)
     if announced:
-        jobs.enqueue(TELL_CANCELLED, {"ballot": str(ballot.id)})
+        jobs.enqueue(ANNOUNCE_CANCELLATION, {"ballot": str(ballot.id)})
 
 
 def note_times(ballot: Ballot, *, now: datetime) -> None:
@@ -182,6 +182,6 @@ def freeze_electorate(ballot: Ballot) -> int:
     electorate = select_electorate(ballot).subquery()
     rows = select(id, electorate.c.organisation_id, electorate.c.weight)
     columns = ["ballot_id", "organisation_id", "weight"]
-    allow_seconds(60)  # a hundred thousand members take some ten on a small server
+    allow_seconds(60)  # 100,000 members take about ten seconds on a small server
     db.session.execute(insert(BallotEntitlement).from_select(columns, rows))
     return queries.entitled_votes(ballot.id)

@@ -25,8 +25,8 @@ TOO_LATE = Sentence(N_("This vote is over, or your vote is cast. No deputy is ne
 
 def name_colleague(right: VotingRight, id: UUID | None, *, actor: Actor, now: datetime) -> None:
     """Let a colleague vote for an organisation."""
-    found = queries.colleagues(right.organisation_id, now=now)
-    if id not in {row.id for row in found}:
+    colleagues = queries.colleagues(right.organisation_id, now=now)
+    if id not in {row.id for row in colleagues}:
         raise Mistake("colleague", CHOOSE)
     name_deputy(right, db.session.get_one(Person, id), actor=actor, now=now)
 

@@ -11,9 +11,12 @@ from portal.governance.votes.queries import letters as queries
 from portal.models import Ballot
 from portal.platform import jobs, mail
 
-TELL_CANCELLED, TELL_RESULT = "ballots.tell_cancelled", "ballots.tell_result"
+ANNOUNCE_CANCELLATION, ANNOUNCE_RESULT = "ballots.tell_cancelled", "ballots.tell_result"
 #: What is written about the end of a vote, by the job that does so.
-ENDS = {TELL_CANCELLED: ("cancelled", mails.cancelled), TELL_RESULT: ("certified", mails.certified)}
+ENDS = {
+    ANNOUNCE_CANCELLATION: ("cancelled", mails.cancellation_letters),
+    ANNOUNCE_RESULT: ("certified", mails.result_letters),
+}
 #: A reminder comes so long before the end, of a short vote when half its time is over.
 REMIND_BEFORE = timedelta(days=2)
 
@@ -29,7 +32,7 @@ def write_to_some(id: UUID, *, reminding: bool, now: datetime) -> bool:
     ballot = db.session.get_one(Ballot, id)
     entitlements = queries.entitlements_to_write(ballot, reminding=reminding)
     people = queries.voters_of(ballot, [each.organisation_id for each in entitlements], now=now)
-    write = mails.reminder if reminding else mails.opened
+    write = mails.reminder if reminding else mails.opening_letters
     for entitlement in entitlements:
         entitlement.written_at = entitlement.written_at or now
         entitlement.reminded_at = now if reminding else entitlement.reminded_at

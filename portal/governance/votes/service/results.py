@@ -19,7 +19,7 @@ from portal.governance.votes.queries.results import read_result
 from portal.governance.votes.rules import ballots as rules
 from portal.governance.votes.rules.results import Elected, outcome, written_counts
 from portal.governance.votes.service.ballots import lock, note_times
-from portal.governance.votes.service.letters import TELL_RESULT
+from portal.governance.votes.service.letters import ANNOUNCE_RESULT
 from portal.governance.votes.workflow import BALLOT
 from portal.models import (
     Actor,
@@ -138,20 +138,20 @@ class Certified:
 def certify(
     ballot: Ballot,
     *,
-    shown: str | None = None,
+    seen_counts: str | None = None,
     replaces_id: UUID | None = None,
     actor: Actor,
     now: datetime,
 ) -> Certified:
     """Certify the protocol. With the second person the result becomes part of the record.
 
-    `shown` is what `written_counts` said when the page was read; other counts are to be read first.
+    `seen_counts` is what `written_counts` returned for the page; changed counts are refused.
     `replaces_id` counts only where what the vote named was replaced meanwhile.
     """
     require_closed(ballot, actor=actor, now=now)
     if not policy.certifies(actor, ballot):
         raise NotAllowed
-    if shown is not None and shown != written_counts(ballot):
+    if seen_counts is not None and seen_counts != written_counts(ballot):
         raise Refused(CHANGED)
     if ballot.secret and ballot.used_votes is None:
         raise Refused(NOT_COUNTED)
@@ -165,11 +165,11 @@ def certify(
         return Certified(by_two=False)
     if first == actor.id:
         raise Refused(BY_ANOTHER)
-    unseated = keep_result(ballot, result, replaces_id=replaces_id, actor=actor, now=now)
+    unseated = save_result(ballot, result, replaces_id=replaces_id, actor=actor, now=now)
     return Certified(by_two=True, unseated=unseated)
 
 
-def keep_result(
+def save_result(
     ballot: Ballot,
     result: Elected[BallotOption],
     *,
@@ -177,12 +177,12 @@ def keep_result(
     actor: Actor,
     now: datetime,
 ) -> Sequence[str]:
-    """Write the counts down for good, with the resolution or the seats that follow from them.
+    """Save the final counts, with the resolution or the seats that follow from them.
 
     Return who was elected and has no seat yet.
     """
     used, votes = turnout(ballot).used, queries.count_votes(ballot)
-    with db.session.no_autoflush:  # the row is whole again only when all is written
+    with db.session.no_autoflush:  # constraints hold only once all is set
         step = BALLOT.make("certify", ballot, actor=actor, now=now)
         ballot.certified_by_id, ballot.certified_at, ballot.used_votes = actor.id, now, used
     for option, number in votes.items():
@@ -193,7 +193,7 @@ def keep_result(
     for option in elected:
         option.elected = True
     audit.record(BallotAction.CERTIFIED, ballot, actor=actor, now=now, about=About(step=step))
-    jobs.enqueue(TELL_RESULT, {"ballot": str(ballot.id)})
+    jobs.enqueue(ANNOUNCE_RESULT, {"ballot": str(ballot.id)})
     return [
         option.person.name
         for option in elected
@@ -211,7 +211,7 @@ def make_resolution(ballot: Ballot, *, replaces_id: UUID | None, now: datetime) 
     served = cluster.profile()
     with language.in_language(served.language if served else "en"):
         title, text = (str(localized_text(ballot, name)) for name in ("title", "text"))
-    made = Resolution(
+    resolution = Resolution(
         number=next_number(decided_on.year),
         body=ballot.body,
         title=title,
@@ -225,10 +225,10 @@ def make_resolution(ballot: Ballot, *, replaces_id: UUID | None, now: datetime) 
         audience=GovernanceAudience.MEMBERS,
         created_at=now,
     )
-    adopted = made.outcome is ResolutionOutcome.ADOPTED
+    adopted = resolution.outcome is ResolutionOutcome.ADOPTED
     if adopted and (old := choose_replaced(ballot.replaces, replaces_id)):
-        replace(old, made, now=now)
-    return made
+        replace(old, resolution, now=now)
+    return resolution
 
 
 def give_seat(option: BallotOption, *, actor: Actor, now: datetime) -> bool:
@@ -240,24 +240,24 @@ def give_seat(option: BallotOption, *, actor: Actor, now: datetime) -> bool:
         return False
     attempt = db.session.begin_nested()
     try:
-        given = follow_earlier(option, option.ballot.seats_body, actor=actor, now=now)
+        seat = follow_earlier(option, option.ballot.seats_body, actor=actor, now=now)
     except Refused:
         attempt.rollback()
         return False
     attempt.commit()
-    seats.announce(given, now=now)
+    seats.announce(seat, now=now)
     return True
 
 
 def follow_earlier(option: BallotOption, body: Body, *, actor: Actor, now: datetime) -> BodySeat:
-    """Put somebody who was elected in a seat: part of a deed.
+    """Put somebody who was elected in a seat.
 
     Whoever has one already keeps its role and deputies, and the new term follows.
     """
     first, role = language.day_of(now, language.zone()), SeatRole.MEMBER
     organisation_id, person = option.organisation_id, present(option.person)
-    held = queries.live_seats(body.id, person.id, now=now)
-    for earlier in held:
+    current_seats = queries.live_seats(body.id, person.id, now=now)
+    for earlier in current_seats:
         if takes_room(earlier):
             role = earlier.role
             organisation_id = organisation_id or earlier.organisation_id
@@ -268,7 +268,7 @@ def follow_earlier(option: BallotOption, body: Body, *, actor: Actor, now: datet
     terms = seats.SeatTerms(
         role=role, organisation_id=organisation_id, days=Days(first=first, last=last)
     )
-    given = seats.give_seat(body, person, terms, actor=actor, now=now)
-    for earlier in held:
-        seats.go_on(earlier, given, now=now)
-    return given
+    seat = seats.give_seat(body, person, terms, actor=actor, now=now)
+    for earlier in current_seats:
+        seats.carry_over(earlier, seat, now=now)
+    return seat

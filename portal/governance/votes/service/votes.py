@@ -40,8 +40,8 @@ NOBODY_ALONE = Sentence(N_("Vote for candidates or for nobody, not for both."))
 TOO_MANY = N_("Choose at most %(seats)s: so many seats there are.")
 
 
-def cast(right: VotingRight, chosen: Collection[UUID], *, actor: Actor, now: datetime) -> bool:
-    """Cast all votes of an organisation; return whether what is kept is what was chosen here.
+def cast(right: VotingRight, option_ids: Collection[UUID], *, actor: Actor, now: datetime) -> bool:
+    """Cast all votes of an organisation; return whether the stored vote is this one.
 
     Two who vote for it at once follow one another, and the second changes nothing.
     """
@@ -51,7 +51,7 @@ def cast(right: VotingRight, chosen: Collection[UUID], *, actor: Actor, now: dat
     if lacks_factor(actor):
         raise NotAllowed(NEEDS_FACTOR)
     require_open(ballot, now=now)
-    options = require_choice(ballot, chosen)
+    options = require_choice(ballot, option_ids)
     entitlement = lock_entitlement(ballot.id, right.organisation_id)
     if entitlement is None:
         raise Refused(NO_RIGHT)
@@ -65,13 +65,13 @@ def cast(right: VotingRight, chosen: Collection[UUID], *, actor: Actor, now: dat
 
 
 def record_for_organisation(
-    deed: BallotAction, right: VotingRight, *, actor: Actor, now: datetime
+    action: BallotAction, right: VotingRight, *, actor: Actor, now: datetime
 ) -> None:
     """Write into the timeline of an organisation what its people did in a vote."""
     organisation = db.session.get_one(Organisation, right.organisation_id)
     part = audit.in_both("part", Bilingual.of(right.ballot, "title"))
     about = About(organisation_id=organisation.id, details=part)
-    audit.record(deed, organisation, actor=actor, now=now, about=about)
+    audit.record(action, organisation, actor=actor, now=now, about=about)
 
 
 def require_open(ballot: Ballot, *, now: datetime) -> None:
@@ -87,9 +87,9 @@ def require_open(ballot: Ballot, *, now: datetime) -> None:
         raise Refused(NOT_OPEN)
 
 
-def require_choice(ballot: Ballot, chosen: Collection[UUID]) -> list[BallotOption]:
+def require_choice(ballot: Ballot, option_ids: Collection[UUID]) -> list[BallotOption]:
     """Return what was chosen, or say what is wrong with it."""
-    options = [option for option in ballot.options if option.id in chosen]
+    options = [option for option in ballot.options if option.id in option_ids]
     if not options:
         raise Mistake("chosen", CHOOSE)
     if len(options) > ballot.seats:
@@ -105,8 +105,8 @@ def lock_entitlement(ballot_id: UUID, organisation_id: UUID) -> BallotEntitlemen
         BallotEntitlement.ballot_id == ballot_id,
         BallotEntitlement.organisation_id == organisation_id,
     )
-    found = rows.with_for_update().execution_options(populate_existing=True)
-    return db.session.scalar(found)
+    query = rows.with_for_update().execution_options(populate_existing=True)
+    return db.session.scalar(query)
 
 
 def make_vote(entitlement: BallotEntitlement, option: BallotOption) -> BallotVote:

@@ -1,5 +1,5 @@
 """Pages about votes of the members."""
 
-from portal.governance.votes.views import ballots as ballots
-from portal.governance.votes.views import results as results
-from portal.governance.votes.views import votes as votes
+from portal.governance.votes.views import ballots, results, votes
+
+__all__ = ["ballots", "results", "votes"]

@@ -35,10 +35,10 @@ def redirect_to_ballot(ballot: Ballot) -> ResponseReturnValue:
 def ballots() -> ResponseReturnValue:
     """List the votes of the members."""
     actor, now = current_actor(), request_time()
-    found = queries.ballots(request.args.get("mark"), actor=actor)
-    phases = {row.id: rules.phase(row, now=now) for row in found.rows}
+    page = queries.ballots(request.args.get("mark"), actor=actor)
+    phases = {row.id: rules.phase(row, now=now) for row in page.rows}
     return render_template(
-        "governance/votes/index.html", found=found, phases=phases, office=policy.office(actor)
+        "governance/votes/index.html", found=page, phases=phases, office=policy.office(actor)
     )
 
 

@@ -24,12 +24,16 @@ COUNTED = (BallotState.CLOSED, BallotState.CERTIFIED)
 @allows(policy.reads_voters, on=queries.ballot)
 def protocol(ballot: Ballot) -> ResponseReturnValue:
     """List who may vote and who did; how, once the vote is closed."""
-    found = electorate.voters(ballot, request.args.get("mark"))
-    told = rules.phase(ballot, now=request_time()) in COUNTED and not ballot.secret
-    ids = [row.organisation_id for row in found.rows]
-    choices = electorate.choices(ballot, ids) if told else {}
+    page = electorate.voters(ballot, request.args.get("mark"))
+    shows_choices = rules.phase(ballot, now=request_time()) in COUNTED and not ballot.secret
+    ids = [row.organisation_id for row in page.rows]
+    choices = electorate.choices(ballot, ids) if shows_choices else {}
     return render_template(
-        "governance/votes/protocol.html", ballot=ballot, found=found, choices=choices, told=told
+        "governance/votes/protocol.html",
+        ballot=ballot,
+        found=page,
+        choices=choices,
+        shows_choices=shows_choices,
     )
 
 
@@ -72,11 +76,20 @@ def certify_ballot(ballot: Ballot, form: CertifyForm) -> ResponseReturnValue:
     """Certify the protocol of a vote, and ask what is replaced where that has changed."""
     back = url_for(".ballot", id=ballot.id)
     if not form.accepted:
-        title, deed = language.localized_text(ballot, "title"), _("Certify the protocol")
-        return form.page("governance/resolutions/replaced.html", title=title, deed=deed, back=back)
-    shown, chosen, actor = form.counts.data or None, form.replaces_id.data, current_actor()
+        title, button_label = language.localized_text(ballot, "title"), _("Certify the protocol")
+        return form.page(
+            "governance/resolutions/replaced.html",
+            title=title,
+            button_label=button_label,
+            back=back,
+        )
+    seen_counts, replaces_id, actor = (
+        form.counts.data or None,
+        form.replaces_id.data,
+        current_actor(),
+    )
     certified = service.certify(
-        ballot, shown=shown, replaces_id=chosen, actor=actor, now=request_time()
+        ballot, seen_counts=seen_counts, replaces_id=replaces_id, actor=actor, now=request_time()
     )
     describe_certification(certified)
     return redirect(back)
@@ -85,9 +98,9 @@ def certify_ballot(ballot: Ballot, form: CertifyForm) -> ResponseReturnValue:
 def describe_certification(certified: service.Certified) -> None:
     """Say what it means that somebody certified a protocol."""
     if certified.unseated:
-        said = _("Certified. The body has no empty seat for %(names)s: end one, then appoint them.",
+        text = _("Certified. The body has no empty seat for %(names)s: end one, then appoint them.",
                  names=", ".join(certified.unseated))  # fmt: skip
-        flash(said, "wait")
+        flash(text, "wait")
     elif certified.by_two:
         flash(_("The protocol is certified, and the result is part of the record."))
     else:

@@ -26,7 +26,7 @@ def test_the_count_adds_up(number, there, out, percent):
     assert found.of == len(set(range(number)) - out)
     assert found.there == len((set(range(number)) & there) - out)
     assert 1 <= found.needed <= max(found.of, 1)
-    assert found.reached or found.there < found.of or found.of == 0
+    assert found.is_reached or found.there < found.of or found.of == 0
 
 
 def test_more_than_half_is_more_than_half():

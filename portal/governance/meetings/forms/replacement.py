@@ -1,4 +1,4 @@
-"""What is asked about the earlier resolution that a proposal replaces once it is adopted."""
+"""Form fields for the earlier resolution that an adopted proposal replaces."""
 
 from typing import Any, Self
 
@@ -16,19 +16,19 @@ class Replacing:
 
     replaces_id = replaces_field(_("The earlier one holds until this is adopted."))
 
-    def offer_earlier(self, body: Body | None, *, chosen: Resolution | None = None) -> None:
+    def offer_earlier(self, body: Body | None, *, current: Resolution | None = None) -> None:
         """Offer what the body resolved and what is in force, and what was chosen before."""
         earlier = queries.replaceable(body.id, actor=current_actor()) if body else []
-        self.replaces_id.choices = resolution_choices(earlier, also=chosen)
+        self.replaces_id.choices = resolution_choices(earlier, also=current)
 
 
 class ReplacedForm(Form):
-    """What an adopted proposal replaces, asked where another took the place of what it named."""
+    """Choose what a proposal replaces when its original target was replaced meanwhile."""
 
     replaces_id = replaces_field(_("What it was to replace holds no more."))
 
     @classmethod
-    def about(cls, *subjects: Any, **_given: object) -> Self:
+    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
         """Offer what is in force instead; without an answer the proposal stays as it was put."""
         form, old = cls(obj=subjects[0]), subjects[0].replaces
         latest = queries.latest_in_place_of(old) if old else None

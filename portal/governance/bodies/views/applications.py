@@ -8,7 +8,7 @@ from portal.governance.blueprint import bp
 from portal.governance.bodies import policy
 from portal.governance.bodies.forms import DeclineForm, JoinForm
 from portal.governance.bodies.queries import bodies, seats
-from portal.governance.bodies.service import joining as service
+from portal.governance.bodies.service import applications as service
 from portal.models import Body, BodySeat, SeatRequest
 from portal.web.access import allows, current_actor, request_time
 
@@ -21,8 +21,8 @@ def join_body(body: Body, form: JoinForm) -> ResponseReturnValue:
     if not form.accepted:
         member = service.member_of(actor, now=now)
         return form.page("governance/bodies/join.html", body=body, member=member)
-    found = service.join(body, **form.words(), actor=actor, now=now)
-    joined = isinstance(found, BodySeat)
+    seat_or_request = service.join(body, **form.words(), actor=actor, now=now)
+    joined = isinstance(seat_or_request, BodySeat)
     flash(_("Welcome.") if joined else _("Asked. You get a letter with the answer."), "good")
     return redirect(url_for(".body", slug=body.slug))
 

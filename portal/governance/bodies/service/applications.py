@@ -1,4 +1,4 @@
-"""Members who would like a seat: they join at once where that is open, else they ask."""
+"""Seat requests: members join an open body at once, and apply to the others."""
 
 from collections.abc import Collection
 from datetime import datetime
@@ -50,14 +50,14 @@ NO_MEMBER = Sentence(
 
 
 def join(
-    body: Body, message: str = "", *, shown: UUID | None = None, actor: Actor, now: datetime
+    body: Body, message: str = "", *, revision_id: UUID | None = None, actor: Actor, now: datetime
 ) -> BodySeat | SeatRequest:
-    """Take a seat where a body is open, else ask for one. `shown` is which rules were accepted."""
+    """Join an open body, else request a seat. `revision_id` names the accepted rules."""
     if not policy.asks(actor, body):
         raise NotAllowed
     require_present(body)
     organisation_id = member_of(actor, now=now).organisation_id
-    accepted = accepted_rules(shown) if body.rivals else None
+    accepted = accepted_rules(revision_id) if body.rivals else None
     if body.joining is BodyJoining.REQUEST:
         return ask(body, organisation_id, message, accepted=accepted, actor=actor, now=now)
     person = db.session.get_one(Person, actor.id)
@@ -76,10 +76,10 @@ def join(
 def member_of(actor: Actor, *, now: datetime) -> Standing:
     """Return the member for which somebody acts; the chosen one, if that is in good standing."""
     members = members_among(actor.organisation_ids, now=now)
-    found = [standing for standing in actor.standings if standing.organisation_id in members]
-    if not found:
+    standings = [standing for standing in actor.standings if standing.organisation_id in members]
+    if not standings:
         raise Refused(NO_MEMBER)
-    return actor.acting if actor.acting in found else found[0]
+    return actor.acting if actor.acting in standings else standings[0]
 
 
 def members_among(organisation_ids: Collection[UUID], *, now: datetime) -> set[UUID]:
@@ -106,7 +106,7 @@ def ask(
     actor: Actor,
     now: datetime,
 ) -> SeatRequest:
-    """Leave a request with those who lead a body: part of a deed."""
+    """Leave a request with those who lead a body."""
     person = db.session.get_one(Person, actor.id)
     if open_request(body, person):
         raise Refused(ASKED_ALREADY)
@@ -118,7 +118,9 @@ def ask(
     )  # fmt: skip
     db.session.add(request)
     db.session.flush()
-    mail.queue(*(mails.asked(request, each) for each in queries.leaders(body, now=now)))
+    mail.queue(
+        *(mails.seat_request_letter(request, each) for each in queries.leaders(body, now=now))
+    )
     record(BodyAction.ASKED, request, actor=actor, now=now)
     return request
 
@@ -131,8 +133,8 @@ def accept(request: SeatRequest, *, actor: Actor, now: datetime) -> BodySeat:
     answer(request, "accept", actor=actor, now=now)
     accepted = db.session.get(PageRevision, request.rules_id) if request.rules_id else None
     terms = terms_of_member(request.body, request.organisation_id, now=now)
-    given: dict[str, Any] = {"accepted": accepted, "actor": actor, "now": now}
-    seat = seats.give_seat(request.body, request.person, terms, **given)
+    arguments: dict[str, Any] = {"accepted": accepted, "actor": actor, "now": now}
+    seat = seats.give_seat(request.body, request.person, terms, **arguments)
     seats.announce(seat, now=now)
     record(BodyAction.ACCEPTED, request, actor=actor, now=now)
     return seat
@@ -141,7 +143,7 @@ def accept(request: SeatRequest, *, actor: Actor, now: datetime) -> BodySeat:
 def decline(request: SeatRequest, reason: str = "", *, actor: Actor, now: datetime) -> None:
     """Say no to somebody who asked for a seat, perhaps with a reason."""
     answer(request, "decline", actor=actor, now=now)
-    mail.queue(mails.declined(request, reason))
+    mail.queue(mails.request_declined_letter(request, reason))
     record(BodyAction.DECLINED, request, actor=actor, now=now)
 
 
@@ -151,7 +153,7 @@ def withdraw(request: SeatRequest, *, actor: Actor, now: datetime) -> None:
     record(BodyAction.WITHDRAWN, request, actor=actor, now=now)
 
 
-def record(deed: BodyAction, request: SeatRequest, *, actor: Actor, now: datetime) -> None:
+def record(action: BodyAction, request: SeatRequest, *, actor: Actor, now: datetime) -> None:
     """Record what became of a request, also for the organisation that it was made for."""
     about = About(organisation_id=request.organisation_id)
-    audit.record(deed, request, actor=actor, now=now, about=about)
+    audit.record(action, request, actor=actor, now=now, about=about)
