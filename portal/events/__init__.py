@@ -18,8 +18,8 @@ __all__ = ["init_app", "jobs"]
 
 def init_app(app: Flask) -> None:
     """Open the room."""
-    for deeds in (EventAction, DelegateAction, FeedAction):
-        audit.learn(deeds)
+    for actions in (EventAction, DelegateAction, FeedAction):
+        audit.learn(actions)
     for kind in (Registration, Delegate):
         audit.name_subjects(kind, lambda row: Bilingual.of(row.event, "title"))
     for name, write in FILTERS.items():
@@ -32,7 +32,7 @@ def init_app(app: Flask) -> None:
 
 #: What templates call to write of events.
 FILTERS: dict[str, Callable[..., Any]] = {
-    "counted": tickets.counted,
+    "capped_count": tickets.write_count,
     "country": events.country,
     "days_until": events.days_until,
     "delegate_status": waiting_list.delegate_status,

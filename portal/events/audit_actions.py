@@ -1,11 +1,11 @@
-"""What is done in the events' room, as the audit keeps it and a timeline tells it."""
+"""What is done in the events' room, as audit actions."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction
 
 
 class EventAction(AuditAction):
-    """The deeds of an event, its tickets and its quotas."""
+    """Audit actions of an event, its tickets and its quotas."""
 
     MADE = "event.made", N_("Event made")
     EDITED = "event.edited", N_("Event edited")
@@ -28,7 +28,7 @@ class EventAction(AuditAction):
 
 
 class DelegateAction(AuditAction):
-    """The deeds of a registration and of a delegate."""
+    """Audit actions of a registration and of a delegate."""
 
     REGISTERED = "registration.made", N_("Registered for the event")
     LINK_SENT = "registration.link_sent", N_("Link to the registration sent")
@@ -55,7 +55,7 @@ class DelegateAction(AuditAction):
 
 
 class FeedAction(AuditAction):
-    """The deeds about the secret address of somebody's own calendar."""
+    """Audit actions about the secret address of somebody's own calendar."""
 
     MADE = "calendar_feed.made", N_("Address of the own calendar made")
     ENDED = "calendar_feed.ended", N_("Address of the own calendar ended")

@@ -54,7 +54,7 @@ class Check:
 
 @dataclass(frozen=True, kw_only=True)
 class Finding:
-    """A row that breaks a rule."""
+    """A row that violates an invariant."""
 
     invariant: int
     about: Sentence
@@ -118,9 +118,12 @@ def delegate_checks() -> Iterator[Check]:
     )
     about = N_("This delegate holds a place, and the ticket takes none from any quota.")
     yield Check(2, about, without_quota)
-    offered, ends = Delegate.state == DelegateState.OFFERED, Delegate.offer_expires_at.is_not(None)
+    is_offered, ends = (
+        Delegate.state == DelegateState.OFFERED,
+        Delegate.offer_expires_at.is_not(None),
+    )
     about = N_("This delegate has the end of an offer, and no offer; or the other way round.")
-    yield Check(3, about, delegates.where(offered != ends))
+    yield Check(3, about, delegates.where(is_offered != ends))
     elsewhere = delegates.join(TicketType, TicketType.id == Delegate.ticket_id).where(
         TicketType.event_id != Delegate.event_id
     )
@@ -179,15 +182,15 @@ def registration_checks() -> Iterator[Check]:
 def history_checks() -> Iterator[Check]:
     """Check each delegate against their history, and each of its rows against the one before."""
     history = DelegateHistory
-    taken = case((history.after.in_(HOLDING), 1), else_=0)
+    acquired = case((history.after.in_(HOLDING), 1), else_=0)
     released = case((history.before.in_(HOLDING), 1), else_=0)
     own = history.delegate_id == Delegate.id
-    held = select(func.coalesce(func.sum(taken - released), 0)).where(own)
+    balance = select(func.coalesce(func.sum(acquired - released), 0)).where(own)
     last = select(history.after).where(own).order_by(history.seq.desc()).limit(1)
     delegates = select(Delegate.id, Delegate.event_id)
     holds = case((Delegate.state.in_(HOLDING_STATES), 1), else_=0)
     about = N_("This delegate took a place and let go another number of them.")
-    yield Check(8, about, delegates.where(holds != held.scalar_subquery()))
+    yield Check(8, about, delegates.where(holds != balance.scalar_subquery()))
     ends_in = func.coalesce(last.scalar_subquery(), "")
     about = N_("The history of this delegate ends in another state, or there is none.")
     yield Check(9, about, delegates.where(Delegate.state != ends_in))
@@ -261,7 +264,7 @@ def waiting_list_checks(*, now: datetime) -> Iterator[Check]:
 
 
 def passes_somebody(step: Any) -> ColumnElement[bool]:
-    """Return whether somebody waited for the same places before a delegate, when a step was made.
+    """Return the condition that a step passed somebody who waited longer for the same places.
 
     Who never waited has no number: everybody who did was before them.
     """

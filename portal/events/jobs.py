@@ -31,7 +31,7 @@ def expire() -> None:
 
 @jobs.job("events.promote", every=timedelta(minutes=5))
 def promote() -> None:
-    """Offer free places that nobody was offered in the deed that freed them."""
+    """Offer free places that were not offered when they became free."""
     now = clock.now()
     with transaction(writing=False):
         events = due.events_with_free_places(now=now)
@@ -70,12 +70,12 @@ def audit() -> None:
 
 
 def for_each(
-    model: type[T], ids: Iterable[UUID], deed: Callable[..., object], *, now: datetime
+    model: type[T], ids: Iterable[UUID], action: Callable[..., object], *, now: datetime
 ) -> None:
-    """Do a deed to each row in a transaction of its own: one that has moved on stops no other."""
+    """Apply an action to each row in its own transaction; a refused row does not stop the rest."""
     for id in ids:
         try:
             with transaction():
-                deed(present(db.session.get(model, id)), now=now)
+                action(present(db.session.get(model, id)), now=now)
         except (Missing, Refused) as refusal:
             log.info("left alone", extra={"row": str(id), "reason": type(refusal).__name__})

@@ -78,8 +78,8 @@ def beside_desk(*, actor: Actor, now: datetime) -> Panel | None:
 
 def next_events(*, now: datetime, most: int, rank: int) -> Panel:
     """Return a panel with the next few events."""
-    found = queries.next_events(now=now, most=most)
-    context = {"events": found, "phase_of": lambda event: rules.phase(event, now=now)}
+    events = queries.next_events(now=now, most=most)
+    context = {"events": events, "phase_of": lambda event: rules.phase(event, now=now)}
     return Panel(template="events/panels/next.html", rank=rank, context=context)
 
 
@@ -87,10 +87,10 @@ def of_organisation(
     organisation: Organisation, *, actor: Actor | None, now: datetime
 ) -> Panel | None:
     """Show at which events an organisation has a place: which, and not who."""
-    found = queries.events_of_organisation(organisation.id)
-    if not found:
+    events = queries.events_of_organisation(organisation.id)
+    if not events:
         return None
-    return Panel(template="events/panels/taken_part.html", rank=50, context={"events": found})
+    return Panel(template="events/panels/taken_part.html", rank=50, context={"events": events})
 
 
 def addresses(*, now: datetime) -> Iterable[str]:
@@ -105,8 +105,8 @@ def desk_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
     """Return what waits for this person: one statement, for staff one more."""
     if actor.verified:
         for delegate in desk.own_places(actor=actor, now=now):
-            offered = delegate.state is DelegateState.OFFERED
-            yield offer_line(delegate) if offered else place_line(delegate, now=now)
+            is_offered = delegate.state is DelegateState.OFFERED
+            yield offer_line(delegate) if is_offered else place_line(delegate, now=now)
     if policy.event_staff(actor):
         for row in desk.events_to_decide(now=now):
             yield from lines_to_decide(row, now=now)
@@ -114,7 +114,7 @@ def desk_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
 
 
 def event_values(event: Any, **more: object) -> dict[str, object]:
-    """Return what fills the gaps of a line: the event, or a row about it, and more."""
+    """Return the placeholder values of a desk line about an event."""
     return {"event": Bilingual.of(event, "title"), **more}
 
 

@@ -31,7 +31,7 @@ OF_COMPANY = N_("The registration is the organisation’s. The note goes.")
 
 
 def theirs(whose: DataSubject) -> object:
-    """Return what is true of somebody's places at events, also of those nobody claimed yet."""
+    """Return the condition for somebody's places at events, also of those nobody claimed yet."""
     return (Delegate.person_id == whose.id) | Delegate.email.in_(whose.addresses)
 
 
@@ -122,5 +122,5 @@ HOLDINGS = (
 
 
 def init_app() -> None:
-    """Say what is kept, why, and what a copy tells of it."""
+    """Register the personal data that is stored, its purpose, and how it is exported."""
     register(*HOLDINGS)

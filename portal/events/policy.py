@@ -23,12 +23,12 @@ def runs(actor: Actor, _event: Event) -> bool:
     return event_staff(actor)
 
 
-def keeps_quota(actor: Actor, _quota: Quota) -> bool:
+def manages_quota(actor: Actor, _quota: Quota) -> bool:
     """Staff who look after events."""
     return event_staff(actor)
 
 
-def keeps_ticket(actor: Actor, _ticket: TicketType) -> bool:
+def manages_ticket(actor: Actor, _ticket: TicketType) -> bool:
     """Staff who look after events."""
     return event_staff(actor)
 

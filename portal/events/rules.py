@@ -84,7 +84,7 @@ def not_open(event: Event, *, now: datetime) -> Sentence | None:
     return None
 
 
-def settled(event: Event, *, now: datetime) -> Sentence | None:
+def why_not_editable(event: Event, *, now: datetime) -> Sentence | None:
     """Say why an event may not be edited any more."""
     over = event.state is EventState.PUBLISHED and now >= event.ends_at
     return IS_SETTLED if over or event.state is EventState.CANCELLED else None
@@ -196,7 +196,7 @@ def asks_staff(event: Event, organisation: Organisation | None) -> bool:
     return event.needs_approval or unconfirmed
 
 
-def expired(delegate: Delegate, *, now: datetime) -> Sentence | None:
+def why_expired(delegate: Delegate, *, now: datetime) -> Sentence | None:
     """Say that an offered place is offered no longer: its end is exclusive."""
     until = delegate.offer_expires_at
     if until is not None and now >= until:
@@ -206,18 +206,18 @@ def expired(delegate: Delegate, *, now: datetime) -> Sentence | None:
 
 
 def purpose_of(delegate: Delegate) -> str:
-    """Say what the link in an offer is for: whoever got the place after them cannot be answered."""
+    """Return the purpose that signs an offer's link, so that it fails for a later holder."""
     return f"answer the offer to {delegate.email}"
 
 
 def link_purpose(email: str) -> str:
-    """Say what a link to a registration is for: who had the place before opens it no more."""
+    """Return the purpose that signs a registration's link, so that it fails for a former holder."""
     return f"see the registration of {email}"
 
 
 def unacceptable(delegate: Delegate, *, now: datetime) -> Sentence | None:
     """Say why an offered place cannot be taken: the event is over, or the offer has ended."""
-    return too_late(delegate, now=now) or expired(delegate, now=now)
+    return too_late(delegate, now=now) or why_expired(delegate, now=now)
 
 
 def not_expired(delegate: Delegate, *, now: datetime) -> Sentence | None:
@@ -232,25 +232,25 @@ def too_late(delegate: Delegate, *, now: datetime) -> Sentence | None:
     return IS_OVER if now >= delegate.event.ends_at else None
 
 
-def too_old(asked: UnconfirmedRegistration, *, now: datetime) -> Sentence | None:
+def too_old(pending: UnconfirmedRegistration, *, now: datetime) -> Sentence | None:
     """Say why a registration cannot be confirmed any more."""
-    if reason := not_open(asked.event, now=now):
+    if reason := not_open(pending.event, now=now):
         return reason
-    if now >= asked.expires_at:
+    if now >= pending.expires_at:
         return Sentence(N_("This link is too old. Register again, and we send you a new one."))
-    ticket = asked.ticket
-    if not (asked.event.open_to_all and ticket.on_sale and not ticket.members_only):
+    ticket = pending.ticket
+    if not (pending.event.open_to_all and ticket.on_sale and not ticket.members_only):
         return Sentence(N_("This ticket is not given out any more. See what there is now."))
     return None
 
 
 def reminds(offered_at: datetime, until: datetime, *, now: datetime) -> bool:
-    """Tell whether it is time to remind of an offer; not on the heels of the offer itself."""
+    """Tell whether to remind of an offer; not if it was made only recently."""
     soon = until - OFFER_ENDS_SOON
     return offered_at < soon <= now < until
 
 
-def undescribed(decorative: bool, texts: Sequence[str]) -> Sentence | None:
+def why_undescribed(decorative: bool, texts: Sequence[str]) -> Sentence | None:
     """Say what is wrong with the words for a picture; one language is enough."""
     written = any(text.strip() for text in texts)
     if decorative:

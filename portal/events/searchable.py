@@ -19,7 +19,7 @@ CANCELLED = N_("Cancelled: %(title)s")
 
 
 def init_app() -> None:
-    """Let our rows be found."""
+    """Register the sources of the search index."""
     declare(EVENTS)
 
 
@@ -33,9 +33,9 @@ def documents(ids: Sequence[UUID]) -> Iterator[Document]:
     for row in db.session.execute(rows.where(Event.id.in_(ids))):
         facts = join_texts(row.show, row.place, row.address, between=" · ")
         address = f"/events/{row.slug}"
-        found = in_both_languages(row, address, title="title", texts=TEXTS, more=facts)
+        both = in_both_languages(row, address, title="title", texts=TEXTS, more=facts)
         cancelled = row.state is EventState.CANCELLED
-        yield from map(marked_as_cancelled, found) if cancelled else found
+        yield from map(marked_as_cancelled, both) if cancelled else both
 
 
 def marked_as_cancelled(document: Document) -> Document:

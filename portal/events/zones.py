@@ -1,4 +1,4 @@
-"""Whose clock is read where an event is held."""
+"""The time zone of the place where an event is held."""
 
 from datetime import datetime
 from zoneinfo import ZoneInfo
@@ -36,9 +36,9 @@ def country_of(zone: str) -> str:
 def zone_of(country: str, town: str) -> str | None:
     """Return the zone of a town; nothing where its country has several and we cannot tell."""
     zones = zones_of(country)
-    named = [zone for zone in zones if name_key(zone_town(zone)) == name_key(town)]
-    if named or len(zones) == 1:
-        return (named or zones)[0]
+    matches = [zone for zone in zones if name_key(zone_town(zone)) == name_key(town)]
+    if matches or len(zones) == 1:
+        return (matches or zones)[0]
     return MAIN.get(country)
 
 

@@ -91,13 +91,13 @@ class SubstituteForm(Form):
         return form
 
     def read(self) -> None:
-        """Insist on a name and an address of whom we do not know."""
+        """Require a name and an address of whom we do not know."""
         super().read()
         if self.who.data:
             return
-        for field, said in ((self.name, NO_NAME), (self.email, NO_ADDRESS)):
+        for field, message in ((self.name, NO_NAME), (self.email, NO_ADDRESS)):
             if not field.data and not field.errors:
-                self.wrong(field, said)
+                self.add_error(field, message)
         if self.accepted:
             count_letters([self.email.data or ""], actor=current_actor())
 
@@ -107,19 +107,19 @@ class SubstituteForm(Form):
             refusal = Mistake("who", refusal.reason)
         super().refuse(refusal)
 
-    def wrong(self, field: Any, said: Sentence) -> None:
+    def add_error(self, field: Any, message: Sentence) -> None:
         """Say what is wrong with one answer."""
-        field.errors = [language.say(said)]
+        field.errors = [language.say(message)]
         self.accepted = False
 
     def substitute(self) -> Substitute:
         """Return who comes instead."""
-        known = self.colleagues.get(self.who.data or "")
+        colleague = self.colleagues.get(self.who.data or "")
         return Substitute(
-            name=known.name if known else self.name.data or "",
-            email=known.email if known else self.email.data or "",
-            phone=self.phone.data or (known.phone if known else ""),
-            title=self.title.data or (known.title if known else ""),
+            name=colleague.name if colleague else self.name.data or "",
+            email=colleague.email if colleague else self.email.data or "",
+            phone=self.phone.data or (colleague.phone if colleague else ""),
+            title=self.title.data or (colleague.title if colleague else ""),
         )
 
 
@@ -168,7 +168,7 @@ class ChangeTicketForm(Form):
             self.accepted = False
 
     @property
-    def chosen(self) -> UUID:
+    def chosen_ticket_id(self) -> UUID:
         """The ticket that was chosen."""
         return as_id(self.ticket_id.data)
 
@@ -226,35 +226,35 @@ class ChosenForm(Form):
     def about(cls, event: Event) -> Self:
         """Offer the delegates of the event that were ticked, and no others."""
         form = cls()
-        wanted = wanted_ids(request.values.getlist("ids"))
-        found = queries.chosen_delegates(event, wanted, actor=current_actor()) if wanted else ()
-        form.offer(found)
+        ids = parse_ids(request.values.getlist("ids"))
+        delegates = queries.chosen_delegates(event, ids, actor=current_actor()) if ids else ()
+        form.offer(delegates)
         return form
 
-    def offer(self, found: Sequence[Any]) -> None:
+    def offer(self, delegates: Sequence[Any]) -> None:
         """Offer these delegates; at first all of them are chosen."""
-        self.ids.choices = [SelectChoice(row.id, self.called(row)) for row in found]
+        self.ids.choices = [SelectChoice(row.id, self.choice_label(row)) for row in delegates]
         if not self.is_submitted():
-            self.ids.data = [row.id for row in found]
+            self.ids.data = [row.id for row in delegates]
         elif self.ids.data is None:
             self.ids.data = []
 
-    def called(self, row: Any) -> str:
-        """Say who somebody is, where they come from and how they stand: names alone are alike."""
+    def choice_label(self, row: Any) -> str:
+        """Return a delegate's name with organisation and state: names alone may be alike."""
         state = language.tell(row.state.label)
         values = {"name": row.name, "organisation": row.organisation_name, "state": state}
         return str(gettext("%(name)s, %(organisation)s (%(state)s)", **values))
 
 
-def wanted_ids(given: Sequence[str]) -> list[UUID]:
-    """Read the ids that an address or a form brings; what is none is left out."""
-    found = []
-    for text in given[: queries.MOST_CHOSEN]:
+def parse_ids(texts: Sequence[str]) -> list[UUID]:
+    """Parse ids from a query or a form; invalid ones are ignored."""
+    ids = []
+    for text in texts[: queries.MOST_CHOSEN]:
         try:
-            found.append(UUID(text))
+            ids.append(UUID(text))
         except ValueError:
             continue
-    return found
+    return ids
 
 
 class MessageForm(ChosenForm):
@@ -291,18 +291,18 @@ class MessageForm(ChosenForm):
         form: Self = super().about(event)
         if "ids" in request.args:
             return form
-        ticked, chosen = form.ids.choices, queries.DelegateFilter.of(request.args)
-        found = queries.active_delegates(event, chosen, actor=current_actor())
-        form.offer(found)
-        listed = {row.id for row in found}
+        ticked, filters = form.ids.choices, queries.DelegateFilter.of(request.args)
+        delegates = queries.active_delegates(event, filters, actor=current_actor())
+        form.offer(delegates)
+        listed = {row.id for row in delegates}
         form.ids.choices += [choice for choice in ticked if choice.value not in listed]
-        if not form.is_submitted() and chosen.state is None:
-            form.ids.data = [row.id for row in found if row.state is DelegateState.CONFIRMED]
+        if not form.is_submitted() and filters.state is None:
+            form.ids.data = [row.id for row in delegates if row.state is DelegateState.CONFIRMED]
         return form
 
 
 class CountAgainForm(Form):
-    """That every place is to be counted again. It changes nothing, so nothing is opened to write.
+    """A button that recounts all places. It changes nothing, so no writing transaction begins.
 
     Many rows are read for it: not for programmes that open every link.
     """
@@ -310,6 +310,6 @@ class CountAgainForm(Form):
     asked = False
 
     def read(self) -> None:
-        """Take note of the wish."""
+        """Note that the button was pressed."""
         super().read()
         self.asked, self.accepted = self.accepted, False

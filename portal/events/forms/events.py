@@ -42,7 +42,7 @@ MARKS = _("Lines and lists stay as you paste them. **Bold** and [links](https://
 
 
 def as_id(value: object) -> UUID:
-    """Read the id of what was chosen. Raises ValueError for what is none."""
+    """Parse the id of a choice. Raises ValueError if it is invalid."""
     return value if isinstance(value, UUID) else UUID(str(value))
 
 
@@ -68,22 +68,22 @@ class TimeAndPlaceForm(ZonedForm):
         validators=[SUMMARY],
     )
 
-    def process(self, formdata: Any = None, obj: Any = None, **given: Any) -> None:
+    def process(self, formdata: Any = None, obj: Any = None, **kwargs: Any) -> None:
         """Name the countries; a zone that follows from the place is shown as doing so."""
         if "country" in self:
-            named = countries(language.current()).items()
-            self.country.choices = [SelectChoice(code, name) for code, name in named]
-        super().process(formdata, obj, **given)
+            names = countries(language.current()).items()
+            self.country.choices = [SelectChoice(code, name) for code, name in names]
+        super().process(formdata, obj, **kwargs)
         if obj and not self.is_submitted() and obj.zone == zones.zone_of(obj.country, obj.place):
             self.zone.data = ""
 
-    def find_zone(self, sent: Mapping[str, str], kept: Any) -> str:
+    def find_zone(self, sent: Mapping[str, str], stored: Any) -> str:
         """Return the zone that was chosen, else that of the place."""
         if sent.get("zone") == "" and "country" in sent:
-            found = zones.zone_of(sent["country"], sent.get("place", ""))
-            self.unknown_zone = found is None
-            return found or language.zone()
-        return super().find_zone(sent, kept)
+            zone = zones.zone_of(sent["country"], sent.get("place", ""))
+            self.unknown_zone = zone is None
+            return zone or language.zone()
+        return super().find_zone(sent, stored)
 
     unknown_zone = False
 
@@ -140,19 +140,21 @@ class PictureFields(Form):
             self.decorative.data = event.alternative_en is None
 
     def validate_alternative_en(self, field: Field) -> None:
-        """Want words for a picture, or that it needs none."""
+        """Require words for a picture, or that it needs none."""
         stays = self.pictured and not self.unpictured.data
-        if (stays or self.picture.data) and (reason := rules.undescribed(*self.described())):
+        if (stays or self.picture.data) and (
+            reason := rules.why_undescribed(*self.picture_description())
+        ):
             raise StopValidation(language.say(reason))
 
-    def described(self) -> tuple[bool, list[str]]:
+    def picture_description(self) -> tuple[bool, list[str]]:
         """Return whether the picture is decoration, and what it is said to show."""
         texts = [field.data or "" for field in (self.alternative_en, self.alternative_nb)]
         return bool(self.decorative.data), texts
 
     def chosen_picture(self) -> Picture:
         """Return what was decided about the picture."""
-        decorative, (english, norwegian) = self.described()
+        decorative, (english, norwegian) = self.picture_description()
         return Picture(
             upload=self.picture.upload,
             taken_away=bool(self.unpictured.data),
@@ -162,7 +164,7 @@ class PictureFields(Form):
         )
 
 
-#: The questions as they stand on the page: what is wrong is told in this order.
+#: The fields in the order of the page, which is also the order of errors.
 ON_THE_PAGE = (
     "title_en", "title_nb", "standfirst_en", "standfirst_nb", "text_en", "text_nb", "show",
     "picture", "unpictured", "alternative_en", "alternative_nb", "decorative",
@@ -250,7 +252,7 @@ class EventForm(TimeAndPlaceForm, PictureFields):
         in_order = {name: fields[name] for name in ON_THE_PAGE if name in fields}
         return iter((in_order | fields).values())
 
-    def offer_choices(self, contact: Any, chosen: Any = ()) -> None:
+    def offer_choices(self, contact: Any, current_tiers: Any = ()) -> None:
         """Offer the team as contacts, whoever is the contact now, and the kinds of membership."""
         people = [(row.id, row.name) for row in queries.team(now=request_time())]
         if contact is not None and contact.id not in {id for id, _name in people}:
@@ -260,15 +262,15 @@ class EventForm(TimeAndPlaceForm, PictureFields):
             SelectChoice(tier.id, language.says(tier, "name")) for tier in queries.tiers()
         ]
         if not self.is_submitted():
-            self.tier_ids.data = [tier.id for tier in chosen]
+            self.tier_ids.data = [tier.id for tier in current_tiers]
 
-    def terms(self, kept: Event | None = None) -> EventTerms:
-        """Return what was decided; what was not asked stays as it is kept."""
+    def terms(self, stored: Event | None = None) -> EventTerms:
+        """Return the submitted terms; fields that the form lacks keep their stored value."""
         names = (name for name in EventTerms.__dataclass_fields__ if name != "tier_ids")
-        told = {n: self[n].data if n in self else getattr(kept, n) for n in names}
+        values = {n: self[n].data if n in self else getattr(stored, n) for n in names}
         if "zone" in self:
-            told["zone"] = self.chosen_zone()
-        return EventTerms(**told, tier_ids=tuple(self.tier_ids.data or ()))
+            values["zone"] = self.chosen_zone()
+        return EventTerms(**values, tier_ids=tuple(self.tier_ids.data or ()))
 
     def read(self) -> None:
         """Refuse a window that cannot be meant."""
@@ -333,18 +335,18 @@ class NewEventForm(EventForm):
         if field.data == "members" and self.open_to_all.data:
             raise StopValidation(_("Choose one: only members, or anybody."))
 
-    def terms(self, kept: Event | None = None) -> EventTerms:
-        """Return what was decided; registration is open until the event unless told otherwise."""
-        told = super().terms(kept)
+    def terms(self, stored: Event | None = None) -> EventTerms:
+        """Return the submitted terms; by default registration is open from now until the event."""
+        terms = super().terms(stored)
         return replace(
-            told,
-            registration_opens_at=told.registration_opens_at or request_time(),
-            registration_closes_at=told.registration_closes_at or told.starts_at,
+            terms,
+            registration_opens_at=terms.registration_opens_at or request_time(),
+            registration_closes_at=terms.registration_closes_at or terms.starts_at,
         )
 
 
 class EditEventForm(Edited, EventForm):
-    """The same about an event that there is. A public event is moved to other dates or a town."""
+    """Edit an event. The dates and town of a public one change only by a move."""
 
     @classmethod
     def about(cls, event: Event) -> Self:
@@ -391,8 +393,8 @@ class MoveForm(ReasonInBothLanguages, Edited, TimeAndPlaceForm):
     def move(self) -> Relocation:
         """Return the new dates and place."""
         names = Relocation.__dataclass_fields__
-        told = {name: self[name].data for name in names}
-        return Relocation(**told | {"zone": self.chosen_zone()})
+        values = {name: self[name].data for name in names}
+        return Relocation(**values | {"zone": self.chosen_zone()})
 
 
 class CancelForm(ReasonInBothLanguages, BlankForm):

@@ -17,9 +17,9 @@ from portal.platform import throttle, tokens
 from portal.web.forms.fields import Trimmed
 from portal.web.forms.form import Form
 
-#: A hall full of people behind one network address can register in an hour.
+#: High enough for a full hall of people behind one IP address.
 FROM_NETWORK, FROM_EVERYBODY = "600 per 1 hour", "1000 per 5 minutes"
-#: Letters to one address: fewer from one network, so that nobody alone uses up those of somebody.
+#: Letters to one address: the limit per network is lower, so one sender cannot use up all.
 TO_ONE_FROM_NETWORK, TO_ONE = "3 per 1 hour", "10 per 1 hour"
 
 

@@ -1,4 +1,4 @@
-"""What people fill in to register: colleagues, themselves, or somebody who is on the phone.
+"""Forms to register colleagues, oneself, or somebody who phones in.
 
 Without script: a button adds a row, and a row that is left empty is left out.
 """
@@ -132,15 +132,15 @@ class PeopleForm(Form):
     @classmethod
     def row_fields(cls, *, people: bool) -> dict[str, Any]:
         """Return what is asked about one person, who may be among people that we know."""
-        asked = {
+        fields = {
             "name": Trimmed(_("Name"), [LINE], render_kw=OFF),
             "email": email_field(_("E-mail"), Optional()),
             "ticket_id": SelectField(_("Ticket")),
         }
-        return {"who": SelectField(_("Who"))} | asked if people else asked
+        return {"who": SelectField(_("Who"))} | fields if people else fields
 
-    def forget_what_is_known(self) -> None:
-        """Leave out what was typed before a colleague was chosen; pages do not show it then."""
+    def clear_colleague_fields(self) -> None:
+        """Clear what was typed in rows where a colleague was chosen; the page hides it then."""
         for row in range(self.number):
             if self.answer(row, "who"):
                 for field in (self.field(row, "name"), self.field(row, "email")):
@@ -162,11 +162,11 @@ class PeopleForm(Form):
         if "add" in request.form:
             self.accepted = False
             return
-        self.forget_what_is_known()
+        self.clear_colleague_fields()
         super().read()
         self.filled = [row for row in range(self.number) if self.is_filled(row)]
         if not self.filled:
-            self.wrong(0, "who" if self.field(0, "who") is not None else "name", NOBODY)
+            self.add_error(0, "who" if self.field(0, "who") is not None else "name", NOBODY)
         for row in self.filled:
             self.check(row)
         if self.brings_aid() and not self["declares"].data:
@@ -175,31 +175,31 @@ class PeopleForm(Form):
 
     def brings_aid(self) -> bool:
         """Tell whether a place that was chosen is aid to the company, which then declares first."""
-        chosen = {self.answer(row, "ticket_id") for row in self.filled}
-        return any(ticket.aid_ore and str(ticket.id) in chosen for ticket in self.tickets)
+        ticket_ids = {self.answer(row, "ticket_id") for row in self.filled}
+        return any(ticket.aid_ore and str(ticket.id) in ticket_ids for ticket in self.tickets)
 
     def is_filled(self, row: int) -> bool:
         """Tell whether a row is about somebody, or has a ticket that was chosen for somebody."""
         ticket = self.field(row, "ticket_id")
-        asked = ["who", "name", "email"]
+        names = ["who", "name", "email"]
         if ticket is not None and len(ticket.choices) > 1:  # a single one is chosen from the start
-            asked.append("ticket_id")
-        return any(self.answer(row, name) for name in asked)
+            names.append("ticket_id")
+        return any(self.answer(row, name) for name in names)
 
     def check(self, row: int) -> None:
-        """Insist on a name and an address of whom we do not know, and on a ticket."""
+        """Require a name and an address of whom we do not know, and on a ticket."""
         if not self.answer(row, "who"):
-            for name, said in (("name", NO_NAME), ("email", NO_ADDRESS)):
+            for name, message in (("name", NO_NAME), ("email", NO_ADDRESS)):
                 if not self.answer(row, name):
-                    self.wrong(row, name, said)
+                    self.add_error(row, name, message)
         if not self.answer(row, "ticket_id"):
-            self.wrong(row, "ticket_id", NO_TICKET)
+            self.add_error(row, "ticket_id", NO_TICKET)
 
-    def wrong(self, row: int, name: str, said: Sentence) -> None:
+    def add_error(self, row: int, name: str, message: Sentence) -> None:
         """Say what is wrong with one answer."""
         field = self.field(row, name)
         if field is not None and not field.errors:
-            field.errors = [language.say(said)]
+            field.errors = [language.say(message)]
         self.accepted = False
 
     def refuse(self, refusal: Mistake | Clash) -> None:
@@ -213,16 +213,16 @@ class PeopleForm(Form):
             name = "who"
         if self.field(row, name) is None:
             name = "ticket_id"
-        self.wrong(row, name, refusal.reason)
+        self.add_error(row, name, refusal.reason)
 
     def attendee(self, row: int) -> Attendee:
         """Return whom a row is about."""
-        known = self.colleagues.get(self.answer(row, "who"))
+        colleague = self.colleagues.get(self.answer(row, "who"))
         return Attendee(
-            name=known.name if known else self.answer(row, "name"),
-            email=known.email if known else self.answer(row, "email"),
-            phone=known.phone if known else "",
-            title=known.title if known else "",
+            name=colleague.name if colleague else self.answer(row, "name"),
+            email=colleague.email if colleague else self.answer(row, "email"),
+            phone=colleague.phone if colleague else "",
+            title=colleague.title if colleague else "",
             ticket_id=as_id(self.answer(row, "ticket_id")),
         )
 
@@ -249,13 +249,13 @@ def with_rows(
     kind: type[PeopleForm], number: int, *, people: bool, referred: bool, declared: bool
 ) -> type[PeopleForm]:
     """Make, once, the form with so many rows; making a class costs more than filling one in."""
-    asked: dict[str, Any] = {} if referred else {"purchase_reference": None}
+    fields: dict[str, Any] = {} if referred else {"purchase_reference": None}
     if not declared:
-        asked["declares"] = None
+        fields["declares"] = None
     for row in range(number):
         for name, field in kind.row_fields(people=people).items():
-            asked[f"people-{row}-{name}"] = field
-    return type("PeopleForm", (kind,), asked)
+            fields[f"people-{row}-{name}"] = field
+    return type("PeopleForm", (kind,), fields)
 
 
 def wanted_rows(first: int) -> int:
@@ -266,7 +266,7 @@ def wanted_rows(first: int) -> int:
 
 
 class Alone(Enum):
-    """Stands where an organisation would, for who comes by themselves."""
+    """Marks a person who registers without an organisation."""
 
     MYSELF = "myself"
 
@@ -284,9 +284,9 @@ def chosen_origin(event: Event, *, actor: Actor) -> Standing | Alone | None:
     origins: list[Standing | Alone] = list(actor.standings)
     if event.open_to_all and actor.verified:
         origins.append(Alone.MYSELF)
-    wanted = request.form.get("acting_for") or request.args.get("for")
-    if wanted:
-        return next((origin for origin in origins if origin_key(origin) == wanted), None)
+    key = request.form.get("acting_for") or request.args.get("for")
+    if key:
+        return next((origin for origin in origins if origin_key(origin) == key), None)
     return origins[0] if len(actor.standings or origins) == 1 else None
 
 
@@ -303,19 +303,19 @@ class RegisterForm(PeopleForm):
     def about(cls, event: Event) -> Self:
         """Offer colleagues to those who bind the organisation; others register themselves."""
         actor = current_actor()
-        chosen = chosen_origin(event, actor=actor)
-        if not isinstance(chosen, Standing) or not actor.represents(chosen.organisation_id):
-            return OneselfForm.alone(event, chosen, actor=actor)
-        number, id = wanted_rows(FIRST_ROWS), chosen.organisation_id
+        origin = chosen_origin(event, actor=actor)
+        if not isinstance(origin, Standing) or not actor.represents(origin.organisation_id):
+            return OneselfForm.alone(event, origin, actor=actor)
+        number, id = wanted_rows(FIRST_ROWS), origin.organisation_id
         people = queries.colleagues(id, event, now=request_time())
         form = cls.of(event, people, number=number, every=False, organisation_id=id)
-        form.remember(chosen)
+        form.remember(origin)
         return form
 
-    def remember(self, chosen: Standing | Alone | None) -> None:
+    def remember(self, origin: Standing | Alone | None) -> None:
         """Remember for whom the form was opened."""
-        self.chosen = chosen
-        self.acting_for.data = origin_key(chosen) if chosen else ""
+        self.chosen = origin
+        self.acting_for.data = origin_key(origin) if origin else ""
 
     @property
     def organisation_id(self) -> UUID | None:
@@ -323,7 +323,7 @@ class RegisterForm(PeopleForm):
         return self.chosen.organisation_id if isinstance(self.chosen, Standing) else None
 
     def read(self) -> None:
-        """Insist that it is known for whom."""
+        """Require that it is known for whom."""
         super().read()
         if self.chosen is None:
             self.acting_for.errors = [_("Open the form afresh.")]
@@ -333,9 +333,9 @@ class RegisterForm(PeopleForm):
 
     def count(self, actor: Actor) -> None:
         """Count how often somebody names others. Raises TooOften."""
-        count_letters(self.typed(), actor=actor)
+        count_letters(self.typed_addresses(), actor=actor)
 
-    def typed(self) -> set[str]:
+    def typed_addresses(self) -> set[str]:
         """Return the addresses that were typed, and not chosen."""
         return {self.answer(row, "email") for row in self.filled} - {""}
 
@@ -349,12 +349,12 @@ class OneselfForm(RegisterForm):
         """Count nothing: nobody else is named."""
 
     @classmethod
-    def alone(cls, event: Event, chosen: Standing | Alone | None, *, actor: Actor) -> Self:
+    def alone(cls, event: Event, origin: Standing | Alone | None, *, actor: Actor) -> Self:
         """Ask for a ticket alone: who it is, we know."""
-        every, alone = policy.event_staff(actor), isinstance(chosen, Alone)
-        id = chosen.organisation_id if isinstance(chosen, Standing) else None
+        every, alone = policy.event_staff(actor), isinstance(origin, Alone)
+        id = origin.organisation_id if isinstance(origin, Standing) else None
         form = cls.of(event, (), number=1, every=every, free_alone=alone, organisation_id=id)
-        form.remember(chosen)
+        form.remember(origin)
         return form
 
     @classmethod
@@ -363,7 +363,7 @@ class OneselfForm(RegisterForm):
         return {"ticket_id": SelectField(_("Ticket"))}
 
     def refuse(self, refusal: Mistake | Clash) -> None:
-        """Say “you” of whom we know."""
+        """Word the error in the second person."""
         if isinstance(refusal, Mistake) and refusal.reason == REGISTERED:
             refusal = Mistake(refusal.field, REGISTERED_ONESELF)
         super().refuse(refusal)
@@ -373,9 +373,9 @@ class OneselfForm(RegisterForm):
         return True
 
     def check(self, row: int) -> None:
-        """Insist on a ticket."""
+        """Require a ticket."""
         if not self.answer(row, "ticket_id"):
-            self.wrong(row, "ticket_id", NO_TICKET)
+            self.add_error(row, "ticket_id", NO_TICKET)
 
     def attendee(self, row: int) -> Attendee:
         """Return oneself."""
@@ -412,8 +412,8 @@ class RegisterForForm(PeopleForm):
     @property
     def organisation_id(self) -> UUID | None:
         """Return whose people they are, if anybody's."""
-        found = self.organisation.found
-        return found.id if found else None
+        organisation = self.organisation.found
+        return organisation.id if organisation else None
 
     def refuse(self, refusal: Mistake | Clash) -> None:
         """Show at the field what is wrong with the organisation."""

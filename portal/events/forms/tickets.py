@@ -41,23 +41,23 @@ class QuotaForm(Form):
     )
 
     def terms(self) -> QuotaTerms:
-        """Return what was decided."""
+        """Return the submitted terms."""
         return QuotaTerms(
             name_en=self.name_en.data or "", name_nb=self.name_nb.data or "", size=self.size.data
         )
 
 
 class NewQuotaForm(QuotaForm):
-    """A quota more."""
+    """Add a quota."""
 
     @classmethod
     def about(cls, *_subjects: object) -> Self:
-        """Begin with empty boxes: the event is no quota."""
+        """Begin with empty fields, not with the values of the event."""
         return cls()
 
 
 class EditQuotaForm(Edited, QuotaForm):
-    """The same about a quota that there is."""
+    """Edit an existing quota."""
 
 
 class TicketForm(Form):
@@ -118,17 +118,19 @@ class TicketForm(Form):
     aid_basis = SelectField(_("Legal basis of the aid"), default="")
 
     def offer_choices(
-        self, event_id: Any, chosen: Any = (), basis: AidScheme | None = None
+        self, event_id: Any, current_quotas: Any = (), basis: AidScheme | None = None
     ) -> None:
         """Offer quotas, kinds of tax, and legal bases, also the `basis` that a ticket has."""
-        found = quotas_of(event_id)
-        self.quota_ids.choices = [SelectChoice(row.id, language.says(row, "name")) for row in found]
+        quotas = quotas_of(event_id)
+        self.quota_ids.choices = [
+            SelectChoice(row.id, language.says(row, "name")) for row in quotas
+        ]
         self.vat_code.choices = choices(VatCode)
-        offered = schemes(kept=[basis.key] if basis else [])
-        bases = [SelectChoice(each.key, language.says(each, "name")) for each in offered]
+        aid_schemes = schemes(kept=[basis.key] if basis else [])
+        bases = [SelectChoice(each.key, language.says(each, "name")) for each in aid_schemes]
         self.aid_basis.choices = [SelectChoice("", _("No aid")), *bases]
         if not self.is_submitted():
-            self.quota_ids.data = [quota.id for quota in chosen]
+            self.quota_ids.data = [quota.id for quota in current_quotas]
         elif self.quota_ids.data is None:
             self.quota_ids.data = []
 
@@ -154,7 +156,7 @@ class TicketForm(Form):
 
 
 class NewTicketForm(TicketForm):
-    """A kind of ticket more."""
+    """Add a kind of ticket."""
 
     @classmethod
     def about(cls, event: Event) -> Self:
@@ -165,7 +167,7 @@ class NewTicketForm(TicketForm):
 
 
 class EditTicketForm(Edited, TicketForm):
-    """The same about a ticket that there is."""
+    """Edit an existing ticket."""
 
     @classmethod
     def about(cls, ticket: TicketType) -> Self:

@@ -37,17 +37,17 @@ OF_OTHERS = {
 }  # fmt: skip
 
 
-def approved(delegate: Delegate) -> list[Letter]:
+def approval_letters(delegate: Delegate) -> list[Letter]:
     """Tell that somebody may come, into a place or onto the waiting list."""
     return to_both(delegate, OWN[delegate.state], OF_OTHERS[delegate.state])
 
 
-def accepted(delegate: Delegate) -> list[Letter]:
+def acceptance_letters(delegate: Delegate) -> list[Letter]:
     """Confirm that an offered place is taken."""
     return to_both(delegate, OWN[delegate.state], OF_OTHERS[delegate.state])
 
 
-def rejected(delegate: Delegate) -> list[Letter]:
+def rejection_letters(delegate: Delegate) -> list[Letter]:
     """Tell that somebody cannot come, and why."""
     own = Words(
         N_("We cannot give you a place at “%(event)s”"),
@@ -60,7 +60,7 @@ def rejected(delegate: Delegate) -> list[Letter]:
     return to_both(delegate, own, other)
 
 
-def offered(delegate: Delegate) -> list[Letter]:
+def offer_letters(delegate: Delegate) -> list[Letter]:
     """Tell that it is somebody's turn, and until when."""
     own = Words(
         N_("It is your turn: a place at “%(event)s”"),
@@ -117,7 +117,7 @@ def without_place(delegate: Delegate) -> list[Letter]:
     return to_both(delegate, own, other)
 
 
-def expired(delegate: Delegate) -> list[Letter]:
+def expiry_letters(delegate: Delegate) -> list[Letter]:
     """Tell that an offer has ended without an answer."""
     own = Words(
         N_("The offer of a place at “%(event)s” has ended"),
@@ -131,7 +131,7 @@ def expired(delegate: Delegate) -> list[Letter]:
     return to_both(delegate, own, other)
 
 
-def withdrawn(delegate: Delegate) -> list[Letter]:
+def withdrawal_letters(delegate: Delegate) -> list[Letter]:
     """Confirm that somebody does not come."""
     own = Words(
         N_("You are not registered for “%(event)s” any more"),
@@ -145,7 +145,7 @@ def withdrawn(delegate: Delegate) -> list[Letter]:
     return to_both(delegate, own, other)
 
 
-def cancelled(delegate: Delegate) -> list[Letter]:
+def cancellation_letters(delegate: Delegate) -> list[Letter]:
     """Tell that staff took a registration away, and why."""
     own = Words(
         N_("Your registration for “%(event)s” is cancelled"),
@@ -159,8 +159,8 @@ def cancelled(delegate: Delegate) -> list[Letter]:
     return to_both(delegate, own, other)
 
 
-def replaced(delegate: Delegate) -> list[Letter]:
-    """Tell whoever had the place that a colleague comes instead; to be put together before."""
+def replacement_letters(delegate: Delegate) -> list[Letter]:
+    """Tell the former holder that a colleague comes instead. Call it before the row changes."""
     words = Words(
         N_("A colleague comes to “%(event)s” in your place"),
         (N_("Your place at “%(event)s” was given to a colleague. You need do nothing."),),
@@ -177,12 +177,12 @@ def replaced(delegate: Delegate) -> list[Letter]:
     return [letter]
 
 
-def substituted(delegate: Delegate) -> list[Letter]:
+def substitute_letters(delegate: Delegate) -> list[Letter]:
     """Tell the colleague that the place is theirs."""
-    given = N_("%(organisation)s gave you the place of a colleague.")
+    opening = N_("%(organisation)s gave you the place of a colleague.")
     if delegate.organisation is None or delegate.organisation.confirmed_at is None:
-        given = N_("The place of somebody else was given to you.")
-    words = replace(OWN[DelegateState.CONFIRMED], paragraphs=(given, WHERE, FOLLOWS, OTHERWISE))
+        opening = N_("The place of somebody else was given to you.")
+    words = replace(OWN[DelegateState.CONFIRMED], paragraphs=(opening, WHERE, FOLLOWS, OTHERWISE))
     return [to_delegate(delegate, words, values=about(delegate))]
 
 

@@ -34,7 +34,7 @@ def to_coordinator(event: Event, person: Person, words: Words, **more: object) -
     )
 
 
-def moved(event: Event, person: Person) -> Letter:
+def move_letter(event: Event, person: Person) -> Letter:
     """Tell a coordinator that an event has moved."""
     words = Words(
         N_("“%(event)s” has moved"),
@@ -48,7 +48,7 @@ def moved(event: Event, person: Person) -> Letter:
     return to_coordinator(event, person, words, reason=event.quote_reason(event.move_reason))
 
 
-def cancelled(event: Event, person: Person) -> Letter:
+def cancellation_letter(event: Event, person: Person) -> Letter:
     """Tell a coordinator that an event is cancelled."""
     words = Words(
         N_("“%(event)s” is cancelled"),

@@ -13,13 +13,13 @@ CONFIRM = Sentence(N_("Go on to the registration"))
 SOMEBODY = Sentence(N_("You get this because somebody gave this address to register for an event."))
 
 
-def to_confirm(asked: UnconfirmedRegistration) -> Letter:
+def to_confirm(pending: UnconfirmedRegistration) -> Letter:
     """Send the link that takes a place. The name that was typed does not go along.
 
     Anybody may have typed it, for anybody's address.
     """
-    values = about_event(asked.event) | {
-        "until": InZone(asked.expires_at, asked.event.zone),
+    values = about_event(pending.event) | {
+        "until": InZone(pending.expires_at, pending.event.zone),
         "days": GUESTS_KEPT.days,
     }
     paragraphs = (
@@ -30,11 +30,11 @@ def to_confirm(asked: UnconfirmedRegistration) -> Letter:
            " who come without an account %(days)s days after the event."),
     )  # fmt: skip
     return Letter(
-        address=asked.email,
-        language=asked.language,
+        address=pending.email,
+        language=pending.language,
         subject=Sentence(N_("Confirm that you come to “%(event)s”"), values),
         paragraphs=tuple(Sentence(text, values) for text in paragraphs),
-        button=(CONFIRM, mail.link(own_link(asked))),
+        button=(CONFIRM, mail.link(own_link(pending))),
         why=SOMEBODY,
         secret=True,
         urgent=True,

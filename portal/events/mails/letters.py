@@ -99,7 +99,7 @@ def own_link(registration: Delegate | UnconfirmedRegistration) -> str:
 def entry_for(delegate: Delegate) -> CalendarEntry:
     """Return a place as an entry for a calendar, in the language of whoever has it."""
     with language.in_language(reader(delegate)["language"]):
-        return delegate_entry(delegate, base=mail.link(""), named=False)
+        return delegate_entry(delegate, base=mail.link(""), with_name=False)
 
 
 def to_delegate(delegate: Delegate, words: Words, *, values: Mapping[str, object]) -> Letter:
@@ -108,8 +108,8 @@ def to_delegate(delegate: Delegate, words: Words, *, values: Mapping[str, object
     To whom a place is offered, the button leads to where it is answered, without signing in. Who
     has no account sees and withdraws their registration by the link alone.
     """
-    known = delegate.person is not None
-    path = f"/events/delegates/{delegate.id}" if known else own_link(delegate)
+    has_account = delegate.person is not None
+    path = f"/events/delegates/{delegate.id}" if has_account else own_link(delegate)
     button = OPEN_OWN
     if delegate.state is DelegateState.OFFERED:
         button, path = ANSWER, f"/events/offers/{offer_token(delegate)}"

@@ -50,7 +50,7 @@ THEY_WAIT = N_(
 )
 
 
-def registered(registration: Registration) -> list[Letter]:
+def registration_letters(registration: Registration) -> list[Letter]:
     """Tell everybody how they stand, and whoever registered them how all of them do."""
     coordinator = registration.registered_by
     letters = [first(delegate) for delegate in registration.delegates]
@@ -72,8 +72,8 @@ def first(delegate: Delegate) -> Letter:
     """
     words = OWN[delegate.state]
     if was_registered_by_another(delegate) and delegate.organisation:
-        known = delegate.organisation.confirmed_at is not None
-        by = REGISTERED_YOU if known else SOMEBODY_REGISTERED_YOU
+        is_confirmed = delegate.organisation.confirmed_at is not None
+        by = REGISTERED_YOU if is_confirmed else SOMEBODY_REGISTERED_YOU
         words = replace(words, paragraphs=(by, *words.paragraphs))
     return to_delegate(delegate, words, values=about(delegate))
 

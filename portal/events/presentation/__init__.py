@@ -1,1 +1,1 @@
-"""How events, prices and places are told: to people in words, to machines as data."""
+"""Presentation of events, prices and places: text for people, data for machines."""

@@ -23,7 +23,7 @@ PLACE_CANCELLED = N_("Cancelled: place at %(event)s")
 
 
 def over(event: Event) -> str:
-    """Return what the title of a place says that nobody has any more."""
+    """Return the title template of a place that was cancelled or given up."""
     return CANCELLED if event.state is EventState.CANCELLED else PLACE_CANCELLED
 
 
@@ -58,14 +58,14 @@ def when_and_where(event: Event) -> dict[str, Any]:
     }
 
 
-def delegate_entry(delegate: Delegate, *, base: str, named: bool) -> CalendarEntry:
-    """Return somebody's place at an event as an entry; `named` says whose it is."""
+def delegate_entry(delegate: Delegate, *, base: str, with_name: bool) -> CalendarEntry:
+    """Return somebody's place at an event as an entry; `with_name` says whose it is."""
     event = delegate.event
     # who has no account could not open the page of their place
     page = f"delegates/{delegate.id}" if delegate.person_id else event.slug
     url = f"{base}/events/{page}"
     title = language.says(event, "title")
-    if named:
+    if with_name:
         title = str(_("%(event)s: %(name)s", event=title, name=delegate.name))
     cancelled = delegate.state not in ACTIVE_STATES or event.state is EventState.CANCELLED
     if cancelled:

@@ -15,7 +15,7 @@ from portal.models import Event, EventPhase
 from portal.platform import language
 from portal.platform.auth.who import request_time
 
-#: What ISO 3166 keeps for other uses than countries.
+#: ISO 3166 codes that are reserved for other uses than countries.
 NO_COUNTRIES = {"EU", "EZ", "QO", "UN", "XA", "XB", "ZZ"}
 TERMS = {
     EventPhase.OPEN: N_("Register before %(when)s"),
@@ -50,12 +50,12 @@ def hours(event: Event) -> str:
 def countries(spoken: str) -> dict[str, str]:
     """Return the names of all countries by their codes, in the order of their names."""
     names = Locale.parse(language.LOCALES[spoken]).territories
-    found = {
+    by_code = {
         code: name
         for code, name in names.items()
         if len(code) == 2 and code.isalpha() and code not in NO_COUNTRIES
     }
-    return dict(sorted(found.items(), key=lambda each: name_key(each[1])))
+    return dict(sorted(by_code.items(), key=lambda each: name_key(each[1])))
 
 
 def country(code: str) -> str:

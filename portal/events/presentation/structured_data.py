@@ -45,7 +45,7 @@ def event_data(
 
 
 def local(moment: datetime, zone: str) -> str:
-    """Write a moment with the offset of the place that it is told in."""
+    """Write a moment with the UTC offset of its time zone."""
     return str(moment.astimezone(ZoneInfo(zone)).isoformat(timespec="seconds"))
 
 

@@ -42,8 +42,8 @@ def quota_names(quotas: Iterable[Quota]) -> str:
     return ", ".join(sorted((language.says(quota, "name") for quota in quotas), key=name_key))
 
 
-def counted(number: int) -> str:
-    """Write how many there are of what is counted up to many only."""
+def write_count(number: int) -> str:
+    """Write a count, or “more than …” above the cap."""
     if number <= MOST_COUNTED:
         return str(number)
     return str(_("more than %(number)s", number=language.number(MOST_COUNTED)))

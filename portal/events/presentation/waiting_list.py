@@ -57,8 +57,8 @@ def standing(delegate: Delegate, *, ahead: int, now: datetime) -> str:
         position = _("More than %(number)s people have waited longer.", number=MOST_COUNTED)
     if full := full_quotas(delegate):
         names = (language.says(quota, "name") for quota in full)
-        named = ", ".join(_("“%(name)s”", name=name) for name in names)
-        reason = _("Every place of %(quotas)s is held.", quotas=named)
+        quota_list = ", ".join(_("“%(name)s”", name=name) for name in names)
+        reason = _("Every place of %(quotas)s is held.", quotas=quota_list)
     elif ahead:
         reason = _("Others have waited longer for the same places.")
     else:
@@ -71,5 +71,5 @@ def offers(event: Event, *, now: datetime) -> str:
     if not rules.promotes(event, now=now):
         return str(_("The event team offers free places by hand."))
     until = InZone(rules.offers_end(event), event.zone)
-    said = N_("Free places are offered in this order until %(when)s.")
-    return language.say(Sentence(said, {"when": until}))
+    text = N_("Free places are offered in this order until %(when)s.")
+    return language.say(Sentence(text, {"when": until}))

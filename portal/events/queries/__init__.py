@@ -1,1 +1,1 @@
-"""What is looked up about events: by deeds under their lock, by pages, and by the portal."""
+"""Queries about events: for services, pages and jobs."""

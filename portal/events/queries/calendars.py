@@ -9,7 +9,7 @@ from sqlalchemy import or_, select
 from sqlalchemy.orm import contains_eager, joinedload
 
 from portal.core.errors import present
-from portal.events.queries.events import listed
+from portal.events.queries.events import select_events
 from portal.extensions import db
 from portal.models import (
     ACTIVE_STATES,
@@ -25,34 +25,34 @@ from portal.models import (
 from portal.platform import tokens
 
 MOST = 500
-#: So long what was cancelled or given up stays in a calendar, struck through, before it is gone.
+#: How long cancelled or withdrawn entries stay in a calendar.
 KEPT = timedelta(days=60)
 
 
 def public_events(*, now: datetime) -> Sequence[Event]:
     """Return the events that everybody knows of, and those that were cancelled not long ago."""
     since = now - KEPT
-    coming = listed(EventState.PUBLISHED).where(Event.ends_at > since)
-    cancelled = listed(EventState.CANCELLED).where(
+    coming = select_events(EventState.PUBLISHED).where(Event.ends_at > since)
+    cancelled = select_events(EventState.CANCELLED).where(
         Event.ends_at > since, Event.cancelled_at > since
     )
     return [
         event
-        for found in (coming, cancelled)
-        for event in db.session.scalars(found.order_by(Event.ends_at, Event.id).limit(MOST))
+        for query in (coming, cancelled)
+        for event in db.session.scalars(query.order_by(Event.ends_at, Event.id).limit(MOST))
     ]
 
 
 def entry(id: UUID, *, actor: Actor) -> Delegate:
     """Return one delegate's entry. Raises Missing otherwise."""
-    found = Delegate.visible_to(actor).where(Delegate.id == id)
-    return present(db.session.scalar(found.options(joinedload(Delegate.event))))
+    query = Delegate.visible_to(actor).where(Delegate.id == id)
+    return present(db.session.scalar(query.options(joinedload(Delegate.event))))
 
 
 def places_of(person_id: UUID, *, now: datetime) -> Sequence[Delegate]:
     """Return the places of one person: the holder of the secret sees what is theirs."""
     since = now - KEPT
-    found = (
+    query = (
         select(Delegate)
         .join(Delegate.event)
         .where(
@@ -64,13 +64,13 @@ def places_of(person_id: UUID, *, now: datetime) -> Sequence[Delegate]:
         .order_by(Event.starts_at, Delegate.id)
         .limit(MOST)
     )
-    return db.session.scalars(found).all()
+    return db.session.scalars(query).all()
 
 
 def former_places_of(person_id: UUID, *, now: datetime) -> Sequence[Any]:
     """Return the places that somebody had and a colleague has now, each once, with its event."""
     since = now - KEPT
-    found = (
+    query = (
         select(FormerDelegate, Event)
         .join(Delegate, Delegate.id == FormerDelegate.delegate_id)
         .join(Event, Event.id == Delegate.event_id)
@@ -83,13 +83,13 @@ def former_places_of(person_id: UUID, *, now: datetime) -> Sequence[Any]:
         .order_by(Event.starts_at, FormerDelegate.delegate_id, FormerDelegate.sequence)
         .limit(MOST)
     )
-    rows = db.session.execute(found)
+    rows = db.session.execute(query)
     return list({former.delegate_id: (former, event) for former, event in rows}.values())
 
 
 def feed_holder(token: str, *, actor: Actor | None) -> Person:
     """Return whose calendar a secret opens. Raises Missing for one that opens none."""
-    found = (
+    query = (
         select(Person)
         .join(CalendarFeed, CalendarFeed.person_id == Person.id)
         .where(
@@ -98,7 +98,7 @@ def feed_holder(token: str, *, actor: Actor | None) -> Person:
             Person.verified_at.is_not(None),
         )
     )
-    return present(db.session.scalar(found))
+    return present(db.session.scalar(query))
 
 
 def find_feed(*, actor: Actor) -> CalendarFeed | None:

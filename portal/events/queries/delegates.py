@@ -56,18 +56,18 @@ class DelegateFilter:
     sort: str = "name"
 
     @classmethod
-    def of(cls, given: Mapping[str, str]) -> "DelegateFilter":
-        """Read a filter from an address; what is none of ours is left out."""
+    def of(cls, args: Mapping[str, str]) -> "DelegateFilter":
+        """Read a filter from query arguments; unknown values are ignored."""
         states = {state.value: state for state in DelegateState}
-        sort = given.get("sort", "")
-        chosen = cls(
-            state=states.get(given.get("state", "")),
-            ticket=as_id(given.get("ticket", "")),
-            alone=bool(given.get("alone")),
-            begins=" ".join(given.get("q", "").split())[:100].strip(),
+        sort = args.get("sort", "")
+        filters = cls(
+            state=states.get(args.get("state", "")),
+            ticket=as_id(args.get("ticket", "")),
+            alone=bool(args.get("alone")),
+            begins=" ".join(args.get("q", "").split())[:100].strip(),
             sort=sort if sort.removeprefix("-") in SORTS else "name",
         )
-        return chosen.sorted_by_index()
+        return filters.sorted_by_index()
 
     def sorted_by_index(self) -> "DelegateFilter":
         """Sort by name what is searched or filtered: the indexes are made so.
@@ -77,8 +77,8 @@ class DelegateFilter:
         waiting = self.state is DelegateState.WAITLISTED and not self.narrows_by_more
         if waiting or self.sort.removeprefix("-") == "waiting":
             return replace(self, sort="waiting" if waiting else "name")
-        named = self.sort.removeprefix("-") == "name"
-        return replace(self, sort="name") if self.narrows and not named else self
+        by_name = self.sort.removeprefix("-") == "name"
+        return replace(self, sort="name") if self.narrows and not by_name else self
 
     @property
     def order(self) -> Order:
@@ -96,32 +96,32 @@ class DelegateFilter:
         """Whether it leaves anybody out for another reason than how they stand."""
         return bool(self.ticket or self.alone or self.begins)
 
-    def given(self) -> dict[str, str]:
-        """Return the filter as parts of an address."""
-        asked = {
+    def to_address(self) -> dict[str, str]:
+        """Return the filter as query arguments."""
+        args = {
             "state": self.state.value if self.state else "",
             "ticket": str(self.ticket or ""),
             "alone": "1" if self.alone else "",
             "q": self.begins,
             "sort": self.sort,
         }
-        return {name: value for name, value in asked.items() if value and value != "name"}
+        return {name: value for name, value in args.items() if value and value != "name"}
 
     def select_from(self, event: Event, *, actor: Actor) -> Select[Delegate]:
         """Select the delegates of an event that this filter lets through."""
-        found = Delegate.visible_to(actor).where(Delegate.event_id == event.id)
+        query = Delegate.visible_to(actor).where(Delegate.event_id == event.id)
         if self.state:
-            found = found.where(Delegate.state == self.state)
+            query = query.where(Delegate.state == self.state)
         if self.state is DelegateState.WAITLISTED:
-            # who waits has a number; said so, the index begins with them and not with all others
-            found = found.where(Delegate.waiting_number.is_not(None))
+            # redundant, but lets the database use the index of waiting delegates
+            query = query.where(Delegate.waiting_number.is_not(None))
         if self.ticket:
-            found = found.where(Delegate.ticket_id == self.ticket)
+            query = query.where(Delegate.ticket_id == self.ticket)
         if self.alone:
-            found = found.where(Delegate.organisation_id.is_(None))
+            query = query.where(Delegate.organisation_id.is_(None))
         if self.begins:
-            found = found.where(are_called(self.begins, Delegate.id, found_in=event.id.hex))
-        return found
+            query = query.where(are_called(self.begins, Delegate.id, found_in=event.id.hex))
+        return query
 
 
 def as_id(text: str) -> UUID | None:
@@ -134,14 +134,14 @@ def as_id(text: str) -> UUID | None:
 
 def delegate(id: UUID, *, actor: Actor) -> Delegate:
     """Return a delegate with all that their page tells. Raises Missing otherwise."""
-    found = Delegate.visible_to(actor).where(Delegate.id == id)
+    query = Delegate.visible_to(actor).where(Delegate.id == id)
     whole = (
         joinedload(Delegate.event).joinedload(Event.contact),
         joinedload(Delegate.ticket),
         joinedload(Delegate.registration).joinedload(Registration.registered_by),
         joinedload(Delegate.organisation),
     )
-    return present(db.session.scalar(found.options(*whole)))
+    return present(db.session.scalar(query.options(*whole)))
 
 
 def offered_delegate(token: str, *, actor: Actor | None) -> Delegate:
@@ -150,8 +150,8 @@ def offered_delegate(token: str, *, actor: Actor | None) -> Delegate:
     if not HEX.fullmatch(key):
         raise Missing
     whole = joinedload(Delegate.event).joinedload(Event.contact), joinedload(Delegate.ticket)
-    found = select(Delegate).where(Delegate.id == UUID(key)).options(*whole)
-    delegate = present(db.session.scalar(found))
+    query = select(Delegate).where(Delegate.id == UUID(key)).options(*whole)
+    delegate = present(db.session.scalar(query))
     if not tokens.is_signed(token, purpose=purpose_of(delegate)):
         raise Missing
     return delegate
@@ -167,20 +167,20 @@ def registration_by_link(token: str, *, actor: Actor | None) -> Delegate | Uncon
     if not HEX.fullmatch(key):
         raise Missing
     delegate = db.session.get(Delegate, UUID(key))
-    found = delegate or present(db.session.get(UnconfirmedRegistration, UUID(key)))
-    if not tokens.is_signed(token, purpose=link_purpose(found.email)):
+    row = delegate or present(db.session.get(UnconfirmedRegistration, UUID(key)))
+    if not tokens.is_signed(token, purpose=link_purpose(row.email)):
         if delegate and delegate.replaced_name:
             raise Refused(GIVEN_AWAY)
         raise Missing
-    return delegate or find_registered(found.event_id, found.email) or found
+    return delegate or find_registered(row.event_id, row.email) or row
 
 
 def delegate_by_link(token: str, *, actor: Actor | None) -> Delegate:
     """Return who is registered, to whoever has the link in their letter. Raises Missing."""
-    found = registration_by_link(token, actor=actor)
-    if not isinstance(found, Delegate):
+    row = registration_by_link(token, actor=actor)
+    if not isinstance(row, Delegate):
         raise Missing
-    return found
+    return row
 
 
 def find_registered(event_id: UUID, email: str) -> Delegate | None:
@@ -188,30 +188,30 @@ def find_registered(event_id: UUID, email: str) -> Delegate | None:
     theirs = Delegate.email == email
     if owner := owners_of([email]).get(email):
         theirs |= Delegate.person_id == owner.id
-    found = select(Delegate).where(
+    query = select(Delegate).where(
         Delegate.event_id == event_id, Delegate.state.in_(ACTIVE_STATES), theirs
     )
-    return db.session.scalar(found.limit(1))
+    return db.session.scalar(query.limit(1))
 
 
-def delegates_page(found: Select[Delegate], order: Order, mark: str | None) -> PageOfRows:
+def delegates_page(query: Select[Delegate], order: Order, mark: str | None) -> PageOfRows:
     """Return one page of the delegates that a filter finds."""
-    known = joinedload(Delegate.organisation).load_only(Organisation.confirmed_at)
-    return page(found.options(known), order, mark)
+    organisation = joinedload(Delegate.organisation).load_only(Organisation.confirmed_at)
+    return page(query.options(organisation), order, mark)
 
 
-def count_delegates(found: Select[Delegate]) -> int:
+def count_delegates(query: Select[Delegate]) -> int:
     """Return how many delegates a filter finds, up to one more than are counted."""
-    return db.session.scalar(select_count(found, up_to=MOST_COUNTED + 1)) or 0
+    return db.session.scalar(select_count(query, up_to=MOST_COUNTED + 1)) or 0
 
 
-def delegates_for_file(event: Event, chosen: DelegateFilter, *, actor: Actor) -> Sequence[Any]:
+def delegates_for_file(event: Event, filters: DelegateFilter, *, actor: Actor) -> Sequence[Any]:
     """Return what a file tells of the delegates in a list, one more than fit in it at most."""
     order = [
-        column.desc() if chosen.order.descending else column for column in chosen.order.columns
+        column.desc() if filters.order.descending else column for column in filters.order.columns
     ]
-    found = (
-        chosen.select_from(event, actor=actor)
+    query = (
+        filters.select_from(event, actor=actor)
         .join(TicketType, TicketType.id == Delegate.ticket_id)
         .join(Registration, Registration.id == Delegate.registration_id)
         .outerjoin(Person, Person.id == Registration.registered_by_id)
@@ -225,31 +225,31 @@ def delegates_for_file(event: Event, chosen: DelegateFilter, *, actor: Actor) ->
         .order_by(*order)
         .limit(MOST_IN_FILE + 1)
     )  # fmt: skip
-    return db.session.execute(found).all()
+    return db.session.execute(query).all()
 
 
-def active_delegates(event: Event, chosen: DelegateFilter, *, actor: Actor) -> Sequence[Delegate]:
-    """Return those in a list who still have something going, who have a place first."""
-    found = chosen.select_from(event, actor=actor).where(Delegate.state.in_(ACTIVE_STATES))
+def active_delegates(event: Event, filters: DelegateFilter, *, actor: Actor) -> Sequence[Delegate]:
+    """Return the active delegates that match a filter, the confirmed ones first."""
+    query = filters.select_from(event, actor=actor).where(Delegate.state.in_(ACTIVE_STATES))
     without_place = Delegate.state != DelegateState.CONFIRMED
-    ordered = found.order_by(without_place, Delegate.name_key, Delegate.id).limit(MOST_CHOSEN)
+    ordered = query.order_by(without_place, Delegate.name_key, Delegate.id).limit(MOST_CHOSEN)
     return db.session.scalars(ordered).all()
 
 
 def chosen_delegates(event: Event, ids: Sequence[UUID], *, actor: Actor) -> Sequence[Delegate]:
     """Return some delegates of an event, by name."""
-    found = Delegate.visible_to(actor).where(Delegate.event_id == event.id, Delegate.id.in_(ids))
-    return db.session.scalars(found.order_by(Delegate.name_key, Delegate.id)).all()
+    query = Delegate.visible_to(actor).where(Delegate.event_id == event.id, Delegate.id.in_(ids))
+    return db.session.scalars(query.order_by(Delegate.name_key, Delegate.id)).all()
 
 
 def own_delegates(event: Event, *, actor: Actor) -> Sequence[Delegate]:
     """Return whom this person is or binds among those who go to an event, the first dozen."""
-    found = Delegate.visible_to(actor).where(
+    query = Delegate.visible_to(actor).where(
         Delegate.event_id == event.id,
         Delegate.state.in_(ACTIVE_STATES),
         Delegate.organisation_id.in_(actor.represented_ids) | (Delegate.person_id == actor.id),
     )
-    return db.session.scalars(found.order_by(Delegate.name_key, Delegate.id).limit(12)).all()
+    return db.session.scalars(query.order_by(Delegate.name_key, Delegate.id).limit(12)).all()
 
 
 def owners_of(addresses: Collection[str]) -> Mapping[str, Person]:
@@ -279,7 +279,7 @@ def registered_addresses(
         is_one_of(Delegate.state, ACTIVE_STATES),
         Delegate.id != besides,
     )
-    # Somebody has few places, an event has many: an index of the event would be the wrong one here.
+    # Filter by person, not by event: a person has few places, an event has many.
     places = select(Delegate.id, Delegate.person_id, Delegate.event_id, Delegate.state).where(
         Delegate.person_id.in_({person.id for person in owners.values()})
     )
@@ -288,8 +288,8 @@ def registered_addresses(
         for place in db.session.execute(places)
         if place.event_id == event_id and place.state in ACTIVE_STATES and place.id != besides
     }
-    taken = {address for address, person in owners.items() if person.id in registered}
-    return taken | set(db.session.scalars(by_address))
+    by_owner = {address for address, person in owners.items() if person.id in registered}
+    return by_owner | set(db.session.scalars(by_address))
 
 
 def largest_delegation(event_id: UUID, ticket_id: UUID | None = None) -> int:

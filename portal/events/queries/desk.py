@@ -23,7 +23,7 @@ from portal.models.members.membership import counts_now, is_latest
 from portal.platform import cluster
 from portal.platform.paging import select_count
 
-#: Beyond this many we only say that there are many.
+#: Counts are capped at this number.
 MANY = 99
 
 
@@ -34,14 +34,14 @@ def own_places(*, actor: Actor, now: datetime) -> Sequence[Delegate]:
     """
     mine = Delegate.person_id == actor.id
     bound = Delegate.organisation_id.in_(actor.represented_ids)
-    offered, going = Delegate.offer_expires_at > now, Event.ends_at > now
-    # In a CASE no index answers it: SQLite at times took all who go anywhere for few.
+    offer_is_open, going = Delegate.offer_expires_at > now, Event.ends_at > now
+    # A CASE keeps SQLite from choosing the index on state, which matches too many rows.
     concerns = case(
-        (Delegate.state == DelegateState.OFFERED, and_(offered, or_(mine, bound))),
+        (Delegate.state == DelegateState.OFFERED, and_(offer_is_open, or_(mine, bound))),
         (Delegate.state == DelegateState.CONFIRMED, and_(going, mine)),
         else_=false(),
     )
-    found = (
+    query = (
         Delegate.visible_to(actor)
         .join(Delegate.event)
         .where(concerns)
@@ -49,7 +49,7 @@ def own_places(*, actor: Actor, now: datetime) -> Sequence[Delegate]:
         .order_by(Delegate.offer_expires_at.is_(None), Delegate.offer_expires_at, Event.starts_at)
         .limit(20)
     )
-    return db.session.scalars(found).all()
+    return db.session.scalars(query).all()
 
 
 def events_to_decide(*, now: datetime) -> Sequence[Any]:
@@ -66,7 +66,7 @@ def events_to_decide(*, now: datetime) -> Sequence[Any]:
         .correlate(Event)
         .scalar_subquery()
     )
-    found = (
+    query = (
         select(
             Event.slug, Event.title_en, Event.title_nb, Event.starts_at, Event.zone,
             Event.promotion_paused, Event.registration_closes_at, Event.offers_end_at,
@@ -79,11 +79,11 @@ def events_to_decide(*, now: datetime) -> Sequence[Any]:
         .order_by(Event.ends_at, Event.id)
         .limit(20)
     )  # fmt: skip
-    return db.session.execute(found).all()
+    return db.session.execute(query).all()
 
 
 def outsiders(*, now: datetime) -> ScalarSelect[str]:
-    """Name the companies with people at an event for members that their membership covers no more.
+    """Select the names of registered companies whose membership no longer covers the event.
 
     Whom staff registered though the company never was such a member is meant to come.
     """
@@ -96,7 +96,7 @@ def outsiders(*, now: datetime) -> ScalarSelect[str]:
         .where(Membership.organisation_id == Delegate.organisation_id)
         .correlate(Event, Delegate)
     )
-    found = (
+    query = (
         select(Delegate.organisation_name)
         .where(Delegate.event_id == Event.id, Delegate.state.in_(ACTIVE_STATES))
         .where(covers.where(MembershipPeriod.from_on <= today).exists())
@@ -105,11 +105,11 @@ def outsiders(*, now: datetime) -> ScalarSelect[str]:
         .order_by(Delegate.organisation_name)
         .limit(5)
     )
-    names = found.correlate(Event).subquery()
+    names = query.correlate(Event).subquery()
     return select(func.aggregate_strings(names.c.organisation_name, ", ")).scalar_subquery()
 
 
 def number_in(state: DelegateState) -> ScalarSelect[int]:
     """Count the delegates of an event in a state, up to many."""
-    found = select(Delegate.id).where(Delegate.event_id == Event.id, Delegate.state == state)
-    return select_count(found.correlate(Event), up_to=MANY + 1).scalar_subquery()
+    query = select(Delegate.id).where(Delegate.event_id == Event.id, Delegate.state == state)
+    return select_count(query.correlate(Event), up_to=MANY + 1).scalar_subquery()

@@ -1,4 +1,4 @@
-"""What a date demands: for the portal alone, a few hundred at once; the next run goes on."""
+"""Queries for what is due, for jobs: a few hundred rows at once; the next run continues."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -35,10 +35,10 @@ LATELY = 2 * CLOSING_SOON
 
 def overdue_offers(*, now: datetime) -> Sequence[UUID]:
     """Return the delegates whose offer has run out."""
-    found = select(Delegate.id).where(
+    query = select(Delegate.id).where(
         Delegate.state == DelegateState.OFFERED, Delegate.offer_expires_at <= now - ANSWER_GRACE
     )
-    ordered = found.order_by(Delegate.offer_expires_at, Delegate.id).limit(AT_ONCE)
+    ordered = query.order_by(Delegate.offer_expires_at, Delegate.id).limit(AT_ONCE)
     return db.session.scalars(ordered).all()
 
 
@@ -51,26 +51,26 @@ def events_with_free_places(*, now: datetime) -> Sequence[UUID]:
         .where(Delegate.event_id == Event.id, Delegate.state == DelegateState.WAITLISTED)
         .where(Quota.size.is_(None) | (Quota.held < Quota.size))
     )
-    found = select(Event.id).where(
+    query = select(Event.id).where(
         Event.state == EventState.PUBLISHED,
         Event.registration_opens_at <= now,
         func.coalesce(Event.offers_end_at, Event.registration_closes_at) > now,
         Event.promotion_paused.is_(False),
         waits.exists(),
     )
-    return db.session.scalars(found.order_by(Event.id).limit(AT_ONCE)).all()
+    return db.session.scalars(query.order_by(Event.id).limit(AT_ONCE)).all()
 
 
 def offers_ending_soon(*, now: datetime) -> Sequence[UUID]:
     """Return the delegates whose offer ends soon and who were not reminded of it."""
     sent = exists().where(Reminder.subject_id == Delegate.id, Reminder.rule == OFFER_RULE)
-    found = select(Delegate.id).where(
+    query = select(Delegate.id).where(
         Delegate.state == DelegateState.OFFERED,
         Delegate.offer_expires_at > now,
         Delegate.offer_expires_at <= now + OFFER_ENDS_SOON,
         ~sent,
     )
-    ordered = found.order_by(Delegate.offer_expires_at, Delegate.id).limit(AT_ONCE)
+    ordered = query.order_by(Delegate.offer_expires_at, Delegate.id).limit(AT_ONCE)
     return db.session.scalars(ordered).all()
 
 
@@ -81,14 +81,14 @@ def events_closing_soon(*, now: datetime) -> Sequence[UUID]:
         Reminder.rule.startswith(CLOSING_RULE),
         Reminder.sent_at > now - LATELY,
     )
-    found = select(Event.id).where(
+    query = select(Event.id).where(
         Event.state == EventState.PUBLISHED,
         Event.registration_opens_at <= now - CLOSING_SOON,
         Event.registration_closes_at > now,
         Event.registration_closes_at <= now + CLOSING_SOON,
         ~sent,
     )
-    return db.session.scalars(found.order_by(Event.id).limit(AT_ONCE)).all()
+    return db.session.scalars(query.order_by(Event.id).limit(AT_ONCE)).all()
 
 
 def delegates_expected_soon(*, now: datetime) -> Sequence[UUID]:
@@ -96,12 +96,12 @@ def delegates_expected_soon(*, now: datetime) -> Sequence[UUID]:
 
     Who registered only now, or was just reminded or told that it moved, knows when and where.
     """
-    told = exists().where(
+    was_notified = exists().where(
         Reminder.subject_id == Delegate.id,
         Reminder.rule.startswith(START_RULE) | Reminder.rule.startswith("moved:"),
         Reminder.sent_at > now - STARTS_SOON,
     )
-    found = (
+    query = (
         select(Delegate.id)
         .join(Event, Event.id == Delegate.event_id)
         .where(
@@ -110,17 +110,17 @@ def delegates_expected_soon(*, now: datetime) -> Sequence[UUID]:
             Event.starts_at <= now + STARTS_SOON,
             Delegate.state.in_(EXPECTANT),
             Delegate.created_at <= now - STARTS_SOON,
-            ~told,
+            ~was_notified,
         )
     )
-    ordered = found.order_by(Event.starts_at, Delegate.id).limit(AT_ONCE)
+    ordered = query.order_by(Event.starts_at, Delegate.id).limit(AT_ONCE)
     return db.session.scalars(ordered).all()
 
 
 def delegates_to_notify(event: Event, change: str, rule: str, *, most: int) -> Sequence[Delegate]:
     """Return the next delegates who were not told yet of a move or a cancellation."""
     notified = exists().where(Reminder.subject_id == Delegate.id, Reminder.rule == rule)
-    found = (
+    query = (
         select(Delegate)
         .where(is_concerned(event, change), ~notified)
         .options(
@@ -132,7 +132,7 @@ def delegates_to_notify(event: Event, change: str, rule: str, *, most: int) -> S
         .order_by(Delegate.id)
         .limit(most)
     )
-    return db.session.scalars(found).all()
+    return db.session.scalars(query).all()
 
 
 def coordinators_to_notify(event: Event, change: str, rule: str, *, most: int) -> Sequence[Person]:
@@ -140,14 +140,14 @@ def coordinators_to_notify(event: Event, change: str, rule: str, *, most: int) -
     notified = exists().where(
         Reminder.subject_id == Person.id, Reminder.rule == f"{rule}:{event.id}"
     )
-    found = select(Person).where(Person.id.in_(registered_others(event, change)), ~notified)
-    return db.session.scalars(found.order_by(Person.id).limit(most)).all()
+    query = select(Person).where(Person.id.in_(registered_others(event, change)), ~notified)
+    return db.session.scalars(query.order_by(Person.id).limit(most)).all()
 
 
 def coordinators(event: Event) -> Sequence[Person]:
     """Return those who registered somebody else who still comes or waits."""
-    found = select(Person).where(Person.id.in_(registered_others(event, "moved")))
-    return db.session.scalars(found.order_by(Person.id)).all()
+    query = select(Person).where(Person.id.in_(registered_others(event, "moved")))
+    return db.session.scalars(query.order_by(Person.id)).all()
 
 
 def registered_others(event: Event, change: str) -> Select[UUID]:
@@ -162,7 +162,7 @@ def registered_others(event: Event, change: str) -> Select[UUID]:
 
 
 def is_concerned(event: Event, change: str) -> ColumnElement[bool]:
-    """Return what is true of a delegate whom a move or a cancellation concerns.
+    """Return the condition for a delegate whom a move or a cancellation concerns.
 
     Cancelled with the event were those whose last step was made at the very moment.
     """

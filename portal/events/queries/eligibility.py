@@ -36,14 +36,14 @@ def obstacles(event: Event, *, actor: Actor, now: datetime) -> dict[Standing, Ob
     """Return what keeps each organisation of somebody from registering people, if anything."""
     ids = actor.organisation_ids
     not_meant, full = outside_tiers(event, ids, now=now), with_maximum(event, ids)
-    found: dict[Standing, Obstacle | None] = {}
+    by_standing: dict[Standing, Obstacle | None] = {}
     for standing in actor.standings:
-        found[standing] = None
+        by_standing[standing] = None
         if standing.organisation_id in full:
-            found[standing] = Obstacle.MAXIMUM
+            by_standing[standing] = Obstacle.MAXIMUM
         if standing.organisation_id in not_meant:
-            found[standing] = Obstacle.OTHER_MEMBERS
-    return found
+            by_standing[standing] = Obstacle.OTHER_MEMBERS
+    return by_standing
 
 
 def outside_tiers(event: Event, ids: Collection[UUID], *, now: datetime) -> set[UUID]:
@@ -98,7 +98,7 @@ def active_by_ticket(event_id: UUID, organisation_id: UUID) -> Counter[UUID]:
     Those of an organisation that was merged into it, and could not move, count too.
     """
     merged = select(Organisation.id).where(Organisation.merged_into_id == organisation_id)
-    counted = (
+    query = (
         select(Delegate.ticket_id, func.count())
         .where(
             Delegate.event_id == event_id,
@@ -110,7 +110,7 @@ def active_by_ticket(event_id: UUID, organisation_id: UUID) -> Counter[UUID]:
         )
         .group_by(Delegate.ticket_id)
     )
-    return Counter({ticket_id: number for ticket_id, number in db.session.execute(counted)})
+    return Counter({ticket_id: number for ticket_id, number in db.session.execute(query)})
 
 
 def places_left(

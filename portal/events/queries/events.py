@@ -31,15 +31,15 @@ NEXT_FIRST = Order(Event.starts_at, Event.id)
 LATEST_FIRST = Order(Event.starts_at, Event.id, descending=True)
 
 
-def listed(state: EventState, *, actor: Actor | None = None) -> Select[Event]:
+def select_events(state: EventState, *, actor: Actor | None = None) -> Select[Event]:
     """Select the events in a state that a visitor may see, without their long texts."""
-    found = Event.visible_to(actor).where(Event.state == state)
-    return found.options(defer(Event.text_en), defer(Event.text_nb))
+    query = Event.visible_to(actor).where(Event.state == state)
+    return query.options(defer(Event.text_en), defer(Event.text_nb))
 
 
 def coming_events(*, now: datetime) -> Select[Event]:
     """Select the events that are on or to come."""
-    published = listed(EventState.PUBLISHED)
+    published = select_events(EventState.PUBLISHED)
     return published.where(Event.starts_at > now - rules.LONGEST, Event.ends_at > now)
 
 
@@ -56,20 +56,20 @@ def next_events(*, now: datetime, most: int) -> Sequence[Event]:
 
 def past_page(mark: str | None, *, now: datetime) -> PageOfRows:
     """Return a page of the events that are over, the latest first."""
-    past = listed(EventState.PUBLISHED).where(Event.starts_at <= now, Event.ends_at <= now)
+    past = select_events(EventState.PUBLISHED).where(Event.starts_at <= now, Event.ends_at <= now)
     return page(past, LATEST_FIRST, mark)
 
 
 def cancelled_events(*, now: datetime) -> Sequence[Event]:
     """Return the events that would have come and were cancelled."""
-    found = listed(EventState.CANCELLED).where(Event.starts_at > now)
+    found = select_events(EventState.CANCELLED).where(Event.starts_at > now)
     return db.session.scalars(found.order_by(Event.starts_at, Event.id).limit(10)).all()
 
 
 def public_slugs() -> Sequence[str]:
     """Return the addresses of the events that search engines may list."""
-    found = select(Event.slug).where(Event.state == EventState.PUBLISHED)
-    return db.session.scalars(found.order_by(Event.starts_at.desc(), Event.id).limit(1000)).all()
+    query = select(Event.slug).where(Event.state == EventState.PUBLISHED)
+    return db.session.scalars(query.order_by(Event.starts_at.desc(), Event.id).limit(1000)).all()
 
 
 def events_of_organisation(organisation_id: UUID) -> Sequence[Event]:
@@ -77,56 +77,56 @@ def events_of_organisation(organisation_id: UUID) -> Sequence[Event]:
     confirmed = select(Delegate.event_id).where(
         Delegate.organisation_id == organisation_id, Delegate.state == DelegateState.CONFIRMED
     )
-    found = listed(EventState.PUBLISHED).where(Event.id.in_(confirmed))
+    found = select_events(EventState.PUBLISHED).where(Event.id.in_(confirmed))
     return db.session.scalars(found.order_by(Event.starts_at.desc(), Event.id).limit(10)).all()
 
 
 def sees_picture(id: UUID, *, actor: Actor | None) -> bool:
     """Tell whether a visitor may see an event, and so its picture."""
-    found = Event.visible_to(actor).where(Event.id == id).with_only_columns(Event.id)
-    return db.session.scalar(found) is not None
+    query = Event.visible_to(actor).where(Event.id == id).with_only_columns(Event.id)
+    return db.session.scalar(query) is not None
 
 
 def event(slug: str, *, actor: Actor | None) -> Event:
     """Return an event by its address, with its contact. Raises Missing otherwise."""
-    found = Event.visible_to(actor).where(Event.slug == slug).options(joinedload(Event.contact))
-    return present(db.session.scalar(found))
+    query = Event.visible_to(actor).where(Event.slug == slug).options(joinedload(Event.contact))
+    return present(db.session.scalar(query))
 
 
 def public_event(slug: str, *, actor: Actor | None) -> Event:
     """Return an event with all that its page says. Raises Missing otherwise."""
-    found = Event.visible_to(actor).where(Event.slug == slug)
+    query = Event.visible_to(actor).where(Event.slug == slug)
     whole = joinedload(Event.contact), joinedload(Event.picture_file), selectinload(Event.tiers)
-    return present(db.session.scalar(found.options(*whole)))
+    return present(db.session.scalar(query.options(*whole)))
 
 
 def whole_event(slug: str, *, actor: Actor) -> Event:
     """Return an event with its tickets, quotas and tiers. Raises Missing otherwise."""
-    found = Event.visible_to(actor).where(Event.slug == slug)
+    query = Event.visible_to(actor).where(Event.slug == slug)
     whole = (
         joinedload(Event.contact),
         selectinload(Event.quotas),
         selectinload(Event.tickets).selectinload(TicketType.quotas),
         selectinload(Event.tiers),
     )
-    return present(db.session.scalar(found.options(*whole)))
+    return present(db.session.scalar(query.options(*whole)))
 
 
 def managed_page(state: EventState, mark: str | None, *, actor: Actor) -> PageOfRows:
     """Return a page of the events in a state for staff, the one that begins last first."""
-    return page(listed(state, actor=actor), LATEST_FIRST, mark)
+    return page(select_events(state, actor=actor), LATEST_FIRST, mark)
 
 
 def drafts(*, actor: Actor) -> Sequence[Event]:
     """Return the events that nobody else sees yet, the newest first."""
-    found = listed(EventState.DRAFT, actor=actor)
+    found = select_events(EventState.DRAFT, actor=actor)
     return db.session.scalars(found.order_by(Event.starts_at.desc(), Event.id).limit(25)).all()
 
 
 def tiers() -> Sequence[MembershipTier]:
     """Return the kinds of membership to choose from."""
-    found = select(MembershipTier).order_by(MembershipTier.rank, MembershipTier.id)
-    return db.session.scalars(found).all()
+    query = select(MembershipTier).order_by(MembershipTier.rank, MembershipTier.id)
+    return db.session.scalars(query).all()
 
 
 def team(*, now: datetime) -> Sequence[Any]:

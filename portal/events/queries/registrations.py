@@ -32,21 +32,21 @@ from portal.platform.paging import Order, PageOfRows, page
 
 def registration(id: UUID, *, actor: Actor) -> Registration:
     """Return what was registered in one go. Raises Missing otherwise."""
-    found = Registration.visible_to(actor).where(Registration.id == id)
+    query = Registration.visible_to(actor).where(Registration.id == id)
     whole = joinedload(Registration.event), joinedload(Registration.organisation)
-    return present(db.session.scalar(found.options(*whole)))
+    return present(db.session.scalar(query.options(*whole)))
 
 
 def people(registration: Registration) -> Sequence[Any]:
     """Return the delegates of a registration, each with how many wait before them."""
-    found = (
+    query = (
         select(Delegate, people_ahead())
         .where(Delegate.registration_id == registration.id)
         .options(joinedload(Delegate.ticket).selectinload(TicketType.quotas))
         .order_by(Delegate.id)
         .limit(100)
     )
-    return db.session.execute(found).all()
+    return db.session.execute(query).all()
 
 
 def own_delegates(
@@ -58,13 +58,13 @@ def own_delegates(
     """
     own = Delegate.person_id == actor.id
     whose = Delegate.organisation_id == organisation_id if organisation_id else own
-    found = (
+    query = (
         Delegate.visible_to(actor)
         .join(Delegate.event)
         .where(whose, Event.ends_at <= now if past else Event.ends_at > now)
         .options(contains_eager(Delegate.event), joinedload(Delegate.ticket))
     )
-    return page(found, Order(Event.starts_at, Delegate.id, descending=past), mark)
+    return page(query, Order(Event.starts_at, Delegate.id, descending=past), mark)
 
 
 def colleagues(organisation_id: UUID, event: Event, *, now: datetime) -> Sequence[Any]:
@@ -76,7 +76,7 @@ def colleagues(organisation_id: UUID, event: Event, *, now: datetime) -> Sequenc
         Delegate.event_id == event.id, Delegate.email == Person.email,
         Delegate.state.in_(ACTIVE_STATES),
     )  # fmt: skip
-    found = (
+    query = (
         select(
             Person.id,
             Person.name,
@@ -95,4 +95,4 @@ def colleagues(organisation_id: UUID, event: Event, *, now: datetime) -> Sequenc
         .order_by(Person.name_key, Person.id)
         .limit(200)
     )
-    return db.session.execute(found).all()
+    return db.session.execute(query).all()

@@ -43,21 +43,21 @@ class Availability:
 
 def quota(id: UUID, *, actor: Actor) -> Quota:
     """Return a quota with its event. Raises Missing otherwise."""
-    found = Quota.visible_to(actor).where(Quota.id == id).options(joinedload(Quota.event))
-    return present(db.session.scalar(found))
+    query = Quota.visible_to(actor).where(Quota.id == id).options(joinedload(Quota.event))
+    return present(db.session.scalar(query))
 
 
 def ticket(id: UUID, *, actor: Actor) -> TicketType:
     """Return a kind of ticket with its quotas and its event. Raises Missing otherwise."""
-    found = TicketType.visible_to(actor).where(TicketType.id == id)
+    query = TicketType.visible_to(actor).where(TicketType.id == id)
     whole = joinedload(TicketType.event), selectinload(TicketType.quotas)
-    return present(db.session.scalar(found.options(*whole)))
+    return present(db.session.scalar(query.options(*whole)))
 
 
 def quotas_of(event_id: UUID) -> Sequence[Quota]:
     """Return the quotas of an event, in order."""
-    found = select(Quota).where(Quota.event_id == event_id)
-    return db.session.scalars(found.order_by(Quota.position, Quota.id).limit(50)).all()
+    query = select(Quota).where(Quota.event_id == event_id)
+    return db.session.scalars(query.order_by(Quota.position, Quota.id).limit(50)).all()
 
 
 def tickets_of(event_id: UUID) -> dict[TicketType, Availability]:
@@ -65,15 +65,15 @@ def tickets_of(event_id: UUID) -> dict[TicketType, Availability]:
     waits = select(Delegate.id).where(
         Delegate.ticket_id == TicketType.id, Delegate.state == DelegateState.WAITLISTED
     )
-    counted = select_count(waits.correlate(TicketType), up_to=MOST_WAITING + 1)
-    found = (
-        select(TicketType, counted.scalar_subquery())
+    waiting_count = select_count(waits.correlate(TicketType), up_to=MOST_WAITING + 1)
+    query = (
+        select(TicketType, waiting_count.scalar_subquery())
         .where(TicketType.event_id == event_id)
         .options(selectinload(TicketType.quotas))
         .order_by(TicketType.position, TicketType.id)
         .limit(50)
     )
-    waiting = {ticket: number for ticket, number in db.session.execute(found)}
+    waiting = {ticket: number for ticket, number in db.session.execute(query)}
     return {ticket: availability(ticket, waiting) for ticket in waiting}
 
 
@@ -85,7 +85,7 @@ def free_tickets(event: Event) -> dict[TicketType, Availability]:
 
 def availability(ticket: TicketType, waiting: Mapping[TicketType, int]) -> Availability:
     """Return what is left of a ticket: who waits for any of its quotas comes first."""
-    left = [quota.size - quota.held for quota in ticket.quotas if quota.size is not None]
+    remaining = [quota.size - quota.held for quota in ticket.quotas if quota.size is not None]
     before = {
         other: number
         for other, number in waiting.items()
@@ -93,7 +93,7 @@ def availability(ticket: TicketType, waiting: Mapping[TicketType, int]) -> Avail
     }
     waited_for = {quota for other in before for quota in other.quotas}
     return Availability(
-        left=min(left, default=None),
+        left=min(remaining, default=None),
         waiting=sum(before.values()),
         waited_for=[quota for quota in ticket.quotas if quota in waited_for],
     )
@@ -101,7 +101,7 @@ def availability(ticket: TicketType, waiting: Mapping[TicketType, int]) -> Avail
 
 def quota_numbers(event_id: UUID) -> Sequence[Any]:
     """Return how each quota of an event stands: held, waiting, asked for, and offered."""
-    found = (
+    query = (
         select(
             Quota.id, Quota.name_en, Quota.name_nb, Quota.size, Quota.held,
             number_in(DelegateState.WAITLISTED).label("waiting"),
@@ -112,14 +112,14 @@ def quota_numbers(event_id: UUID) -> Sequence[Any]:
         .order_by(Quota.position, Quota.id)
         .limit(50)
     )  # fmt: skip
-    return db.session.execute(found).all()
+    return db.session.execute(query).all()
 
 
 def number_in(state: DelegateState) -> ScalarSelect[Any]:
     """Count the delegates in a state who need a quota, whatever their ticket, up to many."""
-    found = (
+    query = (
         select(Delegate.id)
         .join(ticket_quota, ticket_quota.c.ticket_id == Delegate.ticket_id)
         .where(ticket_quota.c.quota_id == Quota.id, Delegate.state == state)
     )
-    return select_count(found.correlate(Quota), up_to=MOST_COUNTED + 1).scalar_subquery()
+    return select_count(query.correlate(Quota), up_to=MOST_COUNTED + 1).scalar_subquery()

@@ -38,5 +38,5 @@ def people_ahead() -> ScalarSelect[Any]:
 
 def ahead_of(delegate: Delegate) -> int:
     """Return how many wait before somebody on the waiting list."""
-    found = select(people_ahead()).select_from(Delegate).where(Delegate.id == delegate.id).limit(1)
-    return db.session.scalar(found) or 0
+    query = select(people_ahead()).select_from(Delegate).where(Delegate.id == delegate.id).limit(1)
+    return db.session.scalar(query) or 0

@@ -1,1 +1,1 @@
-"""What staff do with events, their tickets and their quotas. Places have deeds of their own."""
+"""Services for events, tickets, quotas and places."""

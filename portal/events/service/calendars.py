@@ -11,7 +11,7 @@ from portal.platform import audit, tokens
 
 
 def make_feed(*, actor: Actor, now: datetime) -> str:
-    """Give somebody an address for their calendar; one that they had goes nowhere from now on.
+    """Create a person's calendar feed, which revokes any earlier one.
 
     Returns its secret, of which only the hash is kept.
     """
@@ -28,6 +28,6 @@ def make_feed(*, actor: Actor, now: datetime) -> str:
 
 
 def end_feed(feed: CalendarFeed, *, actor: Actor, now: datetime) -> None:
-    """Let somebody's address go nowhere."""
+    """Revoke a person's calendar feed."""
     audit.record(FeedAction.ENDED, feed, actor=actor, now=now)
     db.session.delete(feed)

@@ -1,4 +1,4 @@
-"""How many places of an event are taken. Every deed about places locks the event first."""
+"""How many places of an event are taken. Every change of places locks the event first."""
 
 from collections.abc import Iterable
 from uuid import UUID
@@ -50,8 +50,8 @@ def release_places(quotas: Iterable[Quota]) -> None:
 
 def follow_step(quotas: Iterable[Quota], step: Step) -> None:
     """Take or release places where a delegate's step begins or ends holding them."""
-    held, holds = step.before in HOLDING_STATES, step.after in HOLDING_STATES
-    if holds and not held:
+    held_before, holds_after = step.before in HOLDING_STATES, step.after in HOLDING_STATES
+    if holds_after and not held_before:
         take_places(quotas)
-    if held and not holds:
+    if held_before and not holds_after:
         release_places(quotas)

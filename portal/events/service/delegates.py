@@ -72,7 +72,7 @@ def approve(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
         join_waiting_list([delegate], event, now=now)
     step = make_step(delegate, move, actor=actor, now=now)
     record_action(DelegateAction.APPROVED, delegate, actor=actor, now=now, step=step)
-    mail.queue(*letters.approved(delegate))
+    mail.queue(*letters.approval_letters(delegate))
 
 
 def reject(
@@ -90,7 +90,7 @@ def reject(
         delegate, "reject", reason=reason, by_language=by_language, actor=actor, now=now
     )
     record_action(DelegateAction.REJECTED, delegate, actor=actor, now=now, step=step, reason=reason)
-    mail.queue(*letters.rejected(delegate))
+    mail.queue(*letters.rejection_letters(delegate))
 
 
 def accept(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
@@ -99,25 +99,25 @@ def accept(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
     Whoever answers by the link in their letter need not be signed in: the portal acts for them.
     """
     event = lock_event_of(delegate)
-    offered = DELEGATE.offers("accept", delegate, actor=actor)
-    if offered and now < event.ends_at and rules.expired(delegate, now=now):
+    can_accept = DELEGATE.offers("accept", delegate, actor=actor)
+    if can_accept and now < event.ends_at and rules.why_expired(delegate, now=now):
         raise Refused(TOO_LATE)
     step = make_step(delegate, "accept", actor=actor, now=now)
     action = DelegateAction.ACCEPTED_BY_LINK if actor is PORTAL else DelegateAction.ACCEPTED
     record_action(action, delegate, actor=actor, now=now, step=step)
-    mail.queue(*letters.accepted(delegate))
+    mail.queue(*letters.acceptance_letters(delegate))
 
 
 def decline(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
     """Turn the offered place down; it goes to the next at once."""
     action = DelegateAction.DECLINED_BY_LINK if actor is PORTAL else DelegateAction.DECLINED
-    end(delegate, "decline", action, letters_to=letters.withdrawn, actor=actor, now=now)
+    end(delegate, "decline", action, letters_to=letters.withdrawal_letters, actor=actor, now=now)
 
 
 def withdraw(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
-    """Step back, from whatever state; a place that was held goes to the next at once."""
+    """Withdraw a registration; a place that it held goes to the next at once."""
     action = DelegateAction.WITHDRAWN_BY_LINK if actor is PORTAL else DelegateAction.WITHDRAWN
-    end(delegate, "withdraw", action, letters_to=letters.withdrawn, actor=actor, now=now)
+    end(delegate, "withdraw", action, letters_to=letters.withdrawal_letters, actor=actor, now=now)
 
 
 def cancel(
@@ -135,7 +135,7 @@ def cancel(
         delegate,
         "cancel",
         action,
-        letters_to=letters.cancelled,
+        letters_to=letters.cancellation_letters,
         reason=reason,
         by_language=by_language,
         actor=actor,
@@ -193,19 +193,23 @@ def substitute(delegate: Delegate, new: Substitute, *, actor: Actor, now: dateti
     owners = owners_of([email])
     if registered_addresses(delegate.event_id, [email], owners, besides=delegate.id):
         raise Mistake("email", registrations.REGISTERED)
-    farewell, former_id, person = letters.replaced(delegate), delegate.person_id, owners.get(email)
+    farewell, former_id, person = (
+        letters.replacement_letters(delegate),
+        delegate.person_id,
+        owners.get(email),
+    )
     delegate.replaced_name = delegate.name
     delegate.name, delegate.email = " ".join(new.name.split()), email
     delegate.phone, delegate.title = new.phone, new.title
     delegate.person = person if person and person.state is PersonState.ACTIVE else None
     add_change(delegate, "substitute", before=delegate.state.value, actor=actor, now=now)
-    keep_former_holder(delegate, former_id, now=now)
+    save_former_holder(delegate, former_id, now=now)
     record_action(DelegateAction.SUBSTITUTED, delegate, actor=actor, now=now)
-    mail.queue(*farewell, *letters.substituted(delegate))
+    mail.queue(*farewell, *letters.substitute_letters(delegate))
 
 
-def keep_former_holder(delegate: Delegate, former_id: UUID | None, *, now: datetime) -> None:
-    """Keep who had the place before, so that it falls away from their own calendar."""
+def save_former_holder(delegate: Delegate, former_id: UUID | None, *, now: datetime) -> None:
+    """Record the former holder of a place, so that their calendar drops it."""
     db.session.flush()
     if former_id is None or former_id == delegate.person_id:
         return
@@ -236,7 +240,7 @@ def require_right(
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Let those go on who may, while the event is not over."""
+    """Require permission, and that the event is not over."""
     if not may(actor, delegate):
         raise NotAllowed
     if reason := rules.too_late(delegate, now=now):
@@ -256,7 +260,7 @@ def change_ticket(
     waiting = fill_places(event, now=now)
     require_right(delegate, policy.binds, actor=actor, now=now)
     ticket = new_ticket(event, delegate, ticket_id, actor=actor, now=now)
-    keep_reference(delegate, ticket, purchase_reference)
+    save_reference(delegate, ticket, purchase_reference)
     old, new = set(delegate.ticket.quotas), set(ticket.quotas)
     confirmed = delegate.state is DelegateState.CONFIRMED
     if confirmed:
@@ -293,8 +297,8 @@ def new_ticket(
     return ticket
 
 
-def keep_reference(delegate: Delegate, ticket: TicketType, reference: str) -> None:
-    """Keep a new purchase reference, and require one where the ticket asks for it."""
+def save_reference(delegate: Delegate, ticket: TicketType, reference: str) -> None:
+    """Save a new purchase reference, and require one where the ticket asks for it."""
     registration = delegate.registration
     reference = reference.strip() or registration.purchase_reference
     if ticket.needs_purchase_reference:
@@ -320,11 +324,11 @@ def reinstate(
         phone=delegate.phone,
         title=delegate.title,
     )
-    wanted = Booking(
+    booking = Booking(
         organisation_id=delegate.organisation_id,
         client_token=f"reinstated:{delegate.id}",
         people=(again,),
         purchase_reference=purchase_reference or delegate.registration.purchase_reference,
         deed=DelegateAction.REINSTATED,
     )
-    return registrations.register(delegate.event, wanted, actor=actor, now=now)
+    return registrations.register(delegate.event, booking, actor=actor, now=now)

@@ -38,7 +38,7 @@ from portal.platform.versions import require_version
 
 #: What owns the picture of an event, whose policy says who sees it.
 PICTURE_OWNER = Event.__tablename__
-#: What stands where the address of an event would: our own pages below /events.
+#: Slugs that the portal's own routes below /events use.
 PAGES = frozenset(
     ("audit", "calendar", "delegates", "feeds", "manage", "new", "offers",
      "past", "quotas", "registrations", "tickets")
@@ -54,7 +54,7 @@ NOT_PUBLISHED = Sentence(N_("This event is not published. Edit its time and plac
 BOTH_AUDIENCES = Sentence(N_("Choose one: anybody, or members of some kinds."))
 #: What people have been told once an event is published: only a move changes it.
 WHEN_AND_WHERE = ("starts_at", "ends_at", "zone", "place", "country")
-#: A year by weeks: fairs begin on the same day of the week.
+#: 52 weeks, so that a fair begins on the same weekday.
 LATER = timedelta(weeks=52)
 OF_AN_EVENT = (
     "show", "title_en", "title_nb", "standfirst_en", "standfirst_nb", "text_en", "text_nb",
@@ -163,7 +163,7 @@ def edit_event(
     names = (*terms.columns(), "alternative_en", "alternative_nb")
     theirs = {name: getattr(event, name) for name in names}
     require_version(event, version, theirs=theirs)
-    if reason := rules.settled(event, now=now):
+    if reason := rules.why_not_editable(event, now=now):
         raise Refused(reason)
     check_dates(terms)
     check_audience(terms, event)
@@ -237,7 +237,7 @@ def move_event(
     require_version(event, version, theirs=asdict(to))
     if event.state is EventState.DRAFT:
         raise Refused(NOT_PUBLISHED)
-    if refused := rules.settled(event, now=now):
+    if refused := rules.why_not_editable(event, now=now):
         raise Refused(refused)
     if wrong := rules.moved_back(event.starts_at, to.starts_at, now=now):
         raise Mistake("starts_at", wrong)
@@ -248,7 +248,7 @@ def move_event(
     if not changed:
         raise Mistake("starts_at", NOTHING_MOVED)
     move_deadlines(event, to, now=now)
-    # another hall is no move, but its letter must not tell of an earlier one
+    # a new hall is no move, but its letter must not mention an earlier one
     if changed != ["address"] or event.previous_starts_at:
         event.previous_starts_at, event.previous_zone = event.starts_at, event.zone
     event.move_reason = reason
@@ -271,8 +271,8 @@ def move_deadlines(event: Event, to: Relocation, *, now: datetime) -> None:
     """
     opens_at = event.registration_opens_at
     if opens_at >= to.ends_at:
-        said = N_("Registration would open after the event is over. Change its window first.")
-        raise Mistake("ends_at", Sentence(said))
+        text = N_("Registration would open after the event is over. Change its window first.")
+        raise Mistake("ends_at", Sentence(text))
     closes_at = move_deadline(event.registration_closes_at, event, to, now=now)
     event.registration_closes_at = to.closes_at or closes_at
     if event.offers_end_at:
@@ -381,14 +381,16 @@ def put_picture(event: Event, picture: Picture | None, *, actor: Actor) -> None:
     if picture.taken_away:
         event.picture_id = None
     if picture.upload:
-        kept = files.keep(picture.upload, owner_type=PICTURE_OWNER, owner_id=event.id, actor=actor)
-        event.picture_id = kept.id
+        stored = files.keep(
+            picture.upload, owner_type=PICTURE_OWNER, owner_id=event.id, actor=actor
+        )
+        event.picture_id = stored.id
     texts = (picture.alternative_en, picture.alternative_nb)
     if event.picture_id is None or picture.decorative:
         event.alternative_en = event.alternative_nb = None
     else:
         event.alternative_en, event.alternative_nb = texts
-    if event.picture_id and (reason := rules.undescribed(picture.decorative, texts)):
+    if event.picture_id and (reason := rules.why_undescribed(picture.decorative, texts)):
         raise Mistake("alternative_en", reason)
 
 
@@ -418,24 +420,24 @@ def check_audience(terms: EventTerms, event: Event | None = None) -> None:
 def require_maximum(most: int | None, number: int) -> None:
     """Require that a maximum is not below what an organisation has already."""
     if most is not None and number > most:
-        said = N_("One organisation has %(number)s already. Choose that number or a higher one.")
-        raise Mistake("max_per_organisation", Sentence(said, {"number": number}))
+        text = N_("One organisation has %(number)s already. Choose that number or a higher one.")
+        raise Mistake("max_per_organisation", Sentence(text, {"number": number}))
 
 
 def tiers_of(ids: tuple[UUID, ...]) -> list[MembershipTier]:
     """Return kinds of membership."""
-    found = select(MembershipTier).where(MembershipTier.id.in_(ids)).order_by(MembershipTier.rank)
-    return list(db.session.scalars(found)) if ids else []
+    query = select(MembershipTier).where(MembershipTier.id.in_(ids)).order_by(MembershipTier.rank)
+    return list(db.session.scalars(query)) if ids else []
 
 
 def address_for(title: str) -> str:
     """Return an address that no other event has, and no page of ours."""
-    wanted = slug(title) or "event"
-    taken = db.session.scalars(select(Event.slug).where(Event.slug.startswith(wanted)))
-    return distinct(wanted, {*taken, *PAGES})
+    base_slug = slug(title) or "event"
+    used_slugs = db.session.scalars(select(Event.slug).where(Event.slug.startswith(base_slug)))
+    return distinct(base_slug, {*used_slugs, *PAGES})
 
 
 def require_staff(*, actor: Actor) -> None:
-    """Let only staff who look after events go on."""
+    """Require the staff role for events."""
     if not policy.event_staff(actor):
         raise NotAllowed

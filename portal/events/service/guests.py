@@ -35,7 +35,7 @@ def send_link(event: Event, guest: Attendee, *, language: str, now: datetime) ->
         audit.record(DelegateAction.LINK_SENT, registered, actor=PORTAL, now=now)
         mail.queue(letters.registered_already(registered))
         return
-    asked = UnconfirmedRegistration(
+    pending = UnconfirmedRegistration(
         event=event,
         ticket_id=guest.ticket_id,
         name=" ".join(guest.name.split()),
@@ -43,23 +43,25 @@ def send_link(event: Event, guest: Attendee, *, language: str, now: datetime) ->
         language=language,
         expires_at=min(now + LINK_LASTS, event.registration_closes_at),
     )
-    db.session.add(asked)
-    audit.record(DelegateAction.LINK_SENT, asked, actor=PORTAL, now=now)
-    mail.queue(letters.to_confirm(asked))
+    db.session.add(pending)
+    audit.record(DelegateAction.LINK_SENT, pending, actor=PORTAL, now=now)
+    mail.queue(letters.to_confirm(pending))
 
 
-def confirm(asked: UnconfirmedRegistration, *, now: datetime) -> None:
+def confirm(pending: UnconfirmedRegistration, *, now: datetime) -> None:
     """Register somebody who has shown that the address is theirs; done twice, it is done once."""
-    if reason := rules.too_old(asked, now=now):
+    if reason := rules.too_old(pending, now=now):
         raise Refused(reason)
-    guest = Attendee(id=asked.id, name=asked.name, email=asked.email, ticket_id=asked.ticket_id)
-    wanted = Booking(
+    guest = Attendee(
+        id=pending.id, name=pending.name, email=pending.email, ticket_id=pending.ticket_id
+    )
+    booking = Booking(
         organisation_id=None,
-        client_token=f"confirmed:{asked.id}",
+        client_token=f"confirmed:{pending.id}",
         people=(guest,),
         deed=DelegateAction.CONFIRMED_BY_LINK,
-        language=asked.language,
+        language=pending.language,
     )
-    registrations.register(asked.event, wanted, actor=PORTAL, now=now)
-    confirmed = delete(UnconfirmedRegistration).where(UnconfirmedRegistration.id == asked.id)
+    registrations.register(pending.event, booking, actor=PORTAL, now=now)
+    confirmed = delete(UnconfirmedRegistration).where(UnconfirmedRegistration.id == pending.id)
     db.session.execute(confirmed, execution_options={"synchronize_session": False})

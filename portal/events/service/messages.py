@@ -17,7 +17,7 @@ from portal.models import Actor, Delegate, Event, Person, Registration
 from portal.platform import audit, mail
 from portal.platform.audit import About
 
-#: As many letters as one deed writes.
+#: The most letters that one message may send.
 MOST = 200
 
 NOBODY = Sentence(N_("Choose whom to write to."))
@@ -37,7 +37,7 @@ def message_delegates(
         raise Mistake("text", NO_TEXT)
     if len(ids) > MOST:
         raise Refused(TOO_MANY)
-    found = (
+    query = (
         select(Delegate)
         .where(Delegate.event_id == event.id, Delegate.id.in_(ids))
         .options(
@@ -47,7 +47,7 @@ def message_delegates(
         )
         .order_by(Delegate.id)
     )
-    delegates = db.session.scalars(found).all()
+    delegates = db.session.scalars(query).all()
     if not delegates:
         raise Refused(NOBODY)
     about = About(note=subject, internal=True, details={"people": len(delegates)})
@@ -69,9 +69,9 @@ def delegates_by_coordinator(delegates: Sequence[Delegate]) -> Mapping[Person, S
     Who left the organisation hears no more of them, and who gets the letter anyway needs no copy.
     """
     read_it = {delegate.email for delegate in delegates}
-    found: dict[Person, list[str]] = {}
+    names: dict[Person, list[str]] = {}
     for delegate in delegates:
         by = delegate.registration.registered_by
         if by and by.email not in read_it and delegate.registration.coordinates_still:
-            found.setdefault(by, []).append(delegate.name)
-    return found
+            names.setdefault(by, []).append(delegate.name)
+    return names

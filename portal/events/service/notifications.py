@@ -24,8 +24,8 @@ TO_DELEGATES: dict[str, Callable[[Delegate], list[Letter]]] = {
     "cancelled": delegates.event_cancelled,
 }
 TO_COORDINATORS: dict[str, Callable[[Event, Person], Letter]] = {
-    "moved": events.moved,
-    "cancelled": events.cancelled,
+    "moved": events.move_letter,
+    "cancelled": events.cancellation_letter,
 }
 
 
@@ -41,24 +41,24 @@ def notify_some(event_id: UUID, rule: str, *, now: datetime) -> int:
     """Tell the next few who were not told yet. Returns how many there were."""
     change = rule.partition(":")[0]
     event = db.session.get_one(Event, event_id)
-    found = due.delegates_to_notify(event, change, rule, most=AT_ONCE)
-    for delegate in found:
+    delegates = due.delegates_to_notify(event, change, rule, most=AT_ONCE)
+    for delegate in delegates:
         remember(delegate.id, rule, now=now)
         mail.queue(*TO_DELEGATES[change](delegate))
-    if found:
-        return len(found)
+    if delegates:
+        return len(delegates)
     return notify_coordinators(event, change, rule, now=now)
 
 
 def notify_coordinators(event: Event, change: str, rule: str, *, now: datetime) -> int:
     """Tell those who registered people, once all the people are told."""
-    found: Sequence[Person] = due.coordinators_to_notify(event, change, rule, most=AT_ONCE)
-    for person in found:
+    coordinators: Sequence[Person] = due.coordinators_to_notify(event, change, rule, most=AT_ONCE)
+    for person in coordinators:
         remember(person.id, f"{rule}:{event.id}", now=now)
         mail.queue(TO_COORDINATORS[change](event, person))
-    return len(found)
+    return len(coordinators)
 
 
 def remember(subject_id: UUID, rule: str, *, now: datetime) -> None:
-    """Keep that somebody was told."""
+    """Record that somebody was notified."""
     db.session.add(Reminder(subject_id=subject_id, rule=rule, sent_at=now))

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from sqlalchemy import exists, select, update
 
-from portal.events.service.delegates import keep_former_holder
+from portal.events.service.delegates import save_former_holder
 from portal.extensions import db
 from portal.models import (
     ACTIVE_STATES,
@@ -58,4 +58,4 @@ def give_up_places(person_id: UUID, organisation_id: UUID, *, now: datetime) -> 
     for delegate in db.session.scalars(theirs).all():
         delegate.person_id, delegate.updated_at = None, now
         delegate.sequence += 1
-        keep_former_holder(delegate, person_id, now=now)
+        save_former_holder(delegate, person_id, now=now)

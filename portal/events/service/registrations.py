@@ -191,12 +191,12 @@ def save_registration(
         details={"people": len(registration.delegates)},
     )
     audit.record(action, registration, actor=actor, now=now, about=about)
-    mail.queue(*letters.registered(registration))
+    mail.queue(*letters.registration_letters(registration))
 
 
 def check_booking(
     event: Event,
-    wanted: Booking,
+    booking: Booking,
     owners: Mapping[str, Person],
     *,
     actor: Actor,
@@ -207,31 +207,31 @@ def check_booking(
     closed = rules.not_held if staff else rules.not_open
     if reason := closed(event, now=now):
         raise Refused(reason)
-    organisation = require_organisation(event, wanted.organisation_id, actor=actor)
-    require_own_address(wanted, actor=actor)
+    organisation = require_organisation(event, booking.organisation_id, actor=actor)
+    require_own_address(booking, actor=actor)
     if organisation and not staff and outside_tiers(event, [organisation.id], now=now):
         raise Refused(NOT_MEANT)
-    check_people(event, wanted, owners, any_ticket=staff)
+    check_people(event, booking, owners, any_ticket=staff)
     tickets = {ticket.id: ticket for ticket in event.tickets}
-    chosen = Counter(tickets[attendee.ticket_id] for attendee in wanted.people)
-    if any(ticket.needs_purchase_reference for ticket in chosen):
-        require_reference(wanted.purchase_reference)
+    counts = Counter(tickets[attendee.ticket_id] for attendee in booking.people)
+    if any(ticket.needs_purchase_reference for ticket in counts):
+        require_reference(booking.purchase_reference)
     if organisation:
-        require_maximum(event, organisation.id, chosen)
-    elif not staff and any(ticket.price_ore for ticket in chosen):
+        require_maximum(event, organisation.id, counts)
+    elif not staff and any(ticket.price_ore for ticket in counts):
         raise Mistake("people-0-ticket_id", NOT_FREE)
     if not staff:
-        require_membership(event, wanted, chosen, now=now)
+        require_membership(event, booking, counts, now=now)
     return organisation
 
 
 def require_membership(
-    event: Event, wanted: Booking, chosen: Iterable[TicketType], *, now: datetime
+    event: Event, booking: Booking, tickets: Iterable[TicketType], *, now: datetime
 ) -> None:
     """Require that tickets for members go to members."""
-    withheld = withheld_tickets(event, chosen, wanted.organisation_id, now=now)
+    withheld = withheld_tickets(event, tickets, booking.organisation_id, now=now)
     ids = {ticket.id for ticket in withheld}
-    for number, attendee in enumerate(wanted.people):
+    for number, attendee in enumerate(booking.people):
         if attendee.ticket_id in ids:
             raise Mistake(f"people-{number}-ticket_id", FOR_MEMBERS)
 
@@ -250,49 +250,49 @@ def require_organisation(
     return organisation
 
 
-def require_own_address(wanted: Booking, *, actor: Actor) -> None:
+def require_own_address(booking: Booking, *, actor: Actor) -> None:
     """Let people register themselves, and those who bind the organisation register colleagues."""
-    if actor is PORTAL or policy.registers_colleagues(actor, wanted.organisation_id):
+    if actor is PORTAL or policy.registers_colleagues(actor, booking.organisation_id):
         return
-    if any(attendee.address != actor.email for attendee in wanted.people):
-        said = N_("You can register yourself. Ask a representative of your organisation to"
+    if any(attendee.address != actor.email for attendee in booking.people):
+        text = N_("You can register yourself. Ask a representative of your organisation to"
                   " register colleagues.")  # fmt: skip
-        raise NotAllowed(Sentence(said))
+        raise NotAllowed(Sentence(text))
 
 
 def check_people(
-    event: Event, wanted: Booking, owners: Mapping[str, Person], *, any_ticket: bool
+    event: Event, booking: Booking, owners: Mapping[str, Person], *, any_ticket: bool
 ) -> None:
     """Require a name, an address of their own and a ticket for everybody."""
-    if not wanted.people:
+    if not booking.people:
         raise Refused(NOBODY)
-    if len(wanted.people) > MOST:
+    if len(booking.people) > MOST:
         raise Refused(TOO_MANY)
-    addresses = [attendee.address for attendee in wanted.people]
-    taken = registered_addresses(event.id, addresses, owners)
-    for number, attendee in enumerate(wanted.people):
+    addresses = [attendee.address for attendee in booking.people]
+    registered = registered_addresses(event.id, addresses, owners)
+    for number, attendee in enumerate(booking.people):
         check_name(attendee.name, field=f"people-{number}-name")
-        check_address(number, addresses, taken)
+        check_address(number, addresses, registered)
         check_ticket(event, attendee.ticket_id, f"people-{number}-ticket_id", any_ticket=any_ticket)
     require_one_each(addresses, owners)
 
 
 def check_name(name: str, *, field: str) -> None:
-    """Require a name with nothing to open in it: letters to the delegate carry it."""
+    """Require a name without links: letters to the delegate carry it."""
     if not name.strip():
         raise Mistake(field, NO_NAME)
     if WEB_ADDRESS.search(name):
         raise Mistake(field, NOT_A_NAME)
 
 
-def check_address(number: int, addresses: Sequence[str], taken: Collection[str]) -> None:
+def check_address(number: int, addresses: Sequence[str], registered: Collection[str]) -> None:
     """Require an address that nobody else in the form has, and nobody who is registered."""
     address, field = addresses[number], f"people-{number}-email"
     if "@" not in address:
         raise Mistake(field, NO_ADDRESS)
     if address in addresses[:number]:
         raise Mistake(field, TWICE)
-    if address in taken:
+    if address in registered:
         raise Mistake(field, REGISTERED)
 
 
@@ -329,10 +329,10 @@ def require_maximum(event: Event, organisation_id: UUID, more: Counter[TicketTyp
         return
     active = active_by_ticket(event.id, organisation_id)
     if most is not None and active.total() + more.total() > most:
-        said = N_("One organisation can register at most %(most)s people for this event. Left:"
+        text = N_("One organisation can register at most %(most)s people for this event. Left:"
                   " %(left)s.")  # fmt: skip
         left = max(0, most - active.total())
-        raise Mistake("people", Sentence(said, {"most": most, "left": left}))
+        raise Mistake("people", Sentence(text, {"most": most, "left": left}))
     for ticket, number in more.items():
         require_ticket_maximum(ticket, number, active=active[ticket.id])
 
@@ -341,8 +341,8 @@ def require_ticket_maximum(ticket: TicketType, more: int, *, active: int) -> Non
     """Require that so many more of a ticket are not too many for one organisation."""
     limit = ticket.max_per_organisation
     if limit is not None and active + more > limit:
-        said = N_("One organisation can have at most %(most)s of the ticket “%(ticket)s”. Left:"
+        text = N_("One organisation can have at most %(most)s of the ticket “%(ticket)s”. Left:"
                   " %(left)s.")  # fmt: skip
         name = Bilingual.of(ticket, "name")
         values = {"most": limit, "ticket": name, "left": max(0, limit - active)}
-        raise Mistake("ticket_id", Sentence(said, values))
+        raise Mistake("ticket_id", Sentence(text, values))

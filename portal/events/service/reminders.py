@@ -80,19 +80,19 @@ def remind_of_closing(event: Event, *, now: datetime) -> bool:
 
 def was_reminded(subject_id: UUID, rule: str) -> bool:
     """Tell whether this reminder was sent already."""
-    found = select(Reminder.id).where(Reminder.subject_id == subject_id, Reminder.rule == rule)
-    return db.session.scalar(found) is not None
+    query = select(Reminder.id).where(Reminder.subject_id == subject_id, Reminder.rule == rule)
+    return db.session.scalar(query) is not None
 
 
 def offered_at(delegate: Delegate) -> datetime:
     """Return when the place was offered that somebody has not answered yet."""
-    found = select(func.max(DelegateHistory.at)).where(
+    query = select(func.max(DelegateHistory.at)).where(
         DelegateHistory.delegate_id == delegate.id, DelegateHistory.move == "promote"
     )
-    return db.session.execute(found).scalar_one()
+    return db.session.execute(query).scalar_one()
 
 
 def number_in(event: Event, state: DelegateState) -> int:
     """Return how many delegates of an event are in a state."""
-    found = select(func.count()).where(Delegate.event_id == event.id, Delegate.state == state)
-    return db.session.scalar(found) or 0
+    query = select(func.count()).where(Delegate.event_id == event.id, Delegate.state == state)
+    return db.session.scalar(query) or 0

@@ -103,7 +103,7 @@ def edit_quota(
 
 def resize_quota(quota: Quota, size: int | None, *, actor: Actor, now: datetime) -> None:
     """Change how many places there are: never fewer than are held; more go to those who wait."""
-    if not policy.keeps_quota(actor, quota):
+    if not policy.manages_quota(actor, quota):
         raise NotAllowed
     event = lock_event(quota.event_id)
     if size is not None and size < quota.held:
@@ -189,8 +189,10 @@ def remove_ticket(ticket: TicketType, *, actor: Actor, now: datetime) -> None:
     if event.state is EventState.PUBLISHED and len(event.tickets) == 1:
         raise Refused(LAST)
     ticket.quotas = []
-    asked = delete(UnconfirmedRegistration).where(UnconfirmedRegistration.ticket_id == ticket.id)
-    db.session.execute(asked)
+    delete_pending = delete(UnconfirmedRegistration).where(
+        UnconfirmedRegistration.ticket_id == ticket.id
+    )
+    db.session.execute(delete_pending)
     db.session.flush()
     db.session.delete(ticket)
     record_change(EventAction.TICKET_REMOVED, event, part=ticket, actor=actor, now=now)
@@ -224,10 +226,10 @@ def was_given_out(ticket: TicketType) -> bool:
 
 
 def lock_for_editing(event: Event, *, actor: Actor, now: datetime) -> None:
-    """Let staff go on with an event that is not over, while nobody registers for it."""
+    """Lock an event for editing; require staff, and that it is not over."""
     require_staff(actor=actor)
     lock_event(event.id)
-    if reason := rules.settled(event, now=now):
+    if reason := rules.why_not_editable(event, now=now):
         raise Refused(reason)
 
 
@@ -245,10 +247,10 @@ def check_price(terms: TicketTerms) -> None:
 
 def chosen_quotas(event: Event, ids: tuple[UUID, ...]) -> list[Quota]:
     """Return quotas of an event."""
-    found = [quota for quota in event.quotas if quota.id in ids]
-    if not found:
+    quotas = [quota for quota in event.quotas if quota.id in ids]
+    if not quotas:
         raise Mistake("quota_ids", NO_QUOTA)
-    return found
+    return quotas
 
 
 def next_position(rows: Sequence[Quota] | Sequence[TicketType]) -> int:
@@ -257,7 +259,7 @@ def next_position(rows: Sequence[Quota] | Sequence[TicketType]) -> int:
 
 
 def record_change(
-    deed: EventAction,
+    action: EventAction,
     event: Event,
     *,
     part: Quota | TicketType | QuotaTerms | TicketTerms,
@@ -267,4 +269,4 @@ def record_change(
     """Write down what was done with a part of an event."""
     event.updated_at = now
     values = {"part": part.name_en, "part_nb": part.name_nb}
-    audit.record(deed, event, actor=actor, now=now, about=About(details=values))
+    audit.record(action, event, actor=actor, now=now, about=About(details=values))

@@ -73,13 +73,13 @@ def longest_waiting(event: Event) -> list[Delegate]:
 
 
 def next_to_serve(waiting: Iterable[Delegate]) -> Delegate | None:
-    """Return who has waited longest of those whose quotas have room and are nobody's before."""
-    kept_back: set[Quota] = set()
+    """Return the longest waiter whose quotas have room and are not awaited by an earlier one."""
+    blocked: set[Quota] = set()
     for delegate in waiting:
         quotas = delegate.ticket.quotas
-        if kept_back.isdisjoint(quotas) and capacity.has_room(quotas):
+        if blocked.isdisjoint(quotas) and capacity.has_room(quotas):
             return delegate
-        kept_back.update(quotas)
+        blocked.update(quotas)
     return None
 
 
@@ -106,14 +106,14 @@ def make_offer(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
     until = rules.offer_until(delegate.event, now=now)
     step = make_step(delegate, "promote", actor=actor, now=now, offer_expires_at=until)
     record_action(DelegateAction.OFFERED, delegate, actor=actor, now=now, step=step)
-    mail.queue(*letters.offered(delegate))
+    mail.queue(*letters.offer_letters(delegate))
 
 
 def end_offer(delegate: Delegate, *, now: datetime) -> None:
     """Let an offer end that nobody answered in time."""
     step = make_step(delegate, "expire", actor=PORTAL, now=now)
     record_action(DelegateAction.EXPIRED, delegate, actor=PORTAL, now=now, step=step)
-    mail.queue(*letters.expired(delegate))
+    mail.queue(*letters.expiry_letters(delegate))
 
 
 def offer_place(delegate: Delegate, *, actor: Actor, now: datetime) -> None:

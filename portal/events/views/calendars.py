@@ -32,20 +32,20 @@ def cluster_name() -> str:
 
 
 def calendar_file(
-    found: Sequence[CalendarEntry], *, name: str, file: str, feed: bool = True
+    entries: Sequence[CalendarEntry], *, name: str, file: str, feed: bool = True
 ) -> Response:
     """Return a calendar as a file, with the moment at which it last changed."""
-    content = calendar.write_calendar(found, name=name, feed=feed)
+    content = calendar.write_calendar(entries, name=name, feed=feed)
     response = Response(content, content_type=MEDIA_TYPE)
     disposition = "inline" if feed else "attachment"
     response.headers.set("Content-Disposition", disposition, filename=f"{file}.ics")
-    response.last_modified = calendar.last_modified(found)
+    response.last_modified = calendar.last_modified(entries)
     return response
 
 
-def cached(whom: str, response: Response) -> Response:
-    """Let whoever may keep a feed ask whether it has changed: by its tag, else by its date."""
-    response.headers["Cache-Control"] = f"{whom}, no-cache"
+def make_conditional(scope: str, response: Response) -> Response:
+    """Add cache headers and an ETag to a feed, and answer conditional requests."""
+    response.headers["Cache-Control"] = f"{scope}, no-cache"
     response.add_etag(weak=True)
     return response.make_conditional(request)  # type: ignore[return-value]  # it is itself
 
@@ -54,11 +54,13 @@ def cached(whom: str, response: Response) -> Response:
 @everyone
 def calendar_of_all() -> ResponseReturnValue:
     """Give the public events as a calendar to follow."""
-    found = [event_entry(event, base=base()) for event in queries.public_events(now=request_time())]
+    entries = [
+        event_entry(event, base=base()) for event in queries.public_events(now=request_time())
+    ]
     name = _("Events of %(cluster)s", cluster=cluster_name())
-    response = calendar_file(found, name=name, file="events")
+    response = calendar_file(entries, name=name, file="events")
     response.headers["Vary"] = "Accept-Language, Cookie"
-    return cached("public", response)
+    return make_conditional("public", response)
 
 
 @bp.get("/delegates/<uuid:id>/calendar.ics")
@@ -70,8 +72,8 @@ def calendar_entry(delegate: Delegate) -> ResponseReturnValue:
 
 def entry_file(delegate: Delegate) -> Response:
     """Return the calendar with the entry of one delegate."""
-    found = [delegate_entry(delegate, base=base(), named=True)]
-    return calendar_file(found, name=cluster_name(), file=delegate.event.slug, feed=False)
+    entries = [delegate_entry(delegate, base=base(), with_name=True)]
+    return calendar_file(entries, name=cluster_name(), file=delegate.event.slug, feed=False)
 
 
 @bp.get("/feeds/<token>.ics")
@@ -80,15 +82,15 @@ def calendar_feed(holder: Person) -> ResponseReturnValue:
     """Give the holder of a secret address what is theirs, in their language."""
     with in_language(holder.language):
         own = queries.places_of(holder.id, now=request_time())
-        found = [delegate_entry(delegate, base=base(), named=False) for delegate in own]
+        all_entries = [delegate_entry(delegate, base=base(), with_name=False) for delegate in own]
         former = queries.former_places_of(holder.id, now=request_time())
-        found += [former_entry(*each, base=base()) for each in former]
+        all_entries += [former_entry(*each, base=base()) for each in former]
         for entries in calendar.OWN:
-            found += entries(holder.id, base=base(), now=request_time())
+            all_entries += entries(holder.id, base=base(), now=request_time())
         name = _("%(cluster)s, %(name)s", cluster=cluster_name(), name=holder.name)
-        response = calendar_file(found, name=name, file="calendar")
+        response = calendar_file(all_entries, name=name, file="calendar")
     response.headers["X-Robots-Tag"] = "noindex"
-    return cached("private", response)
+    return make_conditional("private", response)
 
 
 @bp.route("/calendar", methods=["GET", "POST"])
@@ -115,7 +117,7 @@ def all_events() -> str:
 @bp.post("/calendar/end")
 @sees(on=queries.own_feed)
 def end_calendar(feed: CalendarFeed) -> ResponseReturnValue:
-    """Let somebody's address go nowhere."""
+    """Revoke a person's calendar feed."""
     service.end_feed(feed, actor=current_actor(), now=request_time())
     flash(_("The address goes nowhere now. Calendars that followed it stay as they are."), "good")
     return redirect(url_for(".own_calendar"))

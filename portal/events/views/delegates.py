@@ -82,24 +82,24 @@ def where_it_stands(delegate: Delegate, *, now: datetime) -> dict[str, Any]:
 
 def history(delegate: Delegate, *, internal: bool) -> PageOfRows:
     """Return what happened to a delegate, down to how it began."""
-    found = audit_trail.timeline(delegate, request.args.get("mark"), internal=internal)
-    return found if found.next else replace(found, rows=[*found.rows, first_entry(delegate)])
+    page = audit_trail.timeline(delegate, request.args.get("mark"), internal=internal)
+    return page if page.next else replace(page, rows=[*page.rows, first_entry(delegate)])
 
 
 def first_entry(delegate: Delegate) -> audit_trail.TimelineEntry:
-    """Say how it began: several are registered in one go, which is one deed of all of them."""
-    made = delegate.registration
+    """Return the first timeline entry, which comes from the registration as a whole."""
+    registration = delegate.registration
     return audit_trail.TimelineEntry(
-        at=made.created_at,
+        at=registration.created_at,
         label=DelegateAction.REGISTERED.label,
-        who=made.registered_by.name if made.registered_by else delegate.name,
+        who=registration.registered_by.name if registration.registered_by else delegate.name,
         on_behalf="",
         note="",
     )
 
 
-def done(delegate_id: UUID, text: str) -> ResponseReturnValue:
-    """Say what was done, on the page of the delegate."""
+def redirect_with_message(delegate_id: UUID, text: str) -> ResponseReturnValue:
+    """Flash a message and go to the page of the delegate."""
     flash(text, "good")
     return redirect(url_for(".delegate", id=delegate_id))
 
@@ -109,7 +109,7 @@ def done(delegate_id: UUID, text: str) -> ResponseReturnValue:
 def accept(delegate: Delegate) -> ResponseReturnValue:
     """Take the place that is offered."""
     service.accept(delegate, actor=current_actor(), now=request_time())
-    return done(delegate.id, _("The place is booked. See you there!"))
+    return redirect_with_message(delegate.id, _("The place is booked. See you there!"))
 
 
 @bp.post("/delegates/<uuid:id>/decline")
@@ -117,15 +117,17 @@ def accept(delegate: Delegate) -> ResponseReturnValue:
 def decline(delegate: Delegate) -> ResponseReturnValue:
     """Turn the place down that is offered."""
     service.decline(delegate, actor=current_actor(), now=request_time())
-    return done(delegate.id, _("The place is declined. Thank you for telling us."))
+    return redirect_with_message(delegate.id, _("The place is declined. Thank you for telling us."))
 
 
 @bp.post("/delegates/<uuid:id>/withdraw")
 @allows(policy.speaks_for, on=queries.delegate)
 def withdraw(delegate: Delegate) -> ResponseReturnValue:
-    """Step back."""
+    """Withdraw a registration; a place that it held goes to the next at once."""
     service.withdraw(delegate, actor=current_actor(), now=request_time())
-    return done(delegate.id, _("Withdrawn. A place that was held is free for others."))
+    return redirect_with_message(
+        delegate.id, _("Withdrawn. A place that was held is free for others.")
+    )
 
 
 @bp.route("/delegates/<uuid:id>/substitute", methods=["GET", "POST"])
@@ -135,7 +137,9 @@ def substitute(delegate: Delegate, form: SubstituteForm) -> ResponseReturnValue:
     if form.accepted:
         new = form.substitute()
         service.substitute(delegate, new, actor=current_actor(), now=request_time())
-        return done(delegate.id, _("The place is %(name)s’s now. Both are told.", name=new.name))
+        return redirect_with_message(
+            delegate.id, _("The place is %(name)s’s now. Both are told.", name=new.name)
+        )
     return about(form, delegate, "substitute", fits=delegate.state is DelegateState.CONFIRMED)
 
 
@@ -144,13 +148,13 @@ def substitute(delegate: Delegate, form: SubstituteForm) -> ResponseReturnValue:
 def change_ticket(delegate: Delegate, form: ChangeTicketForm) -> ResponseReturnValue:
     """Change to another ticket; the place is kept until the other is held."""
     if form.accepted:
-        given = {"purchase_reference": form.reference}
+        arguments = {"purchase_reference": form.reference}
         service.change_ticket(
-            delegate, form.chosen, **given, actor=current_actor(), now=request_time()
+            delegate, form.chosen_ticket_id, **arguments, actor=current_actor(), now=request_time()
         )
         if policy.event_staff(current_actor()):
             warn_if_for_members(delegate.event, [delegate.ticket], delegate.organisation_id)
-        return done(delegate.id, _("The ticket is changed."))
+        return redirect_with_message(delegate.id, _("The ticket is changed."))
     changeable = {DelegateState.CONFIRMED, DelegateState.REQUESTED}
     return about(form, delegate, "change_ticket", fits=delegate.state in changeable)
 
@@ -160,9 +164,9 @@ def change_ticket(delegate: Delegate, form: ChangeTicketForm) -> ResponseReturnV
 def correct(delegate: Delegate, form: DetailsForm) -> ResponseReturnValue:
     """Mend the spelling of a name, a title or a number."""
     if form.accepted:
-        given = {name: form[name].data or "" for name in ("name", "title", "phone")}
-        service.correct(delegate, **given, actor=current_actor(), now=request_time())
-        return done(delegate.id, _("Saved."))
+        arguments = {name: form[name].data or "" for name in ("name", "title", "phone")}
+        service.correct(delegate, **arguments, actor=current_actor(), now=request_time())
+        return redirect_with_message(delegate.id, _("Saved."))
     return about(form, delegate, "correct", fits=delegate.state in ACTIVE_STATES)
 
 
@@ -184,8 +188,10 @@ def approve(delegate: Delegate) -> ResponseReturnValue:
     """Let somebody come, into a place or onto the waiting list."""
     service.approve(delegate, actor=current_actor(), now=request_time())
     if delegate.state is DelegateState.WAITLISTED:
-        return done(delegate.id, _("Approved. No place is free, so it is the waiting list."))
-    return done(delegate.id, _("Approved. The place is held."))
+        return redirect_with_message(
+            delegate.id, _("Approved. No place is free, so it is the waiting list.")
+        )
+    return redirect_with_message(delegate.id, _("Approved. The place is held."))
 
 
 @bp.route("/delegates/<uuid:id>/reject", methods=["GET", "POST"])
@@ -200,7 +206,9 @@ def reject(delegate: Delegate, form: ReasonForm) -> ResponseReturnValue:
             actor=current_actor(),
             now=request_time(),
         )
-        return done(delegate.id, _("The request is not approved, and the reason is sent."))
+        return redirect_with_message(
+            delegate.id, _("The request is not approved, and the reason is sent.")
+        )
     fits = DELEGATE.offers("reject", delegate, actor=current_actor())
     return about(form, delegate, "reject", fits=fits)
 
@@ -210,7 +218,9 @@ def reject(delegate: Delegate, form: ReasonForm) -> ResponseReturnValue:
 def offer(delegate: Delegate) -> ResponseReturnValue:
     """Offer a free place to whoever is next."""
     waiting_list.offer_place(delegate, actor=current_actor(), now=request_time())
-    return done(delegate.id, _("The place is offered, and they are told until when it is held."))
+    return redirect_with_message(
+        delegate.id, _("The place is offered, and they are told until when it is held.")
+    )
 
 
 @bp.route("/delegates/<uuid:id>/cancel", methods=["GET", "POST"])
@@ -225,7 +235,9 @@ def cancel(delegate: Delegate, form: ReasonForm) -> ResponseReturnValue:
             actor=current_actor(),
             now=request_time(),
         )
-        return done(delegate.id, _("The registration is cancelled, and the reason is sent."))
+        return redirect_with_message(
+            delegate.id, _("The registration is cancelled, and the reason is sent.")
+        )
     fits = DELEGATE.offers("cancel", delegate, actor=current_actor())
     return about(form, delegate, "cancel", fits=fits)
 
@@ -236,10 +248,10 @@ def reinstate(delegate: Delegate, form: ReinstateForm) -> ResponseReturnValue:
     """Register somebody again whose registration ended: in the order of today."""
     if not form.accepted:
         return about(form, delegate, "reinstate", fits=delegate.state not in ACTIVE_STATES)
-    given: dict[str, Any] = {"actor": current_actor(), "now": request_time()}
-    made = service.reinstate(delegate, purchase_reference=form.reference, **given)
+    arguments: dict[str, Any] = {"actor": current_actor(), "now": request_time()}
+    registration_id = service.reinstate(delegate, purchase_reference=form.reference, **arguments)
     flash(_("Registered again, behind those who wait."), "good")
-    return redirect(url_for(".registration", id=made))
+    return redirect(url_for(".registration", id=registration_id))
 
 
 @bp.route("/offers/<token>", methods=["GET", "POST"])
@@ -262,29 +274,29 @@ def answer_offer(delegate: Delegate, form: Form) -> ResponseReturnValue:
 @allows(policy.runs, on=events.event)
 def delegates(event: Event) -> ResponseReturnValue:
     """List the delegates of an event, as somebody filters and sorts them, below the numbers."""
-    actor, now, chosen = current_actor(), request_time(), DelegateFilter.of(request.args)
-    found = chosen.select_from(event, actor=actor)
-    page = queries.delegates_page(found, chosen.order, request.args.get("mark"))
+    actor, now, filters = current_actor(), request_time(), DelegateFilter.of(request.args)
+    query = filters.select_from(event, actor=actor)
+    page = queries.delegates_page(query, filters.order, request.args.get("mark"))
     return render_template(
         "events/manage/delegates.html",
         event=event,
         phase=rules.phase(event, now=now),
         by_hand=rules.offers_by_hand(event, now=now),
-        chosen=chosen,
+        chosen=filters,
         page=page,
-        ends=ends(event, chosen, page, total=queries.count_delegates(found)),
+        ends=ends(event, filters, page, total=queries.count_delegates(query)),
         numbers=tickets.quota_numbers(event.id),
         ticket_names={ticket.id: says(ticket, "name") for ticket in event.tickets},
         states=list(DelegateState),
     )
 
 
-def ends(event: Event, chosen: DelegateFilter, page: PageOfRows, *, total: int) -> dict[str, Any]:
+def ends(event: Event, filters: DelegateFilter, page: PageOfRows, *, total: int) -> dict[str, Any]:
     """Return what stands below the list: how many there are, and the pages before and after."""
 
     def to(mark: str | None) -> str | None:
-        given: dict[str, Any] = {**chosen.given(), "mark": mark}
-        return url_for(".delegates", slug=event.slug, **given) if mark else None
+        args: dict[str, Any] = {**filters.to_address(), "mark": mark}
+        return url_for(".delegates", slug=event.slug, **args) if mark else None
 
     numbers = {"shown": len(page.rows), "total": min(total, queries.MOST_COUNTED)}
     if total > queries.MOST_COUNTED:
@@ -298,8 +310,8 @@ def ends(event: Event, chosen: DelegateFilter, page: PageOfRows, *, total: int) 
 @allows(policy.runs, on=lambda slug, kind, *, actor: events.event(slug, actor=actor), fresh=True)
 def export_delegates(event: Event) -> ResponseReturnValue:
     """Give the listed delegates as a file."""
-    chosen = DelegateFilter.of(request.args)
-    rows = queries.delegates_for_file(event, chosen, actor=current_actor())
+    filters = DelegateFilter.of(request.args)
+    rows = queries.delegates_for_file(event, filters, actor=current_actor())
     if len(rows) > queries.MOST_IN_FILE:
         raise Refused(TOO_MANY)
     kind = str((request.view_args or {})["kind"])
@@ -329,15 +341,15 @@ def file_rows(event: Event, rows: Sequence[Any]) -> Iterator[Sequence[Any]]:
 @bp.post("/<slug>/delegates/ticked")
 @allows(policy.runs, on=events.event, form=ChosenForm)
 def deal_with_ticked(event: Event, form: ChosenForm) -> ResponseReturnValue:
-    """Let all come who were ticked and ask for it, in turn; or go on to write to them."""
+    """Approve the ticked delegates in the order they asked, or go on to write to them."""
     writing = request.form.get("deed") == "write"
     if not form.accepted:
         return form.page("events/manage/nobody.html", event=event, writing=writing)
     if writing:
         return redirect(url_for(".message_delegates", slug=event.slug, ids=form.ids.data))
     actor, now = current_actor(), request_time()
-    chosen = queries.chosen_delegates(event, form.ids.data, actor=actor)
-    asking = [each for each in chosen if each.state is DelegateState.REQUESTED]
+    ticked = queries.chosen_delegates(event, form.ids.data, actor=actor)
+    asking = [each for each in ticked if each.state is DelegateState.REQUESTED]
     for each in sorted(asking, key=lambda delegate: delegate.id):  # who asked first comes first
         service.approve(each, actor=actor, now=now)
     flash(approval_text(asking), "good" if asking else "wait")

@@ -105,16 +105,16 @@ def make_event(form: NewEventForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("events/manage/make.html")
     by: Any = {"actor": current_actor(), "now": request_time()}
-    made = service.make_event(form.terms(), picture=form.chosen_picture(), **by)
-    add_first_places(made, form.places.data, free_for=form.free_for.data, **by)
+    new_event = service.make_event(form.terms(), picture=form.chosen_picture(), **by)
+    add_first_places(new_event, form.places.data, free_for=form.free_for.data, **by)
     if form.publish.data:
-        service.publish_at_once(made, **by)
+        service.publish_at_once(new_event, **by)
         flash(_("The event is public."), "good")
     elif form.free_for.data:
         flash(_("The draft is made. Publish it when it is ready."), "good")
     else:
         flash(_("The draft is made. Say next how many places there are, and add tickets."), "good")
-    return to_event(made)
+    return to_event(new_event)
 
 
 def to_event(event: Event) -> ResponseReturnValue:
@@ -145,8 +145,10 @@ def edit_event(event: Event, form: EditEventForm) -> ResponseReturnValue:
     """Change what an event says of itself and its terms."""
     if not form.accepted:
         return form.page("events/manage/edit.html", event=event)
-    given = {"version": form.edited_version.data, "picture": form.chosen_picture()}
-    service.edit_event(event, form.terms(event), **given, actor=current_actor(), now=request_time())
+    arguments = {"version": form.edited_version.data, "picture": form.chosen_picture()}
+    service.edit_event(
+        event, form.terms(event), **arguments, actor=current_actor(), now=request_time()
+    )
     flash(_("Saved."), "good")
     return to_event(event)
 
@@ -174,14 +176,14 @@ def unpublish_event(event: Event) -> ResponseReturnValue:
 def move_event(event: Event, form: MoveForm) -> ResponseReturnValue:
     """Move an event to other dates or another place, and tell everybody why."""
     if form.accepted:
-        given = {
+        arguments = {
             "version": form.edited_version.data,
             "actor": current_actor(),
             "now": request_time(),
         }
         reason = form.reason.data or ""
-        given["by_language"] = form.reason_by_language()
-        service.move_event(event, form.move(), reason=reason, **given)
+        arguments["by_language"] = form.reason_by_language()
+        service.move_event(event, form.move(), reason=reason, **arguments)
         flash(_("The event is moved, and everybody who is registered is told."), "good")
         return to_event(event)
     may = event.state is EventState.PUBLISHED and not rules.over(event, now=request_time())
@@ -210,9 +212,9 @@ def cancel_event(event: Event, form: CancelForm) -> ResponseReturnValue:
 @allows(policy.runs, on=queries.whole_event)
 def duplicate_event(event: Event) -> ResponseReturnValue:
     """Draft the same event a year later, with its tickets and without its people."""
-    made = service.duplicate_event(event, actor=current_actor(), now=request_time())
+    duplicate = service.duplicate_event(event, actor=current_actor(), now=request_time())
     flash(_("A draft is made from it, a year later. Look at its dates first."), "good")
-    return to_event(made)
+    return to_event(duplicate)
 
 
 @bp.post("/<slug>/discard")

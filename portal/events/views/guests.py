@@ -55,7 +55,7 @@ def register_guest(event: Event, form: GuestForm) -> ResponseReturnValue:
 @bp.route("/registrations/by-link/<token>", methods=["GET", "POST"])
 @sees(on=queries.registration_by_link, form=Form, public=True)
 def registration_by_link(
-    found: Delegate | UnconfirmedRegistration, form: Form
+    row: Delegate | UnconfirmedRegistration, form: Form
 ) -> ResponseReturnValue:
     """Let whoever has the letter confirm their registration, see how they stand, and withdraw.
 
@@ -63,33 +63,33 @@ def registration_by_link(
     """
     now, answer = request_time(), request.form.get("answer")
     if form.accepted:
-        if isinstance(found, UnconfirmedRegistration):
-            guests.confirm(found, now=now)
-        elif answer == "withdraw" and found.state in ACTIVE_STATES:
-            delegates.withdraw(found, actor=PORTAL, now=now)
+        if isinstance(row, UnconfirmedRegistration):
+            guests.confirm(row, now=now)
+        elif answer == "withdraw" and row.state in ACTIVE_STATES:
+            delegates.withdraw(row, actor=PORTAL, now=now)
         return redirect(url_for(".registration_by_link", **(request.view_args or {})))
-    if isinstance(found, UnconfirmedRegistration):
-        return for_one_reader(confirmation_page(found, form))
+    if isinstance(row, UnconfirmedRegistration):
+        return for_one_reader(confirmation_page(row, form))
     page = form.page(
         "events/registrations/by_link.html",
-        delegate=found,
-        event=found.event,
-        token=link_token(found),
-        why=standing(found, ahead=ahead_of(found), now=now),
-        active=found.state in ACTIVE_STATES and not rules.too_late(found, now=now),
-        answer=url_for(".answer_offer", token=offer_token(found)),
+        delegate=row,
+        event=row.event,
+        token=link_token(row),
+        why=standing(row, ahead=ahead_of(row), now=now),
+        active=row.state in ACTIVE_STATES and not rules.too_late(row, now=now),
+        answer=url_for(".answer_offer", token=offer_token(row)),
     )
     return for_one_reader(page)
 
 
-def confirmation_page(asked: UnconfirmedRegistration, form: Form) -> ResponseReturnValue:
+def confirmation_page(pending: UnconfirmedRegistration, form: Form) -> ResponseReturnValue:
     """Ask whether somebody comes, and say whether there is a place or a waiting list."""
     return form.page(
         "events/registrations/confirm.html",
-        asked=asked,
-        event=asked.event,
-        places=tickets_of(asked.event_id)[asked.ticket],
-        closed=rules.too_old(asked, now=request_time()),
+        registration=pending,
+        event=pending.event,
+        places=tickets_of(pending.event_id)[pending.ticket],
+        closed=rules.too_old(pending, now=request_time()),
     )
 
 

@@ -26,18 +26,18 @@ def register(event: Event, form: RegisterForm) -> ResponseReturnValue:
     """Register colleagues, or oneself. Whoever cannot reads why before there is a form."""
     actor, now = current_actor(), request_time()
     if form.accepted:
-        wanted = form.booking(form.organisation_id)
-        made = service.register(event, wanted, actor=actor, now=now)
-        return redirect(url_for(".registration", id=made))
+        booking = form.booking(form.organisation_id)
+        registration_id = service.register(event, booking, actor=actor, now=now)
+        return redirect(url_for(".registration", id=registration_id))
     if policy.event_staff(actor) and not actor.standings:
         return redirect(url_for(".register_for", slug=event.slug))
     closed = rules.not_open(event, now=now)
-    found = {} if closed else obstacles(event, actor=actor, now=now)
-    barred = {standing for standing, obstacle in found.items() if obstacle}
+    by_standing = {} if closed else obstacles(event, actor=actor, now=now)
+    barred = {standing for standing, obstacle in by_standing.items() if obstacle}
     if not closed and (form.chosen is None or form.chosen in barred):
-        return form.page("events/registrations/choose.html", event=event, obstacles=found)
+        return form.page("events/registrations/choose.html", event=event, obstacles=by_standing)
     alone = isinstance(form, OneselfForm)
-    several = len(found) + event.open_to_all > 1
+    several = len(by_standing) + event.open_to_all > 1
     left = {} if closed else places_left(event, form.tickets, form.organisation_id)
     page = "events/registrations/register.html"
     return form.page(page, event=event, closed=closed, alone=alone, several=several, left=left)
@@ -48,12 +48,14 @@ def register(event: Event, form: RegisterForm) -> ResponseReturnValue:
 def register_for(event: Event, form: RegisterForForm) -> ResponseReturnValue:
     """Register people of an organisation that is on the phone: within every limit, in turn."""
     if form.accepted:
-        wanted = form.booking(form.organisation_id)
-        made = service.register(event, wanted, actor=current_actor(), now=request_time())
-        chosen = {attendee.ticket_id for attendee in wanted.people}
-        tickets = [ticket for ticket in event.tickets if ticket.id in chosen]
+        booking = form.booking(form.organisation_id)
+        registration_id = service.register(
+            event, booking, actor=current_actor(), now=request_time()
+        )
+        ticket_ids = {attendee.ticket_id for attendee in booking.people}
+        tickets = [ticket for ticket in event.tickets if ticket.id in ticket_ids]
         warn_if_for_members(event, tickets, form.organisation_id)
-        return redirect(url_for(".registration", id=made))
+        return redirect(url_for(".registration", id=registration_id))
     closed = rules.not_held(event, now=request_time())
     return form.page("events/registrations/register_for.html", event=event, closed=closed)
 

@@ -27,7 +27,7 @@ def redirect_to_tickets(event: Event) -> ResponseReturnValue:
 @bp.route("/<slug>/quotas/new", methods=["GET", "POST"])
 @allows(policy.runs, on=events.event, form=NewQuotaForm)
 def add_quota(event: Event, form: NewQuotaForm) -> ResponseReturnValue:
-    """Say how many places of a kind there are."""
+    """Add a quota."""
     if not form.accepted:
         return form.page("events/manage/add_quota.html", event=event)
     service.add_quota(event, form.terms(), actor=current_actor(), now=request_time())
@@ -36,7 +36,7 @@ def add_quota(event: Event, form: NewQuotaForm) -> ResponseReturnValue:
 
 
 @bp.route("/quotas/<uuid:id>/edit", methods=["GET", "POST"])
-@allows(policy.keeps_quota, on=queries.quota, form=EditQuotaForm)
+@allows(policy.manages_quota, on=queries.quota, form=EditQuotaForm)
 def edit_quota(quota: Quota, form: EditQuotaForm) -> ResponseReturnValue:
     """Change how many places there are; more places go to those who wait."""
     if not form.accepted:
@@ -50,7 +50,7 @@ def edit_quota(quota: Quota, form: EditQuotaForm) -> ResponseReturnValue:
 
 
 @bp.post("/quotas/<uuid:id>/remove")
-@allows(policy.keeps_quota, on=queries.quota)
+@allows(policy.manages_quota, on=queries.quota)
 def remove_quota(quota: Quota) -> ResponseReturnValue:
     """Remove a quota that no ticket takes from."""
     event = quota.event
@@ -71,7 +71,7 @@ def add_ticket(event: Event, form: NewTicketForm) -> ResponseReturnValue:
 
 
 @bp.route("/tickets/<uuid:id>/edit", methods=["GET", "POST"])
-@allows(policy.keeps_ticket, on=queries.ticket, form=EditTicketForm)
+@allows(policy.manages_ticket, on=queries.ticket, form=EditTicketForm)
 def edit_ticket(ticket: TicketType, form: EditTicketForm) -> ResponseReturnValue:
     """Change a kind of ticket; what was taken keeps its price."""
     if not form.accepted:
@@ -85,7 +85,7 @@ def edit_ticket(ticket: TicketType, form: EditTicketForm) -> ResponseReturnValue
 
 
 @bp.post("/tickets/<uuid:id>/remove")
-@allows(policy.keeps_ticket, on=queries.ticket)
+@allows(policy.manages_ticket, on=queries.ticket)
 def remove_ticket(ticket: TicketType) -> ResponseReturnValue:
     """Remove a kind of ticket that nobody took."""
     event = ticket.event
@@ -95,7 +95,7 @@ def remove_ticket(ticket: TicketType) -> ResponseReturnValue:
 
 
 @bp.post("/quotas/<uuid:id>/raise")
-@allows(policy.keeps_quota, on=queries.quota)
+@allows(policy.manages_quota, on=queries.quota)
 def raise_quota(quota: Quota) -> ResponseReturnValue:
     """Put a quota one place further up."""
     service.move_part(quota, up=True, actor=current_actor(), now=request_time())
@@ -103,7 +103,7 @@ def raise_quota(quota: Quota) -> ResponseReturnValue:
 
 
 @bp.post("/tickets/<uuid:id>/raise")
-@allows(policy.keeps_ticket, on=queries.ticket)
+@allows(policy.manages_ticket, on=queries.ticket)
 def raise_ticket(ticket: TicketType) -> ResponseReturnValue:
     """Put a ticket one place further up."""
     service.move_part(ticket, up=True, actor=current_actor(), now=request_time())

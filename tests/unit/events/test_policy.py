@@ -15,8 +15,8 @@ BELONGING = {"member", "delegate"} | BINDING
 #: For each question: who is answered yes.
 ALLOWED = {
     "runs": STAFF,
-    "keeps_quota": STAFF,
-    "keeps_ticket": STAFF,
+    "manages_quota": STAFF,
+    "manages_ticket": STAFF,
     "looks_after": STAFF,
     "registers": BELONGING | {"other company"},
     "is_the_portal": {"portal"},

@@ -123,4 +123,4 @@ def test_dates_are_in_order():
     ],
 )
 def test_a_picture_has_words_in_one_language_at_least_or_needs_none(decorative, texts, fits):
-    assert (rules.undescribed(decorative, texts) is None) is fits
+    assert (rules.why_undescribed(decorative, texts) is None) is fits

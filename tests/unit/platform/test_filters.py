@@ -24,6 +24,6 @@ ASKED = st.fixed_dictionaries(
 @example({"q": "a" * 99 + " b"})
 def test_a_filter_is_read_back_the_same(asked):
     delegates = DelegateFilter.of(asked)
-    assert DelegateFilter.of(delegates.given()) == delegates
+    assert DelegateFilter.of(delegates.to_address()) == delegates
     applications = ApplicationFilter.from_address(asked)
     assert ApplicationFilter.from_address(applications.to_address()) == applications
