@@ -1,11 +1,11 @@
-"""What is done in the news room, as the audit keeps it and a timeline tells it."""
+"""What is done in the news room, as audit actions."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction
 
 
 class NewsAction(AuditAction):
-    """The deeds of an article, from a proposal or a draft until it is put away."""
+    """Audit actions of an article, from a proposal or a draft until it is put away."""
 
     PROPOSED = "article.proposed", N_("News proposed")
     PROPOSAL_EDITED = "article.proposal_edited", N_("Proposal changed")

@@ -28,11 +28,11 @@ def months_with_news(at: AsOf) -> Reading:
             Article.published_at > at.earlier.now - timedelta(days=32),
         )
     ).all()
-    told = [(at.day(row.published_at).replace(day=1), row.language) for row in rows]
-    count, this_month = Counter(month for month, _language in told), at.today.replace(day=1)
+    publications = [(at.day(row.published_at).replace(day=1), row.language) for row in rows]
+    count, this_month = Counter(month for month, _language in publications), at.today.replace(day=1)
     latest = this_month if count[this_month] else months_after(this_month, -1)
     months = [months_after(latest, -back) for back in range(MONTHS)]
-    english = sum(month in months and language == "en" for month, language in told)
+    english = sum(month in months and language == "en" for month, language in publications)
     return Reading(
         value=sum(bool(count[month]) for month in months) * 100,
         numbers={
@@ -62,12 +62,12 @@ def success_stories(at: AsOf) -> Reading:
         .options(selectinload(Article.organisations).load_only(Organisation.id))
         .order_by(Article.published_at.desc())
     )
-    told: Counter[tuple[object, str]] = Counter()
+    counts: Counter[tuple[object, str]] = Counter()
     stories: dict[tuple[object, int], list[tuple[Article, str]]] = {}
     for article, title in rows:
         about = frozenset(each.id for each in article.organisations) or article.id
-        told[about, article.language] += 1
-        stories.setdefault((about, told[about, article.language]), []).append((article, title))
+        counts[about, article.language] += 1
+        stories.setdefault((about, counts[about, article.language]), []).append((article, title))
     return Reading(
         value=len(stories) * 100,
         numbers={"stories": len(stories)},
@@ -111,5 +111,5 @@ CALCULATIONS = (
 
 
 def init_app() -> None:
-    """Offer them to the label."""
+    """Register the calculations of these indicators."""
     register(*CALCULATIONS)

@@ -13,7 +13,7 @@ from portal.search.sources import SOURCES
 
 @jobs.job(FOUND_ANEW)
 def tag_renamed(tag: str) -> None:
-    """Let what has a tag be found by what the tag is called now, a few at a time."""
+    """Reindex the rows that have a renamed tag, a few at a time."""
     with transaction(writing=False):
         parts = list(queries.rows_with_tag(UUID(tag)))
     for kind, ids in parts:

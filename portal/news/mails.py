@@ -13,7 +13,7 @@ WHY_EDITOR = N_("You get this because you are one of the editors.")
 REVIEW = Sentence(N_("Read the proposal"))
 
 
-def proposed(article: Article, title: str, *, editor: Person, organisation: str) -> Letter:
+def proposal_letter(article: Article, title: str, *, editor: Person, organisation: str) -> Letter:
     """Tell an editor that a member proposes news: once, when it arrives."""
     values = {"title": title, "organisation": organisation}
     return Letter(
@@ -28,7 +28,7 @@ def proposed(article: Article, title: str, *, editor: Person, organisation: str)
     )
 
 
-def received(article: Article, title: str) -> Letter:
+def receipt_letter(article: Article, title: str) -> Letter:
     """Write the receipt for a proposal."""
     paragraphs = (
         N_("We received what you propose for %(organisation)s: “%(title)s”."),
@@ -50,7 +50,7 @@ def taken_up(article: Article, title: str) -> Letter:
     )
 
 
-def declined(article: Article, title: str) -> Letter:
+def decline_letter(article: Article, title: str) -> Letter:
     """Say kindly that it becomes no article, and why."""
     paragraphs = (
         N_("The editors do not take up “%(title)s” this time."),
@@ -60,7 +60,7 @@ def declined(article: Article, title: str) -> Letter:
     return letter(article, title, subject=N_("About your news: “%(title)s”"), paragraphs=paragraphs)
 
 
-def published(article: Article, title: str) -> Letter:
+def publication_letter(article: Article, title: str) -> Letter:
     """Say that it is published."""
     paragraphs = (N_("“%(title)s” is published on %(day)s. Thank you for telling us."),)
     return letter(
@@ -68,7 +68,7 @@ def published(article: Article, title: str) -> Letter:
     )
 
 
-def scheduled(article: Article, title: str) -> Letter:
+def schedule_letter(article: Article, title: str) -> Letter:
     """Say when it will be published, unless something comes between."""
     paragraphs = (N_("We plan to publish “%(title)s” on %(day)s. Thank you for telling us."),)
     subject = N_("Your news will be published: “%(title)s”")

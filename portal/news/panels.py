@@ -96,7 +96,7 @@ def in_sitemap(*, now: datetime) -> Iterable[str]:
     home = url_for("news.index")
     yield home
     for slug in stories.addresses(now=now):
-        yield f"{home}/{slug}"  # there may be many, and working out each address takes its time
+        yield f"{home}/{slug}"  # url_for is too slow for so many
 
 
 PLACES: tuple[tuple[list[Any], Any], ...] = (

@@ -13,7 +13,7 @@ def edits(actor: Actor, _thing: Article | ArticleRevision) -> bool:
     return editor(actor)
 
 
-def keeps_tag(actor: Actor, _tag: Tag) -> bool:
+def manages_tag(actor: Actor, _tag: Tag) -> bool:
     """Editors."""
     return editor(actor)
 
@@ -34,7 +34,7 @@ def speaks_for(actor: Actor, article: Article) -> bool:
     return mine or actor.represents(article.proposed_for_id)
 
 
-def keeps_feed(actor: Actor) -> bool:
+def manages_feed(actor: Actor) -> bool:
     """Everybody with a confirmed address, for a feed of their own."""
     return actor.verified
 

@@ -34,7 +34,7 @@ RESERVED = frozenset({"feed", "manage", "members", "mine", "private", "proposals
 
 
 class ArticleContent(Protocol):
-    """A text with its picture, kept or about to be."""
+    """A text with its picture, saved or not."""
 
     @property
     def standfirst(self) -> str:
@@ -81,12 +81,12 @@ def lacks(text: ArticleContent, *, pictured: bool) -> Sequence[Sentence]:
     reasons = (
         None if text.standfirst.strip() else NO_STANDFIRST,
         None if text.body.strip() else NO_BODY,
-        undescribed(text) if pictured else None,
+        why_undescribed(text) if pictured else None,
     )
     return [reason for reason in reasons if reason]
 
 
-def undescribed(text: ArticleContent) -> Sentence | None:
+def why_undescribed(text: ArticleContent) -> Sentence | None:
     """Say what is wrong with the words for a picture."""
     if text.decorative and text.alternative:
         return DESCRIBED_DECORATION
@@ -98,6 +98,6 @@ def out_already(article: Article, *, now: datetime) -> Sentence | None:
     return OUT_ALREADY if is_out(article, now=now) else None
 
 
-def closed(article: Article) -> Sentence | None:
+def why_closed(article: Article) -> Sentence | None:
     """Say why an article cannot be changed."""
     return None if article.state in OPEN else CLOSED

@@ -16,7 +16,7 @@ from portal.search.texts import join_texts, plain
 
 
 def init_app() -> None:
-    """Let our rows be found."""
+    """Register the sources of the search index."""
     declare(NEWS)
 
 
@@ -41,7 +41,7 @@ def documents(ids: Sequence[UUID]) -> Iterator[Document]:
         )
 
 
-def seen(actor: Actor | None) -> Select[Article]:
+def select_visible(actor: Actor | None) -> Select[Article]:
     """Select the articles that are out and meant for a visitor."""
     now = request_time()
     return Article.visible_to(actor, moments(now=now)).where(Article.is_out(now=now))
@@ -53,6 +53,6 @@ NEWS = Source(
     rank=20,
     model=Article,
     documents=documents,
-    visible=seen,
+    visible=select_visible,
     follows={ArticleRevision: "article_id"},
 )

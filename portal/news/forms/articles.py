@@ -28,7 +28,7 @@ LANGUAGES = [SelectChoice(key, name) for key, name in NAMES.items()]
 
 
 class TextFields(Form):
-    """What an article says, with its picture; `preview` shows it without keeping it."""
+    """The text and picture of an article; `preview` shows it without saving."""
 
     title = Trimmed(
         _("Title"),
@@ -70,26 +70,26 @@ class TextFields(Form):
     pictured = False
 
     def validate_picture(self, field: PictureField) -> None:
-        """Miss a picture that is described: after a preview it has to be chosen again."""
+        """Refuse a description without a picture: after a preview the file must be chosen again."""
         if self.alternative.data and not (field.data or self.pictured or self.preview.data):
             raise StopValidation(str(_("Choose the picture again, or empty its description.")))
 
     def validate_alternative(self, field: Trimmed) -> None:
-        """Want words for a picture, or that it needs none."""
+        """Require words for a picture, or that it needs none."""
         stays = self.pictured and not self.unpictured.data
         if not (stays or self.picture.data):
             return
-        if reason := rules.undescribed(self.text()):
+        if reason := rules.why_undescribed(self.text()):
             raise StopValidation(say(reason))
 
     def read(self) -> None:
-        """Keep nothing when only a preview was asked for."""
+        """Save nothing when only a preview was asked for."""
         super().read()
         self.shown = self.accepted and bool(self.preview.data)
         self.accepted = self.accepted and not self.shown
 
     def text(self) -> Text:
-        """Return what was written."""
+        """Return the submitted values."""
         return Text(
             title=self.title.data or "",
             standfirst=self.standfirst.data or "",
@@ -122,9 +122,9 @@ class TextForm(Edited, WrittenText):
         """Take the words of an earlier version that was chosen; the picture stays as it is."""
         form: Self = super().about(article)
         if (number := earlier_version()) and not form.is_submitted():
-            begun = queries.revision(article.id, number, actor=current_actor())
+            earlier = queries.revision(article.id, number, actor=current_actor())
             for field in (form.title, form.standfirst, form.body):
-                field.data = getattr(begun, field.name)
+                field.data = getattr(earlier, field.name)
         return form
 
 

@@ -1,4 +1,4 @@
-"""What editors say around an article, when it goes out, and what they answer to members."""
+"""Forms for an article's details, its publication, and answers to proposals."""
 
 from typing import Self
 from uuid import UUID
@@ -25,7 +25,7 @@ MOST_RELATED = 25
 
 
 class DetailsFields(Form):
-    """What is said around an article: its address, for whom it is, and what it is about."""
+    """The details of an article: slug, audience, tags and organisations."""
 
     slug = Trimmed(
         _("Address"),
@@ -63,7 +63,7 @@ class DetailsFields(Form):
 
     @classmethod
     def about(cls, article: Article) -> Self:
-        """Fill in what is kept, and offer the tags and tiers that there are."""
+        """Fill in the stored values, and offer the tags and tiers."""
         form = cls(
             slug=article.slug,
             language=article.language,
@@ -77,14 +77,14 @@ class DetailsFields(Form):
         form.audience.choices = choices(Audience)
         tiers = [SelectChoice(str(t.id), language.says(t, "name")) for t in queries.tiers()]
         form.tier_id.choices = [SelectChoice("", _("None")), *tiers]
-        named = ((tag.key, language.says(tag, "label")) for tag in queries.tags())
+        tag_labels = ((tag.key, language.says(tag, "label")) for tag in queries.tags())
         form.tags.choices = [
-            SelectChoice(*each) for each in sorted(named, key=lambda each: name_key(each[1]))
+            SelectChoice(*each) for each in sorted(tag_labels, key=lambda each: name_key(each[1]))
         ]
         return form
 
     def validate_tier_id(self, field: SelectField) -> None:
-        """Want a tier where an article is for one."""
+        """Require a tier where an article is for one."""
         if self.audience.data is Audience.TIER and not field.data:
             raise StopValidation(_("Choose the tier that it is for."))
 
@@ -96,8 +96,8 @@ class DetailsFields(Form):
         find_organisations(names)
 
     def details(self) -> Details:
-        """Return what was chosen; rows are read afresh in the unit that keeps them."""
-        chosen = queries.tags(self.tags.data or [])
+        """Return the submitted details; rows are reloaded in the writing transaction."""
+        tags = queries.tags(self.tags.data or [])
         names = [line.strip() for line in (self.members.data or "").splitlines() if line.strip()]
         tier = self.tier_id.data if self.audience.data is Audience.TIER else ""
         return Details(
@@ -106,7 +106,7 @@ class DetailsFields(Form):
             byline=self.byline.data or "",
             audience=self.audience.data,
             tier_id=UUID(tier) if tier else None,
-            tags=chosen,
+            tags=tags,
             organisations=find_organisations(names),
             success=self.success.data,
         )
@@ -115,7 +115,7 @@ class DetailsFields(Form):
 def find_organisations(names: list[str]) -> list[Organisation]:
     """Return the organisations of some names or addresses. Raises StopValidation for an unknown."""
     rows = queries.organisations_called(names) if names else []
-    found: dict[UUID, Organisation] = {}
+    by_id: dict[UUID, Organisation] = {}
     for name in names:
         fit = [row for row in rows if row.name_key == organisation_key(name) or row.slug == name]
         if not fit:
@@ -126,8 +126,8 @@ def find_organisations(names: list[str]) -> list[Organisation]:
                 gettext("Several are called “%(name)s”. Write one of: %(addresses)s.",
                   name=name, addresses=addresses)
             )  # fmt: skip
-        found[fit[0].id] = fit[0]
-    return list(found.values())
+        by_id[fit[0].id] = fit[0]
+    return list(by_id.values())
 
 
 class DetailsForm(Edited, DetailsFields):
@@ -161,8 +161,10 @@ class PublishForm(OfVersion, ZonedForm):
     def validate_at(self, field: ZonedField) -> None:
         """Ask once more about a time that has passed: it is more often a slip than meant."""
         if field.data and field.data < request_time() and not self.backdated.data:
-            said = _("That has passed already. Choose a later time, or say below that it is meant.")
-            raise StopValidation(said)
+            message = _(
+                "That has passed already. Choose a later time, or say below that it is meant."
+            )
+            raise StopValidation(message)
 
     @classmethod
     def about(cls, *_subjects: object) -> Self:

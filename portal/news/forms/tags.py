@@ -30,12 +30,12 @@ class NewTagForm(Form):
     )
 
     def labels(self) -> Labels:
-        """Return what was written."""
+        """Return the submitted values."""
         return Labels(label_en=self.label_en.data or "", label_nb=self.label_nb.data or "")
 
 
 class TagForm(Edited, NewTagForm):
-    """The same of a tag that there is."""
+    """Edit an existing tag."""
 
 
 class MergeForm(Form):
@@ -50,13 +50,13 @@ class MergeForm(Form):
     def about(cls, tag: Tag) -> Self:
         """Offer the other tags as the reader calls them."""
         form = cls()
-        named = ((str(t.id), language.says(t, "label")) for t in queries.other_tags(tag))
-        found = sorted(named, key=lambda each: name_key(each[1]))
+        labels = ((str(t.id), language.says(t, "label")) for t in queries.other_tags(tag))
+        by_label = sorted(labels, key=lambda each: name_key(each[1]))
         first = SelectChoice("", _("Choose a tag"))
-        form.into.choices = [first, *(SelectChoice(*each) for each in found)]
+        form.into.choices = [first, *(SelectChoice(*each) for each in by_label)]
         return form
 
     @property
-    def chosen(self) -> UUID:
+    def target_id(self) -> UUID:
         """The tag that stays."""
         return UUID(self.into.data)

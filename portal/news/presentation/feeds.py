@@ -1,4 +1,4 @@
-"""Feeds: one account of what is told, written down as RSS, Atom or JSON Feed.
+"""Feeds: one model, written as RSS, Atom or JSON Feed.
 
 What is written follows https://www.rssboard.org/rss-specification, RFC 4287 and
 https://www.jsonfeed.org/version/1.1/.
@@ -24,7 +24,7 @@ SPACES = {"atom": ATOM, "dc": DUBLIN_CORE, "content": CONTENT, "media": MEDIA}
 for prefix, namespace in SPACES.items():
     register_namespace(prefix, namespace)
 
-#: What XML takes in no form, and nobody reads.
+#: Characters that XML does not allow.
 NOT_IN_XML = re.compile("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
 #: A link to a page of ours, as it stands in a text.
 OWN_LINK = re.compile(r'href="/(?!/)')
@@ -33,7 +33,7 @@ HTML = "text/html"
 
 @dataclass(frozen=True, kw_only=True)
 class FeedEntry:
-    """One story as feeds tell it. Its id stays when its address changes."""
+    """One story in a feed. Its id stays when its slug changes."""
 
     id: UUID
     url: str
@@ -66,8 +66,8 @@ class Feed:
     entries: Sequence[FeedEntry]
 
     @property
-    def updated(self) -> datetime:
-        """When the last of its stories changed; a feed without any is as old as time."""
+    def updated_at(self) -> datetime:
+        """When the last of its stories changed; the epoch for an empty feed."""
         return max(
             (entry.updated for entry in self.entries), default=datetime(1970, 1, 1, tzinfo=UTC)
         )
@@ -83,7 +83,7 @@ def as_atom(feed: Feed) -> bytes:
     root = Element(f"{{{ATOM}}}feed", {"xml:lang": feed.language})
     add(root, "id", feed.id)
     add(root, "title", feed.title)
-    add(root, "updated", stamp(feed.updated))
+    add(root, "updated", stamp(feed.updated_at))
     SubElement(root, f"{{{ATOM}}}link", {"rel": "self", "type": TYPES["atom"], "href": feed.url})
     SubElement(
         root, f"{{{ATOM}}}link", {"rel": "alternate", "type": "text/html", "href": feed.home}
@@ -116,12 +116,12 @@ def atom_entry(root: Element, entry: FeedEntry) -> None:
 
 
 def link(parent: Element, rel: str, href: str, *, kind: str = HTML) -> None:
-    """Write where something else is, in Atom's word, which RSS borrows."""
+    """Add an `atom:link` element, which RSS uses too."""
     SubElement(parent, f"{{{ATOM}}}link", {"rel": rel, "type": kind, "href": href})
 
 
 def add(parent: Element, name: str, text: str, *, space: str = ATOM, **more: str) -> Element:
-    """Write one line of text."""
+    """Add a child element with text."""
     node = SubElement(parent, f"{{{space}}}{name}" if space else name, more)
     node.text = clean(text)
     return node
@@ -136,7 +136,7 @@ def as_rss(feed: Feed) -> bytes:
         ("link", feed.home),
         ("description", feed.title),
         ("language", feed.language),
-        ("lastBuildDate", format_datetime(feed.updated.astimezone(UTC), usegmt=True)),
+        ("lastBuildDate", format_datetime(feed.updated_at.astimezone(UTC), usegmt=True)),
     ):
         add(channel, name, text, space="")
     link(channel, "self", feed.url, kind=TYPES["rss"])
@@ -146,7 +146,7 @@ def as_rss(feed: Feed) -> bytes:
 
 
 def rss_item(channel: Element, entry: FeedEntry) -> None:
-    """Write one story as RSS; when it last changed is said in Atom's own word."""
+    """Write one story as an RSS item, with `atom:updated` for its last change."""
     item = SubElement(channel, "item")
     add(item, "title", entry.title, space="")
     add(item, "link", entry.url, space="")
@@ -214,7 +214,7 @@ def to_bytes(root: Element) -> bytes:
     return text
 
 
-#: How each kind of feed calls itself.
+#: The media type of each kind of feed.
 TYPES = {
     "atom": "application/atom+xml",
     "rss": "application/rss+xml",

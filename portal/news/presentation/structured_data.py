@@ -32,7 +32,7 @@ def picture_of(row: Any) -> str | None:
 
 
 def entry(row: Any, tags: Sequence[str]) -> FeedEntry:
-    """Return a story as feeds tell it."""
+    """Return a story as a feed entry."""
     return FeedEntry(
         id=row.id,
         url=absolute_url("news.story", slug=row.slug),
@@ -49,12 +49,14 @@ def entry(row: Any, tags: Sequence[str]) -> FeedEntry:
 
 
 def feed(subject: Subject, home: str, url: str, *, actor: Actor | None) -> Feed:
-    """Return what a feed tells to somebody; its titles are in the cluster's language."""
+    """Return the feed for a reader; its titles are in the cluster's language."""
     rows = queries.stories_of_feed(subject, actor=actor, now=request_time())
     name, language = publisher()
     label = subject.label_nb if language == "nb" else subject.label_en
     tags = queries.tags_of(*(row.id for row in rows))
-    words = {id: [getattr(t, f"label_{language}") for t in found] for id, found in tags.items()}
+    words = {
+        id: [getattr(t, f"label_{language}") for t in own_tags] for id, own_tags in tags.items()
+    }
     return Feed(
         id=url.rpartition(".")[0],
         title=name if subject.kind == ALL else f"{name}: {label}",

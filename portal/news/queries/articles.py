@@ -53,23 +53,24 @@ class ArticleFilter:
     language: str = ""
 
     @classmethod
-    def from_address(cls, given: Mapping[str, str]) -> "ArticleFilter":
-        """Read a filter from an address; what is none of ours is left out."""
+    def from_address(cls, args: Mapping[str, str]) -> "ArticleFilter":
+        """Read a filter from query arguments; unknown values are ignored."""
         phases = {phase.value: phase for phase in ArticlePhase}
-        asked = given.get("language", "")
+        language = args.get("language", "")
         return cls(
-            phase=phases.get(given.get("phase", "")), language=asked if asked in LANGUAGES else ""
+            phase=phases.get(args.get("phase", "")),
+            language=language if language in LANGUAGES else "",
         )
 
     def to_address(self) -> dict[str, str]:
-        """Return the filter as parts of an address."""
-        asked = {"phase": self.phase.value if self.phase else "", "language": self.language}
-        return {name: value for name, value in asked.items() if value}
+        """Return the filter as query arguments."""
+        args = {"phase": self.phase.value if self.phase else "", "language": self.language}
+        return {name: value for name, value in args.items() if value}
 
 
-def articles(chosen: ArticleFilter, mark: str | None, *, now: datetime) -> PageOfRows:
+def articles(filters: ArticleFilter, mark: str | None, *, now: datetime) -> PageOfRows:
     """Return a page of articles: what is or will be out by its instant, else the latest work."""
-    found = (
+    query = (
         select(
             Article.id, Article.state, Article.published_at, Article.zone, Article.language,
             Article.audience, Article.number, Article.live_number, Article.edited_at,
@@ -77,21 +78,21 @@ def articles(chosen: ArticleFilter, mark: str | None, *, now: datetime) -> PageO
         )
         .join(ArticleRevision, IS_NEWEST)
     )  # fmt: skip
-    if chosen.language:
-        found = found.where(Article.language == chosen.language)
-    if chosen.phase is ArticlePhase.SCHEDULED:
-        found = found.where(Article.state == ArticleState.PUBLISHED, Article.published_at > now)
-    elif chosen.phase is ArticlePhase.PUBLISHED:
-        found = found.where(Article.state == ArticleState.PUBLISHED, Article.published_at <= now)
-    elif chosen.phase:
-        found = found.where(Article.state == ArticleState.of(chosen.phase.value))
-    order = BY_INSTANT.get(chosen.phase, BY_EDITED) if chosen.phase else BY_EDITED
-    return page(found, order, mark)
+    if filters.language:
+        query = query.where(Article.language == filters.language)
+    if filters.phase is ArticlePhase.SCHEDULED:
+        query = query.where(Article.state == ArticleState.PUBLISHED, Article.published_at > now)
+    elif filters.phase is ArticlePhase.PUBLISHED:
+        query = query.where(Article.state == ArticleState.PUBLISHED, Article.published_at <= now)
+    elif filters.phase:
+        query = query.where(Article.state == ArticleState.of(filters.phase.value))
+    order = BY_INSTANT.get(filters.phase, BY_EDITED) if filters.phase else BY_EDITED
+    return page(query, order, mark)
 
 
 def article(id: UUID, *, actor: Actor) -> Article:
-    """Find an article with all that is said around it, for those who may see it."""
-    found = (
+    """Find an article with its author, tier, tags and organisations, if the actor may see it."""
+    query = (
         Article.visible_to(actor, moments(now=request_time()))
         .where(Article.id == id)
         .options(
@@ -102,17 +103,17 @@ def article(id: UUID, *, actor: Actor) -> Article:
             selectinload(Article.organisations),
         )
     )
-    return present(db.session.scalar(found))
+    return present(db.session.scalar(query))
 
 
 def proposal(id: UUID, *, actor: Actor) -> Article:
     """Find what was proposed for an organisation, for its people and editors."""
-    found = (
+    query = (
         Article.visible_to(actor, moments(now=request_time()))
         .where(Article.id == id, Article.proposed_for_id.is_not(None))
         .options(joinedload(Article.author), joinedload(Article.proposed_for))
     )
-    return present(db.session.scalar(found))
+    return present(db.session.scalar(query))
 
 
 def newest_version(article: Article) -> ArticleRevision:
@@ -122,10 +123,10 @@ def newest_version(article: Article) -> ArticleRevision:
 
 def version(article: Article, number: int) -> ArticleRevision:
     """Return one version of an article. Raises Missing for one that never was."""
-    found = select(ArticleRevision).where(
+    query = select(ArticleRevision).where(
         ArticleRevision.article_id == article.id, ArticleRevision.number == number
     )
-    return present(db.session.scalar(found))
+    return present(db.session.scalar(query))
 
 
 def version_of_proposer(article: Article) -> ArticleRevision:
@@ -138,25 +139,25 @@ def version_of_proposer(article: Article) -> ArticleRevision:
 
 def revision(id: UUID, number: int, *, actor: Actor) -> ArticleRevision:
     """Find one version of an article, for those who may read it."""
-    found = ArticleRevision.visible_to(actor, moments(now=request_time())).where(
+    query = ArticleRevision.visible_to(actor, moments(now=request_time())).where(
         ArticleRevision.article_id == id, ArticleRevision.number == number
     )
-    found = found.options(joinedload(ArticleRevision.article))
-    return present(db.session.scalar(found))
+    query = query.options(joinedload(ArticleRevision.article))
+    return present(db.session.scalar(query))
 
 
 def previous_version(revision: ArticleRevision) -> ArticleRevision | None:
     """Return the version that one took the place of, if there was any."""
-    found = select(ArticleRevision).where(
+    query = select(ArticleRevision).where(
         ArticleRevision.article_id == revision.article_id,
         ArticleRevision.number == revision.number - 1,
     )
-    return db.session.scalar(found)
+    return db.session.scalar(query)
 
 
 def versions(article: Article, mark: str | None) -> PageOfRows:
     """Return a page of what an article has said, the newest first."""
-    found = (
+    query = (
         select(
             ArticleRevision.id, ArticleRevision.number, ArticleRevision.title, ArticleRevision.at,
             Person.name,
@@ -164,13 +165,13 @@ def versions(article: Article, mark: str | None) -> PageOfRows:
         .join(Person, Person.id == ArticleRevision.by_id)
         .where(ArticleRevision.article_id == article.id)
     )  # fmt: skip
-    return page(found, Order(ArticleRevision.number, ArticleRevision.id, descending=True), mark)
+    return page(query, Order(ArticleRevision.number, ArticleRevision.id, descending=True), mark)
 
 
 def proposals(mark: str | None, *, actor: Actor) -> PageOfRows:
     """Return what was proposed for the organisations that somebody belongs to, newest first."""
     first = (ArticleRevision.article_id == Article.id) & (ArticleRevision.number == 1)
-    found = (
+    query = (
         select(
             Article.id, Article.created_at, Article.state, Article.published_at,
             ArticleRevision.title, Organisation.display_name,
@@ -179,30 +180,30 @@ def proposals(mark: str | None, *, actor: Actor) -> PageOfRows:
         .join(Organisation, Organisation.id == Article.proposed_for_id)
         .where(Article.proposed_for_id.in_(actor.organisation_ids))
     )  # fmt: skip
-    return page(found, Order(Article.created_at, Article.id, descending=True), mark)
+    return page(query, Order(Article.created_at, Article.id, descending=True), mark)
 
 
 def is_member(organisation_id: UUID, *, now: datetime) -> bool:
     """Tell whether an organisation is a member at this moment."""
     at = moments(now=now)
-    found = select(Membership.id).where(
+    query = select(Membership.id).where(
         Membership.organisation_id == organisation_id, *counts_now(at.today, at.grace_since)
     )
-    return db.session.scalar(found.limit(1)) is not None
+    return db.session.scalar(query.limit(1)) is not None
 
 
 def own_organisation(id: UUID, *, actor: Actor) -> Organisation:
     """Find an organisation that somebody belongs to."""
-    found = Organisation.visible_to(actor).where(
+    query = Organisation.visible_to(actor).where(
         Organisation.id == id, Organisation.id.in_(actor.organisation_ids)
     )
-    return present(db.session.scalar(found))
+    return present(db.session.scalar(query))
 
 
 def tags(keys: Sequence[str] | None = None) -> Sequence[Tag]:
     """Return the tags to choose from, or those of some keys."""
-    found = select(Tag).order_by(Tag.label_en)
-    return db.session.scalars(found if keys is None else found.where(Tag.key.in_(keys))).all()
+    query = select(Tag).order_by(Tag.label_en)
+    return db.session.scalars(query if keys is None else query.where(Tag.key.in_(keys))).all()
 
 
 def tiers() -> Sequence[MembershipTier]:
@@ -213,13 +214,13 @@ def tiers() -> Sequence[MembershipTier]:
 def organisations_called(names: Sequence[str]) -> Sequence[Organisation]:
     """Return the organisations that have one of these names or addresses."""
     keys = [organisation_key(name) for name in names]
-    named = or_(Organisation.name_key.in_(keys), Organisation.slug.in_([*names]))
-    return db.session.scalars(select(Organisation).where(named).limit(200)).all()
+    matches = or_(Organisation.name_key.in_(keys), Organisation.slug.in_([*names]))
+    return db.session.scalars(select(Organisation).where(matches).limit(200)).all()
 
 
-def taken_slugs(wanted: str, *, but: UUID | None = None) -> set[str]:
+def taken_slugs(prefix: str, *, but: UUID | None = None) -> set[str]:
     """Return the addresses beginning so that articles have or had; `but` one article's own."""
-    begins, id = f"{wanted}%", but or UUID(int=0)
+    begins, id = f"{prefix}%", but or UUID(int=0)
     now_there = select(Article.slug).where(Article.slug.like(begins), Article.id != id)
     before = select(ArticleSlug.slug).where(
         ArticleSlug.slug.like(begins), ArticleSlug.article_id != id
@@ -234,7 +235,7 @@ def former_slug(slug: str) -> ArticleSlug | None:
 
 def waiting_for_editors() -> Sequence[Row[*tuple[Any, ...]]]:
     """Return what waits for an editor: proposals and articles in review, the longest first."""
-    found = (
+    query = (
         select(
             Article.id, Article.state, Article.edited_at, ArticleRevision.title,
             Organisation.display_name.label("organisation"),
@@ -245,12 +246,12 @@ def waiting_for_editors() -> Sequence[Row[*tuple[Any, ...]]]:
         .order_by(Article.edited_at, Article.id)
         .limit(ON_DESK)
     )  # fmt: skip
-    return db.session.execute(found).all()
+    return db.session.execute(query).all()
 
 
 def unanswered_proposals(*, actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
     """Return what this person's organisations wait for an answer to."""
-    found = (
+    query = (
         select(Article.id, Article.edited_at, ArticleRevision.title)
         .join(ArticleRevision, IS_NEWEST)
         .where(Article.state == ArticleState.PROPOSED)
@@ -258,7 +259,7 @@ def unanswered_proposals(*, actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
         .order_by(Article.edited_at, Article.id)
         .limit(ON_DESK)
     )
-    return db.session.execute(found).all()
+    return db.session.execute(query).all()
 
 
 def editors(*, now: datetime) -> Sequence[Person]:
@@ -268,6 +269,6 @@ def editors(*, now: datetime) -> Sequence[Person]:
             StaffGrant.role == role, *in_force(StaffGrant, now=now)
         )
         people = select(Person).where(Person.id.in_(granted), *is_notified())
-        if found := db.session.scalars(people.order_by(Person.id)).all():
-            return found
+        if recipients := db.session.scalars(people.order_by(Person.id)).all():
+            return recipients
     return ()

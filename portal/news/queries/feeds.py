@@ -16,7 +16,7 @@ def own_feed(*, actor: Actor) -> NewsFeed | None:
     return db.session.scalar(NewsFeed.visible_to(actor))
 
 
-def kept_feed(*, actor: Actor) -> NewsFeed:
+def existing_feed(*, actor: Actor) -> NewsFeed:
     """Find the feed of the person who is asking. Raises Missing while they have none."""
     return present(own_feed(actor=actor))
 
@@ -26,8 +26,8 @@ def reader(token: str, *, now: datetime) -> Actor:
 
     Raises Missing for a secret that opens nothing, or no longer.
     """
-    found = select(Person).join(NewsFeed, NewsFeed.person_id == Person.id)
-    person = present(db.session.scalar(found.where(NewsFeed.token_hash == tokens.digest(token))))
+    query = select(Person).join(NewsFeed, NewsFeed.person_id == Person.id)
+    person = present(db.session.scalar(query.where(NewsFeed.token_hash == tokens.digest(token))))
     if person.state is not PersonState.ACTIVE or person.verified_at is None:
         raise Missing
     return actor_of(person, now=now)

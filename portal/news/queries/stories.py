@@ -30,7 +30,7 @@ from portal.platform.auth.who import request_time
 from portal.platform.moments import moments
 from portal.platform.paging import Order, PageOfRows, page
 
-#: How many stories a feed tells of.
+#: How many stories a feed holds.
 IN_FEED = 30
 ON_HOME = 4
 OF_ORGANISATION = 5
@@ -85,16 +85,16 @@ class Moved:
 
 def readable(subject: Subject, *, actor: Actor | None, now: datetime) -> Select[Article]:
     """Select the articles that are out and meant for a visitor, with the version that is live."""
-    found = Article.visible_to(actor, moments(now=now)).where(Article.is_out(now=now))
-    found = found.join(ArticleRevision, IS_LIVE)
+    query = Article.visible_to(actor, moments(now=now)).where(Article.is_out(now=now))
+    query = query.join(ArticleRevision, IS_LIVE)
     if subject.kind == TAGGED:
         tagged = select(article_tag.c.article_id).where(article_tag.c.tag_id == subject.id)
-        found = found.where(Article.id.in_(tagged))
+        query = query.where(Article.id.in_(tagged))
     if subject.kind == ABOUT:
         link = article_organisation.c
         about = select(link.article_id).where(link.organisation_id == subject.id)
-        found = found.where(Article.id.in_(about))
-    return found
+        query = query.where(Article.id.in_(about))
+    return query
 
 
 def stories(
@@ -117,7 +117,7 @@ def newest_stories(
 def stories_of_feed(
     subject: Subject, *, actor: Actor | None, now: datetime
 ) -> Sequence[Row[*tuple[Any, ...]]]:
-    """Return what a feed tells, whole stories."""
+    """Return the stories of a feed, with their full text."""
     rows = readable(subject, actor=actor, now=now).with_only_columns(*IN_STORIES)
     newest = rows.order_by(Article.published_at.desc(), Article.id.desc()).limit(IN_FEED)
     return db.session.execute(newest).all()
@@ -154,54 +154,53 @@ def tags_of(*ids: UUID) -> Mapping[UUID, Sequence[Row[*tuple[Any, ...]]]]:
         .where(article_tag.c.article_id.in_(ids))
         .order_by(Tag.key)
     )
-    found: dict[UUID, list[Row[*tuple[Any, ...]]]] = {id: [] for id in ids}
+    by_article: dict[UUID, list[Row[*tuple[Any, ...]]]] = {id: [] for id in ids}
     for row in db.session.execute(rows):
-        found[row.article_id].append(row)
-    return found
+        by_article[row.article_id].append(row)
+    return by_article
 
 
 def related_members(id: UUID, *, now: datetime) -> Sequence[Organisation]:
     """Return the members that a story is about and that have a public page."""
     link = article_organisation.c
     about = select(link.organisation_id).where(link.article_id == id)
-    # from the few of one article, sorted afterwards: asked to sort, SQLite reads the whole
-    # directory in its order and looks for them
+    # Sorted in Python: with ORDER BY, SQLite scans the whole directory in index order.
     at = moments(now=now)
-    shown = shown_to_all(at.today, at.grace_since)
-    found = select(Organisation).where(Organisation.id.in_(about), *shown)
-    members = db.session.scalars(found.limit(25)).all()
+    is_public = shown_to_all(at.today, at.grace_since)
+    query = select(Organisation).where(Organisation.id.in_(about), *is_public)
+    members = db.session.scalars(query.limit(25)).all()
     return sorted(members, key=lambda member: (member.name_key, member.slug))
 
 
 def tag(key: str, *, actor: Actor | None) -> Subject:
     """Find a tag, also by what it was called before. Raises Missing otherwise."""
-    found = db.session.scalar(select(Tag).where(Tag.key == key))
-    if found is None:
+    row = db.session.scalar(select(Tag).where(Tag.key == key))
+    if row is None:
         former = select(Tag).join(FormerTag, FormerTag.tag_id == Tag.id)
-        found = present(db.session.scalar(former.where(FormerTag.key == key)))
-    labels = {"label_en": found.label_en, "label_nb": found.label_nb}
-    return Subject(kind=TAGGED, id=found.id, key=found.key, **labels)
+        row = present(db.session.scalar(former.where(FormerTag.key == key)))
+    labels = {"label_en": row.label_en, "label_nb": row.label_nb}
+    return Subject(kind=TAGGED, id=row.id, key=row.key, **labels)
 
 
 def member(slug: str, *, actor: Actor | None) -> Subject:
     """Find a member that has a public page. Raises Missing otherwise."""
     at = moments(now=request_time())
-    shown = shown_to_all(at.today, at.grace_since)
-    found = select(Organisation).where(Organisation.slug == slug, *shown)
-    member = present(db.session.scalar(found))
+    is_public = shown_to_all(at.today, at.grace_since)
+    query = select(Organisation).where(Organisation.slug == slug, *is_public)
+    member = present(db.session.scalar(query))
     name = member.display_name
     return Subject(kind=ABOUT, id=member.id, key=member.slug, label_en=name, label_nb=name)
 
 
 def addresses(*, now: datetime) -> Sequence[str]:
     """Return the addresses of the stories that everybody may read, for the sitemap."""
-    found = (
+    query = (
         select(Article.slug)
         .where(Article.is_out(now=now), Article.audience == Audience.PUBLIC)
         .order_by(Article.published_at.desc(), Article.id.desc())
         .limit(20_000)
     )
-    return db.session.scalars(found).all()
+    return db.session.scalars(query).all()
 
 
 def last_change(*, now: datetime) -> datetime | None:
@@ -224,15 +223,15 @@ def may_see_picture(id: UUID, *, actor: Actor | None) -> bool:
     Readers see it where it is shown, editors always, and people what their own organisation
     proposed as long as the editors have not taken it up.
     """
-    found = select(ArticleRevision).where(ArticleRevision.id == id)
-    version = db.session.scalar(found.options(joinedload(ArticleRevision.article)))
+    query = select(ArticleRevision).where(ArticleRevision.id == id)
+    version = db.session.scalar(query.options(joinedload(ArticleRevision.article)))
     if version is None or version.picture_id is None:
         return False
     if actor and policy.editor(actor):
         return True
-    shown = readable(Subject(), actor=actor, now=request_time()).with_only_columns(Article.id)
-    shown = shown.where(ArticleRevision.picture_id == version.picture_id)
-    if db.session.scalar(shown.limit(1)) is not None:
+    showing = readable(Subject(), actor=actor, now=request_time()).with_only_columns(Article.id)
+    showing = showing.where(ArticleRevision.picture_id == version.picture_id)
+    if db.session.scalar(showing.limit(1)) is not None:
         return True
     article = version.article
     ours = bool(actor and actor.belongs_to(article.proposed_for_id))

@@ -10,7 +10,7 @@ from portal.extensions import db
 from portal.models import Actor, FormerTag, Tag, article_tag, organisation_tag
 from portal.platform.paging import Order, PageOfRows, page, select_count
 
-#: Beyond this many we only say that there are many.
+#: Counts are capped at this number.
 COUNTED = 1_000
 #: How many rows are brought up to date in one transaction.
 AT_ONCE = 200
@@ -18,12 +18,12 @@ AT_ONCE = 200
 
 def tags(mark: str | None) -> PageOfRows:
     """Return a page of the tags, each with how many articles and organisations have it."""
-    found = select(
+    query = select(
         Tag.id, Tag.key, Tag.label_en, Tag.label_nb,
         count_uses(article_tag).label("articles"),
         count_uses(organisation_tag).label("organisations"),
     )  # fmt: skip
-    return page(found, Order(Tag.key, Tag.id), mark)
+    return page(query, Order(Tag.key, Tag.id), mark)
 
 
 def count_uses(link: Table) -> ScalarSelect[int]:
@@ -39,13 +39,13 @@ def tag(id: UUID, *, actor: Actor) -> Tag:
 
 def other_tags(tag: Tag) -> Sequence[Tag]:
     """Return the tags that one can become a part of."""
-    found = select(Tag).where(Tag.id != tag.id)
-    return db.session.scalars(found.order_by(Tag.key)).all()
+    query = select(Tag).where(Tag.id != tag.id)
+    return db.session.scalars(query.order_by(Tag.key)).all()
 
 
-def taken_keys(wanted: str) -> set[str]:
+def taken_keys(prefix: str) -> set[str]:
     """Return the addresses beginning so that tags have or had."""
-    begins = f"{wanted}%"
+    begins = f"{prefix}%"
     now_there = select(Tag.key).where(Tag.key.like(begins))
     before = select(FormerTag.key).where(FormerTag.key.like(begins))
     return {*db.session.scalars(now_there), *db.session.scalars(before)}
@@ -65,7 +65,7 @@ def rows_with_tag(tag_id: UUID) -> Iterator[tuple[str, Sequence[UUID]]]:
         ("article", article_tag.c.article_id, article_tag),
         ("organisation", organisation_tag.c.organisation_id, organisation_tag),
     ):
-        found = select(column).where(link.c.tag_id == tag_id).order_by(column)
-        ids = db.session.scalars(found).all()
+        query = select(column).where(link.c.tag_id == tag_id).order_by(column)
+        ids = db.session.scalars(query).all()
         for first in range(0, len(ids), AT_ONCE):
             yield kind, ids[first : first + AT_ONCE]

@@ -53,7 +53,7 @@ class Text:
 
 @dataclass(frozen=True, kw_only=True)
 class Details:
-    """What is said around an article. Without an address it gets one from its title."""
+    """The details of an article. Without a slug it gets one from its title."""
 
     language: str = "en"
     byline: str = ""
@@ -81,7 +81,7 @@ def create_article(
     actor: Actor,
     now: datetime,
 ) -> Article:
-    """Put down an article with its first version."""
+    """Create an article with its first version."""
     article = Article(
         slug=address_for(details.slug or text.title),
         state=state,
@@ -103,7 +103,7 @@ def create_article(
 
 
 def write(article: Article, text: Text, *, actor: Actor, now: datetime) -> ArticleRevision:
-    """Put down a new version of an article; an earlier picture stays unless told otherwise."""
+    """Add a version to an article; the earlier picture stays unless replaced or removed."""
     id, before = uuid7(), queries.newest_version(article) if article.number else None
     article.number, article.edited_at = article.number + 1, now
     db.session.add(article)
@@ -136,7 +136,7 @@ def edit_text(
 ) -> ArticleRevision:
     """Write a new version. Readers of a live article keep the old one until it is published."""
     require_version(article, version, theirs=text_values(queries.newest_version(article)))
-    if reason := rules.closed(article):
+    if reason := rules.why_closed(article):
         raise Refused(reason)
     newest = queries.newest_version(article)
     if is_same_text(newest, text):
@@ -148,10 +148,10 @@ def edit_text(
 
 
 def is_same_text(revision: ArticleRevision, text: Text) -> bool:
-    """Tell whether a text is no other than the version there is: then it is not kept again."""
+    """Tell whether a text equals the current version, and so need not be saved."""
     pictured = text.picture is not None or (text.unpictured and revision.picture_id is not None)
     return not pictured and all(
-        getattr(text, name) == said for name, said in text_values(revision).items()
+        getattr(text, name) == value for name, value in text_values(revision).items()
     )
 
 
@@ -164,9 +164,9 @@ def text_values(revision: ArticleRevision) -> dict[str, Any]:
 def edit_details(
     article: Article, details: Details, *, version: int | None, actor: Actor, now: datetime
 ) -> None:
-    """Change what is said around an article; of a live one, readers see it at once."""
+    """Change the details of an article; readers of a live one see it at once."""
     require_version(article, version, theirs=detail_values(article))
-    if reason := rules.closed(article):
+    if reason := rules.why_closed(article):
         raise Refused(reason)
     was_public = rules.is_public(article, now=now)
     change_address(article, details.slug or article.slug, now=now)
@@ -181,7 +181,7 @@ def edit_details(
 
 
 def detail_values(article: Article) -> dict[str, Any]:
-    """Return what is said around an article, by field of the form."""
+    """Return the details of an article, by form field."""
     return {
         "slug": article.slug,
         "language": article.language,
@@ -192,9 +192,9 @@ def detail_values(article: Article) -> dict[str, Any]:
     }
 
 
-def change_address(article: Article, wanted: str, *, now: datetime) -> None:
+def change_address(article: Article, new_address: str, *, now: datetime) -> None:
     """Give an article another address; one that readers had leads to the new one for good."""
-    new = slug(wanted)
+    new = slug(new_address)
     if new == article.slug:
         return
     if not new:
@@ -215,11 +215,11 @@ def remember_address(article: Article, *, now: datetime) -> None:
 
 def address_for(title: str) -> str:
     """Return an address that no other article has or had."""
-    wanted = slug(title) or "article"
-    return distinct(wanted, rules.RESERVED | queries.taken_slugs(wanted))
+    base_slug = slug(title) or "article"
+    return distinct(base_slug, rules.RESERVED | queries.taken_slugs(base_slug))
 
 
 def note_change(article: Article, *, was_public: bool, now: datetime) -> None:
-    """Note that everybody sees something else now, if they do."""
+    """Record the time of a change to what the public sees, if there was one."""
     if was_public or rules.is_public(article, now=now):
         article.changed_at = now

@@ -41,10 +41,12 @@ def propose(
     )
     about = About(organisation_id=organisation.id, details={"title": text.title})
     audit.record(NewsAction.PROPOSED, article, actor=actor, now=now, about=about)
-    told = {"organisation": organisation.display_name}
+    arguments = {"organisation": organisation.display_name}
     readers = (each for each in queries.editors(now=now) if each.id != actor.id)
-    letters = [mails.proposed(article, text.title, editor=each, **told) for each in readers]
-    mail.queue(mails.received(article, text.title), *letters)
+    letters = [
+        mails.proposal_letter(article, text.title, editor=each, **arguments) for each in readers
+    ]
+    mail.queue(mails.receipt_letter(article, text.title), *letters)
     return article
 
 
@@ -76,7 +78,7 @@ def withdraw(article: Article, *, actor: Actor, now: datetime) -> None:
 
 
 def audit_context(article: Article, *, step: Step, note: str = "") -> About:
-    """Let the timeline of the organisation tell of its proposal by name."""
+    """Return the audit context that names a proposal in its organisation's timeline."""
     title = queries.newest_version(article).title
     of = article.proposed_for_id
     return About(organisation_id=of, step=step, note=note, details={"title": title})
@@ -97,4 +99,4 @@ def decline(article: Article, reason: str, *, actor: Actor, now: datetime) -> No
     article.answer, article.edited_at = reason, now
     about = audit_context(article, step=step, note=reason)
     audit.record(NewsAction.DECLINED, article, actor=actor, now=now, about=about)
-    mail.queue(mails.declined(article, queries.newest_version(article).title))
+    mail.queue(mails.decline_letter(article, queries.newest_version(article).title))

@@ -58,10 +58,10 @@ def publish(
     article.edited_at = now
     note_change(article, was_public=False, now=now)
     out = rules.is_out(article, now=now)
-    deed = NewsAction.PUBLISHED if out else NewsAction.SCHEDULED
-    audit.record(deed, article, actor=actor, now=now, about=audit_context(article, step))
+    action = NewsAction.PUBLISHED if out else NewsAction.SCHEDULED
+    audit.record(action, article, actor=actor, now=now, about=audit_context(article, step))
     if article.proposed_for_id:
-        write = mails.published if out else mails.scheduled
+        write = mails.publication_letter if out else mails.schedule_letter
         mail.queue(write(article, queries.newest_version(article).title))
 
 
@@ -103,7 +103,7 @@ def publish_version(
     """
     if article.live_number is None or article.live_number == article.number:
         raise Refused(rules.NOT_YET_LIVE)
-    if reason := rules.closed(article):
+    if reason := rules.why_closed(article):
         raise Refused(reason)
     require_newest(article, number)
     require_complete(article)
@@ -127,7 +127,7 @@ def call_back(article: Article, *, actor: Actor, now: datetime) -> None:
 
 
 def archive(article: Article, *, version: int | None = None, actor: Actor, now: datetime) -> None:
-    """Put an article away; readers find it no more, and feeds let it go.
+    """Archive an article: it leaves the site and the feeds.
 
     Whoever proposed it and waits for it to be published hears that it is not.
     """
@@ -151,6 +151,6 @@ def restore(article: Article, *, actor: Actor, now: datetime) -> None:
 
 
 def unpublish(article: Article, *, now: datetime) -> None:
-    """Let an article be what nobody was shown."""
+    """Reset an article to unpublished."""
     article.published_at = article.updated_at = article.live_number = None
     article.edited_at = now

@@ -47,8 +47,8 @@ def add_tag(labels: Labels, *, actor: Actor, now: datetime) -> Tag:
     """Add a tag, with an address made of its English name."""
     require_editor(actor=actor)
     require_new_name(labels)
-    wanted = slug(labels.label_en) or "tag"
-    key = distinct(wanted, queries.taken_keys(wanted))
+    base_slug = slug(labels.label_en) or "tag"
+    key = distinct(base_slug, queries.taken_keys(base_slug))
     tag = Tag(key=key, label_en=labels.label_en, label_nb=labels.label_nb, created_at=now)
     db.session.add(tag)
     audit.record(NewsAction.TAG_ADDED, tag, actor=actor, now=now, about=audit_context(tag))
@@ -101,16 +101,16 @@ def move_links(link: Table, old_id: UUID, new_id: UUID) -> None:
 
 
 def note_change(tag: Tag, *, now: datetime) -> None:
-    """Note that readers see another name of a tag, and let the search find it by that."""
+    """Mark the published articles with a tag as changed, and queue their reindexing."""
     tagged = select(article_tag.c.article_id).where(article_tag.c.tag_id == tag.id)
     out = Article.state == ArticleState.PUBLISHED, Article.published_at <= now
-    seen = update(Article).where(Article.id.in_(tagged), *out).values(changed_at=now)
-    db.session.execute(seen, execution_options={"synchronize_session": False})
+    mark_changed = update(Article).where(Article.id.in_(tagged), *out).values(changed_at=now)
+    db.session.execute(mark_changed, execution_options={"synchronize_session": False})
     jobs.enqueue(FOUND_ANEW, {"tag": str(tag.id)})
 
 
 def require_editor(*, actor: Actor) -> None:
-    """Let editors alone keep the tags."""
+    """Require the editor role."""
     if not policy.editor(actor):
         raise NotAllowed
 
@@ -123,5 +123,5 @@ def require_new_name(labels: Labels, *, but: UUID | None = None) -> None:
 
 
 def audit_context(tag: Tag) -> About:
-    """Let a timeline name the tag."""
+    """Return the audit context that names a tag."""
     return About(details=audit.in_both("title", Bilingual.of(tag, "label")))

@@ -23,12 +23,12 @@ from portal.web.access import allows, current_actor, request_time, signed_in
 @signed_in(may=policy.editor)
 def manage() -> ResponseReturnValue:
     """List all articles, the latest work first, by where they stand and by language."""
-    chosen, now = ArticleFilter.from_address(request.args), request_time()
+    filters, now = ArticleFilter.from_address(request.args), request_time()
     return render_template(
         "news/manage/list.html",
-        chosen=chosen,
+        chosen=filters,
         phases=list(ArticlePhase),
-        found=queries.articles(chosen, request.args.get("mark"), now=now),
+        found=queries.articles(filters, request.args.get("mark"), now=now),
         phase_of=lambda row: rules.phase(row, now=now),
     )
 
@@ -57,7 +57,7 @@ def article(article: Article) -> ResponseReturnValue:
         newest=newest,
         phase=rules.phase(article, now=now),
         lacking=rules.lacks(newest, pictured=newest.picture_id is not None),
-        editable=rules.closed(article) is None,
+        editable=rules.why_closed(article) is None,
         moves={move.name for move in ARTICLE.open_to(article, actor=actor)},
         history=audit.timeline(article, request.args.get("mark"), internal=True, most=20),
     )
@@ -78,7 +78,7 @@ def edit_text(article: Article, form: TextForm) -> ResponseReturnValue:
 @bp.route("/manage/<uuid:id>/details", methods=["GET", "POST"])
 @allows(policy.edits, on=queries.article, form=DetailsForm)
 def edit_details(article: Article, form: DetailsForm) -> ResponseReturnValue:
-    """Change what is said around an article."""
+    """Change the details of an article."""
     if not form.accepted:
         return form.page("news/manage/details.html", article=article)
     version, actor = form.edited_version.data, current_actor()
@@ -107,5 +107,5 @@ def version(revision: ArticleRevision) -> ResponseReturnValue:
         revision=revision,
         before=before,
         changes=differences(before, revision) if before else (),
-        editable=rules.closed(revision.article) is None,
+        editable=rules.why_closed(revision.article) is None,
     )

@@ -23,9 +23,9 @@ from portal.web.forms.form import Form
 KINDS = "<any(rss,atom,json):kind>"
 
 
-def feed_response(found: Feed, kind: str) -> Response:
-    """Write a feed down."""
-    return Response(WRITERS[kind](found), content_type=f"{TYPES[kind]}; charset=utf-8")
+def feed_response(content: Feed, kind: str) -> Response:
+    """Return a feed as a response."""
+    return Response(WRITERS[kind](content), content_type=f"{TYPES[kind]}; charset=utf-8")
 
 
 def public_response(subject: Subject, home: str, kind: str) -> Response:
@@ -49,9 +49,9 @@ def whole_feed(kind: str, *, actor: Actor | None) -> tuple[Subject, str]:
 
 @bp.get(f"/feed.{KINDS}")
 @sees(on=whole_feed, public=True)
-def news_feed(found: tuple[Subject, str]) -> ResponseReturnValue:
-    """Tell all news that is public."""
-    return public_response(found[0], absolute_url("news.index"), found[1])
+def news_feed(subject_and_kind: tuple[Subject, str]) -> ResponseReturnValue:
+    """Serve the feed of all public news."""
+    return public_response(subject_and_kind[0], absolute_url("news.index"), subject_and_kind[1])
 
 
 def tag_of_feed(key: str, kind: str, *, actor: Actor | None) -> tuple[Subject, str]:
@@ -66,22 +66,22 @@ def member_of_feed(slug: str, kind: str, *, actor: Actor | None) -> tuple[Subjec
 
 @bp.get(f"/tags/<key>/feed.{KINDS}")
 @sees(on=tag_of_feed, public=True)
-def tag_feed(found: tuple[Subject, str]) -> ResponseReturnValue:
-    """Tell the public news that has a tag."""
-    subject, kind = found
+def tag_feed(subject_and_kind: tuple[Subject, str]) -> ResponseReturnValue:
+    """Serve the feed of the public news with a tag."""
+    subject, kind = subject_and_kind
     return public_response(subject, absolute_url("news.tag", key=subject.key), kind)
 
 
 @bp.get(f"/members/<slug>/feed.{KINDS}")
 @sees(on=member_of_feed, public=True)
-def member_feed(found: tuple[Subject, str]) -> ResponseReturnValue:
-    """Tell the public news that is about a member."""
-    subject, kind = found
+def member_feed(subject_and_kind: tuple[Subject, str]) -> ResponseReturnValue:
+    """Serve the feed of the public news about a member."""
+    subject, kind = subject_and_kind
     return public_response(subject, absolute_url("news.member", slug=subject.key), kind)
 
 
 def feed_of_reader(token: str, kind: str, *, actor: Actor | None) -> tuple[Actor, str]:
-    """Find whose feed a secret opens, whoever asks; who tries many that open none must wait."""
+    """Find the owner of a feed's token; wrong tokens are rate-limited."""
     try:
         return feeds.reader(token, now=request_time()), kind
     except Missing:
@@ -91,9 +91,9 @@ def feed_of_reader(token: str, kind: str, *, actor: Actor | None) -> tuple[Actor
 
 @bp.get(f"/private/<token>/feed.{KINDS}")
 @sees(on=feed_of_reader, public=True)
-def private_feed(found: tuple[Actor, str]) -> ResponseReturnValue:
-    """Tell what the owner of a secret may read at this moment; nobody else keeps a copy."""
-    reader, kind = found
+def private_feed(reader_and_kind: tuple[Actor, str]) -> ResponseReturnValue:
+    """Serve the private feed of a token's owner, uncached."""
+    reader, kind = reader_and_kind
     url = current_app.config["BASE_URL"] + request.path
     response = feed_response(feed(EVERYTHING, absolute_url("news.index"), url, actor=reader), kind)
     response.headers["Cache-Control"] = "private, no-store"
@@ -104,7 +104,7 @@ def private_feed(found: tuple[Actor, str]) -> ResponseReturnValue:
 
 
 @bp.route("/mine", methods=["GET", "POST"])
-@signed_in(may=policy.keeps_feed, form=Form)
+@signed_in(may=policy.manages_feed, form=Form)
 def own_feed(form: Form) -> ResponseReturnValue:
     """Show whether somebody has a private feed; give it a new secret, which is shown once."""
     actor, now = current_actor(), request_time()
@@ -112,19 +112,19 @@ def own_feed(form: Form) -> ResponseReturnValue:
     if form.accepted:
         token = service.renew_feed(actor=actor, now=now)
         places = [absolute_url(".private_feed", token=token, kind=kind) for kind in WRITERS]
-    kept = feeds.own_feed(actor=actor)
-    return form.page("news/own_feed.html", kept=kept, places=places)
+    current_feed = feeds.own_feed(actor=actor)
+    return form.page("news/own_feed.html", current_feed=current_feed, places=places)
 
 
 def feed_to_end(*, actor: Actor) -> NewsFeed:
     """Find the feed that somebody ends."""
-    return feeds.kept_feed(actor=actor)
+    return feeds.existing_feed(actor=actor)
 
 
 @bp.post("/mine/end")
 @allows(policy.owns_feed, on=feed_to_end)
 def end_feed(feed: NewsFeed) -> ResponseReturnValue:
-    """Let a secret open nothing any more."""
+    """Revoke a private feed."""
     service.end_feed(feed, actor=current_actor(), now=request_time())
     flash(_("Your private feed is ended. Its addresses open nothing any more."), "good")
     return redirect(url_for(".own_feed"))

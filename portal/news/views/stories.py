@@ -56,7 +56,7 @@ def member(subject: Subject) -> ResponseReturnValue:
 @bp.get("/<slug>")
 @sees(on=queries.story, public=True)
 def story(story: Any) -> ResponseReturnValue:
-    """Tell a story, to others than its readers its teaser; lead from addresses that it had."""
+    """Show a story, or its teaser to others than its audience; redirect from former slugs."""
     if isinstance(story, Moved):
         return redirect(url_for(".story", slug=story.slug), code=301)
     if isinstance(story, Teaser):

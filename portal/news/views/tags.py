@@ -35,7 +35,7 @@ def add_tag(form: NewTagForm) -> ResponseReturnValue:
 
 
 @bp.route("/manage/tags/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.keeps_tag, on=queries.tag, form=TagForm)
+@allows(policy.manages_tag, on=queries.tag, form=TagForm)
 def edit_tag(tag: Tag, form: TagForm) -> ResponseReturnValue:
     """Call a tag otherwise, in both languages."""
     if not form.accepted:
@@ -48,11 +48,11 @@ def edit_tag(tag: Tag, form: TagForm) -> ResponseReturnValue:
 
 
 @bp.route("/manage/tags/<uuid:id>/merge", methods=["GET", "POST"])
-@allows(policy.keeps_tag, on=queries.tag, form=MergeForm)
+@allows(policy.manages_tag, on=queries.tag, form=MergeForm)
 def merge_tag(tag: Tag, form: MergeForm) -> ResponseReturnValue:
     """Make a tag a part of another."""
     if not form.accepted:
         return form.page("news/manage/merge_tag.html", tag=tag)
-    into = service.merge_tags(tag, form.chosen, actor=current_actor(), now=request_time())
+    into = service.merge_tags(tag, form.target_id, actor=current_actor(), now=request_time())
     flash(_("The two are one now: “%(name)s”.", name=says(into, "label")), "good")
     return redirect(url_for(".tags"))
