@@ -1,11 +1,11 @@
-"""What is done with aid, as the audit keeps it and a timeline tells it."""
+"""What is done with aid, as audit actions."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction
 
 
 class AidAction(AuditAction):
-    """The deeds of the ledger, and of links between companies."""
+    """Audit actions of the ledger, and of links between companies."""
 
     GRANTED = "aid.granted", N_("Aid granted")
     ENTERED = "aid.entered", N_("Earlier aid entered")

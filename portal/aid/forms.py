@@ -46,7 +46,7 @@ from portal.web.money import Kroner
 
 EURO = "EUR"
 ROOM = N_("%(scheme)s: room for %(left)s")
-#: No rate moves so much from one day on which it is known to the next.
+#: A rate that differs by more than this share from the last known one is a typing error.
 FAR = Decimal("0.25")
 FAR_FROM_LAST = N_(
     "This is far from the last rate that we know, %(rate)s on %(day)s. Look where the comma is."
@@ -68,7 +68,7 @@ class SumOfEither(Sum):
     """An amount in the currency that is chosen beside it, whether it is typed along or not."""
 
     unreadable = _("Write an amount, such as 4500 or 4500,50.")
-    #: What is said of an amount in the other currency, by the one that was chosen.
+    #: The error for an amount in the other currency, by the chosen currency.
     other: ClassVar[Mapping[str, Any]] = {
         KRONER: _("This amount is in euro, and kroner is chosen as its currency. Correct one."),
         EURO: _("This amount is in kroner, and euro is chosen as its currency. Correct one."),
@@ -77,15 +77,15 @@ class SumOfEither(Sum):
 
     def process_formdata(self, valuelist: Sequence[str]) -> None:
         """Read the amount, and the currency that it brings along."""
-        typed = " ".join(valuelist)
-        self.named = named_currencies(typed)
-        super().process_formdata([without_euro(typed)])
+        text = " ".join(valuelist)
+        self.named = named_currencies(text)
+        super().process_formdata([without_euro(text)])
 
     def post_validate(self, form: Any, validation_stopped: bool) -> None:
         """Refuse an amount in another currency than was chosen."""
-        chosen = form.currency.data
-        if not self.errors and chosen in self.other and {*self.named} - {chosen}:
-            raise ValidationError(str(self.other[chosen]))
+        currency = form.currency.data
+        if not self.errors and currency in self.other and {*self.named} - {currency}:
+            raise ValidationError(str(self.other[currency]))
 
 
 class EuroSum(Sum):
@@ -95,11 +95,11 @@ class EuroSum(Sum):
 
     def process_formdata(self, valuelist: Sequence[str]) -> None:
         """Read the amount, with its currency or without."""
-        typed = " ".join(valuelist).strip()
-        if KRONER in named_currencies(typed):
+        text = " ".join(valuelist).strip()
+        if KRONER in named_currencies(text):
             self.data = None
             raise ValueError(self.unreadable)
-        super().process_formdata([without_euro(typed)])
+        super().process_formdata([without_euro(text)])
 
 
 class EuroRate(Trimmed):
@@ -108,13 +108,13 @@ class EuroRate(Trimmed):
     euro: Decimal | None = None
 
     def post_validate(self, form: Any, validation_stopped: bool) -> None:
-        """Refuse what no euro ever cost. So 11,648 has decimals, and no thousands."""
+        """Refuse an implausible rate. The comma in 11,648 is read as a decimal mark."""
         if self.errors or not self.data:
             return
-        typed = read_number(self.data) or read_number(f"{self.data}0")
-        if typed is None or not 1 < Decimal(typed) < 100:
+        number = read_number(self.data) or read_number(f"{self.data}0")
+        if number is None or not 1 < Decimal(number) < 100:
             raise ValidationError(str(_("Write a rate, such as 11.6480.")))
-        self.euro = Decimal(typed)
+        self.euro = Decimal(number)
 
 
 class RateOfToday(EuroRate):
@@ -136,13 +136,13 @@ def not_in_future(_form: Form, field: Any) -> None:
 
 
 def above_zero(_form: Form, field: Any) -> None:
-    """Refuse nothing as an amount."""
+    """Refuse an amount of zero."""
     if field.data == 0:
         raise ValidationError(str(_("Write an amount above zero.")))
 
 
 def above_zero_without_place(form: Any, field: Any) -> None:
-    """Refuse nothing as an amount, unless it says that a place was no aid."""
+    """Refuse an amount of zero, unless it says that a place was no aid."""
     if not form.place.data:
         above_zero(form, field)
 
@@ -152,10 +152,10 @@ def scheme_choices() -> list[SelectChoice]:
     return [SelectChoice(scheme.key, says(scheme, "name")) for scheme in ledger.schemes()]
 
 
-#: What a company confirms before it gets aid, and what staff do who know it from the company.
+#: The confirmation before aid is granted: by the company, or by staff on its word.
 ALL_LISTED = _("All small aid that others gave us in the last three years is listed")
 LIST_FIRST = _("List it first, then confirm this. None is an answer, too.")
-TOLD_US = _("The company has told us what aid it had from others, and it is entered here")
+DECLARED_TO_STAFF = _("The company has told us what aid it had from others, and it is entered here")
 ASK_FIRST = _("Ask the company first, and enter what it had.")
 
 
@@ -183,14 +183,14 @@ class AidForm(Form):
 class GrantForm(AidForm):
     """Aid that is granted today, after the company told what it had elsewhere."""
 
-    declared = BooleanField(TOLD_US, validators=[InputRequired(ASK_FIRST)])
+    declared = BooleanField(DECLARED_TO_STAFF, validators=[InputRequired(ASK_FIRST)])
 
     @classmethod
     def about(cls, *subjects: Any) -> Self:
         """Offer the legal bases that there are, and say how much room each has."""
         form, on = cls(), today(now=request_time())
-        found = accounts.rooms(subjects[0], today=on)
-        rooms = [each for each in found if each.scheme.archived_at is None]
+        all_rooms = accounts.rooms(subjects[0], today=on)
+        rooms = [each for each in all_rooms if each.scheme.archived_at is None]
         form.scheme.choices = [
             SelectChoice(each.scheme.key, says(each.scheme, "name")) for each in rooms
         ]
@@ -200,9 +200,9 @@ class GrantForm(AidForm):
 
 def write_room(room: SchemeRoom, on: date) -> Sentence:
     """Write how much fits on a legal basis, in kroner where there is a rate."""
-    left = Money(room.left, EURO)
+    left = Money(room.available, EURO)
     with suppress(Refused):
-        left = Money(int(room.left * rate_on(EURO, on).rate), KRONER)
+        left = Money(int(room.available * rate_on(EURO, on).rate), KRONER)
     return Sentence(ROOM, {"scheme": Bilingual.of(room.scheme, "name"), "left": left})
 
 
@@ -239,7 +239,7 @@ class FormerPlaceForm(EarlierAidForm):
 
     @classmethod
     def about(cls, *subjects: Any) -> Self:
-        """Offer the places of which nobody entered what they were worth."""
+        """Offer the places whose aid is not entered yet."""
         form, organisation = super().about(), subjects[0]
         form.places = {str(each.id): each for each in accounts.places_without_aid(organisation)}
         form.place.choices = [
@@ -249,13 +249,13 @@ class FormerPlaceForm(EarlierAidForm):
                 for id, each in form.places.items()
             ),
         ]
-        asked = form.places.get(request.args.get("place", ""))
-        if asked and not form.is_submitted():
-            form.place.data, form.granted_on.data = str(asked.id), asked.joined_on
+        place = form.places.get(request.args.get("place", ""))
+        if place and not form.is_submitted():
+            form.place.data, form.granted_on.data = str(place.id), place.joined_on
         return form
 
     @property
-    def chosen(self) -> Participation | None:
+    def chosen_place(self) -> Participation | None:
         """The place that was chosen."""
         return self.places.get(self.place.data or "")
 
@@ -314,10 +314,10 @@ class EarlierListForm(Form):
             raise ValidationError(str(_("There is no grant in these lines. Each has six cells.")))
 
     def validate_days(self, _field: Any) -> None:
-        """Ask once for all lines what their days mean, where none of them tells."""
+        """Ask for the date format of the list where no line shows it."""
         if self.unclear:
-            asked = _("Say how days are written in this list.")
-            raise ValidationError(f"{say(self.unclear[0].reason)} {asked}")
+            question = _("Say how days are written in this list.")
+            raise ValidationError(f"{say(self.unclear[0].reason)} {question}")
 
 
 def without_rate(grants: Sequence[PastedGrant], scheme: AidScheme) -> Iterator[WrongLine]:
@@ -346,7 +346,7 @@ class IndustryForm(Form):
 
     @classmethod
     def about(cls, organisation: Organisation) -> Self:
-        """Fill in what is kept."""
+        """Fill in the stored values."""
         return cls(obj=organisation)
 
 
@@ -379,8 +379,8 @@ class RegisteredForm(Form):
     @classmethod
     def about(cls, notice: AidNotice) -> Self:
         """Fill in what was noted before."""
-        known = {"registered_on": notice.registered_on, "reference": notice.register_reference}
-        return cls(data=known)
+        defaults = {"registered_on": notice.registered_on, "reference": notice.register_reference}
+        return cls(data=defaults)
 
 
 class LinkForm(BlankForm):
@@ -419,7 +419,7 @@ class SchemeForm(Form):
 
     @classmethod
     def about(cls, scheme: AidScheme) -> Self:
-        """Fill in what is kept."""
+        """Fill in the stored values."""
         return cls(obj=scheme)
 
 

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 
 from portal.aid.queries.ledger import organisation_of
-from portal.aid.wording import kept
+from portal.aid.wording import stored_text
 from portal.core.wording import N_, Bilingual, Money, Sentence
 from portal.models import AidEntry, Person
 from portal.platform import mail
@@ -28,7 +28,7 @@ SHRUNK = N_(
 )
 
 
-def granted(entry: AidEntry, people: Iterable[Person]) -> Sequence[Letter]:
+def grant_letters(entry: AidEntry, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell a company that it was given aid, how much, and on which legal basis."""
     values = {"sum": Money(entry.cents, "EUR"), "basis": Bilingual.of(entry.scheme, "basis")}
     return to_company(entry, GRANTED, values, people=people)
@@ -41,7 +41,7 @@ def taken_back(
     values = {
         "sum": Money(-back.cents, "EUR"),
         "left": Money(left, "EUR"),
-        "reason": kept(back, "reason"),
+        "reason": stored_text(back, "reason"),
     }
     return to_company(entry, (TAKEN_BACK, LEFT if left else NOTHING_LEFT), values, people=people)
 
@@ -51,7 +51,11 @@ def to_company(
 ) -> Sequence[Letter]:
     """Write to the people of a company about a grant."""
     organisation = organisation_of(entry)
-    values = {"company": organisation.display_name, "purpose": kept(entry, "purpose"), **more}
+    values = {
+        "company": organisation.display_name,
+        "purpose": stored_text(entry, "purpose"),
+        **more,
+    }
     paragraphs = tuple(Sentence(text, values) for text in texts)
     return [
         Letter(

@@ -9,7 +9,7 @@ from typing import Any
 from portal.aid.queries.ledger import organisation_of, reversals
 from portal.aid.service.ledger import AS_ENTERED
 from portal.aid.service.schemes import DE_MINIMIS
-from portal.aid.wording import written
+from portal.aid.wording import translated_text
 from portal.core.wording import N_
 from portal.models import AidEntry, Organisation
 from portal.platform import cluster, language
@@ -83,15 +83,15 @@ def write_rate_of(entry: Any) -> str:
         N_("NOK %(amount)s"), amount=write_rate(Decimal(entry.rate_millionths).scaleb(-6))
     )
     source = entry.rate_source
-    said = translate(source) if source == AS_ENTERED else source
-    return ", ".join(filter(None, (rate, said, language.day(entry.rate_on))))
+    source_name = translate(source) if source == AS_ENTERED else source
+    return ", ".join(filter(None, (rate, source_name, language.day(entry.rate_on))))
 
 
 def facts(entry: AidEntry) -> list[tuple[str, str]]:
     """Return what a grant is, line by line."""
     worth = amount(entry.cents, "EUR")
     return [
-        (N_("For what"), written(entry, "purpose")),
+        (N_("For what"), translated_text(entry, "purpose")),
         (N_("Legal basis"), localized_text(entry.scheme, "name")),
         (N_("Granted on"), language.day(entry.granted_on)),
         (N_("Worth (gross grant equivalent)"), worth),

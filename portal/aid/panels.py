@@ -20,7 +20,7 @@ ENTRY = AdminEntry(
     about=N_("What companies were given of public money, ceilings, and the public register."),
     endpoint="aid.index",
     rank=3,
-    may=policy.keeps_ledger,
+    may=policy.manages_ledger,
 )
 
 
@@ -28,14 +28,14 @@ def of_organisation(
     organisation: Organisation, *, actor: Actor | None, now: datetime
 ) -> Panel | None:
     """Lead its own people, and staff, from an organisation's page to its aid."""
-    if actor is None or not (policy.keeps_ledger(actor) or actor.belongs_to(organisation.id)):
+    if actor is None or not (policy.manages_ledger(actor) or actor.belongs_to(organisation.id)):
         return None
     return Panel(template="aid/panel.html", rank=60, context={"organisation": organisation})
 
 
 def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
     """Ask the programme team who controls whom, and for what is due in the public register."""
-    if not policy.keeps_ledger(actor):
+    if not policy.manages_ledger(actor):
         return
     links, places, grants, first, lacks_rate = accounts.waiting_for_team(
         today=today(now=now), until=today(now=now + SOON)

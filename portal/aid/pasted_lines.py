@@ -83,10 +83,10 @@ class PastedGrant:
 class WrongLine(ValueError):
     """A line that cannot be entered, with the sentence that says why."""
 
-    def __init__(self, line: int, name: str, typed: object = "", **more: object) -> None:
+    def __init__(self, line: int, name: str, value: object = "", **more: object) -> None:
         super().__init__(name)
         self.line, self.name = line, name
-        self.reason = Sentence(WRONG[name], {"line": line, "typed": typed, "number": typed, **more})
+        self.reason = Sentence(WRONG[name], {"line": line, "typed": value, "number": value, **more})
 
 
 def read_lines(text: str, order: str = "") -> tuple[Sequence[PastedGrant], Sequence[WrongLine]]:
@@ -108,7 +108,7 @@ def read_lines(text: str, order: str = "") -> tuple[Sequence[PastedGrant], Seque
 def read_rows(text: str) -> Iterator[tuple[int, Sequence[str]]]:
     """Yield the rows of a list, without the title and headings above them, and without sums."""
     between = next((mark for mark in ("\t", ";") if mark in text), ",")
-    begun = False
+    in_body = False
     order: Sequence[int] = range(COLUMNS)
     unit = ""
     for number, row in split_rows(text.splitlines(keepends=True), between):
@@ -117,34 +117,34 @@ def read_rows(text: str) -> Iterator[tuple[int, Sequence[str]]]:
             cells.pop()
         if not any(cells) or is_total(cells):
             continue
-        if not begun and stands_above(cells):
+        if not in_body and stands_above(cells):
             order = order_columns(cells)
             heading = "".join(cells[order[SUM] : order[SUM] + 1])
-            unit = " ".join(unit for unit, named in UNITS.items() if named.search(heading))
+            unit = " ".join(unit for unit, pattern in UNITS.items() if pattern.search(heading))
             continue
-        begun = True
+        in_body = True
         yield number, in_order(cells, order, unit) if len(cells) == COLUMNS else cells
 
 
 def in_order(cells: Sequence[str], order: Sequence[int], unit: str) -> Sequence[str]:
     """Return the cells as we ask for them; a bare sum is in the unit that its heading names."""
-    company, day, typed, *others = (cells[at] for at in order)
-    bare = not any(letter.isalpha() for letter in typed)
-    return [company, day, f"{typed} {unit}".strip() if bare else typed, *others]
+    company, day, amount, *others = (cells[at] for at in order)
+    bare = not any(letter.isalpha() for letter in amount)
+    return [company, day, f"{amount} {unit}".strip() if bare else amount, *others]
 
 
 def order_columns(headings: Sequence[str]) -> Sequence[int]:
-    """Return where each column stands by its heading. An unknown heading is that of a lacking one.
+    """Return the position of each column; unknown headings stand for the missing columns.
 
     Without a heading for each column they stand as we ask for them.
     """
-    known = [HEADINGS.get(heading_key(heading)) for heading in headings]
-    found = [at for at in known if at is not None]
-    if len(headings) != COLUMNS or not all(headings) or len(found) != len(set(found)):
+    positions = [HEADINGS.get(heading_key(heading)) for heading in headings]
+    recognised = [at for at in positions if at is not None]
+    if len(headings) != COLUMNS or not all(headings) or len(recognised) != len(set(recognised)):
         return range(COLUMNS)
-    lacking = iter([at for at in range(COLUMNS) if at not in found])
-    meant = [next(lacking) if at is None else at for at in known]
-    return [meant.index(at) for at in range(COLUMNS)]
+    lacking = iter([at for at in range(COLUMNS) if at not in recognised])
+    order = [next(lacking) if at is None else at for at in positions]
+    return [order.index(at) for at in range(COLUMNS)]
 
 
 def split_rows(lines: Sequence[str], between: str) -> Iterator[tuple[int, Sequence[str]]]:
@@ -177,21 +177,21 @@ def end_of_row(lines: Sequence[str], start: int, between: str) -> int:
 
 def stands_above(cells: Sequence[str]) -> bool:
     """Tell whether a line is a title, alone in its cell, or names the columns."""
-    named = sum(heading_key(cell) in HEADINGS for cell in cells)
-    return sum(map(bool, cells)) == 1 or named > 1 or not any(map(str.isdigit, "".join(cells)))
+    headings = sum(heading_key(cell) in HEADINGS for cell in cells)
+    return sum(map(bool, cells)) == 1 or headings > 1 or not any(map(str.isdigit, "".join(cells)))
 
 
 def read_row(line: int, cells: Sequence[str], order: str) -> PastedGrant:
     """Read one line. Raises WrongLine."""
     if len(cells) != COLUMNS:
         raise WrongLine(line, "columns", len(cells))
-    company, day, typed, currency, grantor, purpose = cells
+    company, day, amount_text, currency, grantor, purpose = cells
     granted_on = read_granted_on(line, day, order)
     if granted_on is None or not is_meant(granted_on):
         raise WrongLine(line, "day", day)
     if granted_on > today(now=request_time()):
         raise WrongLine(line, "to_come", day)
-    amount, meant = read_money(line, typed, currency)
+    amount, currency_code = read_money(line, amount_text, currency)
     if not purpose:
         raise WrongLine(line, "purpose")
     organisation = find_organisation(company)
@@ -199,13 +199,13 @@ def read_row(line: int, cells: Sequence[str], order: str) -> PastedGrant:
         raise WrongLine(line, "company", company[:80])
     return PastedGrant(
         line=line, organisation=organisation, granted_on=granted_on, amount=amount,
-        currency=meant, grantor=grantor[:200], purpose=purpose[:200],
+        currency=currency_code, grantor=grantor[:200], purpose=purpose[:200],
     )  # fmt: skip
 
 
-def read_granted_on(line: int, typed: str, order: str) -> date | None:
-    """Read a day, or None for what is none. Raises WrongLine for what may be two."""
-    day = write_year(MIDNIGHT.sub("", typed))
+def read_granted_on(line: int, text: str, order: str) -> date | None:
+    """Parse a date; None if it is invalid. Raises WrongLine if it is ambiguous."""
+    day = write_year(MIDNIGHT.sub("", text))
     slashed = SLASHED.match(day)
     if slashed is None or int(slashed[1]) > 12:
         return read_day(day)
@@ -213,7 +213,7 @@ def read_granted_on(line: int, typed: str, order: str) -> date | None:
     if int(slashed[2]) > 12 or order == MONTH_FIRST:
         return other
     if order == ASK and other != read_day(day):
-        raise WrongLine(line, "two_days", typed, one=read_day(day), other=other)
+        raise WrongLine(line, "two_days", text, one=read_day(day), other=other)
     return read_day(day)
 
 
@@ -223,17 +223,17 @@ def write_year(day: str) -> str:
     return f"{short[1]}20{short[3]}" if short else day
 
 
-def read_money(line: int, typed: str, currency: str) -> tuple[int, str]:
+def read_money(line: int, text: str, currency: str) -> tuple[int, str]:
     """Read a sum, which may bring its currency along, and the cell beside it. Raises WrongLine."""
-    amount = parse_amount(without_euro(typed))
+    amount = parse_amount(without_euro(text))
     if not amount or amount < 0:
-        raise WrongLine(line, "sum", typed)
-    named = CURRENCIES.get(currency.upper().rstrip("."))
-    if named is None:
+        raise WrongLine(line, "sum", text)
+    column_currency = CURRENCIES.get(currency.upper().rstrip("."))
+    if column_currency is None:
         raise WrongLine(line, "currency", currency)
-    meant = named_currencies(typed)
-    if currency or not meant:
-        meant.add(named)
-    if len(meant) > 1:
-        raise WrongLine(line, "two_currencies", f"{typed} {currency}".strip())
-    return amount, meant.pop()
+    currencies = named_currencies(text)
+    if currency or not currencies:
+        currencies.add(column_currency)
+    if len(currencies) > 1:
+        raise WrongLine(line, "two_currencies", f"{text} {currency}".strip())
+    return amount, currencies.pop()

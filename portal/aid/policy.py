@@ -11,19 +11,19 @@ from portal.models import (
 )
 
 
-def keeps_ledger(actor: Actor) -> bool:
+def manages_ledger(actor: Actor) -> bool:
     """The programme team."""
     return actor.works_on(StaffRole.PROGRAMMES)
 
 
-def keeps_scheme(actor: Actor, _scheme: AidScheme) -> bool:
+def manages_scheme(actor: Actor, _scheme: AidScheme) -> bool:
     """The programme team, for the legal bases that aid is granted on."""
-    return keeps_ledger(actor)
+    return manages_ledger(actor)
 
 
 def enters(actor: Actor, organisation: Organisation) -> bool:
     """The programme team, except for an organisation of their own."""
-    return keeps_ledger(actor) and not actor.belongs_to(organisation.id)
+    return manages_ledger(actor) and not actor.belongs_to(organisation.id)
 
 
 def declares(actor: Actor, organisation: Organisation) -> bool:
@@ -44,4 +44,4 @@ def registers(actor: Actor, notice: AidNotice) -> bool:
 def judges_link(actor: Actor, link: ControlLink) -> bool:
     """The programme team, except about an organisation of their own."""
     own = actor.belongs_to(link.parent_id) or actor.belongs_to(link.child_id)
-    return keeps_ledger(actor) and not own
+    return manages_ledger(actor) and not own

@@ -108,12 +108,12 @@ def controlled_together(
     for parent, child in links:
         neighbours.setdefault(parent, set()).add(child)
         neighbours.setdefault(child, set()).add(parent)
-    found, waiting = {organisation_id}, [organisation_id]
+    group, waiting = {organisation_id}, [organisation_id]
     while waiting:
-        new = neighbours.get(waiting.pop(), set()) - found
-        found |= new
+        new = neighbours.get(waiting.pop(), set()) - group
+        group |= new
         waiting += new
-    return found
+    return group
 
 
 def working_days_after(day: date, number: int) -> date:

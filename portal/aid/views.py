@@ -29,7 +29,7 @@ from portal.aid.queries import accounts
 from portal.aid.queries import ledger as queries
 from portal.aid.service import ledger, schemes, undertakings
 from portal.aid.service.ledger import AidValue, AidWords
-from portal.aid.wording import written
+from portal.aid.wording import translated_text
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.models import AidEntry, AidNotice, AidScheme, ControlLink, Organisation, Participation
@@ -49,7 +49,7 @@ def back_to(organisation: Organisation) -> ResponseReturnValue:
 
 
 @bp.get("/")
-@signed_in(may=policy.keeps_ledger)
+@signed_in(may=policy.manages_ledger)
 def index() -> ResponseReturnValue:
     """List what waits for staff, and the legal bases."""
     on = today(now=request_time())
@@ -62,7 +62,7 @@ def index() -> ResponseReturnValue:
         schemes=queries.all_schemes(),
         lacks_rate=accounts.lacks_rate(on),
         today=on,
-        written=written,
+        translated_text=translated_text,
     )
 
 
@@ -78,14 +78,16 @@ def account(organisation: Organisation) -> ResponseReturnValue:
         "aid/account.html",
         organisation=organisation,
         rooms=rooms,
-        together=[each for each, _known in together if each != organisation],
+        together=[each for each, _is_confirmed in together if each != organisation],
         page=accounts.entries(organisation, request.args.get("mark"), actor=actor),
         rate_of=write_rate_of,
-        written=written,
+        translated_text=translated_text,
         links=accounts.links(organisation),
-        unknown=[each for each, known in together if not known],
+        unknown=[each for each, is_confirmed in together if not is_confirmed],
         granted_on_history=enters
-        and queries.granted_on_history(organisation.id, [each.id for each, _known in together]),
+        and queries.granted_on_history(
+            organisation.id, [each.id for each, _is_confirmed in together]
+        ),
         to_sign=accounts.places_to_sign(organisation, rooms) if signs else (),
         enters=enters,
         declares=policy.declares(actor, organisation),
@@ -118,7 +120,7 @@ def enter_earlier(organisation: Organisation, form: FormerPlaceForm) -> Response
     """Enter what an organisation was given before."""
     if not form.accepted:
         return form.page("aid/earlier.html", organisation=organisation)
-    enter(organisation, form, declared=bool(form.grantor.data), about=form.chosen)
+    enter(organisation, form, declared=bool(form.grantor.data), about=form.chosen_place)
     flash(_("Entered."))
     return back_to(organisation)
 
@@ -165,7 +167,7 @@ def enter(
 
 
 @bp.route("/earlier", methods=["GET", "POST"])
-@signed_in(may=policy.keeps_ledger, form=EarlierListForm)
+@signed_in(may=policy.manages_ledger, form=EarlierListForm)
 def enter_list(form: EarlierListForm) -> ResponseReturnValue:
     """Enter earlier aid of many companies at once."""
     if not form.accepted:
@@ -173,8 +175,8 @@ def enter_list(form: EarlierListForm) -> ResponseReturnValue:
     basis = queries.scheme(form.scheme.data)
     new = ledger.enter_lines(form.grants, basis, actor=current_actor(), now=request_time())
     flash(ngettext("One grant is entered.", "%(num)s grants are entered.", new))
-    if known := len(form.grants) - new:
-        flash(ngettext("One was there already.", "%(num)s were there already.", known))
+    if skipped := len(form.grants) - new:
+        flash(ngettext("One was there already.", "%(num)s were there already.", skipped))
     return redirect(url_for(".index"))
 
 
@@ -224,7 +226,9 @@ def take_back(entry: AidEntry, form: TakeBackForm) -> ResponseReturnValue:
     """Take back a part of a grant, or all of it."""
     if not form.accepted:
         _cents, left = queries.left_over(entry)
-        return form.page("aid/take_back.html", entry=entry, left=left, written=written)
+        return form.page(
+            "aid/take_back.html", entry=entry, left=left, translated_text=translated_text
+        )
     cents, reason = ledger.cents_of(entry, form.amount.data), form.reason.data or ""
     ledger.take_back(
         entry, cents, amount=form.amount.data, reason=reason, key=form.key.data,
@@ -234,12 +238,17 @@ def take_back(entry: AidEntry, form: TakeBackForm) -> ResponseReturnValue:
     return back_to(entry.organisation)
 
 
-@bp.route("/entries/<uuid:id>/registered", methods=["GET", "POST"])
+@bp.route("/entries/<uuid:id>/registered", methods=["GET", "POST"], endpoint="registered")
 @allows(policy.registers, on=accounts.notice, form=RegisteredForm)
-def registered(notice: AidNotice, form: RegisteredForm) -> ResponseReturnValue:
+def note_registered(notice: AidNotice, form: RegisteredForm) -> ResponseReturnValue:
     """Note that a grant is in the public register."""
     if not form.accepted:
-        return form.page("aid/registered.html", notice=notice, entry=notice.entry, written=written)
+        return form.page(
+            "aid/registered.html",
+            notice=notice,
+            entry=notice.entry,
+            translated_text=translated_text,
+        )
     day, reference = form.registered_on.data, form.reference.data or ""
     actor, now = current_actor(), request_time()
     ledger.note_registered(notice, day, reference=reference, actor=actor, now=now)
@@ -257,12 +266,12 @@ def not_registered(notice: AidNotice, form: Form) -> ResponseReturnValue:
 
 
 @bp.get("/register")
-@signed_in(may=policy.keeps_ledger)
+@signed_in(may=policy.manages_ledger)
 def register_lines() -> ResponseReturnValue:
     """Download the lines that the public register wants."""
     kind = request.args.get("kind", "csv")
-    found = accounts.to_register(size=accounts.MOST).rows
-    return download(kind, "aid-to-register", schemes.register_rows(found))
+    grants = accounts.to_register(size=accounts.MOST).rows
+    return download(kind, "aid-to-register", schemes.register_rows(grants))
 
 
 @bp.route("/organisations/<slug>/control", methods=["GET", "POST"])
@@ -311,7 +320,7 @@ def end_link(link: ControlLink, form: LinkEndForm) -> ResponseReturnValue:
 
 
 @bp.route("/schemes/new", methods=["GET", "POST"])
-@signed_in(may=policy.keeps_ledger, form=NewSchemeForm)
+@signed_in(may=policy.manages_ledger, form=NewSchemeForm)
 def add_scheme(form: NewSchemeForm) -> ResponseReturnValue:
     """Add a legal basis, with its ceiling."""
     if not form.accepted:
@@ -322,7 +331,7 @@ def add_scheme(form: NewSchemeForm) -> ResponseReturnValue:
 
 
 @bp.route("/schemes/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.keeps_scheme, on=accounts.scheme, form=EditSchemeForm)
+@allows(policy.manages_scheme, on=accounts.scheme, form=EditSchemeForm)
 def edit_scheme(scheme: AidScheme, form: EditSchemeForm) -> ResponseReturnValue:
     """Change what the law says of a kind of aid."""
     if not form.accepted:
@@ -334,7 +343,7 @@ def edit_scheme(scheme: AidScheme, form: EditSchemeForm) -> ResponseReturnValue:
 
 
 @bp.post("/schemes/<uuid:id>/archive")
-@allows(policy.keeps_scheme, on=accounts.scheme, form=Form)
+@allows(policy.manages_scheme, on=accounts.scheme, form=Form)
 def archive_scheme(scheme: AidScheme, form: Form) -> ResponseReturnValue:
     """Offer a legal basis for new aid no more."""
     schemes.stop_offering(scheme, actor=current_actor(), now=request_time())
@@ -343,7 +352,7 @@ def archive_scheme(scheme: AidScheme, form: Form) -> ResponseReturnValue:
 
 
 @bp.post("/schemes/<uuid:id>/restore")
-@allows(policy.keeps_scheme, on=accounts.scheme, form=Form)
+@allows(policy.manages_scheme, on=accounts.scheme, form=Form)
 def restore_scheme(scheme: AidScheme, form: Form) -> ResponseReturnValue:
     """Offer a legal basis for new aid again."""
     schemes.offer_again(scheme, actor=current_actor(), now=request_time())
@@ -352,7 +361,7 @@ def restore_scheme(scheme: AidScheme, form: Form) -> ResponseReturnValue:
 
 
 @bp.route("/rate", methods=["GET", "POST"])
-@signed_in(may=policy.keeps_ledger, form=RateForm)
+@signed_in(may=policy.manages_ledger, form=RateForm)
 def enter_rate(form: RateForm) -> ResponseReturnValue:
     """Enter what one euro costs today, where no bank told it."""
     if not form.accepted:

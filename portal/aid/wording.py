@@ -12,7 +12,7 @@ Words = str | Bilingual
 
 
 def in_both(sentence: Sentence) -> Bilingual:
-    """Put a sentence into both languages, to be kept."""
+    """Translate a sentence into both languages, for storing."""
     texts = []
     for language in ("en", "nb"):
         with in_language(language):
@@ -20,19 +20,19 @@ def in_both(sentence: Sentence) -> Bilingual:
     return Bilingual(*texts)
 
 
-def to_keep(name: str, words: Words) -> dict[str, str | None]:
-    """Return the two columns of a line that keep some words."""
+def text_columns(name: str, words: Words) -> dict[str, str | None]:
+    """Return the values of the two columns that store a text."""
     if isinstance(words, str):
         return {name: words, f"{name}_nb": None}
     return {name: words.en or words.nb, f"{name}_nb": words.nb or words.en}
 
 
-def kept(line: Any, name: str) -> Words:
-    """Return words that a line keeps, to be read in any language."""
+def stored_text(line: Any, name: str) -> Words:
+    """Return a stored text: plain, or bilingual where it has both languages."""
     text, norwegian = getattr(line, name), getattr(line, f"{name}_nb")
     return text if norwegian is None else Bilingual(text, norwegian)
 
 
-def written(line: Any, name: str) -> str:
-    """Return words that a line keeps in the reader's language, where it has them."""
-    return str(translate_value(kept(line, name)))
+def translated_text(line: Any, name: str) -> str:
+    """Return a stored text in the reader's language, where it has one."""
+    return str(translate_value(stored_text(line, name)))

@@ -62,7 +62,7 @@ UNANSWERED_HELP = (HelpState.ASKED, HelpState.QUESTIONED)
 EURO = "EUR"
 #: So many lines stand on a page, and so many of what staff answer one after the other.
 LINES = 20
-#: So many are counted for a desk; nobody wants to know exactly how many more there are.
+#: Counts on a desk are capped at this number.
 MOST_COUNTED = 100
 #: A file for the public register has no more lines than this.
 MOST = 5000
@@ -84,41 +84,41 @@ class SchemeRoom:
         return self.room.left_on(self.today)
 
     @property
-    def left(self) -> int:
+    def available(self) -> int:
         """What fits today, in cents."""
         return max(self.balance, 0)
 
     @property
     def left_to_sign(self) -> int:
         """What fits today, in cents; its own open offers that do not fit take nothing of it."""
-        return self.left if self.offers_fit else max(self.balance + self.room.held, 0)
+        return self.available if self.offers_fit else max(self.balance + self.room.held, 0)
 
     @property
     def over(self) -> int:
         """By how much what was granted exceeds the ceiling: what was entered late can do that."""
-        return max(-self.balance - self.held, 0)
+        return max(-self.balance - self.reserved, 0)
 
     @property
     def offers_fit(self) -> bool:
         """Whether the open offers can still be granted today."""
-        return self.balance >= 0 or not self.held
+        return self.balance >= 0 or not self.reserved
 
     @property
     def used(self) -> int:
         """What counts today, in cents; an open offer does."""
-        return self.scheme.ceiling - self.left
+        return self.scheme.ceiling - self.available
 
     @property
-    def held(self) -> int:
+    def reserved(self) -> int:
         """What open offers hold today, in cents."""
         return self.room.held_on(self.today)
 
     @cached_property
     def grows_on(self) -> date | None:
         """The first day on which more fits than today, if there is one."""
-        if self.left >= self.scheme.ceiling - self.room.held:
+        if self.available >= self.scheme.ceiling - self.room.held:
             return None
-        return self.room.first_day(self.left + 1, self.today)
+        return self.room.first_day(self.available + 1, self.today)
 
 
 def account(slug: str, *, actor: Actor) -> Organisation:
@@ -126,13 +126,13 @@ def account(slug: str, *, actor: Actor) -> Organisation:
 
     The address of one that became a part of another leads to that one.
     """
-    named = select(func.coalesce(Organisation.merged_into_id, Organisation.id)).where(
+    surviving_id = select(func.coalesce(Organisation.merged_into_id, Organisation.id)).where(
         Organisation.slug == slug
     )
-    found = select(Organisation).where(Organisation.id == named.scalar_subquery())
+    query = select(Organisation).where(Organisation.id == surviving_id.scalar_subquery())
     if not actor.works_on(StaffRole.PROGRAMMES):
-        found = found.where(Organisation.id.in_(actor.organisation_ids))
-    return present(db.session.scalar(found))
+        query = query.where(Organisation.id.in_(actor.organisation_ids))
+    return present(db.session.scalar(query))
 
 
 def rooms(organisation: Organisation, *, today: date) -> Sequence[SchemeRoom]:
@@ -141,13 +141,13 @@ def rooms(organisation: Organisation, *, today: date) -> Sequence[SchemeRoom]:
     Of those that are not offered any more, it is told where some of it is used.
     """
     schemes = ledger.all_schemes()
-    found = [
+    all_rooms = [
         SchemeRoom(scheme=scheme, room=room, today=today)
         for scheme, room in zip(
             schemes, ledger.rooms(organisation.id, schemes, on=today), strict=True
         )
     ]
-    return [each for each in found if each.scheme.archived_at is None or each.used]
+    return [each for each in all_rooms if each.scheme.archived_at is None or each.used]
 
 
 def entries(organisation: Organisation, mark: str | None, *, actor: Actor) -> PageOfRows:
@@ -155,7 +155,7 @@ def entries(organisation: Organisation, mark: str | None, *, actor: Actor) -> Pa
     together = select(Organisation.id).where(
         or_(Organisation.id == organisation.id, Organisation.merged_into_id == organisation.id)
     )
-    found = (
+    query = (
         AidEntry.visible_to(actor)
         .with_only_columns(
             AidEntry.id, AidEntry.granted_on, AidEntry.purpose, AidEntry.purpose_nb, AidEntry.kind,
@@ -170,7 +170,7 @@ def entries(organisation: Organisation, mark: str | None, *, actor: Actor) -> Pa
         .outerjoin(AidNotice, AidNotice.entry_id == AidEntry.id)
         .where(AidEntry.organisation_id.in_(together))
     )  # fmt: skip
-    return page(found, Order(AidEntry.granted_on, AidEntry.id, descending=True), mark, size=LINES)
+    return page(query, Order(AidEntry.granted_on, AidEntry.id, descending=True), mark, size=LINES)
 
 
 def places_without_aid(organisation: Organisation) -> Sequence[Participation]:
@@ -178,19 +178,19 @@ def places_without_aid(organisation: Organisation) -> Sequence[Participation]:
 
     What the company is still to sign for is granted by its signature.
     """
-    found = select(Participation).where(
+    query = select(Participation).where(
         Participation.organisation_id == organisation.id, has_no_aid()
     )
-    found = found.options(joinedload(Participation.cohort)).order_by(Participation.joined_on)
-    return db.session.scalars(found.limit(50)).all()
+    query = query.options(joinedload(Participation.cohort)).order_by(Participation.joined_on)
+    return db.session.scalars(query.limit(50)).all()
 
 
 def has_no_aid() -> ColumnElement[bool]:
     """Select places that are signed for, and of which the ledger does not say their worth."""
-    counted = select(AidEntry.id).where(
+    entries = select(AidEntry.id).where(
         AidEntry.about_type == Participation.__tablename__, AidEntry.about_id == Participation.id
     )
-    return and_(~counted.exists(), ~unsigned())
+    return and_(~entries.exists(), ~awaits_signature())
 
 
 def places_without_worth(*, today: date) -> Select[UUID]:
@@ -200,8 +200,8 @@ def places_without_worth(*, today: date) -> Select[UUID]:
     """
     recent = select(Cohort.id).where(Cohort.ends_on >= years_before(today, YEARS_ASKED_ABOUT))
     signed = or_(Participation.application_id.is_not(None), Participation.signed_at.is_not(None))
-    found = select(Participation.id).where(Participation.cohort_id.in_(recent))
-    return found.where(signed, has_no_aid())
+    query = select(Participation.id).where(Participation.cohort_id.in_(recent))
+    return query.where(signed, has_no_aid())
 
 
 def places_to_value(*, today: date) -> Sequence[Row[*tuple[Any, ...]]]:
@@ -211,14 +211,14 @@ def places_to_value(*, today: date) -> Sequence[Row[*tuple[Any, ...]]]:
         Organisation.display_name,
     )  # fmt: skip
     by_cohort = Cohort.starts_on.desc(), Cohort.id, Organisation.name_key
-    named = found.join(Participation.cohort).join(Participation.organisation)
-    return db.session.execute(named.order_by(*by_cohort).limit(MOST_COUNTED)).all()
+    joined_query = found.join(Participation.cohort).join(Participation.organisation)
+    return db.session.execute(joined_query.order_by(*by_cohort).limit(MOST_COUNTED)).all()
 
 
 def entry(id: UUID, *, actor: Actor) -> AidEntry:
     """Find a line of the ledger with its organisation. Raises Missing."""
-    seen = AidEntry.visible_to(actor).where(AidEntry.id == id)
-    whole = seen.options(joinedload(AidEntry.organisation), joinedload(AidEntry.scheme))
+    query = AidEntry.visible_to(actor).where(AidEntry.id == id)
+    whole = query.options(joinedload(AidEntry.organisation), joinedload(AidEntry.scheme))
     return present(db.session.scalar(whole))
 
 
@@ -231,7 +231,7 @@ def places_to_sign(
         AidHold.organisation_id == organisation.id,
         AidHold.scheme_id.in_([each.scheme.id for each in rooms if not each.offers_fit]),
     )
-    offered = (
+    with_offer = (
         select(literal("programmes.accept_offer").label("page"), Application.id, *names)
         .join(Offer, Offer.application_id == Application.id)
         .join(Offer.cohort)
@@ -241,13 +241,13 @@ def places_to_sign(
     taken_in = (
         select(literal("programmes.sign_agreement"), Participation.id, *names)
         .join(Participation.cohort)
-        .where(Participation.organisation_id == organisation.id, unsigned())
+        .where(Participation.organisation_id == organisation.id, awaits_signature())
         .where(Participation.id.not_in(unfit))
     )
-    return db.session.execute(offered.union_all(taken_in)).all()
+    return db.session.execute(with_offer.union_all(taken_in)).all()
 
 
-def unsigned() -> ColumnElement[bool]:
+def awaits_signature() -> ColumnElement[bool]:
     """Select places without an offer whose agreement waits for the company's signature."""
     return and_(
         Participation.agreement_id.is_not(None),
@@ -259,7 +259,7 @@ def unsigned() -> ColumnElement[bool]:
 def links(organisation: Organisation) -> Sequence[Row[*tuple[Any, ...]]]:
     """Return what staff know of who controls an organisation, or whom it controls, by its name."""
     ends = ControlLink.parent_id, ControlLink.child_id
-    found = (
+    query = (
         select(
             ControlLink.id, ControlLink.state, ControlLink.valid_from, ControlLink.valid_to,
             ControlLink.basis, Organisation.display_name,
@@ -269,7 +269,7 @@ def links(organisation: Organisation) -> Sequence[Row[*tuple[Any, ...]]]:
         .where(or_(*(end == organisation.id for end in ends)), Organisation.id != organisation.id)
         .where(ControlLink.state != LinkState.REFUSED)
     )  # fmt: skip
-    return db.session.execute(found.order_by(ControlLink.valid_from)).all()
+    return db.session.execute(query.order_by(ControlLink.valid_from)).all()
 
 
 def undertaking(
@@ -280,21 +280,21 @@ def undertaking(
     Each stands with whether staff have confirmed what it was given before.
     """
     together = {organisation.id}.union(*(each.room.undertaking(each.today) for each in rooms[:1]))
-    found = (
+    query = (
         select(Organisation, AidHistory.id.is_not(None))
         .outerjoin(AidHistory, AidHistory.organisation_id == Organisation.id)
         .where(Organisation.id.in_(together), Organisation.merged_into_id.is_(None))
         .order_by(Organisation.name_key, Organisation.id)
     )
-    return [(row[0], row[1]) for row in db.session.execute(found)]
+    return [(row[0], row[1]) for row in db.session.execute(query)]
 
 
 def link(id: UUID, *, actor: Actor) -> ControlLink:
     """Find a link between companies, for staff. Raises Missing."""
-    found = select(ControlLink).where(ControlLink.id == id)
+    query = select(ControlLink).where(ControlLink.id == id)
     if not actor.works_on(StaffRole.PROGRAMMES):
-        found = found.where(ControlLink.id.is_(None))
-    return present(db.session.scalar(found))
+        query = query.where(ControlLink.id.is_(None))
+    return present(db.session.scalar(query))
 
 
 def scheme(id: UUID, *, actor: Actor) -> AidScheme:
@@ -303,13 +303,13 @@ def scheme(id: UUID, *, actor: Actor) -> AidScheme:
 
 
 def waits_for_judgement() -> ColumnElement[bool]:
-    """Return what is true of links that wait for staff, new ones and those that may have ended."""
+    """Return the condition for links that staff must judge: new ones, and perhaps ended ones."""
     return or_(ControlLink.state == LinkState.PROPOSED, groups.may_have_ended())
 
 
 def links_to_judge() -> Sequence[Row[*tuple[Any, ...]]]:
     """Return the links that wait for staff, new ones and those that may have ended."""
-    found = (
+    query = (
         select(
             ControlLink.id, ControlLink.basis, ControlLink.state, Organisation.slug,
             Organisation.display_name.label("child"), Parent.display_name.label("parent"),
@@ -320,7 +320,7 @@ def links_to_judge() -> Sequence[Row[*tuple[Any, ...]]]:
         .order_by(ControlLink.created_at, ControlLink.id)
         .limit(LINES)
     )  # fmt: skip
-    return db.session.execute(found).all()
+    return db.session.execute(query).all()
 
 
 def waiting_for_team(*, today: date, until: date) -> Row[int, int, int, date | None, bool]:
@@ -339,14 +339,14 @@ def waiting_for_team(*, today: date, until: date) -> Row[int, int, int, date | N
         .subquery()
     )
     places = places_without_worth(today=today).limit(MOST_COUNTED).subquery()
-    counted = select(
+    query = select(
         select(func.count()).select_from(links).scalar_subquery(),
         select(func.count()).select_from(places).scalar_subquery(),
         select(func.count()).select_from(due).scalar_subquery(),
         select(func.min(due.c.register_due_on)).scalar_subquery(),
         and_(select(AidHold.id).exists(), ~has_rate(EURO, today)),
     )
-    return db.session.execute(counted).one()
+    return db.session.execute(query).one()
 
 
 def lacks_rate(today: date) -> bool:
@@ -358,7 +358,7 @@ def to_register(mark: str | None = None, *, size: int = LINES) -> PageOfRows:
     """Return what is not in the public register as it is, what is due first."""
     cents = ledger.left_of(AidEntry.cents)
     amount = ledger.left_of(AidEntry.amount)
-    found = (
+    query = (
         select(
             AidEntry.id, AidEntry.granted_on, cents.label("cents"), amount.label("amount"),
             AidEntry.currency, AidNotice.registered_cents,
@@ -372,36 +372,36 @@ def to_register(mark: str | None = None, *, size: int = LINES) -> PageOfRows:
         .where(AidEntry.kind == AidKind.GRANTED, ledger.is_to_register())
     )  # fmt: skip
     by_day = Order(AidNotice.register_due_on, AidEntry.id)
-    return page(ledger.join_organisation(found), by_day, mark, size=size)
+    return page(ledger.join_organisation(query), by_day, mark, size=size)
 
 
 def notice(entry_id: UUID, *, actor: Actor) -> AidNotice:
     """Find what follows a grant. Raises Missing."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return present(None)
-    found = select(AidNotice).where(AidNotice.entry_id == entry_id)
+    query = select(AidNotice).where(AidNotice.entry_id == entry_id)
     whole = joinedload(AidNotice.entry).joinedload(AidEntry.organisation)
-    return present(db.session.scalar(found.options(whole)))
+    return present(db.session.scalar(query.options(whole)))
 
 
 def unknown_histories(*, today: date) -> Sequence[Organisation]:
-    """Return whose earlier aid nobody confirmed though they, or a sister, are to get aid."""
+    """Return the organisations, linked ones included, whose earlier aid must still be confirmed."""
     to_sign = (
         select(Participation.organisation_id)
         .join(Participation.agreement)
-        .where(unsigned(), cast(Agreement.support, String) != "[]")
+        .where(awaits_signature(), cast(Agreement.support, String) != "[]")
     )
     asks_for_aid = (
         select(HelpRequest.organisation_id)
         .join(HelpRequest.item)
         .where(HelpRequest.state.in_(UNANSWERED_HELP), CatalogueItem.scheme_id.is_not(None))
     )
-    offered = select(AidHold.organisation_id)
+    with_hold = select(AidHold.organisation_id)
     waiting = or_(
-        *(Organisation.id.in_(each) for each in (offered, to_sign, asks_for_aid, next_in_line()))
+        *(Organisation.id.in_(each) for each in (with_hold, to_sign, asks_for_aid, next_in_line()))
     )
-    found = db.session.scalars(select(Organisation.id).where(waiting)).all()
-    return ledger.without_history(ledger.counted_with(*found, on=today))[:LINES]
+    ids = db.session.scalars(select(Organisation.id).where(waiting)).all()
+    return ledger.without_history(ledger.counted_with(*ids, on=today))[:LINES]
 
 
 def next_in_line() -> Select[UUID]:
@@ -413,5 +413,5 @@ def next_in_line() -> Select[UUID]:
         ApplicationDecision.outcome == Outcome.OFFER,
     )
     waits = Application.state == ApplicationState.WAITLISTED
-    found = select(Application.organisation_id).join(Application.call)
-    return found.where(Call.cohort_id.in_(brings_aid), or_(waits, to_be_offered))
+    query = select(Application.organisation_id).join(Application.call)
+    return query.where(Call.cohort_id.in_(brings_aid), or_(waits, to_be_offered))

@@ -20,10 +20,10 @@ from portal.models import (
     Reminder,
 )
 
-#: What it is called that staff are asked whether control has ended.
+#: The reminder rule that asks staff whether control has ended.
 ENDED = "aid.control_ended"
 
-#: How the register calls a mother and a daughter. Other links are partial stakes.
+#: The register's codes for subsidiary and parent. Other links are partial stakes.
 OWNERS = ("KDAT", "KMOR")
 SHARE = re.compile(r"([0-9]{1,3}(?:[.,][0-9]+)?) ?%")
 
@@ -48,9 +48,9 @@ def is_control(kind: str, basis: str) -> bool:
 
 def registered_groups() -> Iterator[RegisteredGroup]:
     """Yield the groups in which two or more organisations of ours are."""
-    found = select(CompanyGroupLink).where(CompanyGroupLink.ended_on.is_(None))
-    links = [link for link in db.session.scalars(found) if is_control(link.kind, link.basis)]
-    groups = grouped([(link.parent, link.child) for link in links])
+    query = select(CompanyGroupLink).where(CompanyGroupLink.ended_on.is_(None))
+    links = [link for link in db.session.scalars(query) if is_control(link.kind, link.basis)]
+    groups = connected_groups([(link.parent, link.child) for link in links])
     numbers = {number for group in groups for number in group}
     ours = {
         row.number: row
@@ -64,33 +64,36 @@ def registered_groups() -> Iterator[RegisteredGroup]:
     for group in groups:
         members = sorted(group & ours.keys(), key=lambda number: (number in owned, number))
         if len(members) > 1:
-            told = [link for link in links if link.parent in group]
+            group_links = [link for link in links if link.parent in group]
             yield RegisteredGroup(
                 organisations=[ours[number] for number in members],
                 since={
-                    ours[number].id: together_since({members[0], number}, told)
+                    ours[number].id: together_since({members[0], number}, group_links)
                     for number in members[1:]
                 },
                 basis="; ".join(
                     sorted(
-                        {f"{link.parent_name} → {link.child_name}: {link.basis}" for link in told}
+                        {
+                            f"{link.parent_name} → {link.child_name}: {link.basis}"
+                            for link in group_links
+                        }
                     )
                 )[:200],
             )
 
 
 def together_since(two: Collection[str], links: Iterable[CompanyGroupLink]) -> date | None:
-    """Return from which day two companies hang together, or None where no day is told."""
-    begun: list[CompanyGroupLink] = []
+    """Return since when two companies are in one group, or None if the register has no date."""
+    links_so_far: list[CompanyGroupLink] = []
     for link in sorted(links, key=lambda each: each.since_on or date.min):
-        begun.append(link)
-        if any(group.issuperset(two) for group in group_numbers(begun)):
+        links_so_far.append(link)
+        if any(group.issuperset(two) for group in group_numbers(links_so_far)):
             return link.since_on
     return None
 
 
-def grouped(links: Sequence[tuple[str, str]]) -> Sequence[set[str]]:
-    """Return which companies hang together."""
+def connected_groups(links: Sequence[tuple[str, str]]) -> Sequence[set[str]]:
+    """Return the groups of companies that the links connect."""
     groups: list[set[str]] = []
     for link in links:
         touched = [group for group in groups if group & set(link)]
@@ -105,9 +108,9 @@ def unregistered_links() -> Sequence[ControlLink]:
     A stake that fell to half or less counts only where the link came from the register: staff may
     know of control by less.
     """
-    told = db.session.scalars(select(CompanyGroupLink)).all()
-    owned = [link for link in told if is_control(link.kind, link.basis)]
-    ever, once = group_numbers(told), group_numbers(owned)
+    all_links = db.session.scalars(select(CompanyGroupLink)).all()
+    owned = [link for link in all_links if is_control(link.kind, link.basis)]
+    ever, once = group_numbers(all_links), group_numbers(owned)
     now = group_numbers(link for link in owned if link.ended_on is None)
     from_register = proposed_by_portal()
     going = select(ControlLink).where(
@@ -123,17 +126,17 @@ def unregistered_links() -> Sequence[ControlLink]:
 
 def proposed_by_portal() -> Collection[UUID]:
     """Return the links that nobody entered: they came from the register of groups."""
-    found = select(AuditEvent.subject_id).where(
+    query = select(AuditEvent.subject_id).where(
         AuditEvent.subject_type == ControlLink.__tablename__,
         AuditEvent.action == AidAction.LINK_PROPOSED.value,
         AuditEvent.actor_id.is_(None),
     )
-    return set(db.session.scalars(found))
+    return set(db.session.scalars(query))
 
 
 def group_numbers(links: Iterable[CompanyGroupLink]) -> Sequence[set[str]]:
     """Return the numbers of companies by the group that links of the register put them in."""
-    return grouped([(link.parent, link.child) for link in links])
+    return connected_groups([(link.parent, link.child) for link in links])
 
 
 def is_within(groups: Iterable[set[str]], link: ControlLink) -> bool:
@@ -143,12 +146,12 @@ def is_within(groups: Iterable[set[str]], link: ControlLink) -> bool:
 
 def may_have_ended() -> ColumnElement[bool]:
     """Select links of which staff are asked whether control has ended, and have not answered."""
-    asked = exists().where(
+    was_asked = exists().where(
         Reminder.subject_id == ControlLink.id,
         Reminder.rule == ENDED,
         Reminder.sent_at > ControlLink.judged_at,
     )
-    return and_(ControlLink.state == LinkState.CONFIRMED, ControlLink.valid_to.is_(None), asked)
+    return and_(ControlLink.state == LinkState.CONFIRMED, ControlLink.valid_to.is_(None), was_asked)
 
 
 def linked_to(organisation_id: UUID, since: date) -> Collection[UUID]:
@@ -156,8 +159,8 @@ def linked_to(organisation_id: UUID, since: date) -> Collection[UUID]:
 
     One that had ended before the register tells of another does not count.
     """
-    found = select(ControlLink.parent_id, ControlLink.child_id).where(
+    query = select(ControlLink.parent_id, ControlLink.child_id).where(
         or_(ControlLink.parent_id == organisation_id, ControlLink.child_id == organisation_id),
         or_(ControlLink.valid_to.is_(None), ControlLink.valid_to > since),
     )
-    return {id for row in db.session.execute(found) for id in row}
+    return {id for row in db.session.execute(query) for id in row}

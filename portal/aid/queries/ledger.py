@@ -46,7 +46,7 @@ from portal.platform.cluster import today
 
 Reversal = aliased(AidEntry)
 #: Whom a line was written for, who may be a part of another organisation by now.
-Given = aliased(Organisation)
+Recipient = aliased(Organisation)
 
 #: What reminders of the public register are called.
 REGISTER = "aid.register"
@@ -61,10 +61,10 @@ def scheme(key: str) -> AidScheme:
     return present(db.session.scalar(select(AidScheme).where(AidScheme.key == key)))
 
 
-def schemes(*, kept: Collection[str] = ()) -> Sequence[AidScheme]:
-    """Return the legal bases that are offered for aid, and those that something `kept`, by key."""
-    offered = or_(AidScheme.archived_at.is_(None), AidScheme.key.in_(kept))
-    return all_schemes(offered)
+def schemes(*, including: Collection[str] = ()) -> Sequence[AidScheme]:
+    """Return the legal bases on offer, and archived ones whose keys are in `including`."""
+    is_listed = or_(AidScheme.archived_at.is_(None), AidScheme.key.in_(including))
+    return all_schemes(is_listed)
 
 
 def all_schemes(*which: ColumnElement[bool]) -> Sequence[AidScheme]:
@@ -75,8 +75,8 @@ def all_schemes(*which: ColumnElement[bool]) -> Sequence[AidScheme]:
 
 def room(organisation_id: UUID, scheme: AidScheme, *, on: date, but: Row | None = None) -> AidRoom:
     """Return what counts for an organisation under a ceiling; `but` is whose own hold does not."""
-    [found] = rooms(organisation_id, [scheme], on=on, but=but)
-    return found
+    [result] = rooms(organisation_id, [scheme], on=on, but=but)
+    return result
 
 
 def rooms(
@@ -101,30 +101,32 @@ def rooms_of_each(
     }
     since = years_before(on, max((scheme.years for scheme in schemes), default=0))
     sums = counted_sums(set().union(*ever.values()), since=since, but=but)
-    found = {}
+    by_organisation = {}
     for id, related in ever.items():
         own = [row for row in sums if row.organisation_id in related]
         ends = {last for one, _other, _first, last in links if last and one in related}
         together = undertaking_of(id, links, merged)
-        found[id] = [
+        by_organisation[id] = [
             make_room(id, scheme, own, undertaking=together, partings=ends) for scheme in schemes
         ]
-    return found
+    return by_organisation
 
 
 def with_parts(together: Collection[UUID], merged: Mapping[UUID, UUID]) -> Collection[UUID]:
-    """Add to organisations what became a part of one of them."""
+    """Add the organisations that were merged into any of these."""
     return {*together, *(part for part, whole in merged.items() if whole in together)}
 
 
 def undertaking_of(
     organisation_id: UUID, links: Sequence[DatedLink], merged: Mapping[UUID, UUID]
 ) -> Undertaking:
-    """Return what tells who counts together with an organisation on a day."""
+    """Return a function that gives an organisation's single undertaking on a day."""
 
     def undertaking(day: date) -> Collection[UUID]:
-        held = [(one, other) for one, other, first, last in links if holds(first, last, day)]
-        return with_parts(controlled_together(organisation_id, held), merged)
+        active_links = [
+            (one, other) for one, other, first, last in links if holds(first, last, day)
+        ]
+        return with_parts(controlled_together(organisation_id, active_links), merged)
 
     return undertaking
 
@@ -186,23 +188,25 @@ def counted_sums(
 ) -> Sequence[Any]:
     """Return what organisations got since a day, with that day; open offers have none."""
     counts = AidEntry.organisation_id.in_(organisation_ids), AidEntry.granted_on >= since
-    given = select(
+    grants = select(
         AidEntry.organisation_id, AidEntry.scheme_id, AidEntry.granted_on.label("day"),
         AidEntry.cents,
     ).where(*counts)  # fmt: skip
-    offered = select(
+    offers = select(
         AidHold.organisation_id, AidHold.scheme_id, null().label("day"), AidHold.cents
     ).where(AidHold.organisation_id.in_(organisation_ids))
     if but is not None:
         others = or_(AidHold.about_type != but.__tablename__, AidHold.about_id != but.id)
-        offered = offered.where(others)
-    return db.session.execute(union_all(given, offered)).all()
+        offers = offers.where(others)
+    return db.session.execute(union_all(grants, offers)).all()
 
 
 def join_organisation(lines: Select[*tuple[Any, ...]]) -> Select[*tuple[Any, ...]]:
-    """Join lines of the ledger to whose they are now: for who was merged, the one that is kept."""
-    kept = Organisation.id == func.coalesce(Given.merged_into_id, Given.id)
-    return lines.join(Given, Given.id == AidEntry.organisation_id).join(Organisation, kept)
+    """Join ledger entries to their organisation, or to the one it was merged into."""
+    is_survivor = Organisation.id == func.coalesce(Recipient.merged_into_id, Recipient.id)
+    return lines.join(Recipient, Recipient.id == AidEntry.organisation_id).join(
+        Organisation, is_survivor
+    )
 
 
 def organisation_of(entry: AidEntry) -> Organisation:
@@ -218,16 +222,16 @@ def not_entered(grants: Iterable[PastedGrant], scheme: AidScheme) -> Sequence[Pa
         key = (each.organisation.id, each.granted_on, each.amount, each.currency, each.purpose,
                each.grantor)  # fmt: skip
         new.setdefault(key, each)
-    known = given_before(scheme, {each.organisation.id for each in new.values()})
-    return [each for key, each in new.items() if key not in known]
+    existing = given_before(scheme, {each.organisation.id for each in new.values()})
+    return [each for key, each in new.items() if key not in existing]
 
 
 def given_before(scheme: AidScheme, organisation_ids: Collection[UUID]) -> Collection[GrantKey]:
-    """Return what organisations were given on a legal basis, as one tells grants apart.
+    """Return the keys of the grants that organisations got on a legal basis.
 
     What was taken back in full is as if it had not been given.
     """
-    found = (
+    query = (
         select(
             Organisation.id, AidEntry.granted_on, AidEntry.amount, AidEntry.currency,
             AidEntry.purpose, AidEntry.grantor,
@@ -235,7 +239,7 @@ def given_before(scheme: AidScheme, organisation_ids: Collection[UUID]) -> Colle
         .where(AidEntry.scheme_id == scheme.id, Organisation.id.in_(organisation_ids))
         .where(left_of(AidEntry.cents) > 0)
     )  # fmt: skip
-    rows = db.session.execute(join_organisation(found))
+    rows = db.session.execute(join_organisation(query))
     return {(row[0], row[1], row[2], row[3], row[4], row[5]) for row in rows}
 
 
@@ -252,45 +256,47 @@ def granted_on_history(organisation_id: UUID, together: Collection[UUID]) -> dat
     That is aid to it or to those that count `together` with it, unless it was taken back in full.
     """
     known_at = select(AidHistory.created_at).where(AidHistory.organisation_id == organisation_id)
-    found = select(AidEntry.granted_on).where(
+    query = select(AidEntry.granted_on).where(
         AidEntry.organisation_id.in_(together),
         AidEntry.kind == AidKind.GRANTED,
         AidEntry.created_at >= known_at.scalar_subquery(),
         left_of(AidEntry.cents) > 0,
     )
-    return db.session.scalar(found.order_by(AidEntry.created_at).limit(1))
+    return db.session.scalar(query.order_by(AidEntry.created_at).limit(1))
 
 
 def counted_with(*organisation_ids: UUID, on: date) -> Collection[UUID]:
     """Return organisations with all that count together with one of them on a day."""
     links, _merged = links_and_merges()
-    held = [(one, other) for one, other, first, last in links if holds(first, last, on)]
-    found, linked = set(organisation_ids), {id for link in held for id in link}
-    return found.union(*(controlled_together(each, held) for each in found & linked))
+    active_links = [(one, other) for one, other, first, last in links if holds(first, last, on)]
+    ids, linked = set(organisation_ids), {id for link in active_links for id in link}
+    return ids.union(*(controlled_together(each, active_links) for each in ids & linked))
 
 
 def counted_with_each(asking: Select[UUID, UUID], *, on: date) -> CTE:
     """Add to organisations, selected twice, the others that count together with each on a day."""
-    found = asking.cte("together", recursive=True)
+    together = asking.cte("together", recursive=True)
     ends = ControlLink.parent_id, ControlLink.child_id
-    other = case((ends[0] == found.c.id, ends[1]), else_=ends[0])
+    other = case((ends[0] == together.c.id, ends[1]), else_=ends[0])
     holds_then = and_(
         ControlLink.state == LinkState.CONFIRMED, ControlLink.valid_from <= on,
         or_(ControlLink.valid_to.is_(None), ControlLink.valid_to > on),
     )  # fmt: skip
-    either = or_(*(end == found.c.id for end in ends))  # each has an index, which IN does not use
-    linked = select(found.c.asks, other).join(ControlLink, either)
-    return found.union(linked.where(holds_then))
+    either = or_(
+        *(end == together.c.id for end in ends)
+    )  # each has an index, which IN does not use
+    linked = select(together.c.asks, other).join(ControlLink, either)
+    return together.union(linked.where(holds_then))
 
 
 def without_history(organisation_ids: Collection[UUID]) -> Sequence[Organisation]:
     """Return those organisations of which nobody confirmed what they were given before."""
-    known = select(AidHistory.organisation_id)
-    found = select(Organisation).where(
-        Organisation.id.in_(organisation_ids), Organisation.id.not_in(known),
+    with_history = select(AidHistory.organisation_id)
+    query = select(Organisation).where(
+        Organisation.id.in_(organisation_ids), Organisation.id.not_in(with_history),
         Organisation.merged_into_id.is_(None),
     )  # fmt: skip
-    return db.session.scalars(found.order_by(Organisation.name_key, Organisation.id)).all()
+    return db.session.scalars(query.order_by(Organisation.name_key, Organisation.id)).all()
 
 
 def names_beside(organisation: Organisation, together: Collection[UUID]) -> Sequence[str]:
@@ -298,23 +304,23 @@ def names_beside(organisation: Organisation, together: Collection[UUID]) -> Sequ
     others = set(together) - {organisation.id}
     if not others:
         return []
-    found = select(Organisation.display_name).where(
+    query = select(Organisation.display_name).where(
         Organisation.id.in_(others), Organisation.merged_into_id.is_(None)
     )
-    return db.session.scalars(found.order_by(Organisation.name_key, Organisation.id)).all()
+    return db.session.scalars(query.order_by(Organisation.name_key, Organisation.id)).all()
 
 
 def entries_about(row: Row) -> Sequence[AidEntry]:
     """Return the lines of the ledger that are for something, the oldest first."""
     about = and_(AidEntry.about_type == row.__tablename__, AidEntry.about_id == row.id)
-    found = select(AidEntry).where(about).order_by(AidEntry.created_at, AidEntry.id)
-    return db.session.scalars(found).all()
+    query = select(AidEntry).where(about).order_by(AidEntry.created_at, AidEntry.id)
+    return db.session.scalars(query).all()
 
 
 def reversals(entry: AidEntry) -> Sequence[AidEntry]:
     """Return the lines that took back something of a grant, the oldest first."""
-    found = select(AidEntry).where(AidEntry.reverses_id == entry.id)
-    return db.session.scalars(found.order_by(AidEntry.created_at, AidEntry.id)).all()
+    query = select(AidEntry).where(AidEntry.reverses_id == entry.id)
+    return db.session.scalars(query.order_by(AidEntry.created_at, AidEntry.id)).all()
 
 
 def taken_back(entry: AidEntry) -> int:
@@ -366,12 +372,12 @@ def notices_to_remind(until: date) -> Sequence[AidNotice]:
     reminded = select(Reminder.subject_id).where(
         Reminder.subject_id == AidNotice.id, Reminder.rule == REGISTER
     )
-    found = (
+    query = (
         select(AidNotice)
         .join(AidNotice.entry)
         .where(is_to_register(), AidNotice.register_due_on <= until, ~reminded.exists())
     )
-    return db.session.scalars(found.order_by(AidNotice.register_due_on).limit(500)).all()
+    return db.session.scalars(query.order_by(AidNotice.register_due_on).limit(500)).all()
 
 
 def programme_team(*, outside: UUID | None = None, now: datetime) -> Sequence[Person]:

@@ -19,7 +19,7 @@ from portal.aid.pasted_lines import PastedGrant
 from portal.aid.queries import ledger as queries
 from portal.aid.queries.ledger import REGISTER
 from portal.aid.rules import AidRoom, working_days_after
-from portal.aid.wording import Words, in_both, kept, to_keep
+from portal.aid.wording import Words, in_both, stored_text, text_columns
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Bilingual, Money, Sentence
 from portal.extensions import db
@@ -101,7 +101,7 @@ class AidValue:
     ) -> "AidValue":
         """Value an amount in hundredths on a day. Raises Refused without a rate of that week.
 
-        `typed_rate` is what one euro cost as somebody entered it. A broken cent counts as a whole.
+        `typed_rate` is a rate entered by hand. Fractions of a cent are rounded up.
         """
         if currency == EURO:
             same = ExchangeRate(currency=EURO, quoted_on=on, millionths=1_000_000, source="")
@@ -155,25 +155,25 @@ def hold(
     value: AidValue,
     *,
     about: Row,
-    known: bool = True,
+    needs_history: bool = True,
     now: datetime,
 ) -> AidHold:
     """Hold room for aid that is offered. Raises Refused where it does not fit.
 
-    Earlier aid has to be `known` by then, or else when it is granted.
+    With `needs_history`, earlier aid must be confirmed now; otherwise when it is granted.
     """
     lock_scheme(scheme)
-    require_room(organisation, scheme, value, about=about, known=known, now=now)
-    held = AidHold(
+    require_room(organisation, scheme, value, about=about, needs_history=needs_history, now=now)
+    reservation = AidHold(
         organisation_id=organisation.id, scheme_id=scheme.id, cents=value.cents,
         about_type=about.__tablename__, about_id=about.id,
     )  # fmt: skip
-    db.session.add(held)
-    return held
+    db.session.add(reservation)
+    return reservation
 
 
 def release(about: Row) -> None:
-    """Let go the room that an offer held."""
+    """Release the room that an offer held."""
     db.session.execute(
         delete(AidHold).where(
             AidHold.about_type == about.__tablename__, AidHold.about_id == about.id
@@ -209,7 +209,7 @@ def grant(
     due = working_days_after(today(now=now), words.scheme.register_days)
     db.session.add(AidNotice(entry=entry, register_due_on=due))
     record(AidAction.GRANTED, entry, actor=actor, now=now)
-    mail.queue(*letters.granted(entry, people_who_bind(organisation.id, now=now)))
+    mail.queue(*letters.grant_letters(entry, people_who_bind(organisation.id, now=now)))
     return entry
 
 
@@ -237,8 +237,8 @@ def enter(
         organisation, value, words, kind=kind, granted_on=granted_on, about=about, actor=actor,
         now=now,
     )  # fmt: skip
-    deed = AidAction.DECLARED if declared else AidAction.ENTERED
-    record(deed, entry, actor=actor, now=now)
+    action = AidAction.DECLARED if declared else AidAction.ENTERED
+    record(action, entry, actor=actor, now=now)
     return entry
 
 
@@ -331,7 +331,7 @@ def take_back(
         amount=-(amount or round(entry.amount * cents / entry.cents)),
         currency=entry.currency, rate_millionths=entry.rate_millionths, rate_on=entry.rate_on,
         rate_source=entry.rate_source, grantor=entry.grantor,
-        **to_keep("purpose", kept(entry, "purpose")), **to_keep("reason", reason),
+        **text_columns("purpose", stored_text(entry, "purpose")), **text_columns("reason", reason),
         about_type=entry.about_type, about_id=entry.about_id, about_part=entry.about_part,
         reverses_id=entry.id, entered_by_id=None if actor is PORTAL else actor.id, created_at=now,
     )  # fmt: skip
@@ -357,15 +357,15 @@ def cents_of(entry: AidEntry, amount: int) -> int:
 
 
 def written_under(key: UUID | None) -> AidEntry | None:
-    """Return the line that a form has written already, whose button was pressed twice."""
+    """Return the entry already written under a form's key, if any."""
     return db.session.get(AidEntry, key) if key else None
 
 
 def require_new(
     organisation: Organisation, value: AidValue, words: AidWords, *, granted_on: date
 ) -> None:
-    """Refuse what a form wrote already: somebody went back to it, or a colleague was first."""
-    purpose = to_keep("purpose", words.purpose)["purpose"]
+    """Refuse a duplicate of an entry that is in the ledger."""
+    purpose = text_columns("purpose", words.purpose)["purpose"]
     line = organisation.id, granted_on, value.amount, value.currency, purpose, words.grantor
     if words.key and line in queries.given_before(words.scheme, {organisation.id}):
         raise Mistake("purpose", SAME)
@@ -388,7 +388,7 @@ def write(
         granted_on=granted_on, cents=value.cents, amount=value.amount, currency=value.currency,
         rate_millionths=value.rate.millionths, rate_on=value.rate.quoted_on,
         rate_source=value.rate.source, grantor=words.grantor,
-        **to_keep("purpose", words.purpose), **to_keep("reason", words.reason),
+        **text_columns("purpose", words.purpose), **text_columns("reason", words.reason),
         about_type=about.__tablename__ if about is not None else "",
         about_id=about.id if about is not None else None, about_part=words.part, created_at=now,
         entered_by_id=None if actor is PORTAL else actor.id,
@@ -403,7 +403,7 @@ def require_room(
     value: AidValue,
     *,
     about: Row | None = None,
-    known: bool = True,
+    needs_history: bool = True,
     now: datetime,
 ) -> Collection[UUID]:
     """Require that earlier aid is known and that so much more fits today. Raises Refused.
@@ -413,7 +413,7 @@ def require_room(
     on = today(now=now)
     room = queries.room(organisation.id, scheme, on=on, but=about)
     together = room.undertaking(on)
-    if known:
+    if needs_history:
         require_history(organisation, together)
     if reason := why_too_much(organisation, scheme, value, room=room, on=on):
         raise Refused(reason)
@@ -433,7 +433,7 @@ def why_too_much(
     }  # fmt: skip
     if day := room.first_day(value.cents, on):
         return Sentence(TOO_MUCH, values | {"day": day})
-    if value.cents <= scheme.ceiling:  # only open offers keep it from ever fitting
+    if value.cents <= scheme.ceiling:  # only open offers keep it from fitting
         return Sentence(WHILE_HELD, values | {"held": value.write(room.held_on(on))})
     return Sentence(NEVER, values)
 
@@ -448,12 +448,12 @@ def require_history(organisation: Organisation, together: Collection[UUID]) -> N
         raise Refused(Sentence(UNKNOWN_TOGETHER, names))
 
 
-def record(deed: AidAction, entry: AidEntry, *, actor: Actor, now: datetime) -> None:
+def record(action: AidAction, entry: AidEntry, *, actor: Actor, now: datetime) -> None:
     """Record in the organisation's timeline what was written."""
-    own_words = kept(entry, "reason")
+    own_words = stored_text(entry, "reason")
     if isinstance(own_words, Bilingual):
-        told: dict[str, Any] = {"details": audit.in_both("part", own_words)}
+        context: dict[str, Any] = {"details": audit.in_both("part", own_words)}
     else:
-        told = {"note": own_words}
-    about = About(organisation_id=entry.organisation_id, **told)
-    audit.record(deed, entry, actor=actor, now=now, about=about)
+        context = {"note": own_words}
+    about = About(organisation_id=entry.organisation_id, **context)
+    audit.record(action, entry, actor=actor, now=now, about=about)

@@ -9,7 +9,7 @@ from uuid import UUID
 from sqlalchemy import select
 
 from portal.aid.audit_actions import AidAction
-from portal.aid.wording import written
+from portal.aid.wording import translated_text
 from portal.core.slugs import distinct, slug
 from portal.core.wording import N_
 from portal.extensions import db
@@ -50,9 +50,9 @@ HEADINGS = (
 
 def write_first_schemes(*, now: datetime) -> None:
     """Write the legal bases that a portal begins with. What is there already is left alone."""
-    known = set(db.session.scalars(select(AidScheme.key)))
+    existing = set(db.session.scalars(select(AidScheme.key)))
     for key, words in FIRST.items():
-        if key not in known:
+        if key not in existing:
             db.session.add(AidScheme(key=key, created_at=now, **words))
 
 
@@ -60,8 +60,8 @@ def add(words: Mapping[str, Any], *, id: UUID | None, actor: Actor, now: datetim
     """Add a legal basis that aid is granted on; sent twice, it is there once."""
     if id and (here := db.session.get(AidScheme, id)):
         return here
-    taken = db.session.scalars(select(AidScheme.key)).all()
-    key = distinct(slug(words["name_en"], between="_") or "basis", taken, between="_")
+    used_keys = db.session.scalars(select(AidScheme.key)).all()
+    key = distinct(slug(words["name_en"], between="_") or "basis", used_keys, between="_")
     scheme = AidScheme(id=id, key=key, created_at=now, **{name: words[name] for name in FIELDS})
     db.session.add(scheme)
     audit.record(AidAction.SCHEME_ADDED, scheme, actor=actor, now=now)
@@ -92,25 +92,25 @@ def offer_again(scheme: AidScheme, *, actor: Actor, now: datetime) -> None:
 
 
 def correct_industry(organisation: Organisation, code: str, *, actor: Actor, now: datetime) -> None:
-    """Keep the industry code that the public register wants with each grant."""
+    """Save the industry code that the public register needs with each grant."""
     organisation.industry_code = code
     about = About(organisation_id=organisation.id, note=code)
     audit.record(AidAction.INDUSTRY_CORRECTED, organisation, actor=actor, now=now, about=about)
 
 
 def enter_rate(rate: Decimal, *, source: str, now: datetime) -> None:
-    """Keep what one euro costs today, and who says so."""
+    """Save today's euro rate and its source."""
     store_rate("EUR", today(now=now), rate, source=source, now=now)
 
 
-def register_rows(found: Iterable[Any]) -> Sequence[Sequence[Any]]:
+def register_rows(grants: Iterable[Any]) -> Sequence[Sequence[Any]]:
     """Return what the public register wants of each grant, under its headings."""
     grant, profile = translate(N_("Direct grant")), cluster.profile()
     giver = profile.name if profile else ""
     rows = [
         (row.number or "", row.display_name, giver, row.granted_on, row.cents / 100,
-         row.amount / 100, grant, localized_text(row, "basis"), written(row, "purpose"),
+         row.amount / 100, grant, localized_text(row, "basis"), translated_text(row, "purpose"),
          row.register_due_on, row.industry_code)
-        for row in found
+        for row in grants
     ]  # fmt: skip
     return [[translate(heading) for heading in HEADINGS], *rows]

@@ -104,11 +104,11 @@ def judge_link(link: ControlLink, *, controls: bool, actor: Actor, now: datetime
     if link.state is not LinkState.PROPOSED and not goes_on:
         raise Refused(JUDGED)
     lock_schemes()
-    with db.session.no_autoflush:  # the row is whole again only when all is written
+    with db.session.no_autoflush:  # constraints hold only once all is set
         link.state = LinkState.CONFIRMED if controls else LinkState.REFUSED
         link.judged_at, link.judged_by_id = now, actor.id
-    deed = AidAction.LINK_CONFIRMED if controls else AidAction.LINK_REFUSED
-    record(deed, link, actor=actor, now=now)
+    action = AidAction.LINK_CONFIRMED if controls else AidAction.LINK_REFUSED
+    record(action, link, actor=actor, now=now)
 
 
 def end_link(link: ControlLink, on: date, *, actor: Actor, now: datetime) -> None:
@@ -159,7 +159,7 @@ def reopen_history(organisation: Organisation, *, actor: Actor, now: datetime) -
         audit.record(AidAction.HISTORY_REOPENED, organisation, actor=actor, now=now)
 
 
-def record(deed: AidAction, link: ControlLink, *, actor: Actor, now: datetime) -> None:
+def record(action: AidAction, link: ControlLink, *, actor: Actor, now: datetime) -> None:
     """Record in the timeline of the controlled company what became of a link."""
     about = About(organisation_id=link.child_id, note=link.basis)
-    audit.record(deed, link, actor=actor, now=now, about=about)
+    audit.record(action, link, actor=actor, now=now, about=about)

@@ -17,7 +17,7 @@ from wtforms import BooleanField, Field, HiddenField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, Length, Optional, Regexp
 
-from portal.aid.forms import ALL_LISTED, ASK_FIRST, LIST_FIRST, TOLD_US
+from portal.aid.forms import ALL_LISTED, ASK_FIRST, DECLARED_TO_STAFF, LIST_FIRST
 from portal.core.errors import Clash, Mistake
 from portal.core.wording import N_, Sentence
 from portal.events import policy
@@ -389,7 +389,7 @@ class RegisterForForm(PeopleForm):
     """Registering people of an organisation that is on the phone."""
 
     organisation = OrganisationField(_("Organisation"))
-    declares = BooleanField(TOLD_US)
+    declares = BooleanField(DECLARED_TO_STAFF)
     undeclared = ASK_FIRST
 
     @classmethod

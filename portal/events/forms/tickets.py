@@ -126,7 +126,7 @@ class TicketForm(Form):
             SelectChoice(row.id, language.says(row, "name")) for row in quotas
         ]
         self.vat_code.choices = choices(VatCode)
-        aid_schemes = schemes(kept=[basis.key] if basis else [])
+        aid_schemes = schemes(including=[basis.key] if basis else [])
         bases = [SelectChoice(each.key, language.says(each, "name")) for each in aid_schemes]
         self.aid_basis.choices = [SelectChoice("", _("No aid")), *bases]
         if not self.is_submitted():

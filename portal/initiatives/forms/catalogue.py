@@ -77,7 +77,7 @@ class ItemForm(Form):
         """Offer the kinds of membership, benefits, and legal bases, also the one that it has."""
         none = SelectChoice("", _("None"))
         self.tier_ids.choices = [SelectChoice(t.id, says(t, "name")) for t in queries.tiers()]
-        bases = schemes(kept=[basis.key] if basis else [])
+        bases = schemes(including=[basis.key] if basis else [])
         self.scheme.choices = [none, *(SelectChoice(str(s.id), says(s, "name")) for s in bases)]
         found = [SelectChoice(each.key, says(each, "label")) for each in queries.benefits()]
         self.benefit_key.choices = [none, *found]

@@ -8,7 +8,7 @@ from sqlalchemy import select
 from portal.aid.queries.ledger import entries_about, taken_back
 from portal.aid.service import ledger
 from portal.aid.service.ledger import AidValue, AidWords
-from portal.aid.wording import in_both, kept
+from portal.aid.wording import in_both, stored_text
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
 from portal.models import Actor, AidEntry, AidHold, AidKind, AidScheme, HelpRequest
@@ -46,7 +46,7 @@ def grant_again(asked: HelpRequest, more: int, *, actor: Actor, now: datetime) -
     if not (given and asked.agreed):
         return
     value = AidValue.of(given[0].amount * more // asked.agreed, KRONER, on=today(now=now))
-    words = AidWords(scheme=given[0].scheme, purpose=kept(given[0], "purpose"))
+    words = AidWords(scheme=given[0].scheme, purpose=stored_text(given[0], "purpose"))
     ledger.grant(asked.organisation, value, words, about=asked, actor=actor, now=now)
 
 

@@ -14,7 +14,7 @@ from wtforms.validators import (
     ValidationError,
 )
 
-from portal.aid.forms import ASK_FIRST, REASON, TOLD_US, EuroSum
+from portal.aid.forms import ASK_FIRST, DECLARED_TO_STAFF, REASON, EuroSum
 from portal.aid.queries.ledger import all_schemes, schemes
 from portal.models import Cohort
 from portal.platform.language import says
@@ -79,7 +79,7 @@ class PackageForm(Form):
         lines = support_lines(latest.support) if latest else []
         form = cls(data={"lines": lines, "edited_version": number})
         form.latest = number
-        offered = schemes(kept=[line.scheme for line in lines])
+        offered = schemes(including=[line.scheme for line in lines])
         bases = [SelectChoice(each.key, says(each, "name")) for each in offered]
         for line in form.lines:
             line.scheme.choices = bases
@@ -147,7 +147,7 @@ class MoreHoursForm(Form):
         _("How many more hours?"),
         [InputRequired(_("Write a number.")), NumberRange(min=1, max=1_000)],
     )
-    declared = BooleanField(TOLD_US, validators=[InputRequired(ASK_FIRST)])
+    declared = BooleanField(DECLARED_TO_STAFF, validators=[InputRequired(ASK_FIRST)])
     key = NewKey()
 
     @classmethod

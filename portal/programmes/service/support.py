@@ -8,7 +8,7 @@ from uuid import UUID
 from portal.aid.queries import ledger as aid_queries
 from portal.aid.service import ledger
 from portal.aid.service.ledger import AidValue, AidWords
-from portal.aid.wording import in_both, kept
+from portal.aid.wording import in_both, stored_text
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
@@ -78,7 +78,7 @@ def hold_room(
 ) -> None:
     """Hold room for the aid of a place. Raises Refused where it does not fit."""
     for scheme, value in values(agreement, now=now):
-        ledger.hold(company, scheme, value, about=about, known=known, now=now)
+        ledger.hold(company, scheme, value, about=about, needs_history=known, now=now)
 
 
 def lock_room(agreement: Agreement) -> None:
@@ -252,7 +252,7 @@ def bring_back(participation: Participation, *, actor: Actor, now: datetime) -> 
         if back.kind is AidKind.REVERSED and back.created_at == participation.aid_settled_at:
             value = AidValue.of(-back.amount, back.currency, on=today(now=now))
             words = AidWords(
-                scheme=back.scheme, purpose=kept(back, "purpose"), part=back.about_part
+                scheme=back.scheme, purpose=stored_text(back, "purpose"), part=back.about_part
             )
             company = participation.organisation
             ledger.grant(company, value, words, about=participation, actor=actor, now=now)

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from portal.aid.queries.groups import grouped, is_control, together_since
+from portal.aid.queries.groups import connected_groups, is_control, together_since
 from portal.models import CompanyGroupLink
 
 
@@ -24,7 +24,7 @@ def test_more_than_half_is_control(kind, basis, controls):
 
 
 def test_companies_hang_together_through_others():
-    groups = grouped([("a", "b"), ("c", "d"), ("b", "c"), ("x", "y")])
+    groups = connected_groups([("a", "b"), ("c", "d"), ("b", "c"), ("x", "y")])
     assert sorted(map(sorted, groups)) == [["a", "b", "c", "d"], ["x", "y"]]
 
 
