@@ -1,11 +1,11 @@
-"""What is done in this room, as the audit keeps it and a timeline tells it."""
+"""What is done in this room, as audit actions."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction
 
 
 class InitiativeAction(AuditAction):
-    """The deeds of an initiative and of what it offers."""
+    """Audit actions of an initiative and of what it offers."""
 
     MADE = "initiative.made", N_("Initiative begun")
     EDITED = "initiative.edited", N_("Initiative changed")
@@ -27,7 +27,7 @@ class InitiativeAction(AuditAction):
 
 
 class HelpAction(AuditAction):
-    """The deeds of a request for help."""
+    """Audit actions of a request for help."""
 
     ASKED = "help.asked", N_("Help asked for")
     LATE = "help.late", N_("Reminded of an answer that is late")

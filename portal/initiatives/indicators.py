@@ -31,7 +31,7 @@ HELD = (BodyMeetingState.HELD, BodyMeetingState.MINUTED, BodyMeetingState.APPROV
 
 
 def takes_part(at: AsOf) -> tuple[ColumnElement[bool], ...]:
-    """Return what is true of a partner of an initiative that runs."""
+    """Return the condition for a partner of an initiative that runs."""
     return (
         InitiativePartner.initiative_id == Initiative.id,
         Initiative.state == InitiativeState.RUNNING,
@@ -62,11 +62,11 @@ def members_cooperating(at: AsOf) -> Reading:
         )
         .order_by(Organisation.name_key, Organisation.id)
     ).all()
-    counted = [ListedRow(name=row.display_name) for row in rows if row.cooperates]
+    cooperating = [ListedRow(name=row.display_name) for row in rows if row.cooperates]
     return Reading(
-        value=percent(len(counted), len(rows)),
-        numbers={"cooperating": len(counted), "members": len(rows)},
-        counted=counted,
+        value=percent(len(cooperating), len(rows)),
+        numbers={"cooperating": len(cooperating), "members": len(rows)},
+        counted=cooperating,
         missing=[ListedRow(name=row.display_name) for row in rows if not row.cooperates],
     )
 
@@ -84,29 +84,29 @@ def innovation_partners(at: AsOf) -> Reading:
         )
         .order_by(InitiativePartner.organisation_id.is_not(None), InitiativePartner.id.desc())
     )
-    found = {}
+    by_name = {}
     for row in db.session.execute(partners):
         name = row.display_name or row.name
         about = row.kind.label if row.kind else N_("Not in our register")
-        found[organisation_key(name)] = ListedRow(name=name, about=about)
+        by_name[organisation_key(name)] = ListedRow(name=name, about=about)
     if ours := cluster.profile():
-        found.pop(organisation_key(ours.name), None)
+        by_name.pop(organisation_key(ours.name), None)
     return Reading(
-        value=len(found) * 100,
-        numbers={"partners": len(found)},
-        counted=[found[key] for key in sorted(found)],
+        value=len(by_name) * 100,
+        numbers={"partners": len(by_name)},
+        counted=[by_name[key] for key in sorted(by_name)],
     )
 
 
 def services_offered(at: AsOf) -> Reading:
     """Count what members can ask for."""
     running = select(Initiative.id).where(Initiative.state == InitiativeState.RUNNING)
-    offered = select(CatalogueItem).where(
+    query = select(CatalogueItem).where(
         CatalogueItem.is_open.is_(True),
         CatalogueItem.created_at <= at.now,
         or_(CatalogueItem.initiative_id.is_(None), CatalogueItem.initiative_id.in_(running)),
     )
-    items = db.session.scalars(offered.order_by(CatalogueItem.name_en, CatalogueItem.id)).all()
+    items = db.session.scalars(query.order_by(CatalogueItem.name_en, CatalogueItem.id)).all()
     return Reading(
         value=len(items) * 100,
         numbers={"services": len(items)},
@@ -150,5 +150,5 @@ CALCULATIONS = (
 
 
 def init_app() -> None:
-    """Offer them to the label."""
+    """Register the calculations of these indicators."""
     register(*CALCULATIONS)

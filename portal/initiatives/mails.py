@@ -97,7 +97,7 @@ WITHDRAWN = LetterWords(
 )
 
 
-def asked(request: HelpRequest, people: Iterable[Person]) -> Sequence[Letter]:
+def request_letters(request: HelpRequest, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell those who answer what a company asks for."""
     return to_team(request, ASKED, people, text=request.wish)
 
@@ -155,7 +155,7 @@ def contract_ends(contract: InitiativeContract, person: Person, *, ended: bool =
     )
 
 
-def joined(row: InitiativePerson) -> Letter:
+def welcome_letter(row: InitiativePerson) -> Letter:
     """Tell somebody that they work in an initiative from now on."""
     values = {"initiative": Bilingual.of(row.initiative, "name")}
     return Letter(
@@ -167,7 +167,7 @@ def joined(row: InitiativePerson) -> Letter:
     )
 
 
-def left(row: InitiativePerson) -> Letter:
+def farewell_letter(row: InitiativePerson) -> Letter:
     """Tell somebody that they do not work in an initiative any more."""
     values = {"initiative": Bilingual.of(row.initiative, "name")}
     return Letter(

@@ -116,11 +116,11 @@ def request_line(row: Any, *, actor: Actor, today: date) -> Line:
     """Return the line about a request, for the company or for those who answer."""
     ours = row.whose == request_queries.ASKED_BY_US
     title, why = (OF_COMPANY if ours else OF_TEAM)[row.state]
-    asked = row.state is HelpState.ASKED
-    stuck = row.unknown and asked and not policy.office(actor)
-    if row.unknown and asked:
+    is_new = row.state is HelpState.ASKED
+    stuck = row.unknown and is_new and not policy.office(actor)
+    if row.unknown and is_new:
         why = WAITS_FOR_OFFICE if stuck else AID_UNKNOWN
-    elif asked and not ours and row.due_on < today:
+    elif is_new and not ours and row.due_on < today:
         why = LATE
     values = values_of(row)
     return Line(
@@ -128,7 +128,7 @@ def request_line(row: Any, *, actor: Actor, today: date) -> Line:
         why=Sentence(why, values),
         endpoint="initiatives.help_request",
         values={"id": row.id},
-        due=end_of(row.due_on) if asked else None,
+        due=end_of(row.due_on) if is_new else None,
         since=start_of(row.since),
         waits=not stuck and row.state not in RESTS.get(row.whose, ()),
     )
@@ -147,7 +147,7 @@ def contract_line(row: Any, *, today: date) -> Line:
 
 
 def values_of(row: Any) -> dict[str, object]:
-    """Return what fills the gaps of a line."""
+    """Return the placeholder values of a line."""
     return {
         "what": Bilingual.of(row, "name"),
         "company": row.company,
@@ -172,10 +172,10 @@ def of_organisation(
     """Show its own people and the programme team what an organisation was given."""
     if actor is None or not (policy.office(actor) or actor.belongs_to(organisation.id)):
         return None
-    found = request_queries.given_help(organisation.id)
-    if not found:
+    requests = request_queries.given_help(organisation.id)
+    if not requests:
         return None
-    return Panel(template="initiatives/given.html", rank=58, context={"given": found})
+    return Panel(template="initiatives/given.html", rank=58, context={"requests": requests})
 
 
 def addresses(*, now: datetime) -> Iterator[str]:

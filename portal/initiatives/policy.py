@@ -50,12 +50,12 @@ def leads_part(actor: Actor, part: PartOfInitiative) -> bool:
     return leads(actor, part.initiative)
 
 
-def keeps_contract(actor: Actor, contract: InitiativeContract) -> bool:
+def manages_contract(actor: Actor, contract: InitiativeContract) -> bool:
     """Those who lead the initiative, and the programme team."""
     return leads(actor, contract.partner.initiative)
 
 
-def keeps_item(actor: Actor, item: CatalogueItem) -> bool:
+def manages_item(actor: Actor, item: CatalogueItem) -> bool:
     """Those who lead the initiative that offers it, and the programme team."""
     return leads(actor, item.initiative)
 
@@ -65,16 +65,18 @@ def asks(actor: Actor, _item: CatalogueItem) -> bool:
     return actor.verified and bool(actor.standings)
 
 
-def answers(actor: Actor, asked: HelpRequest) -> bool:
+def answers(actor: Actor, request: HelpRequest) -> bool:
     """Those who were asked, and the programme team, but not for an organisation of their own."""
-    return works_in(actor, asked.item.initiative) and not actor.belongs_to(asked.organisation_id)
+    return works_in(actor, request.item.initiative) and not actor.belongs_to(
+        request.organisation_id
+    )
 
 
-def speaks(actor: Actor, asked: HelpRequest) -> bool:
+def speaks(actor: Actor, request: HelpRequest) -> bool:
     """Everybody of the company that asked."""
-    return actor.belongs_to(asked.organisation_id)
+    return actor.belongs_to(request.organisation_id)
 
 
-def binds(actor: Actor, asked: HelpRequest) -> bool:
+def binds(actor: Actor, request: HelpRequest) -> bool:
     """Whoever may bind the company that asked."""
-    return actor.represents(asked.organisation_id)
+    return actor.represents(request.organisation_id)

@@ -20,7 +20,7 @@ NONE_LEFT = Sentence(N_("All that there is of it this year is promised."))
 TOO_MANY = N_("There is not so much of it left this year: only %(left)s.")
 #: For so long after it was noted, what was delivered can be put right.
 CORRECTED_WITHIN = timedelta(days=30)
-#: What stands in addresses of our own below /initiatives, and so is no initiative's.
+#: Slugs that the portal's own routes below /initiatives use.
 RESERVED = frozenset({"catalogue", "contracts", "new", "partners", "people", "requests"})
 
 
@@ -47,30 +47,30 @@ def tier_ids(item: CatalogueItem) -> Collection[UUID]:
     return {tier.id for tier in item.tiers}
 
 
-def aid_of(asked: HelpRequest, quantity: int) -> int:
+def aid_of(request: HelpRequest, quantity: int) -> int:
     """Return how much of so many is aid, in øre: what they are worth beyond their price."""
-    each = (asked.item.worth_ore or 0) - (asked.price_ore or 0)
+    each = (request.item.worth_ore or 0) - (request.price_ore or 0)
     return max(quantity * each, 0)
 
 
-def aid_of_part(asked: HelpRequest, quantity: int) -> int:
+def aid_of_part(request: HelpRequest, quantity: int) -> int:
     """Return how much of the aid that was granted with the yes is for so many, in øre."""
-    return asked.aid_ore * quantity // (asked.delivered or asked.agreed or 1)
+    return request.aid_ore * quantity // (request.delivered or request.agreed or 1)
 
 
-def can_be_corrected(asked: HelpRequest, noted_at: datetime | None, *, now: datetime) -> bool:
+def can_be_corrected(request: HelpRequest, noted_at: datetime | None, *, now: datetime) -> bool:
     """Tell whether staff may still put right how much a company got: until it said how it was."""
-    is_open = asked.state is HelpState.DELIVERED and asked.rating is None
+    is_open = request.state is HelpState.DELIVERED and request.rating is None
     return is_open and noted_at is not None and now < noted_at + CORRECTED_WITHIN
 
 
-def needs_signature(asked: HelpRequest, quantity: int) -> bool:
+def needs_signature(request: HelpRequest, quantity: int) -> bool:
     """Tell whether somebody who binds the company has to take what it is offered.
 
     Whoever asked and may bind it took so many with the request, and no more.
     """
-    costs = bool(asked.price_ore or asked.item.worth_ore)
-    return costs and not (asked.binding and quantity <= asked.quantity)
+    costs = bool(request.price_ore or request.item.worth_ore)
+    return costs and not (request.binding and quantity <= request.quantity)
 
 
 def too_many(item: CatalogueItem, quantity: int, *, promised: int) -> Sentence | None:
@@ -84,6 +84,6 @@ def left_of(item: CatalogueItem, *, promised: int) -> int | None:
     return None if item.yearly is None else max(item.yearly - promised, 0)
 
 
-def is_late(asked: HelpRequest, today: date) -> bool:
+def is_late(request: HelpRequest, today: date) -> bool:
     """Tell whether a company waits longer than it was promised."""
-    return asked.due_on < today
+    return request.due_on < today

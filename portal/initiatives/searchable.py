@@ -13,7 +13,7 @@ from portal.search.texts import in_both_languages
 
 
 def init_app() -> None:
-    """Let our rows be found."""
+    """Register the sources of the search index."""
     declare(INITIATIVES)
     declare(CATALOGUE)
 

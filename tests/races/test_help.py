@@ -19,7 +19,7 @@ pytestmark = pytest.mark.both_databases
 
 COMPANIES, HOURS, LEFT = 5, 4, 10
 
-promised = queries.promised
+promised = queries.count_promised
 
 
 def agree(asked_id: UUID, person_id: UUID) -> None:
@@ -37,7 +37,7 @@ def with_care(_everybody: Barrier) -> None:
         sleep(0.05)
         return found
 
-    queries.promised = hesitate
+    queries.count_promised = hesitate
 
 
 def look_then_leap(everybody: Barrier) -> None:
@@ -51,7 +51,7 @@ def look_then_leap(everybody: Barrier) -> None:
         begin(writing=True)
         return found
 
-    queries.promised = look
+    queries.count_promised = look
 
 
 @pytest.fixture

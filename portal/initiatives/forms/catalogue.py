@@ -79,11 +79,11 @@ class ItemForm(Form):
         self.tier_ids.choices = [SelectChoice(t.id, says(t, "name")) for t in queries.tiers()]
         bases = schemes(including=[basis.key] if basis else [])
         self.scheme.choices = [none, *(SelectChoice(str(s.id), says(s, "name")) for s in bases)]
-        found = [SelectChoice(each.key, says(each, "label")) for each in queries.benefits()]
-        self.benefit_key.choices = [none, *found]
+        benefits = [SelectChoice(each.key, says(each, "label")) for each in queries.benefits()]
+        self.benefit_key.choices = [none, *benefits]
 
     def validate_tier_ids(self, field: Any) -> None:
-        """Want a kind of membership where only some bring it."""
+        """Require a kind of membership where only some bring it."""
         if self.audience.data is HelpAudience.TIERS and not field.choices:
             raise ValidationError(
                 _("There are no kinds of membership yet. Offer it to all members for now.")
@@ -92,23 +92,23 @@ class ItemForm(Form):
             raise ValidationError(_("Choose at least one."))
 
     def validate_worth_ore(self, field: Any) -> None:
-        """Want a value where there is a legal basis for it."""
+        """Require a value where there is a legal basis for it."""
         if self.scheme.data and not field.data:
             raise ValidationError(_("Write what one is worth, or choose no legal basis."))
 
     def validate_scheme(self, field: Any) -> None:
-        """Want a legal basis where there is a value."""
+        """Require a legal basis where there is a value."""
         if self.worth_ore.data and not field.data:
             raise ValidationError(_("Choose the basis, or leave empty what one is worth."))
 
     def terms(self) -> ItemTerms:
         """Return what was decided; what is free has no tax, and without a basis there is no aid."""
         price = self.price_ore.data or None
-        chosen = {*(self.tier_ids.data or ())}
+        tier_ids = {*(self.tier_ids.data or ())}
         names = ("name_en", "name_nb", "about_en", "about_nb", "benefit_key")
         return ItemTerms(
             kind=self.kind.data, audience=self.audience.data, unit=self.unit.data,
-            tiers=[tier for tier in queries.tiers() if tier.id in chosen],
+            tiers=[tier for tier in queries.tiers() if tier.id in tier_ids],
             price_ore=price, vat_code=self.vat_code.data if price else None,
             worth_ore=self.worth_ore.data if self.scheme.data else None,
             scheme_id=as_id(self.scheme.data) if self.scheme.data else None,
@@ -118,7 +118,7 @@ class ItemForm(Form):
 
 
 class NewItemForm(ItemForm):
-    """Something more to ask for."""
+    """Add an item to the catalogue."""
 
     @classmethod
     def about(cls, *_subjects: object) -> Self:
@@ -129,7 +129,7 @@ class NewItemForm(ItemForm):
 
 
 class EditItemForm(Edited, ItemForm):
-    """The same about something that is offered already."""
+    """Edit an item of the catalogue."""
 
     @classmethod
     def about(cls, item: CatalogueItem) -> Self:

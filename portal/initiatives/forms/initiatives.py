@@ -28,7 +28,7 @@ TEXT = Length(max=10_000, message=_("Write at most 10,000 characters."))
 
 
 def as_id(value: object) -> UUID:
-    """Read the id of what was chosen. Raises ValueError for what is none."""
+    """Parse the id of a choice. Raises ValueError if it is invalid."""
     return value if isinstance(value, UUID) else UUID(str(value))
 
 
@@ -51,7 +51,7 @@ class InitiativeForm(Form):
     text_nb = MarkedText(_("More about it, in Norwegian"), [TEXT])
 
     def words(self) -> InitiativeWords:
-        """Return what was written."""
+        """Return the submitted values."""
         return InitiativeWords(**{field.name: field.data or "" for field in self if is_text(field)})
 
 
@@ -61,7 +61,7 @@ def is_text(field: Any) -> bool:
 
 
 class EditInitiativeForm(Edited, InitiativeForm):
-    """The same about an initiative that there is."""
+    """Edit an existing initiative."""
 
 
 class PartnerForm(BlankForm):
@@ -111,7 +111,7 @@ class EditContractForm(Edited, Form):
 
     @classmethod
     def about(cls, *subjects: Any) -> Self:
-        """Begin with what is kept."""
+        """Fill in the stored values."""
         form: Self = super().about(*subjects)
         partner = subjects[0].partner
         rows = queries.partners(partner.initiative, now=request_time())
@@ -175,23 +175,25 @@ class StoriesForm(Form):
     def about(cls, initiative: Initiative) -> Self:
         """Offer the newest, with those ticked that stand there, however old."""
         form, actor, now = cls(), current_actor(), request_time()
-        told = queries.newest_articles(initiative, actor=actor, now=now)
-        held = queries.latest_events(initiative, actor=actor)
+        own_articles = queries.newest_articles(initiative, actor=actor, now=now)
+        own_events = queries.latest_events(initiative, actor=actor)
         news = db.session.execute(queries.articles(actor=actor, now=now).limit(queries.TO_CHOOSE))
         events = db.session.execute(queries.events(actor=actor).limit(queries.TO_CHOOSE))
-        form.articles.choices = offered(told, news.all(), lambda row: row.title)
-        form.events.choices = offered(held, events.all(), lambda row: language.says(row, "title"))
+        form.articles.choices = story_choices(own_articles, news.all(), lambda row: row.title)
+        form.events.choices = story_choices(
+            own_events, events.all(), lambda row: language.says(row, "title")
+        )
         if not form.is_submitted():
-            form.articles.data = [row.id for row in told]
-            form.events.data = [row.id for row in held]
+            form.articles.data = [row.id for row in own_articles]
+            form.events.data = [row.id for row in own_events]
         return form
 
 
 class EditStoriesForm(Edited, StoriesForm):
-    """The same, for two who may choose at once."""
+    """The same form with a version, to detect concurrent edits."""
 
 
-def offered(chosen: Sequence[Any], newest: Sequence[Any], title: Any) -> list[SelectChoice]:
+def story_choices(selected: Sequence[Any], newest: Sequence[Any], title: Any) -> list[SelectChoice]:
     """Return what can be ticked: what is chosen already, then the newest."""
-    rows = {row.id: row for row in (*chosen, *newest)}
+    rows = {row.id: row for row in (*selected, *newest)}
     return [SelectChoice(id, title(row)) for id, row in rows.items()]

@@ -26,7 +26,7 @@ from portal.web.forms.words import WordField, choices
 
 TEXT = Length(max=3000, message=_("Write at most 3,000 characters."))
 SOME = NumberRange(1, 1000, message=_("Write a number from 1 to 1,000."))
-#: Each stands on the desks of those who answer.
+#: The rate limit: each request appears on the desks of those who answer.
 REQUESTS = "30 per 1 day"
 
 
@@ -58,7 +58,7 @@ class AskForm(Form):
         actor = current_actor()
         form = cls()
         if item.yearly:
-            promised = catalogue.promised(item, year=today(now=request_time()).year)
+            promised = catalogue.count_promised(item, year=today(now=request_time()).year)
             form.left = rules.left_of(item, promised=promised)
             form.quantity.description = gettext("Left this year: %(left)s.", left=form.left)
         if item.scheme_id is None:
@@ -80,13 +80,13 @@ class AskForm(Form):
         if self.accepted:
             throttle.hit(REQUESTS, "ask_for_help", str(current_actor().id))
 
-    def asked_for(self) -> RequestedHelp:
+    def requested_help(self) -> RequestedHelp:
         """Return what is needed."""
         return RequestedHelp(quantity=self.quantity.data, text=self.wish.data or "")
 
 
-def wanted_with_a_yes(form: Any, field: Any) -> None:
-    """Ask for a number where the answer is yes; else an empty field says nothing."""
+def required_if_yes(form: Any, field: Any) -> None:
+    """Require a number if the answer is yes; otherwise allow an empty field."""
     if not (field.raw_data and field.raw_data[0].strip()):
         field.errors = []
         needed = form.answer.data is Answer.YES
@@ -101,7 +101,7 @@ class AnswerForm(Form):
         choices=choices(Answer),
     )  # fmt: skip
     quantity = WholeField(
-        _("How many?"), [wanted_with_a_yes, SOME], description=_("Only if the answer is yes.")
+        _("How many?"), [required_if_yes, SOME], description=_("Only if the answer is yes.")
     )
     text = Prose(
         _("Your words to them"),
@@ -110,15 +110,15 @@ class AnswerForm(Form):
     )
 
     @classmethod
-    def about(cls, asked: HelpRequest) -> Self:
+    def about(cls, help_request: HelpRequest) -> Self:
         """Propose as many as were asked for."""
         form = cls()
         if not form.is_submitted():
-            form.quantity.data = asked.quantity
+            form.quantity.data = help_request.quantity
         return form
 
     def validate_text(self, field: Any) -> None:
-        """Want words where the answer is no yes."""
+        """Require a text unless the answer is yes."""
         if self.answer.data is Answer.NO and not field.data:
             raise ValidationError(_("Write why. The company reads it."))
         if self.answer.data is Answer.QUESTION and not field.data:
@@ -149,19 +149,21 @@ class DeliverForm(Form):
     agreed: int | None = None
 
     @classmethod
-    def about(cls, asked: HelpRequest) -> Self:
+    def about(cls, help_request: HelpRequest) -> Self:
         """Propose what was noted, or all that was agreed, today."""
         day: date = today(now=request_time())
         form = cls()
-        form.agreed = asked.agreed
+        form.agreed = help_request.agreed
         if not form.is_submitted():
-            form.quantity.data = asked.delivered or asked.agreed
-            form.delivered_on.data = asked.delivered_on or day
-            form.was_all.data = bool(asked.delivered and asked.delivered != asked.agreed)
+            form.quantity.data = help_request.delivered or help_request.agreed
+            form.delivered_on.data = help_request.delivered_on or day
+            form.was_all.data = bool(
+                help_request.delivered and help_request.delivered != help_request.agreed
+            )
         return form
 
     def validate_was_all(self, field: Any) -> None:
-        """Want a word where less than agreed is noted: the rest is given up."""
+        """Require a confirmation where less than agreed is delivered: the rest lapses."""
         got = self.quantity.data
         if got and self.agreed and got < self.agreed and not field.data:
             raise ValidationError(

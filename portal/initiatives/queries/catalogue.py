@@ -32,37 +32,40 @@ Group = tuple[Initiative | None, Sequence[CatalogueItem]]
 
 def catalogue(*, actor: Actor | None, whose: Initiative | None = None) -> Sequence[CatalogueItem]:
     """Return what a visitor may see of the catalogue, or of one initiative's part of it."""
-    found = CatalogueItem.visible_to(actor).outerjoin(CatalogueItem.initiative)
+    query = CatalogueItem.visible_to(actor).outerjoin(CatalogueItem.initiative)
     if whose is not None:
-        found = found.where(CatalogueItem.initiative_id == whose.id)
-    found = found.options(joinedload(CatalogueItem.initiative), selectinload(CatalogueItem.tiers))
+        query = query.where(CatalogueItem.initiative_id == whose.id)
+    query = query.options(joinedload(CatalogueItem.initiative), selectinload(CatalogueItem.tiers))
     order = (Initiative.name_en, CatalogueItem.initiative_id, CatalogueItem.name_en)
-    return db.session.scalars(found.order_by(*order, CatalogueItem.id).limit(200)).all()
+    return db.session.scalars(query.order_by(*order, CatalogueItem.id).limit(200)).all()
 
 
 def office_items(*, actor: Actor) -> Sequence[CatalogueItem]:
     """Return what the office offers itself, also what is closed."""
-    found = CatalogueItem.visible_to(actor).where(CatalogueItem.initiative_id.is_(None))
+    query = CatalogueItem.visible_to(actor).where(CatalogueItem.initiative_id.is_(None))
     return db.session.scalars(
-        found.order_by(CatalogueItem.name_en, CatalogueItem.id).limit(200)
+        query.order_by(CatalogueItem.name_en, CatalogueItem.id).limit(200)
     ).all()
 
 
 def by_giver(items: Sequence[CatalogueItem]) -> Sequence[Group]:
     """Put together what each initiative offers, and at the end what the office does."""
-    groups = [(giver, list(found)) for giver, found in groupby(items, lambda item: item.initiative)]
+    groups = [
+        (giver, list(group_items))
+        for giver, group_items in groupby(items, lambda item: item.initiative)
+    ]
     return sorted(groups, key=lambda group: group[0] is None)
 
 
 def item(id: UUID, *, actor: Actor | None) -> CatalogueItem:
     """Find something of the catalogue with those who offer it. Raises Missing."""
-    found = CatalogueItem.visible_to(actor).where(CatalogueItem.id == id)
+    query = CatalogueItem.visible_to(actor).where(CatalogueItem.id == id)
     whole = (
         joinedload(CatalogueItem.initiative).selectinload(Initiative.team),
         joinedload(CatalogueItem.scheme),
         selectinload(CatalogueItem.tiers),
     )
-    return present(db.session.scalar(found.options(*whole)))
+    return present(db.session.scalar(query.options(*whole)))
 
 
 def own_organisation(id: UUID, *, actor: Actor) -> Organisation:
@@ -80,38 +83,38 @@ def why_not(item: CatalogueItem, *, actor: Actor, now: datetime) -> Sentence | N
     ]  # fmt: skip
     if reasons and all(reasons):
         return reasons[0]
-    is_full = item.yearly and promised(item, year=moments(now=now).today.year) >= item.yearly
+    is_full = item.yearly and count_promised(item, year=moments(now=now).today.year) >= item.yearly
     return rules.NONE_LEFT if is_full else None
 
 
 def benefit_of(item: CatalogueItem) -> Benefit | None:
     """Return the benefit of a membership that something counts as, if it does."""
-    found = select(Benefit).where(Benefit.key == item.benefit_key, Benefit.withdrawn_on.is_(None))
-    return db.session.scalar(found.limit(1)) if item.benefit_key else None
+    query = select(Benefit).where(Benefit.key == item.benefit_key, Benefit.withdrawn_on.is_(None))
+    return db.session.scalar(query.limit(1)) if item.benefit_key else None
 
 
 def tier_of(organisation_id: UUID, *, now: datetime) -> UUID | None:
     """Return which kind of membership an organisation has at this moment, if any."""
     at = moments(now=now)
-    found = (
+    query = (
         select(MembershipPeriod.tier_id)
         .join(Membership, Membership.id == MembershipPeriod.membership_id)
         .where(Membership.organisation_id == organisation_id)
         .where(*counts_now(at.today, at.grace_since), is_latest(at.today))
     )
-    return db.session.scalar(found.limit(1))
+    return db.session.scalar(query.limit(1))
 
 
-def promised(item: CatalogueItem, *, year: int) -> int:
+def count_promised(item: CatalogueItem, *, year: int) -> int:
     """Return how many were promised in a calendar year; what was not delivered of them is free."""
     used = func.coalesce(HelpRequest.delivered, HelpRequest.agreed)
-    found = select(func.coalesce(func.sum(used), 0)).where(
+    query = select(func.coalesce(func.sum(used), 0)).where(
         HelpRequest.item_id == item.id,
         HelpRequest.state.in_(PROMISED_HELP),
         HelpRequest.agreed_on >= date(year, 1, 1),
         HelpRequest.agreed_on < date(year + 1, 1, 1),
     )
-    return int(db.session.scalar(found) or 0)
+    return int(db.session.scalar(query) or 0)
 
 
 def tiers() -> Sequence[MembershipTier]:

@@ -54,23 +54,28 @@ def latest_years(initiative: Initiative | None, *, today: date) -> Sequence[Year
 
 def years(initiative: Initiative | None, *, since: date | None = None) -> Sequence[YearOfHelp]:
     """Return the figures of an initiative, or of the office, the latest year first."""
-    found: dict[int, YearOfHelp] = {}
+    figures: dict[int, YearOfHelp] = {}
     none = literal(0)
-    asked = (func.count(HelpRequest.id), func.count(HelpRequest.organisation_id.distinct()))
+    request_counts = (
+        func.count(HelpRequest.id),
+        func.count(HelpRequest.organisation_id.distinct()),
+    )
     in_hours = case((CatalogueItem.unit == HelpUnit.HOURS, HelpRequest.delivered), else_=0)
-    given = (
+    delivery_counts = (
         func.sum(in_hours), func.count(HelpRequest.id), func.count(HelpRequest.rating),
         func.coalesce(func.sum(HelpRequest.rating), 0),
     )  # fmt: skip
     both = union_all(
-        by_year(initiative, HelpRequest.asked_on, *asked, none, none, none, none, since=since),
-        by_year(initiative, HelpRequest.delivered_on, none, none, *given, since=since),
+        by_year(
+            initiative, HelpRequest.asked_on, *request_counts, none, none, none, none, since=since
+        ),
+        by_year(initiative, HelpRequest.delivered_on, none, none, *delivery_counts, since=since),
     ).limit(2 * YEARS)
     for year, *numbers in db.session.execute(both):
-        of_year = found.setdefault(year, YearOfHelp(year=year))
+        of_year = figures.setdefault(year, YearOfHelp(year=year))
         for name, number in zip(COUNTED, numbers, strict=True):
             setattr(of_year, name, getattr(of_year, name) + int(number))
-    return [found[year] for year in sorted(found, reverse=True)][:YEARS]
+    return [figures[year] for year in sorted(figures, reverse=True)][:YEARS]
 
 
 def by_year(

@@ -30,7 +30,7 @@ from portal.models import (
 from portal.models.members.membership import shown_to_all
 from portal.platform.moments import moments
 
-TOLD, TO_CHOOSE = 5, 30
+MOST_SHOWN, TO_CHOOSE = 5, 30
 IS_LIVE = and_(
     ArticleRevision.article_id == Article.id, ArticleRevision.number == Article.live_number
 )
@@ -39,15 +39,15 @@ IS_LIVE = and_(
 def initiatives(*, actor: Actor | None) -> Sequence[Initiative]:
     """Return the initiatives that a visitor may see: those that run first."""
     running = case((Initiative.state == InitiativeState.RUNNING, 0), else_=1)
-    found = Initiative.visible_to(actor).order_by(running, Initiative.name_en, Initiative.id)
-    return db.session.scalars(found.limit(50)).all()
+    query = Initiative.visible_to(actor).order_by(running, Initiative.name_en, Initiative.id)
+    return db.session.scalars(query.limit(50)).all()
 
 
 def initiative(slug: str, *, actor: Actor | None) -> Initiative:
     """Find an initiative with its people. Raises Missing."""
-    found = Initiative.visible_to(actor).where(Initiative.slug == slug)
+    query = Initiative.visible_to(actor).where(Initiative.slug == slug)
     team = selectinload(Initiative.team)
-    with_all = found.options(
+    with_all = query.options(
         team.joinedload(InitiativePerson.person), team.joinedload(InitiativePerson.organisation)
     )
     return present(db.session.scalar(with_all))
@@ -66,11 +66,11 @@ def initiative_to_export(slug: str, _kind: str, *, actor: Actor) -> Initiative:
 def partners(initiative: Initiative, *, now: datetime) -> Sequence[Row[*tuple[Any, ...]]]:
     """Return the partners of an initiative, each with the address of its public page, if any."""
     at = moments(now=now)
-    shown = case((and_(*shown_to_all(at.today, at.grace_since)), Organisation.slug))
-    found = (
+    public_slug = case((and_(*shown_to_all(at.today, at.grace_since)), Organisation.slug))
+    query = (
         select(
             InitiativePartner.id, InitiativePartner.role, InitiativePartner.name,
-            Organisation.display_name, shown.label("slug"),
+            Organisation.display_name, public_slug.label("slug"),
         )
         .outerjoin(Organisation, Organisation.id == InitiativePartner.organisation_id)
         .where(
@@ -81,28 +81,28 @@ def partners(initiative: Initiative, *, now: datetime) -> Sequence[Row[*tuple[An
             InitiativePartner.id,
         )
     )  # fmt: skip
-    return db.session.execute(found.limit(100)).all()
+    return db.session.execute(query.limit(100)).all()
 
 
 def partner(id: UUID, *, actor: Actor) -> InitiativePartner:
     """Find a partner with its initiative. Raises Missing."""
-    found = InitiativePartner.visible_to(actor).where(InitiativePartner.id == id)
+    query = InitiativePartner.visible_to(actor).where(InitiativePartner.id == id)
     whole = joinedload(InitiativePartner.initiative).selectinload(Initiative.team)
-    return present(db.session.scalar(found.options(whole)))
+    return present(db.session.scalar(query.options(whole)))
 
 
 def person(id: UUID, *, actor: Actor) -> InitiativePerson:
     """Find somebody who works in an initiative now. Raises Missing."""
-    found = InitiativePerson.visible_to(actor).where(
+    query = InitiativePerson.visible_to(actor).where(
         InitiativePerson.id == id, InitiativePerson.ended_at.is_(None)
     )
     whole = joinedload(InitiativePerson.initiative).selectinload(Initiative.team)
-    return present(db.session.scalar(found.options(whole)))
+    return present(db.session.scalar(query.options(whole)))
 
 
 def contracts(initiative: Initiative, *, actor: Actor) -> Sequence[InitiativeContract]:
     """Return the contracts of an initiative that a person may see, the next to end first."""
-    found = (
+    query = (
         InitiativeContract.visible_to(actor)
         .join(InitiativeContract.partner)
         .where(InitiativePartner.initiative_id == initiative.id)
@@ -112,25 +112,25 @@ def contracts(initiative: Initiative, *, actor: Actor) -> Sequence[InitiativeCon
         )
     )
     return db.session.scalars(
-        found.order_by(InitiativeContract.ends_on, InitiativeContract.id).limit(100)
+        query.order_by(InitiativeContract.ends_on, InitiativeContract.id).limit(100)
     ).all()
 
 
 def contract(id: UUID, *, actor: Actor) -> InitiativeContract:
     """Find a contract with its partner and initiative. Raises Missing."""
-    found = InitiativeContract.visible_to(actor).where(InitiativeContract.id == id)
+    query = InitiativeContract.visible_to(actor).where(InitiativeContract.id == id)
     partner = joinedload(InitiativeContract.partner)
     whole = (
         partner.joinedload(InitiativePartner.initiative).selectinload(Initiative.team),
         partner.joinedload(InitiativePartner.organisation),
     )
-    return present(db.session.scalar(found.options(*whole)))
+    return present(db.session.scalar(query.options(*whole)))
 
 
 def may_see_contract(id: UUID, *, actor: Actor | None) -> bool:
     """Tell whether a visitor may read the file of a contract."""
-    found = InitiativeContract.visible_to(actor).where(InitiativeContract.id == id)
-    return db.session.scalar(found.with_only_columns(InitiativeContract.id)) is not None
+    query = InitiativeContract.visible_to(actor).where(InitiativeContract.id == id)
+    return db.session.scalar(query.with_only_columns(InitiativeContract.id)) is not None
 
 
 def articles(*, actor: Actor | None, now: datetime) -> Select[*tuple[Any, ...]]:
@@ -162,31 +162,31 @@ def newest_articles(initiative: Initiative, *, actor: Actor | None, now: datetim
     """Return the newest news about an initiative."""
     link = initiative_article.c
     about = select(link.article_id).where(link.initiative_id == initiative.id)
-    found = articles(actor=actor, now=now).where(Article.id.in_(about))
-    return db.session.execute(found.limit(TOLD)).all()
+    query = articles(actor=actor, now=now).where(Article.id.in_(about))
+    return db.session.execute(query.limit(MOST_SHOWN)).all()
 
 
 def latest_events(initiative: Initiative, *, actor: Actor | None) -> Sequence[Any]:
     """Return the latest events of an initiative."""
     link = initiative_event.c
     about = select(link.event_id).where(link.initiative_id == initiative.id)
-    found = events(actor=actor).where(Event.id.in_(about))
-    return db.session.execute(found.limit(TOLD)).all()
+    query = events(actor=actor).where(Event.id.in_(about))
+    return db.session.execute(query.limit(MOST_SHOWN)).all()
 
 
 def account(email: str) -> Person | None:
     """Return whose account has this address, if it is in use."""
-    found = select(Person).where(Person.email == email, Person.state == PersonState.ACTIVE)
-    return db.session.scalar(found)
+    query = select(Person).where(Person.email == email, Person.state == PersonState.ACTIVE)
+    return db.session.scalar(query)
 
 
-def taken_slugs(wanted: str) -> set[str]:
+def taken_slugs(prefix: str) -> set[str]:
     """Return the addresses beginning so that initiatives have."""
-    found = select(Initiative.slug).where(Initiative.slug.startswith(wanted))
-    return {*db.session.scalars(found)}
+    query = select(Initiative.slug).where(Initiative.slug.startswith(prefix))
+    return {*db.session.scalars(query)}
 
 
 def addresses() -> Sequence[str]:
     """Return the addresses of the initiatives that everybody may see, for the sitemap."""
-    found = Initiative.visible_to(None).with_only_columns(Initiative.slug)
-    return db.session.scalars(found.order_by(Initiative.slug).limit(1000)).all()
+    query = Initiative.visible_to(None).with_only_columns(Initiative.slug)
+    return db.session.scalars(query.order_by(Initiative.slug).limit(1000)).all()

@@ -63,7 +63,7 @@ ENDS_SOON, RATED_WITHIN = timedelta(days=60), timedelta(days=30)
 #: A company that neither answers a question nor takes an offer is asked about after so long.
 SILENT = timedelta(days=14)
 ON_DESK = 30
-#: Who sends the same words again within this time went back in the browser.
+#: The same request within this time counts as a duplicate submission.
 SENT_AGAIN = timedelta(hours=1)
 CONTRACT, ASKED_BY_US, ASKED_OF_US = "contract", "ours", "theirs"
 
@@ -84,28 +84,28 @@ class RequestFilter:
     is_open: bool = False
 
     @classmethod
-    def from_address(cls, given: Mapping[str, str]) -> "RequestFilter":
-        """Read a filter from an address; what is none of ours is left out."""
+    def from_address(cls, args: Mapping[str, str]) -> "RequestFilter":
+        """Read a filter from query arguments; unknown values are ignored."""
         states = {state.value: state for state in HelpState}
-        asked = given.get("state", "")
-        return cls(state=states.get(asked), is_open=asked == "open")
+        value = args.get("state", "")
+        return cls(state=states.get(value), is_open=value == "open")
 
     def to_address(self) -> dict[str, str]:
-        """Return the filter as parts of an address."""
-        asked = self.state.value if self.state else "open" if self.is_open else ""
-        return {"state": asked} if asked else {}
+        """Return the filter as query arguments."""
+        state = self.state.value if self.state else "open" if self.is_open else ""
+        return {"state": state} if state else {}
 
 
-def help_requests(chosen: RequestFilter, mark: str | None, *, actor: Actor) -> PageOfRows:
+def help_requests(filters: RequestFilter, mark: str | None, *, actor: Actor) -> PageOfRows:
     """Return a page of the requests that a person may see, the newest first."""
-    found = HelpRequest.visible_to(actor).options(
+    query = HelpRequest.visible_to(actor).options(
         joinedload(HelpRequest.item), joinedload(HelpRequest.organisation)
     )
-    if chosen.state:
-        found = found.where(HelpRequest.state == chosen.state)
-    elif chosen.is_open:
-        found = found.where(HelpRequest.state.in_(OPEN_HELP))
-    return page(found, NEWEST, mark)
+    if filters.state:
+        query = query.where(HelpRequest.state == filters.state)
+    elif filters.is_open:
+        query = query.where(HelpRequest.state.in_(OPEN_HELP))
+    return page(query, NEWEST, mark)
 
 
 def help_request(id: UUID, *, actor: Actor) -> HelpRequest:
@@ -117,125 +117,125 @@ def help_request(id: UUID, *, actor: Actor) -> HelpRequest:
         joinedload(HelpRequest.organisation),
         joinedload(HelpRequest.asked_by),
     )
-    found = HelpRequest.visible_to(actor).where(HelpRequest.id == id)
-    return present(db.session.scalar(found.options(*whole)))
+    query = HelpRequest.visible_to(actor).where(HelpRequest.id == id)
+    return present(db.session.scalar(query.options(*whole)))
 
 
 def same_request(
     item: CatalogueItem,
     organisation: Organisation,
-    wish: RequestedHelp,
+    requested: RequestedHelp,
     *,
     actor: Actor,
     now: datetime,
 ) -> HelpRequest | None:
     """Return what the same person asked for a moment ago with the same words, if it is open."""
-    found = select(HelpRequest).where(
+    query = select(HelpRequest).where(
         HelpRequest.organisation_id == organisation.id,
         HelpRequest.created_at > now - SENT_AGAIN,
         HelpRequest.item_id == item.id,
         HelpRequest.asked_by_id == actor.id,
-        HelpRequest.quantity == wish.quantity,
-        HelpRequest.wish == wish.text,
+        HelpRequest.quantity == requested.quantity,
+        HelpRequest.wish == requested.text,
         HelpRequest.state.in_(OPEN_HELP),
     )
-    return db.session.scalar(found.limit(1))
+    return db.session.scalar(query.limit(1))
 
 
-def messages(asked: HelpRequest) -> Sequence[Row[*tuple[Any, ...]]]:
+def messages(request: HelpRequest) -> Sequence[Row[*tuple[Any, ...]]]:
     """Return what both sides wrote to each other, the oldest first."""
-    found = (
+    query = (
         select(
             HelpMessage.from_us, HelpMessage.text, HelpMessage.created_at.label("at"), Person.name
         )
         .join(HelpMessage.author)
-        .where(HelpMessage.request_id == asked.id)
+        .where(HelpMessage.request_id == request.id)
     )
     order = (HelpMessage.created_at, HelpMessage.id)
-    return db.session.execute(found.order_by(*order).limit(100)).all()
+    return db.session.execute(query.order_by(*order).limit(100)).all()
 
 
-def noted_between(asked: HelpRequest) -> tuple[datetime | None, datetime | None]:
+def noted_between(request: HelpRequest) -> tuple[datetime | None, datetime | None]:
     """Return when it was noted first, and last, how much a company got."""
-    deeds = (HelpAction.DELIVERED.value, HelpAction.CORRECTED.value)
-    told = select(func.min(AuditEvent.at), func.max(AuditEvent.at)).where(
-        AuditEvent.subject_type == asked.__tablename__,
-        AuditEvent.subject_id == asked.id,
-        AuditEvent.action.in_(deeds),
+    actions = (HelpAction.DELIVERED.value, HelpAction.CORRECTED.value)
+    query = select(func.min(AuditEvent.at), func.max(AuditEvent.at)).where(
+        AuditEvent.subject_type == request.__tablename__,
+        AuditEvent.subject_id == request.id,
+        AuditEvent.action.in_(actions),
     )
-    first, last = db.session.execute(told).one()
+    first, last = db.session.execute(query).one()
     return first, last
 
 
-def can_be_corrected(asked: HelpRequest, *, now: datetime) -> bool:
+def can_be_corrected(request: HelpRequest, *, now: datetime) -> bool:
     """Tell whether staff may still put right how much a company got."""
-    is_done = asked.state is HelpState.DELIVERED
-    return is_done and rules.can_be_corrected(asked, noted_between(asked)[0], now=now)
+    is_done = request.state is HelpState.DELIVERED
+    return is_done and rules.can_be_corrected(request, noted_between(request)[0], now=now)
 
 
-def unknown_aid(asked: HelpRequest, *, today: date) -> Organisation | None:
+def unknown_aid(request: HelpRequest, *, today: date) -> Organisation | None:
     """Return whose earlier aid the office still has to confirm before anybody can say yes."""
-    waits = asked.state in (HelpState.ASKED, HelpState.QUESTIONED)
-    if not (waits and rules.aid_of(asked, 1)):
+    waits = request.state in (HelpState.ASKED, HelpState.QUESTIONED)
+    if not (waits and rules.aid_of(request, 1)):
         return None
-    return next(iter(without_history(counted_with(asked.organisation_id, on=today))), None)
+    return next(iter(without_history(counted_with(request.organisation_id, on=today))), None)
 
 
-def contact_about(asked: HelpRequest, *, now: datetime) -> Person | None:
+def contact_about(request: HelpRequest, *, now: datetime) -> Person | None:
     """Return whom the company can write to about what it was promised.
 
     That is who said yes, or another who answers it where they do so no more.
     """
-    if asked.state not in (HelpState.OFFERED, HelpState.AGREED):
+    if request.state not in (HelpState.OFFERED, HelpState.AGREED):
         return None
-    said_yes = select(AuditEvent.actor_id).where(
-        AuditEvent.subject_type == asked.__tablename__,
-        AuditEvent.subject_id == asked.id,
+    approvers = select(AuditEvent.actor_id).where(
+        AuditEvent.subject_type == request.__tablename__,
+        AuditEvent.subject_id == request.id,
         AuditEvent.action.in_((HelpAction.AGREED.value, HelpAction.OFFERED.value)),
     )
-    id = db.session.scalar(said_yes.order_by(AuditEvent.at.desc()).limit(1))
-    team = programme_team(outside=asked.organisation_id, now=now)
-    people = [*people_who_answer(asked, now=now), *team]
+    id = db.session.scalar(approvers.order_by(AuditEvent.at.desc()).limit(1))
+    team = programme_team(outside=request.organisation_id, now=now)
+    people = [*people_who_answer(request, now=now), *team]
     return next((person for person in people if person.id == id), next(iter(people), None))
 
 
-def last_answer(asked: HelpRequest) -> AuditEvent | None:
+def last_answer(request: HelpRequest) -> AuditEvent | None:
     """Return by whom and when a request was answered last, or withdrawn."""
     answers = (
         HelpAction.AGREED.value, HelpAction.OFFERED.value, HelpAction.QUESTIONED.value,
         HelpAction.DECLINED.value, HelpAction.WITHDRAWN.value,
     )  # fmt: skip
-    found = select(AuditEvent).where(
-        AuditEvent.subject_type == asked.__tablename__,
-        AuditEvent.subject_id == asked.id,
+    query = select(AuditEvent).where(
+        AuditEvent.subject_type == request.__tablename__,
+        AuditEvent.subject_id == request.id,
         AuditEvent.action.in_(answers),
     )
-    return db.session.scalar(found.order_by(AuditEvent.seq.desc()).limit(1))
+    return db.session.scalar(query.order_by(AuditEvent.seq.desc()).limit(1))
 
 
 def given_help(organisation_id: UUID) -> Sequence[HelpRequest]:
     """Return the last that an organisation was promised or given."""
-    found = select(HelpRequest).where(
+    query = select(HelpRequest).where(
         HelpRequest.organisation_id == organisation_id,
         HelpRequest.state.in_((HelpState.AGREED, HelpState.DELIVERED)),
     )
     item = joinedload(HelpRequest.item).joinedload(CatalogueItem.initiative)
-    newest = found.order_by(HelpRequest.created_at.desc(), HelpRequest.id.desc())
+    newest = query.order_by(HelpRequest.created_at.desc(), HelpRequest.id.desc())
     return db.session.scalars(newest.options(item).limit(5)).all()
 
 
 def has_requests(initiative: Initiative, states: Collection[HelpState] = tuple(HelpState)) -> bool:
     """Tell whether somebody asked an initiative for something, and how far that is."""
-    found = (
+    query = (
         select(HelpRequest.id)
         .join(HelpRequest.item)
         .where(CatalogueItem.initiative_id == initiative.id, HelpRequest.state.in_(states))
     )
-    return db.session.scalar(found.limit(1)) is not None
+    return db.session.scalar(query.limit(1)) is not None
 
 
 def may_answer(initiative_id: Any, organisation_id: Any) -> tuple[ColumnElement[bool], ...]:
-    """Return what is true of people of an initiative who do not belong to whoever asks it."""
+    """Return the condition for people of an initiative who do not belong to whoever asks it."""
     own = (
         exists()
         .where(Affiliation.person_id == InitiativePerson.person_id)
@@ -247,22 +247,22 @@ def may_answer(initiative_id: Any, organisation_id: Any) -> tuple[ColumnElement[
     )  # fmt: skip
 
 
-def people_who_answer(asked: HelpRequest, *, now: datetime) -> Sequence[Person]:
+def people_who_answer(request: HelpRequest, *, now: datetime) -> Sequence[Person]:
     """Return who is told of a request: the people of the initiative, else the programme team."""
-    if asked.item.initiative_id is None:
-        return programme_team(outside=asked.organisation_id, now=now)
+    if request.item.initiative_id is None:
+        return programme_team(outside=request.organisation_id, now=now)
     works = select(InitiativePerson.person_id).where(
-        *may_answer(asked.item.initiative_id, asked.organisation_id)
+        *may_answer(request.item.initiative_id, request.organisation_id)
     )
-    found = select(Person).where(Person.id.in_(works), *is_notified()).order_by(Person.id)
-    return db.session.scalars(found.limit(50)).all() or programme_team(
-        outside=asked.organisation_id, now=now
+    query = select(Person).where(Person.id.in_(works), *is_notified()).order_by(Person.id)
+    return db.session.scalars(query.limit(50)).all() or programme_team(
+        outside=request.organisation_id, now=now
     )
 
 
-def is_answered_by_nobody(asked: HelpRequest, *, now: datetime) -> bool:
+def is_answered_by_nobody(request: HelpRequest, *, now: datetime) -> bool:
     """Tell whether everybody who could answer belongs to the company that asks."""
-    return asked.state is HelpState.ASKED and not people_who_answer(asked, now=now)
+    return request.state is HelpState.ASKED and not people_who_answer(request, now=now)
 
 
 def people_who_lead(initiative: Initiative, *, now: datetime) -> Sequence[Person]:
@@ -272,15 +272,15 @@ def people_who_lead(initiative: Initiative, *, now: datetime) -> Sequence[Person
         InitiativePerson.ended_at.is_(None),
         InitiativePerson.role == InitiativeRole.LEAD,
     )
-    found = select(Person).where(Person.id.in_(leads), *is_notified()).order_by(Person.id)
-    return db.session.scalars(found.limit(50)).all() or programme_team(now=now)
+    query = select(Person).where(Person.id.in_(leads), *is_notified()).order_by(Person.id)
+    return db.session.scalars(query.limit(50)).all() or programme_team(now=now)
 
 
-def people_who_asked(asked: HelpRequest, *, now: datetime) -> Sequence[Person]:
+def people_who_asked(request: HelpRequest, *, now: datetime) -> Sequence[Person]:
     """Return who hears of an answer: whoever asked, or those who bind the company they left."""
-    whoever = Affiliation.person_id == asked.asked_by_id
-    people = people_to_notify(asked.organisation_id, whoever, now=now)
-    return people or people_who_bind(asked.organisation_id, now=now)
+    whoever = Affiliation.person_id == request.asked_by_id
+    people = people_to_notify(request.organisation_id, whoever, now=now)
+    return people or people_who_bind(request.organisation_id, now=now)
 
 
 def late_requests(*, today: date) -> Select[HelpRequest]:
@@ -290,7 +290,7 @@ def late_requests(*, today: date) -> Select[HelpRequest]:
 
 
 def ends_soon(*, today: date) -> ColumnElement[bool]:
-    """Return what is true of a contract that ends soon, or did, and nobody said that it may.
+    """Return the condition for a contract that ends soon, or did, and nobody said that it may.
 
     Nobody renews one with a partner that left, or of an initiative that is over.
     """
@@ -306,8 +306,8 @@ def ends_soon(*, today: date) -> ColumnElement[bool]:
 
 def contracts_to_renew(*, today: date) -> Select[InitiativeContract]:
     """Select the contracts that end soon and of which nobody said that they may."""
-    found = select(InitiativeContract).where(ends_soon(today=today))
-    return found.order_by(InitiativeContract.id)
+    query = select(InitiativeContract).where(ends_soon(today=today))
+    return query.order_by(InitiativeContract.id)
 
 
 def desk_rows(*, actor: Actor, today: date) -> Sequence[Row[*tuple[Any, ...]]]:
@@ -320,8 +320,8 @@ def desk_rows(*, actor: Actor, today: date) -> Sequence[Row[*tuple[Any, ...]]]:
         parts.append(asked_by(actor, today=today))
     lines = union_all(*parts).subquery()
     agreed_last = case((lines.c.state == HelpState.AGREED, 1), else_=0)
-    found = select(lines).order_by(agreed_last, lines.c.due_on, lines.c.id)
-    return db.session.execute(found.limit(ON_DESK)).all()
+    query = select(lines).order_by(agreed_last, lines.c.due_on, lines.c.id)
+    return db.session.execute(query.limit(ON_DESK)).all()
 
 
 def request_lines(
@@ -361,13 +361,13 @@ def asked_of(actor: Actor, *, today: date) -> Select[*tuple[Any, ...]]:
     mine = CatalogueItem.initiative_id.in_(InitiativePerson.initiatives_of(actor))
     unknown = select_unknown_aid(today=today)
     blocked = and_(HelpRequest.state == HelpState.ASKED, is_aid(), unknown.c.company.is_not(None))
-    found = request_lines(ASKED_OF_US, case((blocked, unknown.c.company)), actor=actor)
-    found = found.outerjoin(unknown, unknown.c.asks == HelpRequest.organisation_id)
+    query = request_lines(ASKED_OF_US, case((blocked, unknown.c.company)), actor=actor)
+    query = query.outerjoin(unknown, unknown.c.asks == HelpRequest.organisation_id)
     if not policy.office(actor):
-        return found.where(waits, mine)
+        return query.where(waits, mine)
     late = and_(HelpRequest.state == HelpState.ASKED, HelpRequest.due_on < today)
     manned = exists().where(*may_answer(CatalogueItem.initiative_id, HelpRequest.organisation_id))
-    return found.where(waits, or_(mine, ~manned, late, blocked))
+    return query.where(waits, or_(mine, ~manned, late, blocked))
 
 
 def select_unknown_aid(*, today: date) -> Subquery:
@@ -380,15 +380,15 @@ def select_unknown_aid(*, today: date) -> Subquery:
     together = counted_with_each(
         waits.where(HelpRequest.state == HelpState.ASKED, is_aid()), on=today
     )
-    known = exists().where(AidHistory.organisation_id == Organisation.id)
-    found = select(together.c.asks, func.min(Organisation.display_name).label("company"))
-    found = found.join(Organisation, Organisation.id == together.c.id)
-    unknown = found.where(~known, Organisation.merged_into_id.is_(None))
+    has_history = exists().where(AidHistory.organisation_id == Organisation.id)
+    query = select(together.c.asks, func.min(Organisation.display_name).label("company"))
+    query = query.join(Organisation, Organisation.id == together.c.id)
+    unknown = query.where(~has_history, Organisation.merged_into_id.is_(None))
     return unknown.group_by(together.c.asks).subquery()
 
 
 def is_aid() -> ColumnElement[bool]:
-    """Return what is true of a request for something that is worth more than it costs."""
+    """Return the condition for a request for something that is worth more than it costs."""
     return CatalogueItem.worth_ore > func.coalesce(HelpRequest.price_ore, 0)
 
 

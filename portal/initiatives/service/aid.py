@@ -19,47 +19,53 @@ from portal.platform.language import in_language, localized_text
 UNUSED = N_("Not used: %(number)s of %(agreed)s.")
 
 
-def hold(asked: HelpRequest, *, now: datetime) -> None:
+def hold(request: HelpRequest, *, now: datetime) -> None:
     """Hold room for the aid of help that a company still has to take. Raises Refused."""
-    scheme = asked.item.scheme
-    if asked.aid_ore and scheme:
-        value = AidValue.of(asked.aid_ore, KRONER, on=today(now=now))
-        ledger.hold(asked.organisation, scheme, value, about=asked, now=now)
+    scheme = request.item.scheme
+    if request.aid_ore and scheme:
+        value = AidValue.of(request.aid_ore, KRONER, on=today(now=now))
+        ledger.hold(request.organisation, scheme, value, about=request, now=now)
 
 
-def grant(asked: HelpRequest, *, actor: Actor, now: datetime) -> None:
+def grant(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
     """Grant the aid of what was agreed, on the basis that it was offered on. Raises Refused."""
-    held = select(AidScheme).join(AidHold, AidHold.scheme_id == AidScheme.id)
-    held = held.where(AidHold.about_type == asked.__tablename__, AidHold.about_id == asked.id)
-    scheme = db.session.scalar(held) or asked.item.scheme
-    if not asked.aid_ore or scheme is None:
+    held_scheme = select(AidScheme).join(AidHold, AidHold.scheme_id == AidScheme.id)
+    held_scheme = held_scheme.where(
+        AidHold.about_type == request.__tablename__, AidHold.about_id == request.id
+    )
+    scheme = db.session.scalar(held_scheme) or request.item.scheme
+    if not request.aid_ore or scheme is None:
         return
-    ledger.release(asked)
-    words = AidWords(scheme=scheme, purpose=Bilingual.of(asked.item, "name"))
-    value = AidValue.of(asked.aid_ore, KRONER, on=today(now=now))
-    ledger.grant(asked.organisation, value, words, about=asked, actor=actor, now=now)
+    ledger.release(request)
+    words = AidWords(scheme=scheme, purpose=Bilingual.of(request.item, "name"))
+    value = AidValue.of(request.aid_ore, KRONER, on=today(now=now))
+    ledger.grant(request.organisation, value, words, about=request, actor=actor, now=now)
 
 
-def grant_again(asked: HelpRequest, more: int, *, actor: Actor, now: datetime) -> None:
+def grant_again(request: HelpRequest, more: int, *, actor: Actor, now: datetime) -> None:
     """Grant the aid of so many that were given all the same. Raises Refused."""
-    given = grants(entries_about(asked))
-    if not (given and asked.agreed):
+    granted_entries = grants(entries_about(request))
+    if not (granted_entries and request.agreed):
         return
-    value = AidValue.of(given[0].amount * more // asked.agreed, KRONER, on=today(now=now))
-    words = AidWords(scheme=given[0].scheme, purpose=stored_text(given[0], "purpose"))
-    ledger.grant(asked.organisation, value, words, about=asked, actor=actor, now=now)
+    value = AidValue.of(
+        granted_entries[0].amount * more // request.agreed, KRONER, on=today(now=now)
+    )
+    words = AidWords(
+        scheme=granted_entries[0].scheme, purpose=stored_text(granted_entries[0], "purpose")
+    )
+    ledger.grant(request.organisation, value, words, about=request, actor=actor, now=now)
 
 
-def take_back(asked: HelpRequest, unused: int, *, actor: Actor, now: datetime) -> None:
-    """Take back the aid of what was agreed and not used, and let go what was held for it."""
-    ledger.release(asked)
-    entries = entries_about(asked)
-    given = grants(entries)
-    if not (given and asked.agreed and unused):
+def take_back(request: HelpRequest, unused: int, *, actor: Actor, now: datetime) -> None:
+    """Take back the aid of what was agreed and not used, and release what was held for it."""
+    ledger.release(request)
+    entries = entries_about(request)
+    granted_entries = grants(entries)
+    if not (granted_entries and request.agreed and unused):
         return
-    reason = in_both(Sentence(UNUSED, {"number": unused, "agreed": asked.agreed}))
-    back = given[0].amount * unused // asked.agreed
-    for entry in reversed(given):
+    reason = in_both(Sentence(UNUSED, {"number": unused, "agreed": request.agreed}))
+    back = granted_entries[0].amount * unused // request.agreed
+    for entry in reversed(granted_entries):
         left = entry.amount + sum(e.amount for e in entries if e.reverses_id == entry.id)
         amount, cents = min(back, left), entry.cents - taken_back(entry)
         if amount < left:
@@ -74,10 +80,10 @@ def grants(entries: Sequence[AidEntry]) -> Sequence[AidEntry]:
     return [entry for entry in entries if entry.kind is AidKind.GRANTED]
 
 
-def name_for(asked: HelpRequest) -> str:
+def name_for(request: HelpRequest) -> str:
     """Return what the help is called in the language of whoever asked for the company.
 
     That of the organisation says only in which its description is written.
     """
-    with in_language(asked.asked_by.language):
-        return str(localized_text(asked.item, "name"))
+    with in_language(request.asked_by.language):
+        return str(localized_text(request.item, "name"))

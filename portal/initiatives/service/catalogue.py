@@ -73,7 +73,7 @@ def edit_item(
 
 
 def write(item: CatalogueItem, terms: ItemTerms) -> None:
-    """Put down the terms."""
+    """Write the terms into an item."""
     for name in FIELDS:
         setattr(item, name, getattr(terms, name))
     item.tiers = [*terms.tiers] if terms.audience is HelpAudience.TIERS else []

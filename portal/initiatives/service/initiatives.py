@@ -106,8 +106,8 @@ def make_initiative(words: InitiativeWords, *, actor: Actor, now: datetime) -> I
     """Begin an initiative that only its people and the programme team see."""
     if not policy.office(actor):
         raise NotAllowed
-    wanted = slug(words.name_en or words.name_nb) or "initiative"
-    address = distinct(wanted, RESERVED | queries.taken_slugs(wanted))
+    base_slug = slug(words.name_en or words.name_nb) or "initiative"
+    address = distinct(base_slug, RESERVED | queries.taken_slugs(base_slug))
     row = Initiative(slug=address, created_at=now, **asdict(words))
     db.session.add(row)
     audit.record(InitiativeAction.MADE, row, actor=actor, now=now)
@@ -154,7 +154,9 @@ def discard_initiative(initiative: Initiative, *, actor: Actor, now: datetime) -
     if initiative.state is not InitiativeState.DRAFT:
         raise Refused(NOT_A_DRAFT)
     audit.record(InitiativeAction.DISCARDED, initiative, actor=actor, now=now)
-    mail.queue(*(letters.left(row) for row in initiative.team if row.person_id != actor.id))
+    mail.queue(
+        *(letters.farewell_letter(row) for row in initiative.team if row.person_id != actor.id)
+    )
     delete_contracts(initiative)
     for table in (initiative_article, initiative_event):
         db.session.execute(delete(table).where(table.c.initiative_id == initiative.id))
@@ -168,8 +170,8 @@ def discard_initiative(initiative: Initiative, *, actor: Actor, now: datetime) -
 def delete_contracts(initiative: Initiative) -> None:
     """Delete the contracts of an initiative with their files."""
     own = select(InitiativePartner.id).where(InitiativePartner.initiative_id == initiative.id)
-    found = select(InitiativeContract).where(InitiativeContract.partner_id.in_(own))
-    contracts = db.session.scalars(found).all()
+    query = select(InitiativeContract).where(InitiativeContract.partner_id.in_(own))
+    contracts = db.session.scalars(query).all()
     stored = [contract.file for contract in contracts if contract.file]
     for contract in contracts:
         db.session.delete(contract)
@@ -186,20 +188,20 @@ def add_partner(
     if ours is None and NUMBER.fullmatch(name.strip()):
         raise Mistake("name", UNKNOWN_NUMBER)
     lock(initiative)
-    found = select(InitiativePartner.organisation_id, InitiativePartner.name).where(
+    query = select(InitiativePartner.organisation_id, InitiativePartner.name).where(
         InitiativePartner.initiative_id == initiative.id,
         InitiativePartner.role == role,
         InitiativePartner.left_on.is_(None),
     )
     new = ours.id if ours else organisation_key(name)
-    if any(new == (row[0] or organisation_key(row[1])) for row in db.session.execute(found)):
+    if any(new == (row[0] or organisation_key(row[1])) for row in db.session.execute(query)):
         raise Mistake("name", PARTNER_ALREADY)
     row = InitiativePartner(
         initiative=initiative, organisation=ours, name="" if ours else name, role=role
     )
     db.session.add(row)
-    known = ours.display_name if ours else name
-    about = audit.About(organisation_id=ours.id if ours else None, note=known)
+    partner_name = ours.display_name if ours else name
+    about = audit.About(organisation_id=ours.id if ours else None, note=partner_name)
     audit.record(InitiativeAction.PARTNER_JOINED, initiative, actor=actor, now=now, about=about)
     return row
 
@@ -216,12 +218,12 @@ def end_partner(partner: InitiativePartner, *, actor: Actor, now: datetime) -> N
 def add_contract(
     partner: InitiativePartner, terms: ContractTerms, *, actor: Actor, now: datetime
 ) -> InitiativeContract:
-    """Keep a contract with a partner."""
+    """Add a contract with a partner."""
     row = InitiativeContract(partner=partner, title=terms.title)
     write_contract(row, terms, actor=actor)
     about = audit.About(note=terms.title, internal=True)
-    deed = InitiativeAction.CONTRACT_ADDED
-    audit.record(deed, partner.initiative, actor=actor, now=now, about=about)
+    action = InitiativeAction.CONTRACT_ADDED
+    audit.record(action, partner.initiative, actor=actor, now=now, about=about)
     return row
 
 
@@ -234,8 +236,8 @@ def edit_contract(
     now: datetime,
 ) -> None:
     """Change a contract: a new last day, a new file, or that it may end."""
-    kept = ("partner_id", "title", "starts_on", "ends_on", "accepted")
-    require_version(contract, version, theirs={name: getattr(contract, name) for name in kept})
+    fields = ("partner_id", "title", "starts_on", "ends_on", "accepted")
+    require_version(contract, version, theirs={name: getattr(contract, name) for name in fields})
     write_contract(contract, terms, actor=actor)
     about = audit.About(note=terms.title, internal=True)
     audit.record(
@@ -245,7 +247,7 @@ def edit_contract(
 
 
 def write_contract(contract: InitiativeContract, terms: ContractTerms, *, actor: Actor) -> None:
-    """Put down the terms of a contract; a new file takes the place of the one there is."""
+    """Write the terms into a contract; a new file replaces the old one."""
     if terms.ends_on <= terms.starts_on:
         raise Mistake("ends_on", TOO_SHORT)
     contract.title, contract.accepted = terms.title, terms.accepted
@@ -291,7 +293,7 @@ def add_person(
     )  # fmt: skip
     db.session.add(row)
     audit.record(InitiativeAction.PERSON_JOINED, row, actor=actor, now=now)
-    mail.queue(letters.joined(row))
+    mail.queue(letters.welcome_letter(row))
     return row
 
 
@@ -300,17 +302,17 @@ def end_person(row: InitiativePerson, *, actor: Actor, now: datetime) -> None:
     row.ended_at = now
     audit.record(InitiativeAction.PERSON_LEFT, row, actor=actor, now=now)
     if row.person_id != actor.id:
-        mail.queue(letters.left(row))
+        mail.queue(letters.farewell_letter(row))
 
 
 def end_people_of(person_id: UUID, organisation_id: UUID, *, now: datetime) -> None:
     """End what somebody did in initiatives for an organisation that they left."""
-    found = select(InitiativePerson).where(
+    query = select(InitiativePerson).where(
         InitiativePerson.person_id == person_id,
         InitiativePerson.organisation_id == organisation_id,
         InitiativePerson.ended_at.is_(None),
     )
-    for row in db.session.scalars(found):
+    for row in db.session.scalars(query):
         row.ended_at = now
 
 
@@ -324,10 +326,13 @@ def choose_stories(
     now: datetime,
 ) -> None:
     """Say which news and events stand on the page of an initiative."""
-    told = queries.newest_articles(initiative, actor=actor, now=now)
-    held = queries.latest_events(initiative, actor=actor)
-    kept = {"articles": [row.id for row in told], "events": [row.id for row in held]}
-    require_version(initiative, version, theirs=kept)
+    own_articles = queries.newest_articles(initiative, actor=actor, now=now)
+    own_events = queries.latest_events(initiative, actor=actor)
+    stored_ids = {
+        "articles": [row.id for row in own_articles],
+        "events": [row.id for row in own_events],
+    }
+    require_version(initiative, version, theirs=stored_ids)
     bump_version(initiative)
     for table, column, ids in (
         (initiative_article, "article_id", articles),

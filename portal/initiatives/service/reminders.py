@@ -21,9 +21,9 @@ LATE, ENDS = "help.late", "contract.ends"
 def remind(*, now: datetime) -> None:
     """Write to everybody who is to hear of a day that has passed, or of one that is near."""
     day = today(now=now)
-    for asked in db.session.scalars(queries.late_requests(today=day).with_for_update()).all():
-        if note_reminder(asked.id, LATE, since=asked.due_on, now=now):
-            remind_of_answer(asked, now=now)
+    for request in db.session.scalars(queries.late_requests(today=day).with_for_update()).all():
+        if note_reminder(request.id, LATE, since=request.due_on, now=now):
+            remind_of_answer(request, now=now)
     for contract in db.session.scalars(queries.contracts_to_renew(today=day).with_for_update()):
         first_day = contract.ends_on - queries.ENDS_SOON
         if note_reminder(contract.id, ENDS, since=first_day, now=now):
@@ -43,27 +43,27 @@ def note_reminder(id: UUID, rule: str, *, since: date, now: datetime) -> bool:
     return True
 
 
-def remind_of_answer(asked: HelpRequest, *, now: datetime) -> None:
+def remind_of_answer(request: HelpRequest, *, now: datetime) -> None:
     """Tell whoever asked that the answer is late, and those who owe it that somebody waits.
 
     Where nobody can say yes before earlier aid is confirmed, the programme team owes that.
     """
-    record(HelpAction.LATE, asked, actor=PORTAL, now=now)
-    waiting = queries.people_who_asked(asked, now=now)
-    owing = {*queries.people_who_answer(asked, now=now)}
-    if queries.unknown_aid(asked, today=today(now=now)):
+    record(HelpAction.LATE, request, actor=PORTAL, now=now)
+    waiting = queries.people_who_asked(request, now=now)
+    owing = {*queries.people_who_answer(request, now=now)}
+    if queries.unknown_aid(request, today=today(now=now)):
         owing |= {*programme_team(now=now)}
     team = sorted(owing - {*waiting}, key=lambda person: person.id)
-    mail.queue(*letters.to_company(asked, letters.LATE, waiting))
-    mail.queue(*letters.to_team(asked, letters.OWED, team))
+    mail.queue(*letters.to_company(request, letters.LATE, waiting))
+    mail.queue(*letters.to_team(request, letters.OWED, team))
 
 
 def remind_of_end(contract: InitiativeContract, *, now: datetime) -> None:
     """Tell those who look after an initiative that a contract of it ends."""
     initiative = contract.partner.initiative
     about = audit.About(note=contract.title, internal=True)
-    deed = InitiativeAction.CONTRACT_REMINDED
-    audit.record(deed, initiative, actor=PORTAL, now=now, about=about)
+    action = InitiativeAction.CONTRACT_REMINDED
+    audit.record(action, initiative, actor=PORTAL, now=now, about=about)
     people = queries.people_who_lead(initiative, now=now)
     ended = contract.ends_on < today(now=now)
     mail.queue(*(letters.contract_ends(contract, person, ended=ended) for person in people))

@@ -47,7 +47,7 @@ NOT_DELIVERED = Sentence(N_("You can say how it was once you have it."))
 def ask(
     item: CatalogueItem,
     organisation: Organisation,
-    wish: RequestedHelp,
+    requested: RequestedHelp,
     *,
     key: UUID,
     actor: Actor,
@@ -59,217 +59,218 @@ def ask(
     """
     if not (policy.asks(actor, item) and actor.belongs_to(organisation.id)):
         raise NotAllowed
-    held = select(Organisation.id).where(Organisation.id == organisation.id)
-    db.session.execute(held.with_for_update(key_share=True))
+    company_row = select(Organisation.id).where(Organisation.id == organisation.id)
+    db.session.execute(company_row.with_for_update(key_share=True))
     here = db.session.get(HelpRequest, key)
-    if here := here or queries.same_request(item, organisation, wish, actor=actor, now=now):
+    if here := here or queries.same_request(item, organisation, requested, actor=actor, now=now):
         return here
     tier_id = catalogue_queries.tier_of(organisation.id, now=now)
     if reason := rules.missing_right(item, tier_id, company=organisation.display_name):
         raise Refused(reason)
     day = today(now=now)
-    asked = HelpRequest(
+    request = HelpRequest(
         id=key, item=item, organisation=organisation, asked_by_id=actor.id, asked_on=day,
-        due_on=working_days_after(day, item.answer_days), quantity=wish.quantity, wish=wish.text,
-        binding=actor.represents(organisation.id), price_ore=item.price_ore, created_at=now,
+        due_on=working_days_after(day, item.answer_days), quantity=requested.quantity,
+        wish=requested.text, binding=actor.represents(organisation.id),
+        price_ore=item.price_ore, created_at=now,
     )  # fmt: skip
-    db.session.add(asked)
-    record(HelpAction.ASKED, asked, actor=actor, now=now)
-    mail.queue(*letters.asked(asked, queries.people_who_answer(asked, now=now)))
-    return asked
+    db.session.add(request)
+    record(HelpAction.ASKED, request, actor=actor, now=now)
+    mail.queue(*letters.request_letters(request, queries.people_who_answer(request, now=now)))
+    return request
 
 
-def lock_unanswered(asked: HelpRequest) -> None:
+def lock_unanswered(request: HelpRequest) -> None:
     """Lock a request for its answer. Of two who answer at once, the second is a Mistake."""
-    lock(asked)
-    if asked.state is not HelpState.ASKED:
+    lock(request)
+    if request.state is not HelpState.ASKED:
         raise Mistake("answer", ANSWERED)
 
 
 def agree(
-    asked: HelpRequest, quantity: int, *, text: str = "", actor: Actor, now: datetime
+    request: HelpRequest, quantity: int, *, text: str = "", actor: Actor, now: datetime
 ) -> None:
     """Say yes to so many. Where it costs or is aid, somebody who binds the company takes it first.
 
     Whoever promises something of which there are so many in a year locks it before they count.
     """
-    lock(asked.item)
-    lock_unanswered(asked)
+    lock(request.item)
+    lock_unanswered(request)
     day = today(now=now)
-    promised = catalogue_queries.promised(asked.item, year=day.year)
-    if reason := rules.too_many(asked.item, quantity, promised=promised):
+    promised = catalogue_queries.count_promised(request.item, year=day.year)
+    if reason := rules.too_many(request.item, quantity, promised=promised):
         raise Mistake("quantity", reason)
-    offers = rules.needs_signature(asked, quantity)
-    with db.session.no_autoflush:  # the row is whole again only when all is written
-        step = HELP.make("offer" if offers else "agree", asked, actor=actor, now=now)
-        asked.agreed, asked.agreed_on = quantity, day
-        asked.aid_ore = rules.aid_of(asked, quantity)
+    offers = rules.needs_signature(request, quantity)
+    with db.session.no_autoflush:  # constraints hold only once all is set
+        step = HELP.make("offer" if offers else "agree", request, actor=actor, now=now)
+        request.agreed, request.agreed_on = quantity, day
+        request.aid_ore = rules.aid_of(request, quantity)
     db.session.flush()
-    promise_aid(asked, offers=offers, actor=actor, now=now)
-    write(asked, text, actor=actor, now=now)
-    deed = HelpAction.OFFERED if offers else HelpAction.AGREED
-    record(deed, asked, step, actor=actor, now=now)
-    granted = letters.AGREED if quantity >= asked.quantity else letters.AGREED_IN_PART
+    promise_aid(request, offers=offers, actor=actor, now=now)
+    write(request, text, actor=actor, now=now)
+    action = HelpAction.OFFERED if offers else HelpAction.AGREED
+    record(action, request, step, actor=actor, now=now)
+    granted = letters.AGREED if quantity >= request.quantity else letters.AGREED_IN_PART
     words = letters.OFFERED if offers else granted
-    tell_company(asked, words, text=text, binding=offers, now=now)
+    notify_company(request, words, text=text, binding=offers, now=now)
 
 
-def promise_aid(asked: HelpRequest, *, offers: bool, actor: Actor, now: datetime) -> None:
+def promise_aid(request: HelpRequest, *, offers: bool, actor: Actor, now: datetime) -> None:
     """Hold room for the aid that is offered, or grant it; what does not fit is a Mistake."""
     try:
         if offers:
-            aid.hold(asked, now=now)
+            aid.hold(request, now=now)
         else:
-            aid.grant(asked, actor=actor, now=now)
+            aid.grant(request, actor=actor, now=now)
     except Refused as refusal:
-        unknown = without_history(counted_with(asked.organisation_id, on=today(now=now)))
+        unknown = without_history(counted_with(request.organisation_id, on=today(now=now)))
         about_many = not unknown and refusal.reason.text != NO_RATE
         raise Mistake("quantity" if about_many else "answer", refusal.reason) from refusal
 
 
-def take(asked: HelpRequest, *, actor: Actor, now: datetime) -> None:
+def take(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
     """Take what was offered, for the company."""
-    lock(asked)
-    step = HELP.make("take", asked, actor=actor, now=now)
-    aid.grant(asked, actor=actor, now=now)
-    record(HelpAction.TAKEN, asked, step, actor=actor, now=now)
-    people = queries.people_who_answer(asked, now=now)
-    mail.queue(*letters.to_team(asked, letters.TAKEN, people))
+    lock(request)
+    step = HELP.make("take", request, actor=actor, now=now)
+    aid.grant(request, actor=actor, now=now)
+    record(HelpAction.TAKEN, request, step, actor=actor, now=now)
+    people = queries.people_who_answer(request, now=now)
+    mail.queue(*letters.to_team(request, letters.TAKEN, people))
 
 
-def question(asked: HelpRequest, text: str, *, actor: Actor, now: datetime) -> None:
+def question(request: HelpRequest, text: str, *, actor: Actor, now: datetime) -> None:
     """Ask the company something before there is an answer."""
-    lock_unanswered(asked)
-    step = HELP.make("question", asked, actor=actor, now=now)
-    write(asked, text, actor=actor, now=now)
-    record(HelpAction.QUESTIONED, asked, step, actor=actor, now=now)
-    tell_company(asked, letters.QUESTIONED, text=text, now=now)
+    lock_unanswered(request)
+    step = HELP.make("question", request, actor=actor, now=now)
+    write(request, text, actor=actor, now=now)
+    record(HelpAction.QUESTIONED, request, step, actor=actor, now=now)
+    notify_company(request, letters.QUESTIONED, text=text, now=now)
 
 
-def reply(asked: HelpRequest, text: str, *, actor: Actor, now: datetime) -> None:
+def reply(request: HelpRequest, text: str, *, actor: Actor, now: datetime) -> None:
     """Answer the question. The days until an answer begin anew."""
-    lock(asked)
-    step = HELP.make("reply", asked, actor=actor, now=now)
-    asked.due_on = working_days_after(today(now=now), asked.item.answer_days)
-    write(asked, text, from_us=False, actor=actor, now=now)
-    record(HelpAction.REPLIED, asked, step, actor=actor, now=now)
-    people = queries.people_who_answer(asked, now=now)
-    mail.queue(*letters.to_team(asked, letters.REPLIED, people, text=text))
+    lock(request)
+    step = HELP.make("reply", request, actor=actor, now=now)
+    request.due_on = working_days_after(today(now=now), request.item.answer_days)
+    write(request, text, from_us=False, actor=actor, now=now)
+    record(HelpAction.REPLIED, request, step, actor=actor, now=now)
+    people = queries.people_who_answer(request, now=now)
+    mail.queue(*letters.to_team(request, letters.REPLIED, people, text=text))
 
 
-def decline(asked: HelpRequest, reason: str, *, actor: Actor, now: datetime) -> None:
+def decline(request: HelpRequest, reason: str, *, actor: Actor, now: datetime) -> None:
     """Say no, and why."""
-    lock_unanswered(asked)
-    step = close(asked, "decline", reason=reason, actor=actor, now=now)
-    record(HelpAction.DECLINED, asked, step, actor=actor, now=now)
-    tell_company(asked, letters.DECLINED, text=reason, now=now)
+    lock_unanswered(request)
+    step = close(request, "decline", reason=reason, actor=actor, now=now)
+    record(HelpAction.DECLINED, request, step, actor=actor, now=now)
+    notify_company(request, letters.DECLINED, text=reason, now=now)
 
 
-def call_off(asked: HelpRequest, reason: str, *, actor: Actor, now: datetime) -> None:
-    """Say that something comes to nothing that was promised or asked about."""
-    step = close(asked, "call_off", reason=reason, actor=actor, now=now)
-    record(HelpAction.CALLED_OFF, asked, step, actor=actor, now=now)
-    tell_company(asked, letters.CALLED_OFF, text=reason, now=now)
+def call_off(request: HelpRequest, reason: str, *, actor: Actor, now: datetime) -> None:
+    """Call off a request that was promised or questioned, and say why."""
+    step = close(request, "call_off", reason=reason, actor=actor, now=now)
+    record(HelpAction.CALLED_OFF, request, step, actor=actor, now=now)
+    notify_company(request, letters.CALLED_OFF, text=reason, now=now)
 
 
-def withdraw(asked: HelpRequest, *, actor: Actor, now: datetime) -> None:
-    """Let a company need nothing any more."""
-    step = close(asked, "withdraw", reason="", actor=actor, now=now)
-    record(HelpAction.WITHDRAWN, asked, step, actor=actor, now=now)
-    people = queries.people_who_answer(asked, now=now)
-    mail.queue(*letters.to_team(asked, letters.WITHDRAWN, people))
+def withdraw(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
+    """Withdraw a request for the company."""
+    step = close(request, "withdraw", reason="", actor=actor, now=now)
+    record(HelpAction.WITHDRAWN, request, step, actor=actor, now=now)
+    people = queries.people_who_answer(request, now=now)
+    mail.queue(*letters.to_team(request, letters.WITHDRAWN, people))
 
 
-def close(asked: HelpRequest, move: str, *, reason: str, actor: Actor, now: datetime) -> Step:
+def close(request: HelpRequest, move: str, *, reason: str, actor: Actor, now: datetime) -> Step:
     """End a request that brings nothing; what was held or granted for it is free again."""
-    lock(asked)
-    with db.session.no_autoflush:  # the row is whole again only when all is written
-        step = HELP.make(move, asked, actor=actor, now=now)
-        asked.reason = reason
+    lock(request)
+    with db.session.no_autoflush:  # constraints hold only once all is set
+        step = HELP.make(move, request, actor=actor, now=now)
+        request.reason = reason
     db.session.flush()
-    aid.take_back(asked, asked.agreed or 0, actor=actor, now=now)
-    asked.aid_ore = 0
+    aid.take_back(request, request.agreed or 0, actor=actor, now=now)
+    request.aid_ore = 0
     return step
 
 
 def deliver(
-    asked: HelpRequest, quantity: int, *, delivered_on: date, actor: Actor, now: datetime
+    request: HelpRequest, quantity: int, *, delivered_on: date, actor: Actor, now: datetime
 ) -> None:
     """Note how much a company got and when: it counts as a benefit where its membership has one."""
-    lock(asked)
-    require_possible(asked, quantity, delivered_on, now=now)
-    with db.session.no_autoflush:  # the row is whole again only when all is written
-        step = HELP.make("deliver", asked, actor=actor, now=now)
-        asked.aid_ore = rules.aid_of_part(asked, quantity)
-        asked.delivered, asked.delivered_on = quantity, delivered_on
+    lock(request)
+    require_possible(request, quantity, delivered_on, now=now)
+    with db.session.no_autoflush:  # constraints hold only once all is set
+        step = HELP.make("deliver", request, actor=actor, now=now)
+        request.aid_ore = rules.aid_of_part(request, quantity)
+        request.delivered, request.delivered_on = quantity, delivered_on
     db.session.flush()
-    aid.take_back(asked, (asked.agreed or 0) - quantity, actor=actor, now=now)
-    count_as_benefit(asked, quantity, delivered_on, actor=actor, now=now)
-    record(HelpAction.DELIVERED, asked, step, actor=actor, now=now)
-    tell_company(asked, letters.DELIVERED, now=now)
+    aid.take_back(request, (request.agreed or 0) - quantity, actor=actor, now=now)
+    count_as_benefit(request, quantity, delivered_on, actor=actor, now=now)
+    record(HelpAction.DELIVERED, request, step, actor=actor, now=now)
+    notify_company(request, letters.DELIVERED, now=now)
 
 
 def correct(
-    asked: HelpRequest, quantity: int, *, delivered_on: date, actor: Actor, now: datetime
+    request: HelpRequest, quantity: int, *, delivered_on: date, actor: Actor, now: datetime
 ) -> None:
     """Put right how much a company got, or that it got nothing yet; aid and benefit follow."""
-    if not policy.answers(actor, asked):
+    if not policy.answers(actor, request):
         raise NotAllowed
-    lock(asked)
-    first, last = queries.noted_between(asked)
-    if not rules.can_be_corrected(asked, first, now=now):
+    lock(request)
+    first, last = queries.noted_between(request)
+    if not rules.can_be_corrected(request, first, now=now):
         raise Refused(TOO_LATE)
     if quantity == 0:
-        still_deliver(asked, corrects=last, actor=actor, now=now)
+        still_deliver(request, corrects=last, actor=actor, now=now)
         return
-    require_possible(asked, quantity, delivered_on, now=now)
-    more = quantity - (asked.delivered or 0)
-    asked.aid_ore = rules.aid_of_part(asked, quantity)
-    asked.delivered, asked.delivered_on = quantity, delivered_on
+    require_possible(request, quantity, delivered_on, now=now)
+    more = quantity - (request.delivered or 0)
+    request.aid_ore = rules.aid_of_part(request, quantity)
+    request.delivered, request.delivered_on = quantity, delivered_on
     if more > 0:
-        grant_again(asked, more, actor=actor, now=now)
+        grant_again(request, more, actor=actor, now=now)
     else:
-        aid.take_back(asked, -more, actor=actor, now=now)
-    count_as_benefit(asked, quantity, delivered_on, corrects=last, actor=actor, now=now)
-    record(HelpAction.CORRECTED, asked, actor=actor, now=now)
+        aid.take_back(request, -more, actor=actor, now=now)
+    count_as_benefit(request, quantity, delivered_on, corrects=last, actor=actor, now=now)
+    record(HelpAction.CORRECTED, request, actor=actor, now=now)
 
 
 def still_deliver(
-    asked: HelpRequest, *, corrects: datetime | None, actor: Actor, now: datetime
+    request: HelpRequest, *, corrects: datetime | None, actor: Actor, now: datetime
 ) -> None:
-    """Let a company still get what was noted as delivered by mistake."""
-    day, unused = asked.delivered_on, (asked.agreed or 0) - (asked.delivered or 0)
-    with db.session.no_autoflush:  # the row is whole again only when all is written
-        step = HELP.make("still_deliver", asked, actor=actor, now=now)
-        asked.aid_ore = rules.aid_of_part(asked, asked.agreed or 0)
-        asked.delivered = asked.delivered_on = None
+    """Undo a delivery that was noted by mistake: the request is agreed again."""
+    day, unused = request.delivered_on, (request.agreed or 0) - (request.delivered or 0)
+    with db.session.no_autoflush:  # constraints hold only once all is set
+        step = HELP.make("still_deliver", request, actor=actor, now=now)
+        request.aid_ore = rules.aid_of_part(request, request.agreed or 0)
+        request.delivered = request.delivered_on = None
     db.session.flush()
     if unused:
-        grant_again(asked, unused, actor=actor, now=now)
-    count_as_benefit(asked, 0, day, corrects=corrects, actor=actor, now=now)
-    record(HelpAction.CORRECTED, asked, step, actor=actor, now=now)
+        grant_again(request, unused, actor=actor, now=now)
+    count_as_benefit(request, 0, day, corrects=corrects, actor=actor, now=now)
+    record(HelpAction.CORRECTED, request, step, actor=actor, now=now)
 
 
-def grant_again(asked: HelpRequest, more: int, *, actor: Actor, now: datetime) -> None:
+def grant_again(request: HelpRequest, more: int, *, actor: Actor, now: datetime) -> None:
     """Grant the aid of so many that were given up before; what does not fit is a Mistake."""
     try:
-        aid.grant_again(asked, more, actor=actor, now=now)
+        aid.grant_again(request, more, actor=actor, now=now)
     except Refused as refusal:
         raise Mistake("quantity", refusal.reason) from refusal
 
 
-def require_possible(asked: HelpRequest, quantity: int, day: date, *, now: datetime) -> None:
+def require_possible(request: HelpRequest, quantity: int, day: date, *, now: datetime) -> None:
     """Refuse more than was agreed, and a day on which it cannot have been delivered."""
-    if asked.agreed is not None and quantity > asked.agreed:
-        raise Mistake("quantity", Sentence(MORE_THAN_AGREED, {"agreed": asked.agreed}))
+    if request.agreed is not None and quantity > request.agreed:
+        raise Mistake("quantity", Sentence(MORE_THAN_AGREED, {"agreed": request.agreed}))
     if day > today(now=now):
         raise Mistake("delivered_on", NOT_YET)
-    if asked.agreed_on and day < asked.agreed_on:
-        raise Mistake("delivered_on", Sentence(TOO_EARLY, {"day": asked.agreed_on}))
+    if request.agreed_on and day < request.agreed_on:
+        raise Mistake("delivered_on", Sentence(TOO_EARLY, {"day": request.agreed_on}))
 
 
 def count_as_benefit(
-    asked: HelpRequest,
+    request: HelpRequest,
     quantity: int,
     day: date | None,
     *,
@@ -277,41 +278,41 @@ def count_as_benefit(
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Tell those who keep the benefits of memberships what a company got."""
-    if asked.item.benefit_key and day:
-        name = aid.name_for(asked)
-        given = GivenHelp(
-            organisation_id=asked.organisation_id, benefit_key=asked.item.benefit_key,
+    """Signal a delivery, so that it counts as a benefit of the membership."""
+    if request.item.benefit_key and day:
+        name = aid.name_for(request)
+        delivery = GivenHelp(
+            organisation_id=request.organisation_id, benefit_key=request.item.benefit_key,
             quantity=quantity, given_on=day, what=Bilingual(name, name), corrects=corrects,
         )  # fmt: skip
-        signals.send(signals.HELP_GIVEN, given, actor=actor, now=now)
+        signals.send(signals.HELP_GIVEN, delivery, actor=actor, now=now)
 
 
-def rate(asked: HelpRequest, rating: int, *, actor: Actor, now: datetime) -> None:
+def rate(request: HelpRequest, rating: int, *, actor: Actor, now: datetime) -> None:
     """Say how good it was, from one to five. It can be said anew."""
-    if not policy.speaks(actor, asked):
+    if not policy.speaks(actor, request):
         raise NotAllowed
-    lock(asked)
-    if asked.state is not HelpState.DELIVERED:
+    lock(request)
+    if request.state is not HelpState.DELIVERED:
         raise Refused(NOT_DELIVERED)
-    asked.rating = rating
-    record(HelpAction.RATED, asked, actor=actor, now=now)
+    request.rating = rating
+    record(HelpAction.RATED, request, actor=actor, now=now)
 
 
 def write(
-    asked: HelpRequest, text: str, *, from_us: bool = True, actor: Actor, now: datetime
+    request: HelpRequest, text: str, *, from_us: bool = True, actor: Actor, now: datetime
 ) -> None:
-    """Keep what one side wrote to the other, if it wrote anything."""
+    """Save a message from one side to the other, unless it is empty."""
     if text:
         db.session.add(
             HelpMessage(
-                request=asked, author_id=actor.id, from_us=from_us, text=text, created_at=now
+                request=request, author_id=actor.id, from_us=from_us, text=text, created_at=now
             )
         )
 
 
-def tell_company(
-    asked: HelpRequest,
+def notify_company(
+    request: HelpRequest,
     words: letters.LetterWords,
     *,
     text: str = "",
@@ -319,21 +320,21 @@ def tell_company(
     now: datetime,
 ) -> None:
     """Write to whoever asked; what has to be taken also to those who bind the company."""
-    people = {person.id: person for person in queries.people_who_asked(asked, now=now)}
+    people = {person.id: person for person in queries.people_who_asked(request, now=now)}
     if binding:
-        binders = people_who_bind(asked.organisation_id, now=now)
+        binders = people_who_bind(request.organisation_id, now=now)
         people |= {person.id: person for person in binders}
-    mail.queue(*letters.to_company(asked, words, people.values(), text=text))
+    mail.queue(*letters.to_company(request, words, people.values(), text=text))
 
 
 def record(
-    deed: HelpAction,
-    asked: HelpRequest,
+    action: HelpAction,
+    request: HelpRequest,
     step: Step | None = None,
     *,
     actor: Actor,
     now: datetime,
 ) -> None:
     """Record what became of a request, in the timeline of the company as well."""
-    about = audit.About(organisation_id=asked.organisation_id, step=step, note=asked.reason)
-    audit.record(deed, asked, actor=actor, now=now, about=about)
+    about = audit.About(organisation_id=request.organisation_id, step=step, note=request.reason)
+    audit.record(action, request, actor=actor, now=now, about=about)

@@ -36,10 +36,10 @@ from portal.web.exports import download
 def index() -> ResponseReturnValue:
     """List what can be asked for, and the initiatives."""
     actor = find_actor_if_known()
-    found = [each for each in queries.catalogue(actor=actor) if rules.is_offered(each)]
+    items = [each for each in queries.catalogue(actor=actor) if rules.is_offered(each)]
     return render_template(
         "initiatives/index.html",
-        groups=queries.by_giver(found),
+        groups=queries.by_giver(items),
         initiatives=initiative_queries.initiatives(actor=actor),
         is_office=bool(actor and policy.office(actor)),
     )
@@ -74,7 +74,7 @@ def item(item: CatalogueItem) -> ResponseReturnValue:
         is_offered=rules.is_offered(item),
         closed=queries.why_not(item, actor=actor, now=request_time()) if actor else None,
         benefit=queries.benefit_of(item),
-        may_keep=bool(actor and policy.keeps_item(actor, item)),
+        may_keep=bool(actor and policy.manages_item(actor, item)),
     )
 
 
@@ -88,10 +88,10 @@ def ask(item: CatalogueItem, form: AskForm) -> ResponseReturnValue:
         return form.page("initiatives/ask.html", item=item, closed=closed, benefit=benefit)
     actor, now = current_actor(), request_time()
     company = queries.own_organisation(UUID(form.organisation_id.data), actor=actor)
-    wish, key = form.asked_for(), form.key.data
-    asked = request_service.ask(item, company, wish, key=key, actor=actor, now=now)
+    requested, key = form.requested_help(), form.key.data
+    help_request = request_service.ask(item, company, requested, key=key, actor=actor, now=now)
     flash(_("They have it. You get an answer by the day that stands below."), "good")
-    return redirect(url_for(".help_request", id=asked.id))
+    return redirect(url_for(".help_request", id=help_request.id))
 
 
 @bp.route("/catalogue/new", methods=["GET", "POST"])
@@ -109,26 +109,26 @@ def add_item(initiative: Initiative, form: NewItemForm) -> ResponseReturnValue:
 
 
 def add(initiative: Initiative | None, form: NewItemForm) -> ResponseReturnValue:
-    """Offer something more."""
+    """Add an item to the catalogue."""
     if not form.accepted:
         return form.page("initiatives/edit_item.html", item=None, initiative=initiative)
-    made = service.add_item(initiative, form.terms(), actor=current_actor(), now=request_time())
-    return show_saved(made)
+    new_item = service.add_item(initiative, form.terms(), actor=current_actor(), now=request_time())
+    return show_saved(new_item)
 
 
 def show_saved(item: CatalogueItem) -> ResponseReturnValue:
     """Lead to the page of something, as companies see it if they do."""
-    offered = rules.is_offered(item)
-    flash(_("Saved. This is how companies see it.") if offered else _("Saved."))
+    is_offered = rules.is_offered(item)
+    flash(_("Saved. This is how companies see it.") if is_offered else _("Saved."))
     return redirect(url_for(".item", id=item.id))
 
 
 @bp.route("/catalogue/<uuid:id>/edit", methods=["GET", "POST"])
-@allows(policy.keeps_item, on=queries.item, form=EditItemForm)
+@allows(policy.manages_item, on=queries.item, form=EditItemForm)
 def edit_item(item: CatalogueItem, form: EditItemForm) -> ResponseReturnValue:
     """Change the terms of something, or take it from the list."""
     if not form.accepted:
         return form.page("initiatives/edit_item.html", item=item, initiative=item.initiative)
-    given: dict[str, Any] = {"actor": current_actor(), "now": request_time()}
-    service.edit_item(item, form.terms(), version=form.edited_version.data, **given)
+    arguments: dict[str, Any] = {"actor": current_actor(), "now": request_time()}
+    service.edit_item(item, form.terms(), version=form.edited_version.data, **arguments)
     return show_saved(item)

@@ -64,9 +64,9 @@ def make(form: InitiativeForm) -> ResponseReturnValue:
     """Begin an initiative."""
     if not form.accepted:
         return form.page("initiatives/edit.html", initiative=None)
-    made = service.make_initiative(form.words(), actor=current_actor(), now=request_time())
+    draft = service.make_initiative(form.words(), actor=current_actor(), now=request_time())
     flash(_("It is kept. Only its people and you see it until it is published."))
-    return back_to(made)
+    return back_to(draft)
 
 
 @bp.get("/<slug>/manage")
@@ -102,8 +102,8 @@ def edit(initiative: Initiative, form: EditInitiativeForm) -> ResponseReturnValu
     """Change what an initiative says of itself."""
     if not form.accepted:
         return form.page("initiatives/edit.html", initiative=initiative)
-    given: dict[str, Any] = {"actor": current_actor(), "now": request_time()}
-    service.edit_initiative(initiative, form.words(), version=form.edited_version.data, **given)
+    arguments: dict[str, Any] = {"actor": current_actor(), "now": request_time()}
+    service.edit_initiative(initiative, form.words(), version=form.edited_version.data, **arguments)
     flash(_("Saved."))
     return back_to(initiative)
 
@@ -151,7 +151,7 @@ def end_partner(partner: InitiativePartner) -> ResponseReturnValue:
 @bp.route("/partners/<uuid:id>/contract", methods=["GET", "POST"])
 @allows(policy.leads_part, on=queries.partner, form=ContractForm)
 def add_contract(partner: InitiativePartner, form: ContractForm) -> ResponseReturnValue:
-    """Keep a contract with a partner."""
+    """Add a contract with a partner."""
     if not form.accepted:
         return form.page("initiatives/contract.html", partner=partner, contract=None)
     service.add_contract(partner, form.terms(), actor=current_actor(), now=request_time())
@@ -160,13 +160,13 @@ def add_contract(partner: InitiativePartner, form: ContractForm) -> ResponseRetu
 
 
 @bp.route("/contracts/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.keeps_contract, on=queries.contract, form=EditContractForm)
+@allows(policy.manages_contract, on=queries.contract, form=EditContractForm)
 def edit_contract(contract: InitiativeContract, form: EditContractForm) -> ResponseReturnValue:
     """Change a contract, or note that it may end."""
     if not form.accepted:
         return form.page("initiatives/contract.html", partner=contract.partner, contract=contract)
-    given: dict[str, Any] = {"actor": current_actor(), "now": request_time()}
-    service.edit_contract(contract, form.terms(), version=form.edited_version.data, **given)
+    arguments: dict[str, Any] = {"actor": current_actor(), "now": request_time()}
+    service.edit_contract(contract, form.terms(), version=form.edited_version.data, **arguments)
     flash(_("Saved."))
     return back_to(contract.partner.initiative)
 
@@ -197,11 +197,11 @@ def stories(initiative: Initiative, form: EditStoriesForm) -> ResponseReturnValu
     """Choose which news and events stand on the page of an initiative."""
     if not form.accepted:
         return form.page("initiatives/stories.html", initiative=initiative)
-    chosen: dict[str, Any] = {
+    selection: dict[str, Any] = {
         "articles": form.articles.data or (),
         "events": form.events.data or (),
         "version": form.edited_version.data,
     }
-    service.choose_stories(initiative, **chosen, actor=current_actor(), now=request_time())
+    service.choose_stories(initiative, **selection, actor=current_actor(), now=request_time())
     flash(_("Saved."))
     return back_to(initiative)

@@ -27,72 +27,72 @@ from portal.web.access import allows, current_actor, request_time, sees, signed_
 from portal.web.forms.form import Form
 
 
-def back_to(asked: HelpRequest) -> ResponseReturnValue:
+def back_to(help_request: HelpRequest) -> ResponseReturnValue:
     """Lead to the page of a request."""
-    return redirect(url_for(".help_request", id=asked.id))
+    return redirect(url_for(".help_request", id=help_request.id))
 
 
 @bp.get("/requests")
 @signed_in
 def help_requests() -> ResponseReturnValue:
     """List what one's companies asked for, and what one is asked for, the newest first."""
-    chosen = RequestFilter.from_address(request.args)
+    filters = RequestFilter.from_address(request.args)
     return render_template(
         "initiatives/requests.html",
-        chosen=chosen,
+        chosen=filters,
         states=list(HelpState),
-        found=queries.help_requests(chosen, request.args.get("mark"), actor=current_actor()),
+        found=queries.help_requests(filters, request.args.get("mark"), actor=current_actor()),
     )
 
 
 @bp.get("/requests/<uuid:id>")
 @sees(on=queries.help_request)
-def help_request(asked: HelpRequest) -> ResponseReturnValue:
+def help_request(help_request: HelpRequest) -> ResponseReturnValue:
     """Show how far a request is, and what is to be done."""
-    return render_request(asked, ReplyForm.about())
+    return render_request(help_request, ReplyForm.about())
 
 
-def is_shut(asked: HelpRequest, move: str, form: Form) -> bool:
-    """Tell whether a page is opened for something that a request is not ready for, or past."""
-    return not form.accepted and not HELP.offers(move, asked, actor=current_actor())
+def is_shut(help_request: HelpRequest, move: str, form: Form) -> bool:
+    """Tell whether a page is opened for a move that the request does not allow now."""
+    return not form.accepted and not HELP.offers(move, help_request, actor=current_actor())
 
 
-def render_request(asked: HelpRequest, form: Form) -> tuple[str, int]:
+def render_request(help_request: HelpRequest, form: Form) -> tuple[str, int]:
     """Show a request, perhaps with what was wrong with what somebody sent on its page."""
     actor, now = current_actor(), request_time()
-    ours, day = policy.speaks(actor, asked), today(now=now)
+    ours, day = policy.speaks(actor, help_request), today(now=now)
     return form.page(
         "initiatives/request.html",
-        asked=asked,
-        messages=queries.messages(asked),
-        moves={move.name for move in HELP.open_to(asked, actor=actor)},
+        help_request=help_request,
+        messages=queries.messages(help_request),
+        moves={move.name for move in HELP.open_to(help_request, actor=actor)},
         ours=ours,
-        may_correct=not ours and queries.can_be_corrected(asked, now=now),
-        by_nobody=ours and queries.is_answered_by_nobody(asked, now=now),
-        is_late=asked.state is HelpState.ASKED and rules.is_late(asked, day),
-        unknown=None if ours else queries.unknown_aid(asked, today=day),
+        may_correct=not ours and queries.can_be_corrected(help_request, now=now),
+        by_nobody=ours and queries.is_answered_by_nobody(help_request, now=now),
+        is_late=help_request.state is HelpState.ASKED and rules.is_late(help_request, day),
+        unknown=None if ours else queries.unknown_aid(help_request, today=day),
         keeps_aid=policy.office(actor),
-        contact=queries.contact_about(asked, now=now) if ours else None,
+        contact=queries.contact_about(help_request, now=now) if ours else None,
     )
 
 
-def show_answered(asked: HelpRequest, form: AnswerForm) -> ResponseReturnValue:
-    """Show how far a request is that waits for no answer, with what was written in vain."""
-    flash(what_happened(asked), "info")
+def show_answered(help_request: HelpRequest, form: AnswerForm) -> ResponseReturnValue:
+    """Show a request that was answered meanwhile, with the text that was not sent."""
+    flash(what_happened(help_request), "info")
     if not form.is_submitted():
-        return back_to(asked)
-    page, _status = render_request(asked, form)
+        return back_to(help_request)
+    page, _status = render_request(help_request, form)
     return page, 409
 
 
-def what_happened(asked: HelpRequest) -> str:
+def what_happened(help_request: HelpRequest) -> str:
     """Say why a request waits for no answer: who has answered it, or that it was withdrawn."""
-    last = queries.last_answer(asked)
+    last = queries.last_answer(help_request)
     if last is None:
         return str(_("This request waits for no answer now."))
     when = moment(last.at)
     if last.action == HelpAction.WITHDRAWN.value:
-        company = asked.organisation.display_name
+        company = help_request.organisation.display_name
         return str(_("%(company)s withdrew this request on %(when)s.", company=company, when=when))
     if last.actor_id == current_actor().id:
         return str(_("You have answered this already, on %(when)s.", when=when))
@@ -102,106 +102,110 @@ def what_happened(asked: HelpRequest) -> str:
 
 @bp.route("/requests/<uuid:id>/answer", methods=["GET", "POST"])
 @allows(policy.answers, on=queries.help_request, form=AnswerForm)
-def answer(asked: HelpRequest, form: AnswerForm) -> ResponseReturnValue:
+def answer(help_request: HelpRequest, form: AnswerForm) -> ResponseReturnValue:
     """Say yes, no with a reason, or ask back."""
-    if asked.state is not HelpState.ASKED and not form.accepted:
-        return show_answered(asked, form)
+    if help_request.state is not HelpState.ASKED and not form.accepted:
+        return show_answered(help_request, form)
     if not form.accepted:
         return form.page(
             "initiatives/answer.html",
-            asked=asked,
-            messages=queries.messages(asked),
-            unknown=queries.unknown_aid(asked, today=today(now=request_time())),
+            help_request=help_request,
+            messages=queries.messages(help_request),
+            unknown=queries.unknown_aid(help_request, today=today(now=request_time())),
             keeps_aid=policy.office(current_actor()),
         )
     actor, now, text = current_actor(), request_time(), form.text.data or ""
     if form.answer.data is Answer.YES:
-        service.agree(asked, form.quantity.data, text=text, actor=actor, now=now)
+        service.agree(help_request, form.quantity.data, text=text, actor=actor, now=now)
     elif form.answer.data is Answer.NO:
-        service.decline(asked, text, actor=actor, now=now)
+        service.decline(help_request, text, actor=actor, now=now)
     else:
-        service.question(asked, text, actor=actor, now=now)
+        service.question(help_request, text, actor=actor, now=now)
     flash(_("They have your answer."), "good")
-    return back_to(asked)
+    return back_to(help_request)
 
 
 @bp.route("/requests/<uuid:id>/call-off", methods=["GET", "POST"])
 @allows(policy.answers, on=queries.help_request, form=CallOffForm)
-def call_off(asked: HelpRequest, form: CallOffForm) -> ResponseReturnValue:
-    """Say that something comes to nothing, and why."""
-    if is_shut(asked, "call_off", form):
-        return back_to(asked)
+def call_off(help_request: HelpRequest, form: CallOffForm) -> ResponseReturnValue:
+    """Call off a request that was promised or questioned, and say why."""
+    if is_shut(help_request, "call_off", form):
+        return back_to(help_request)
     if not form.accepted:
-        return form.page("initiatives/call_off.html", asked=asked)
+        return form.page("initiatives/call_off.html", help_request=help_request)
     reason = form.reason.data or ""
-    service.call_off(asked, reason, actor=current_actor(), now=request_time())
+    service.call_off(help_request, reason, actor=current_actor(), now=request_time())
     flash(_("They are told why."))
-    return back_to(asked)
+    return back_to(help_request)
 
 
 @bp.route("/requests/<uuid:id>/deliver", methods=["GET", "POST"])
 @allows(policy.answers, on=queries.help_request, form=DeliverForm)
-def deliver(asked: HelpRequest, form: DeliverForm) -> ResponseReturnValue:
+def deliver(help_request: HelpRequest, form: DeliverForm) -> ResponseReturnValue:
     """Note how much a company got."""
-    if is_shut(asked, "deliver", form):
-        return back_to(asked)
+    if is_shut(help_request, "deliver", form):
+        return back_to(help_request)
     if not form.accepted:
-        return form.page("initiatives/deliver.html", asked=asked)
+        return form.page("initiatives/deliver.html", help_request=help_request)
     quantity, day = form.quantity.data, form.delivered_on.data
-    service.deliver(asked, quantity, delivered_on=day, actor=current_actor(), now=request_time())
+    service.deliver(
+        help_request, quantity, delivered_on=day, actor=current_actor(), now=request_time()
+    )
     flash(_("Noted. The company is asked how it was."), "good")
-    return back_to(asked)
+    return back_to(help_request)
 
 
 @bp.route("/requests/<uuid:id>/correct", methods=["GET", "POST"])
 @allows(policy.answers, on=queries.help_request, form=CorrectForm)
-def correct(asked: HelpRequest, form: CorrectForm) -> ResponseReturnValue:
+def correct(help_request: HelpRequest, form: CorrectForm) -> ResponseReturnValue:
     """Put right how much a company got."""
-    if is_shut(asked, "still_deliver", form):
-        return back_to(asked)
+    if is_shut(help_request, "still_deliver", form):
+        return back_to(help_request)
     if not form.accepted:
-        return form.page("initiatives/deliver.html", asked=asked)
+        return form.page("initiatives/deliver.html", help_request=help_request)
     quantity, day = form.quantity.data, form.delivered_on.data
-    service.correct(asked, quantity, delivered_on=day, actor=current_actor(), now=request_time())
+    service.correct(
+        help_request, quantity, delivered_on=day, actor=current_actor(), now=request_time()
+    )
     flash(_("Saved."))
-    return back_to(asked)
+    return back_to(help_request)
 
 
 @bp.post("/requests/<uuid:id>/reply")
 @allows(policy.speaks, on=queries.help_request, form=ReplyForm)
-def reply(asked: HelpRequest, form: ReplyForm) -> ResponseReturnValue:
+def reply(help_request: HelpRequest, form: ReplyForm) -> ResponseReturnValue:
     """Answer what was asked back."""
     if not form.accepted:
-        return render_request(asked, form)
-    service.reply(asked, form.text.data or "", actor=current_actor(), now=request_time())
+        return render_request(help_request, form)
+    service.reply(help_request, form.text.data or "", actor=current_actor(), now=request_time())
     flash(_("They have your answer."), "good")
-    return back_to(asked)
+    return back_to(help_request)
 
 
 @bp.post("/requests/<uuid:id>/take")
 @allows(policy.binds, on=queries.help_request)
-def take(asked: HelpRequest) -> ResponseReturnValue:
+def take(help_request: HelpRequest) -> ResponseReturnValue:
     """Take what was offered."""
-    service.take(asked, actor=current_actor(), now=request_time())
+    service.take(help_request, actor=current_actor(), now=request_time())
     flash(_("It is agreed. They get in touch with you."), "good")
-    return back_to(asked)
+    return back_to(help_request)
 
 
 @bp.post("/requests/<uuid:id>/withdraw")
 @allows(policy.speaks, on=queries.help_request)
-def withdraw(asked: HelpRequest) -> ResponseReturnValue:
-    """Need it no more."""
-    service.withdraw(asked, actor=current_actor(), now=request_time())
+def withdraw(help_request: HelpRequest) -> ResponseReturnValue:
+    """Withdraw a request for the company."""
+    service.withdraw(help_request, actor=current_actor(), now=request_time())
     flash(_("It is withdrawn, and they know."))
-    return back_to(asked)
+    return back_to(help_request)
 
 
 @bp.post("/requests/<uuid:id>/rate")
 @allows(policy.speaks, on=queries.help_request, form=RateForm)
-def rate(asked: HelpRequest, form: RateForm) -> ResponseReturnValue:
+def rate(help_request: HelpRequest, form: RateForm) -> ResponseReturnValue:
     """Say how good it was."""
     if not form.accepted:
-        return render_request(asked, form)
-    service.rate(asked, form.rating.data, actor=current_actor(), now=request_time())
+        return render_request(help_request, form)
+    service.rate(help_request, form.rating.data, actor=current_actor(), now=request_time())
     flash(_("Thank you. They see it, and so do we."), "good")
-    return back_to(asked)
+    return back_to(help_request)

@@ -52,8 +52,8 @@ TABLE = {
     "works_in": (CENTRE, TEAM | {"lead", "expert", "expert of the company"}),
     "leads": (CENTRE, TEAM | {"lead"}),
     "leads_part": (Thing(initiative=CENTRE), TEAM | {"lead"}),
-    "keeps_contract": (Thing(partner=Thing(initiative=CENTRE)), TEAM | {"lead"}),
-    "keeps_item": (ITEM, TEAM | {"lead"}),
+    "manages_contract": (Thing(partner=Thing(initiative=CENTRE)), TEAM | {"lead"}),
+    "manages_item": (ITEM, TEAM | {"lead"}),
     "asks": (ITEM, COMPANY | {"other member", "lead"}),
     "answers": (ASKED, {"team", "portal admin", "lead", "expert"}),
     "speaks": (ASKED, COMPANY),
@@ -81,7 +81,7 @@ def test_the_office_is_the_programme_team():
 
 
 def test_what_the_office_offers_is_its_own():
-    assert {kind for kind in PEOPLE if policy.keeps_item(PEOPLE[kind], OFFICE_ITEM)} == TEAM
+    assert {kind for kind in PEOPLE if policy.manages_item(PEOPLE[kind], OFFICE_ITEM)} == TEAM
 
 
 def test_who_has_not_confirmed_an_address_asks_for_nobody():
