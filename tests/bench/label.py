@@ -175,7 +175,7 @@ def pour_members(
 
 def pour_readings(connection: Connection, *, now: datetime) -> None:
     """Let every value have changed on every day; no page reads the lists of earlier days."""
-    listed = readings.as_kept(Reading(value=None))
+    listed = readings.as_json(Reading(value=None))
     moments = [now - timedelta(days=days) for days in range(365 * YEARS, 1, -1)]
     pour(connection, IndicatorReading.__table__, (
         {"id": uuid7(), "created_at": at, "version": 1, "calculation": key, "as_of": at.date(),

@@ -1,11 +1,11 @@
-"""What is done about assessments, as the audit keeps it and a timeline tells it."""
+"""What is done about assessments, as audit actions."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction
 
 
 class AssessmentAction(AuditAction):
-    """The deeds of an assessment, from its first question to the certificate."""
+    """Audit actions of an assessment, from its first question to the certificate."""
 
     BEGUN = "assessment.begun", N_("Began to get ready")
     VISIT_PLANNED = "assessment.visit_planned", N_("Visit planned")

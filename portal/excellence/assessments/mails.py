@@ -133,7 +133,7 @@ def part_ended(expert: AssessmentExpert) -> Letter:
     )  # fmt: skip
 
 
-def asked(question: ExpertQuestion, person: Person) -> Letter:
+def question_letter(question: ExpertQuestion, person: Person) -> Letter:
     """Tell the office that an expert wants to know something."""
     values = {"name": question.expert.person.name, "question": question.question}
     return Letter(
@@ -145,7 +145,7 @@ def asked(question: ExpertQuestion, person: Person) -> Letter:
     )
 
 
-def answered(question: ExpertQuestion) -> Letter:
+def answer_letter(question: ExpertQuestion) -> Letter:
     """Give an expert the answer."""
     values = {"question": question.question, "answer": question.answer}
     return Letter(

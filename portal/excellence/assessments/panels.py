@@ -127,14 +127,14 @@ def line_of(row: Any) -> Line:
 
 def on_home(*, now: datetime) -> Panel | None:
     """Show the certificate on the public home."""
-    return certificate_panel(certificates.shown(rules.own_day(now), on_home=True))
+    return certificate_panel(certificates.displayed_assessment(rules.own_day(now), on_home=True))
 
 
 def on_page(key: str, *, now: datetime) -> Panel | None:
     """Show the certificate on the page about the cluster."""
     if key != "about":
         return None
-    return certificate_panel(certificates.shown(rules.own_day(now), on_home=False))
+    return certificate_panel(certificates.displayed_assessment(rules.own_day(now), on_home=False))
 
 
 def certificate_panel(assessment: Assessment | None) -> Panel | None:

@@ -42,14 +42,14 @@ class Tally:
     missed: Sequence[str] = ()
 
     @property
-    def needed(self) -> int:
+    def points_needed(self) -> int:
         """How many points pass."""
         return -(-self.most * self.pass_percent // 100)
 
     @property
     def passes(self) -> bool:
         """Whether that is enough: who misses an official minimum fails with any points."""
-        return self.points >= self.needed and not self.missed
+        return self.points >= self.points_needed and not self.missed
 
 
 def not_freezable(assessment: Assessment, *, now: datetime) -> Sentence | None:

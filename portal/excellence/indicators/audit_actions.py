@@ -1,11 +1,11 @@
-"""What is done about indicators, as the audit keeps it and a timeline tells it."""
+"""What is done about indicators, as audit actions."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction
 
 
 class IndicatorAction(AuditAction):
-    """The deeds about sets of indicators, documents that prove them, and the office."""
+    """Audit actions about sets of indicators, documents that prove them, and the office."""
 
     SET_BROUGHT = "indicator_set.brought", N_("New set of indicators")
     SET_REMOVED = "indicator_set.removed", N_("Set of indicators thrown away")

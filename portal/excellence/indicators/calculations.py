@@ -23,7 +23,7 @@ def posts(at: AsOf) -> Sequence[OfficePost]:
     return db.session.scalars(filled.order_by(OfficePost.from_on, OfficePost.id)).all()
 
 
-def listed(rows: Sequence[OfficePost]) -> Sequence[ListedRow]:
+def post_rows(rows: Sequence[OfficePost]) -> Sequence[ListedRow]:
     """Return posts by what they are, without the names of people."""
     return [ListedRow(name=row.title, on=row.from_on, number=row.percent) for row in rows]
 
@@ -33,8 +33,8 @@ def management_years(at: AsOf) -> Reading:
     founded_on = db.session.scalar(select(Cluster.founded_on))
     if founded_on is None or founded_on > at.today:
         return Reading(value=None)
-    begun = (at.today.year - founded_on.year) * 12 + at.today.month - founded_on.month
-    months = begun - (at.today.day < founded_on.day)  # the last one is not over
+    months_begun = (at.today.year - founded_on.year) * 12 + at.today.month - founded_on.month
+    months = months_begun - (at.today.day < founded_on.day)  # the last one is not over
     return Reading(
         value=months * 100 // 12,
         numbers={"years": round(months / 12, 1)},
@@ -51,7 +51,7 @@ def posts_per_50_members(at: AsOf) -> Reading:
     return Reading(
         value=round(total * PARTICIPANTS / members) if members and rows else None,
         numbers={"posts": total / 100, "members": members},
-        counted=listed(rows),
+        counted=post_rows(rows),
     )
 
 
@@ -60,14 +60,14 @@ def training_days(at: AsOf) -> Reading:
     team = posts(at)
     total = sum(row.percent for row in team)
     people = {row.holder for row in team}
-    held = db.session.scalars(
+    trainings = db.session.scalars(
         select(OfficeTraining)
         .join(OfficeTraining.post)
         .options(contains_eager(OfficeTraining.post))
         .where(OfficeTraining.held_on > at.year_ago, OfficeTraining.held_on <= at.today)
         .order_by(OfficeTraining.held_on.desc())
     )
-    had = [row for row in held if row.post.holder in people]
+    had = [row for row in trainings if row.post.holder in people]
     half_days = sum(row.half_days for row in had)
     return Reading(
         value=round(half_days * 50_00 / total) if total else None,
@@ -84,8 +84,8 @@ def team_stayed(at: AsOf) -> Reading:
     return Reading(
         value=percent(len(stayed), len(before)),
         numbers={"stayed": len(stayed), "team": len(before)},
-        counted=listed(stayed),
-        missing=listed([row for row in before if row not in stayed]),
+        counted=post_rows(stayed),
+        missing=post_rows([row for row in before if row not in stayed]),
     )
 
 
@@ -138,5 +138,5 @@ CALCULATIONS = (
 
 
 def init_app() -> None:
-    """Offer them to the label."""
+    """Register the calculations of these indicators."""
     register(*CALCULATIONS)

@@ -12,6 +12,6 @@ from portal.platform.database import transaction
 def read_indicators() -> None:
     """Work out what every indicator is now. Done again, it writes the same."""
     with transaction(writing=False):
-        at, found = readings.work_out(now=clock.now())
+        at, values = readings.work_out(now=clock.now())
     with transaction():
-        readings.save_reading(at, found)
+        readings.save_reading(at, values)

@@ -84,5 +84,5 @@ HOLDINGS = (
 
 
 def init_app() -> None:
-    """Say what is kept, why, and what a copy tells of it."""
+    """Register the personal data that is stored, its purpose, and how it is exported."""
     register(*HOLDINGS)

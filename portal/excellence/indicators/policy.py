@@ -8,7 +8,7 @@ def office(actor: Actor) -> bool:
     return actor.works_on(StaffRole.MEMBERSHIP)
 
 
-def keeps(actor: Actor, _thing: object) -> bool:
+def manages(actor: Actor, _thing: object) -> bool:
     """Staff who look after membership."""
     return office(actor)
 

@@ -66,10 +66,10 @@ def write_value(value: int | None, unit: str | None, calculation: str = "") -> s
     if unit == IndicatorUnit.PRESENT:
         return language.translate(EXISTS if value else LACKS)
     number = language.number(Decimal(round(Decimal(value) / 10)) / 10)
-    known = CALCULATIONS.get(calculation)
-    told = known.value_words if known else ""
-    told = told or (WITH_UNIT.get(IndicatorUnit.of(unit), "") if unit else "")
-    return language.translate(told, number=number) if told else number
+    definition = CALCULATIONS.get(calculation)
+    template = definition.value_words if definition else ""
+    template = template or (WITH_UNIT.get(IndicatorUnit.of(unit), "") if unit else "")
+    return language.translate(template, number=number) if template else number
 
 
 def write_minimum(indicator: Indicator) -> str:
@@ -93,11 +93,11 @@ def write_table(
     listed: Mapping[str, Any], calculation: str, which: str = "counted"
 ) -> Sequence[Sequence[str]]:
     """Write the rows behind a value below their headings, without columns that say nothing."""
-    rows, known = write_rows(listed, which), CALCULATIONS.get(calculation)
+    rows, definition = write_rows(listed, which), CALCULATIONS.get(calculation)
     if not rows:
         return ()
-    told = (known.details, known.numbers) if known else (DETAILS, HOW_MANY)
-    headings = [language.translate(each) for each in (N_("What"), *told)]
+    titles = (definition.details, definition.numbers) if definition else (DETAILS, HOW_MANY)
+    headings = [language.translate(each) for each in (N_("What"), *titles)]
     filled = [place for place in range(len(headings)) if any(row[place] for row in rows)]
     return [[row[place] for place in filled] for row in (headings, *rows)]
 
@@ -111,9 +111,9 @@ def write_row(row: Sequence[Any]) -> Sequence[str]:
     """Write one row as its name, what it is, and its day or number."""
     en, nb, about, on, number = row
     name = str(language.localized_text(Bilingual(en, nb)))
-    said = language.translate(about) if about else ""
+    detail = language.translate(about) if about else ""
     day = language.day(date.fromisoformat(on)) if on else ""
     count = language.number(number) if number is not None else ""
     if not name:
-        name, said = said, ""
-    return name, ", ".join(filter(None, (said, day))), count
+        name, detail = detail, ""
+    return name, ", ".join(filter(None, (detail, day))), count

@@ -49,8 +49,8 @@ def parts_of(readings: Mapping[str, IndicatorReading]) -> Sequence[ProfilePart]:
         ProfilePart(
             heading=translate(heading),
             rows=[
-                (f"{name}, {said}" if said and key != TEAM else name, count)
-                for name, said, count in write_rows(readings[key].listed)
+                (f"{name}, {detail}" if detail and key != TEAM else name, count)
+                for name, detail, count in write_rows(readings[key].listed)
             ],
         )
         for heading, key in PARTS

@@ -109,20 +109,20 @@ def write_lines(table: Table) -> str:
 def read_indicators(text: str) -> Sequence[SheetIndicator]:
     """Read indicators from pasted lines. Raises Refused with the reason."""
     rows = read_sheet(text.encode(), "").rows
-    found: list[SheetIndicator] = []
+    indicators: list[SheetIndicator] = []
     for each in read_rows(rows):
-        if found and (each.code, each.name) == (found[-1].code, found[-1].name):
-            found[-1] = join(found[-1], each)
+        if indicators and (each.code, each.name) == (indicators[-1].code, indicators[-1].name):
+            indicators[-1] = join(indicators[-1], each)
             continue
-        code = follow(each.code, found[-1].code if found else "")
-        if code in {other.code for other in found}:
+        code = follow(each.code, indicators[-1].code if indicators else "")
+        if code in {other.code for other in indicators}:
             raise Refused(Sentence(TWICE, {"code": code}))
-        found.append(replace(each, code=code))
-    if not found:
+        indicators.append(replace(each, code=code))
+    if not indicators:
         raise Refused(NONE)
-    if len(found) > MOST:
+    if len(indicators) > MOST:
         raise Refused(TOO_MANY)
-    return found
+    return indicators
 
 
 def join(one: SheetIndicator, other: SheetIndicator) -> SheetIndicator:
@@ -165,14 +165,14 @@ def begin_group(cells: Sequence[str], texts: Mapping[str, str], code: str) -> st
     """Return the group that a row begins, if it does: a column of groups alone says so."""
     if "group" in texts and not code:
         return texts["group"]
-    named = texts.get("group") or texts.get("name")
-    return named or next((cell for cell in cells if cell and cell != code), "")
+    title = texts.get("group") or texts.get("name")
+    return title or next((cell for cell in cells if cell and cell != code), "")
 
 
 def find_columns(rows: Rows) -> tuple[dict[str, int], Sequence[Sequence[str]]]:
     """Return which column holds what, and the rows below the headings."""
-    headed, typed = find_headings(rows)
-    below = [[" ".join(cell.split()) for cell in cells] for _number, cells in typed]
+    headed, data_rows = find_headings(rows)
+    below = [[" ".join(cell.split()) for cell in cells] for _number, cells in data_rows]
     at = find_codes(below, headed.get("code"))
     columns = {key: place for key, place in headed.items() if place != at} | {"code": at}
     if at and min(columns.values()) == at:

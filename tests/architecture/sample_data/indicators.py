@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from portal.excellence.indicators.service.readings import as_kept
+from portal.excellence.indicators.service.readings import as_json
 from portal.members.memberships.indicators import TERMS
 from portal.models import (
     EvidenceDocument,
@@ -29,7 +29,7 @@ def make(everybody: dict[str, Any]) -> dict[str, Any]:
     put(
         IndicatorReading(
             calculation="committed_share", as_of=days(-1).date(), value=reading.value,
-            listed=as_kept(reading), calculated_at=days(-1),
+            listed=as_json(reading), calculated_at=days(-1),
         )
     )  # fmt: skip
     office, today = everybody["membership"], days(0).date()

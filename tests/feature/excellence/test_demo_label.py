@@ -29,7 +29,7 @@ def test_two_experts_scored_commented_and_got_answers(shown):
         assert won.visit_starts_at < score.created_at < won.visit_ends_at
     assert (len(scores), points) == (62, {ANA: 113, VIDAR: 116})
     assert Counter(each.expert.person.name for each in scores if each.comment) == {ANA: 3, VIDAR: 2}
-    questions = packs.asked(won)
+    questions = packs.expert_questions(won)
     assert {each.expert.person.name: each.indicator.code for each in questions} == {
         ANA: "1.1", VIDAR: "3.2",
     }  # fmt: skip
@@ -47,7 +47,7 @@ def test_the_label_was_won_and_its_certificate_holds(shown):
     assert (won.certificate_name, won.certificate_to) == (
         "Cluster Excellence Gold", date(2027, 4, 5),
     )  # fmt: skip
-    assert certificates.shown(NOW.date(), on_home=False) is won
+    assert certificates.displayed_assessment(NOW.date(), on_home=False) is won
 
 
 def test_its_renewal_is_under_way_and_the_experts_come_before_it_ends(shown):

@@ -17,7 +17,7 @@ from portal.excellence.assessments.service import copied_documents, preparation
 from portal.excellence.assessments.service.copied_documents import CopiedDocument
 from portal.excellence.assessments.service.preparation import TaskWords
 from portal.excellence.indicators.service import readings
-from portal.excellence.indicators.service.readings import Worked
+from portal.excellence.indicators.service.readings import ValuesOfDay
 from portal.models import Assessment, AssessmentScore
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed, WholeField
@@ -29,17 +29,17 @@ LINE = Length(max=200, message=_("Write at most 200 characters."))
 
 
 def as_id(value: object) -> UUID:
-    """Read the id of what was chosen. Raises ValueError for what is none."""
+    """Parse the id of a choice. Raises ValueError if it is invalid."""
     return value if isinstance(value, UUID) else UUID(str(value))
 
 
 class BeginForm(Form):
-    """A button. What is left of one that was given up is copied before anything is written."""
+    """A button. The documents of an abandoned assessment are copied before the transaction."""
 
     copies: Sequence[CopiedDocument] = ()
 
     def read(self) -> None:
-        """Copy what is left of the last assessment."""
+        """Copy the documents of the last assessment, if it was given up."""
         super().read()
         if self.accepted:
             self.copies = copied_documents.copy_earlier_documents(now=request_time())
@@ -69,7 +69,7 @@ class GiveUpForm(BlankForm):
 
 
 class ScoreForm(Edited, Form):
-    """What we say of one indicator."""
+    """The cluster's own score and note for one indicator."""
 
     own_points = WholeField(_("How many points would you give yourselves?"), [Optional()])
     own_note = Prose(
@@ -92,7 +92,7 @@ class ScoreForm(Edited, Form):
             "From 0 to %(most)s. It stays among you: the experts give their own.", most=form.most
         )
         if not form.is_submitted():
-            form.offer(preparation.said_last_time(score))
+            form.offer(preparation.previous_score(score))
         return form
 
     def offer(self, last_time: AssessmentScore | None) -> None:
@@ -129,8 +129,8 @@ class TaskFields(Form):
     owner_id = SelectField(_("By whom?"), [InputRequired(_("Choose somebody."))], coerce=as_id)
     due_on = DayField(_("By when?"), [InputRequired(_("Choose a day."))])
 
-    def __init__(self, *given: Any, **more: Any) -> None:
-        super().__init__(*given, **more)
+    def __init__(self, *args: Any, **more: Any) -> None:
+        super().__init__(*args, **more)
         people = {each.id: each.name for each in queries.colleagues(now=request_time())}
         self.owner_id.choices = [SelectChoice(id, name) for id, name in people.items()]
         if not self.is_submitted() and self.owner_id.data not in people:
@@ -164,11 +164,11 @@ class DoneForm(Form):
 
 
 class FreezeForm(Form):
-    """A button. Before anything is written, what is filed is copied and all values worked out."""
+    """A button. Documents are copied and values calculated before the transaction begins."""
 
     assessment: Assessment
     copies: Sequence[CopiedDocument] = ()
-    values: Worked | None = None
+    values: ValuesOfDay | None = None
 
     @classmethod
     def about(cls, assessment: Assessment) -> Self:

@@ -26,7 +26,7 @@ def write_pages(assessment: Assessment, content: Mapping[str, Any]) -> Iterator[
     for language in LANGUAGES:
         with in_language(language):
             evidence = all_evidence(content)
-            known = {
+            context = {
                 "language": language,
                 "ending": ENDINGS[language],
                 "others": {each: end for each, end in ENDINGS.items() if each != language},
@@ -39,13 +39,13 @@ def write_pages(assessment: Assessment, content: Mapping[str, Any]) -> Iterator[
                 "results": results_of(content),
                 "recommended": recommended_in(content),
             }
-            yield f"index{ENDINGS[language]}", render("index", known)
+            yield f"index{ENDINGS[language]}", render("index", context)
             for each in evidence:
-                page = render("question", known | {"each": each})
+                page = render("question", context | {"each": each})
                 yield f"{each.page}{ENDINGS[language]}", page
 
 
-def render(name: str, known: Mapping[str, Any]) -> str:
+def render(name: str, context: Mapping[str, Any]) -> str:
     """Write a page of the archive."""
     template = current_app.jinja_env.get_template(f"excellence/assessments/archive/{name}.html")
-    return template.render(known)
+    return template.render(context)

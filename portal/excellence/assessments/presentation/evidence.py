@@ -55,24 +55,24 @@ class Recommendation:
 
 def evidence_of(content: Mapping[str, Any], position: int) -> Evidence:
     """Return what a pack says of the question at a place."""
-    kept = content["questions"][position - 1]
+    question = content["questions"][position - 1]
     documents = [
-        EnclosedDocument(id=UUID(each["id"]), title=each["title"], place=place_of(kept, number))
-        for number, each in enumerate(kept["documents"])
+        EnclosedDocument(id=UUID(each["id"]), title=each["title"], place=place_of(question, number))
+        for number, each in enumerate(question["documents"])
     ]
-    listed, value = kept["listed"], kept["value"]
-    calculation = kept.get("calculation", "")  # older packs do not say
+    listed, value = question["listed"], question["value"]
+    calculation = question.get("calculation", "")  # older packs do not say
     return Evidence(
-        id=UUID(kept["id"]),
+        id=UUID(question["id"]),
         position=position,
-        code=kept["code"],
-        words=kept["words"],
-        value=write_value(value, kept["unit"], calculation) if value is not None else "",
-        formula=kept["words"].get(f"formula_{language.current()}", ""),
-        day=date.fromisoformat(kept["as_of"]) if kept["as_of"] else None,
+        code=question["code"],
+        words=question["words"],
+        value=write_value(value, question["unit"], calculation) if value is not None else "",
+        formula=question["words"].get(f"formula_{language.current()}", ""),
+        day=date.fromisoformat(question["as_of"]) if question["as_of"] else None,
         rows=write_table(listed, calculation),
         total=next(iter(listed.get("totals", ())), 0),
-        note=kept["note"],
+        note=question["note"],
         documents=documents,
     )
 

@@ -54,14 +54,14 @@ class Overview:
         return [list(group) for _name, group in grouped]
 
     @property
-    def unanswered(self) -> Sequence[AnsweredQuestion]:
+    def unscored_questions(self) -> Sequence[AnsweredQuestion]:
         """The questions without our own score."""
         return [each for each in self.questions if each.score.own_points is None]
 
     @property
-    def answered(self) -> int:
+    def scored_count(self) -> int:
         """How many questions have our own score."""
-        return len(self.questions) - len(self.unanswered)
+        return len(self.questions) - len(self.unscored_questions)
 
     @property
     def documents(self) -> int:
@@ -71,7 +71,7 @@ class Overview:
     @property
     def next_position(self) -> int | None:
         """The first question without our own score, if there is one."""
-        return next((each.indicator.position for each in self.unanswered), None)
+        return next((each.indicator.position for each in self.unscored_questions), None)
 
     @property
     def without_evidence(self) -> Sequence[AnsweredQuestion]:

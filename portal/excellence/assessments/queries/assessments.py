@@ -39,14 +39,14 @@ MOST = 500
 
 def assessment(id: UUID, *, actor: Actor) -> Assessment:
     """Return an assessment with its set. Raises Missing otherwise."""
-    found = Assessment.visible_to(actor, now=request_time()).where(Assessment.id == id)
-    return present(db.session.scalar(found.options(joinedload(Assessment.indicator_set))))
+    query = Assessment.visible_to(actor, now=request_time()).where(Assessment.id == id)
+    return present(db.session.scalar(query.options(joinedload(Assessment.indicator_set))))
 
 
 def assessments(*, actor: Actor) -> Sequence[Assessment]:
     """Return the assessments that this person may see, the newest first."""
-    found = Assessment.visible_to(actor, now=request_time())
-    newest = found.order_by(Assessment.created_at.desc(), Assessment.id.desc())
+    query = Assessment.visible_to(actor, now=request_time())
+    newest = query.order_by(Assessment.created_at.desc(), Assessment.id.desc())
     return db.session.scalars(newest.limit(MOST)).all()
 
 
@@ -59,8 +59,8 @@ def under_way() -> Assessment | None:
 def last_given_up() -> Assessment | None:
     """Return the newest assessment, if it was given up."""
     newest = select(Assessment).order_by(Assessment.created_at.desc(), Assessment.id.desc())
-    found = db.session.scalar(newest.limit(1))
-    return found if found and found.state is AssessmentState.GIVEN_UP else None
+    assessment = db.session.scalar(newest.limit(1))
+    return assessment if assessment and assessment.state is AssessmentState.GIVEN_UP else None
 
 
 def set_in_force(today: date) -> IndicatorSet | None:
@@ -74,19 +74,23 @@ def newer_official_set(assessment: Assessment, today: date) -> IndicatorSet | No
     """Return the official indicators that count by now, if one that is under way has others."""
     if assessment.state not in {AssessmentState.PREPARING, AssessmentState.FROZEN}:
         return None
-    found = set_in_force(today)
-    return found if found and found.official and found.id != assessment.set_id else None
+    current_set = set_in_force(today)
+    return (
+        current_set
+        if current_set and current_set.official and current_set.id != assessment.set_id
+        else None
+    )
 
 
 def score(id: UUID, position: int, *, actor: Actor) -> AssessmentScore:
     """Return what is said of one indicator, by its place in the set. Raises Missing otherwise."""
-    seen = Assessment.visible_to(actor, now=request_time()).with_only_columns(Assessment.id)
-    found = (
+    visible_ids = Assessment.visible_to(actor, now=request_time()).with_only_columns(Assessment.id)
+    query = (
         select(AssessmentScore)
         .join(AssessmentScore.indicator)
         .where(
             AssessmentScore.assessment_id == id,
-            AssessmentScore.assessment_id.in_(seen),
+            AssessmentScore.assessment_id.in_(visible_ids),
             Indicator.position == position,
         )
         .options(
@@ -94,7 +98,7 @@ def score(id: UUID, position: int, *, actor: Actor) -> AssessmentScore:
             joinedload(AssessmentScore.assessment).joinedload(Assessment.indicator_set),
         )
     )
-    return present(db.session.scalar(found))
+    return present(db.session.scalar(query))
 
 
 def reported_score(score: AssessmentScore) -> AssessmentScore | None:
@@ -106,7 +110,7 @@ def reported_score(score: AssessmentScore) -> AssessmentScore | None:
         .order_by(Assessment.created_at.desc())
         .limit(1)
     )
-    found = (
+    query = (
         select(AssessmentScore)
         .join(AssessmentScore.indicator)
         .where(
@@ -115,13 +119,13 @@ def reported_score(score: AssessmentScore) -> AssessmentScore | None:
         )
     )
     whole = contains_eager(AssessmentScore.indicator), joinedload(AssessmentScore.assessment)
-    return db.session.scalar(found.options(*whole))
+    return db.session.scalar(query.options(*whole))
 
 
 def scores(assessment: Assessment) -> Sequence[AssessmentScore]:
     """Return what is said of each indicator, in the order of the set."""
-    found = select(AssessmentScore).join(AssessmentScore.indicator)
-    of_this = found.where(AssessmentScore.assessment_id == assessment.id)
+    query = select(AssessmentScore).join(AssessmentScore.indicator)
+    of_this = query.where(AssessmentScore.assessment_id == assessment.id)
     whole = of_this.options(contains_eager(AssessmentScore.indicator))
     return db.session.scalars(whole.order_by(Indicator.position)).all()
 
@@ -131,28 +135,28 @@ def newest_readings(
 ) -> Mapping[str, IndicatorReading]:
     """Return the newest value of each calculation that these indicators name."""
     names = {indicator.calculation for indicator in indicators if indicator.calculation}
-    found = select(IndicatorReading).where(is_newest(names, date.max))
+    query = select(IndicatorReading).where(is_newest(names, date.max))
     if not with_lists:
-        found = found.options(defer(IndicatorReading.listed))
-    return {reading.calculation: reading for reading in db.session.scalars(found)}
+        query = query.options(defer(IndicatorReading.listed))
+    return {reading.calculation: reading for reading in db.session.scalars(query)}
 
 
 def documents(assessment: Assessment, *of: UUID) -> Sequence[AssessmentDocument]:
     """Return the documents of an assessment, or those of some indicators."""
-    found = select(AssessmentDocument).where(AssessmentDocument.assessment_id == assessment.id)
+    query = select(AssessmentDocument).where(AssessmentDocument.assessment_id == assessment.id)
     if of:
-        found = found.where(AssessmentDocument.indicator_id.in_(of))
-    whole = found.options(joinedload(AssessmentDocument.file))
+        query = query.where(AssessmentDocument.indicator_id.in_(of))
+    whole = query.options(joinedload(AssessmentDocument.file))
     return db.session.scalars(whole.order_by(AssessmentDocument.id).limit(MOST)).all()
 
 
 def document(id: UUID, *, actor: Actor) -> AssessmentDocument:
     """Return a document of an assessment that somebody may see. Raises Missing otherwise."""
-    seen = Assessment.visible_to(actor, now=request_time()).with_only_columns(Assessment.id)
-    found = select(AssessmentDocument).where(
-        AssessmentDocument.id == id, AssessmentDocument.assessment_id.in_(seen)
+    visible_ids = Assessment.visible_to(actor, now=request_time()).with_only_columns(Assessment.id)
+    query = select(AssessmentDocument).where(
+        AssessmentDocument.id == id, AssessmentDocument.assessment_id.in_(visible_ids)
     )
-    whole = found.options(
+    whole = query.options(
         joinedload(AssessmentDocument.assessment), joinedload(AssessmentDocument.indicator)
     )
     return present(db.session.scalar(whole))
@@ -168,10 +172,10 @@ def size_of_documents(assessment: Assessment) -> int:
 
 def tasks(assessment: Assessment, *of: UUID) -> Sequence[AssessmentTask]:
     """Return who does what, the nearest day first: for all, or for some indicators."""
-    found = select(AssessmentTask).where(AssessmentTask.assessment_id == assessment.id)
+    query = select(AssessmentTask).where(AssessmentTask.assessment_id == assessment.id)
     if of:
-        found = found.where(AssessmentTask.indicator_id.in_(of))
-    whole = found.options(joinedload(AssessmentTask.owner), joinedload(AssessmentTask.indicator))
+        query = query.where(AssessmentTask.indicator_id.in_(of))
+    whole = query.options(joinedload(AssessmentTask.owner), joinedload(AssessmentTask.indicator))
     nearest = whole.order_by(AssessmentTask.due_on, AssessmentTask.id)
     return db.session.scalars(nearest.limit(MOST)).all()
 
@@ -186,16 +190,16 @@ def tasks_with_advice(assessment: Assessment) -> Sequence[AssessmentTask]:
         .limit(1)
     )
     advice = (AssessmentTask.assessment_id == before.scalar_subquery()) & AssessmentTask.recommended
-    found = select(AssessmentTask).where(or_(AssessmentTask.assessment_id == assessment.id, advice))
-    whole = found.options(joinedload(AssessmentTask.owner), joinedload(AssessmentTask.indicator))
+    query = select(AssessmentTask).where(or_(AssessmentTask.assessment_id == assessment.id, advice))
+    whole = query.options(joinedload(AssessmentTask.owner), joinedload(AssessmentTask.indicator))
     nearest = whole.order_by(AssessmentTask.due_on, AssessmentTask.id)
     return db.session.scalars(nearest.limit(MOST)).all()
 
 
 def task(id: UUID, *, actor: Actor) -> AssessmentTask:
     """Return a task with what it is about. Raises Missing otherwise."""
-    found = AssessmentTask.visible_to(actor).where(AssessmentTask.id == id)
-    whole = found.options(
+    query = AssessmentTask.visible_to(actor).where(AssessmentTask.id == id)
+    whole = query.options(
         joinedload(AssessmentTask.assessment),
         joinedload(AssessmentTask.indicator),
         joinedload(AssessmentTask.owner),
@@ -209,21 +213,21 @@ def colleagues(*, now: datetime, former: bool = False) -> Sequence[Row[UUID, str
     theirs: ColumnElement[bool] = Person.id.in_(granted.where(*in_force(StaffGrant, now=now)))
     if former:
         theirs = or_(Person.id.in_(granted), Person.id.in_(select(OfficePost.person_id)))
-    found = select(Person.id, Person.name).where(theirs)
-    return db.session.execute(found.order_by(Person.name_key, Person.id).limit(MOST)).all()
+    query = select(Person.id, Person.name).where(theirs)
+    return db.session.execute(query.order_by(Person.name_key, Person.id).limit(MOST)).all()
 
 
 def experts(assessment: Assessment) -> Sequence[AssessmentExpert]:
     """Return who assesses the cluster, and whose part ended."""
-    found = select(AssessmentExpert).where(AssessmentExpert.assessment_id == assessment.id)
-    whole = found.options(joinedload(AssessmentExpert.person))
+    query = select(AssessmentExpert).where(AssessmentExpert.assessment_id == assessment.id)
+    whole = query.options(joinedload(AssessmentExpert.person))
     return db.session.scalars(whole.order_by(AssessmentExpert.id).limit(MOST)).all()
 
 
 def last_position(assessment: Assessment) -> int:
     """Return the place of the last indicator in the set of an assessment."""
-    found = select(func.max(Indicator.position)).where(Indicator.set_id == assessment.set_id)
-    return db.session.scalar(found) or 0
+    query = select(func.max(Indicator.position)).where(Indicator.set_id == assessment.set_id)
+    return db.session.scalar(query) or 0
 
 
 def office(*, now: datetime) -> Sequence[Person]:
@@ -233,18 +237,18 @@ def office(*, now: datetime) -> Sequence[Person]:
             StaffGrant.role == role, *in_force(StaffGrant, now=now)
         )
         people = select(Person).where(Person.id.in_(granted), *is_notified())
-        if found := db.session.scalars(people.order_by(Person.id)).all():
-            return found
+        if recipients := db.session.scalars(people.order_by(Person.id)).all():
+            return recipients
     return ()
 
 
 def filed_documents(indicators: Sequence[Indicator]) -> Sequence[EvidenceDocument]:
     """Return what the office keeps for these indicators, also what has run out."""
-    found = select(EvidenceDocument).where(
+    query = select(EvidenceDocument).where(
         EvidenceDocument.code.in_({indicator.code for indicator in indicators}),
         or_(EvidenceDocument.file_id.is_not(None), EvidenceDocument.url != ""),
     )
-    whole = found.options(joinedload(EvidenceDocument.file))
+    whole = query.options(joinedload(EvidenceDocument.file))
     return db.session.scalars(whole.order_by(EvidenceDocument.id).limit(MOST)).all()
 
 

@@ -11,16 +11,16 @@ from portal.models import Actor, Assessment, AssessmentState
 
 
 def in_force(today: date) -> ColumnElement[bool]:
-    """Return what is true of an assessment whose certificate holds, its last day included."""
+    """Return the condition for an assessment whose certificate holds, its last day included."""
     holds = (Assessment.certificate_from <= today) & (Assessment.certificate_to >= today)
     return holds & (Assessment.state == AssessmentState.PASSED)
 
 
-def shown(today: date, *, on_home: bool) -> Assessment | None:
+def displayed_assessment(today: date, *, on_home: bool) -> Assessment | None:
     """Return whose certificate stands on the public home, or on the page about the cluster."""
     where = Assessment.on_home if on_home else Assessment.on_about
-    found = select(Assessment).where(in_force(today), where.is_(True))
-    whole = found.options(joinedload(Assessment.certificate))
+    query = select(Assessment).where(in_force(today), where.is_(True))
+    whole = query.options(joinedload(Assessment.certificate))
     return db.session.scalar(whole.order_by(Assessment.certificate_to.desc()).limit(1))
 
 
@@ -28,5 +28,5 @@ def may_see(id: UUID, *, actor: Actor | None, today: date) -> bool:
     """Tell whether a visitor sees the file of a certificate: everybody if it is shown."""
     public = in_force(today) & or_(Assessment.on_home.is_(True), Assessment.on_about.is_(True))
     office = actor is not None and bool(actor.staff)
-    found = select(Assessment.id).where(Assessment.id == id, *([] if office else [public]))
-    return db.session.scalar(found) is not None
+    query = select(Assessment.id).where(Assessment.id == id, *([] if office else [public]))
+    return db.session.scalar(query) is not None

@@ -1,4 +1,4 @@
-"""What the label wants of somebody on their desk, in one statement."""
+"""The desk lines of the label, in one statement."""
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
@@ -52,7 +52,7 @@ def waiting_for(actor: Actor, *, now: datetime) -> Sequence[Row[*tuple[Any, ...]
 def is_up_to(
     owner_id: InstrumentedAttribute[UUID], *, actor: Actor, now: datetime
 ) -> ColumnElement[bool]:
-    """Return what is true of what is up to somebody: for the office also of whoever left."""
+    """Return the condition for rows that the actor owns; for the office also of whoever left."""
     own: ColumnElement[bool] = owner_id == actor.id
     if not policy.office(actor):
         return own
@@ -62,14 +62,14 @@ def is_up_to(
 
 def own_tasks(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]]:
     """Select what somebody was given to do."""
-    found = select(
+    query = select(
         case((AssessmentTask.owner_id == actor.id, "task"), else_="left").label("kind"),
         AssessmentTask.id,
         AssessmentTask.title,
         AssessmentTask.due_on.label("day"),
         cast(null(), Assessment.created_at.type).label("at"),
     )
-    of_live = found.join(AssessmentTask.assessment).where(
+    of_live = query.join(AssessmentTask.assessment).where(
         Assessment.state != AssessmentState.GIVEN_UP
     )
     up_to_them = is_up_to(AssessmentTask.owner_id, actor=actor, now=now)
@@ -101,12 +101,14 @@ def office_parts(*, now: datetime) -> Iterator[Select[*tuple[Any, ...]]]:
         Assessment.visit_ends_at > now,
     )
     starts, ends = Assessment.visit_starts_at, Assessment.visit_ends_at
-    needed_at = case((starts > now, starts), else_=ends)  # before they come, else before they go
-    asked = select(
+    needed_at = case(
+        (starts > now, starts), else_=ends
+    )  # before the visit begins, else before it ends
+    questions = select(
         literal("question"), ExpertQuestion.id, ExpertQuestion.question, no_day, needed_at
     )
     yield (
-        asked.join(ExpertQuestion.expert)
+        questions.join(ExpertQuestion.expert)
         .join(AssessmentExpert.assessment)
         .where(ExpertQuestion.answered_at.is_(None), Assessment.state == AssessmentState.FROZEN)
         .where(Assessment.visit_ends_at > now)  # then no expert reads it any more

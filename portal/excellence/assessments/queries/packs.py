@@ -39,8 +39,8 @@ class FrozenQuestion:
     @property
     def content(self) -> Mapping[str, Any]:
         """What the pack says of it."""
-        found: Mapping[str, Any] = self.pack.content["questions"][self.position - 1]
-        return found
+        question: Mapping[str, Any] = self.pack.content["questions"][self.position - 1]
+        return question
 
     @property
     def indicator_id(self) -> UUID:
@@ -50,12 +50,12 @@ class FrozenQuestion:
 
 def pack(id: UUID, *, actor: Actor) -> AssessmentPack:
     """Return the frozen evidence of an assessment. Raises Missing otherwise."""
-    seen = Assessment.visible_to(actor, now=request_time()).with_only_columns(Assessment.id)
-    found = select(AssessmentPack).where(
-        AssessmentPack.assessment_id == id, AssessmentPack.assessment_id.in_(seen)
+    visible_ids = Assessment.visible_to(actor, now=request_time()).with_only_columns(Assessment.id)
+    query = select(AssessmentPack).where(
+        AssessmentPack.assessment_id == id, AssessmentPack.assessment_id.in_(visible_ids)
     )
     whole = joinedload(AssessmentPack.assessment)
-    pack = db.session.scalar(found.options(whole.joinedload(Assessment.indicator_set)))
+    pack = db.session.scalar(query.options(whole.joinedload(Assessment.indicator_set)))
     if pack is None and actor.expert:
         raise Refused(VISIT_OVER)
     return present(pack)
@@ -63,44 +63,44 @@ def pack(id: UUID, *, actor: Actor) -> AssessmentPack:
 
 def frozen_values(assessment: Assessment) -> Mapping[UUID, int | None]:
     """Return the values that the experts read, by indicator."""
-    found = select(AssessmentPack.content).where(AssessmentPack.assessment_id == assessment.id)
-    content = db.session.scalar(found) or {}
+    query = select(AssessmentPack.content).where(AssessmentPack.assessment_id == assessment.id)
+    content = db.session.scalar(query) or {}
     return {UUID(each["id"]): each["value"] for each in content.get("questions", ())}
 
 
 def question(id: UUID, position: int, *, actor: Actor) -> FrozenQuestion:
     """Return one question of frozen evidence. Raises Missing otherwise."""
-    found = pack(id, actor=actor)
-    if not 1 <= position <= len(found.content["questions"]):
+    frozen_pack = pack(id, actor=actor)
+    if not 1 <= position <= len(frozen_pack.content["questions"]):
         raise Missing
-    return FrozenQuestion(pack=found, position=position)
+    return FrozenQuestion(pack=frozen_pack, position=position)
 
 
 def may_see_archive(id: UUID, *, actor: Actor | None) -> bool:
     """Tell whether a visitor may fetch the archive of a pack."""
     if actor is None:
         return False
-    seen = Assessment.visible_to(actor, now=request_time()).with_only_columns(Assessment.id)
-    found = select(AssessmentPack.id).where(
-        AssessmentPack.id == id, AssessmentPack.assessment_id.in_(seen)
+    visible_ids = Assessment.visible_to(actor, now=request_time()).with_only_columns(Assessment.id)
+    query = select(AssessmentPack.id).where(
+        AssessmentPack.id == id, AssessmentPack.assessment_id.in_(visible_ids)
     )
-    return db.session.scalar(found) is not None
+    return db.session.scalar(query) is not None
 
 
 def part_of(assessment: Assessment, *, actor: Actor) -> AssessmentExpert:
     """Return somebody's part in an assessment. Raises Missing when they have none."""
-    found = select(AssessmentExpert).where(
+    query = select(AssessmentExpert).where(
         AssessmentExpert.assessment_id == assessment.id,
         AssessmentExpert.person_id == actor.id,
         AssessmentExpert.ended_at.is_(None),
     )
-    return present(db.session.scalar(found))
+    return present(db.session.scalar(query))
 
 
 def own_scores(*, actor: Actor, assessment: Assessment) -> Mapping[UUID, ExpertScore]:
     """Return what an expert said so far, by indicator."""
-    found = select(ExpertScore).join(ExpertScore.expert)
-    mine = found.where(
+    query = select(ExpertScore).join(ExpertScore.expert)
+    mine = query.where(
         AssessmentExpert.assessment_id == assessment.id, AssessmentExpert.person_id == actor.id
     )
     return {score.indicator_id: score for score in db.session.scalars(mine)}
@@ -110,18 +110,18 @@ def scores_of_experts(assessment: Assessment, *, now: datetime) -> Sequence[Expe
     """Return what all experts said, for the office: nothing before the visit is over."""
     if assessment.visit_ends_at is None or assessment.visit_ends_at > now:
         return ()
-    found = select(ExpertScore).join(ExpertScore.expert).join(ExpertScore.indicator)
-    whole = found.where(AssessmentExpert.assessment_id == assessment.id).options(
+    query = select(ExpertScore).join(ExpertScore.expert).join(ExpertScore.indicator)
+    whole = query.where(AssessmentExpert.assessment_id == assessment.id).options(
         joinedload(ExpertScore.expert).joinedload(AssessmentExpert.person),
         contains_eager(ExpertScore.indicator),
     )
     return db.session.scalars(whole.order_by(Indicator.position, ExpertScore.id)).all()
 
 
-def asked(assessment: Assessment, *about: UUID) -> Sequence[ExpertQuestion]:
+def expert_questions(assessment: Assessment, *about: UUID) -> Sequence[ExpertQuestion]:
     """Return what experts asked, the first question first: about all, or about an indicator."""
-    found = select(ExpertQuestion).join(ExpertQuestion.expert)
-    of_this = found.where(AssessmentExpert.assessment_id == assessment.id)
+    query = select(ExpertQuestion).join(ExpertQuestion.expert)
+    of_this = query.where(AssessmentExpert.assessment_id == assessment.id)
     if about:
         of_this = of_this.where(ExpertQuestion.indicator_id.in_(about))
     whole = of_this.options(
@@ -133,8 +133,8 @@ def asked(assessment: Assessment, *about: UUID) -> Sequence[ExpertQuestion]:
 
 def expert_question(id: UUID, *, actor: Actor) -> ExpertQuestion:
     """Return what an expert asked. Raises Missing otherwise."""
-    found = ExpertQuestion.visible_to(actor, now=request_time()).where(ExpertQuestion.id == id)
-    whole = found.options(
+    query = ExpertQuestion.visible_to(actor, now=request_time()).where(ExpertQuestion.id == id)
+    whole = query.options(
         joinedload(ExpertQuestion.expert).joinedload(AssessmentExpert.assessment),
         joinedload(ExpertQuestion.expert).joinedload(AssessmentExpert.person),
         joinedload(ExpertQuestion.indicator),
@@ -144,11 +144,11 @@ def expert_question(id: UUID, *, actor: Actor) -> ExpertQuestion:
 
 def expert(id: UUID, *, actor: Actor) -> AssessmentExpert:
     """Return an expert of an assessment that somebody may see. Raises Missing otherwise."""
-    seen = Assessment.visible_to(actor, now=request_time()).with_only_columns(Assessment.id)
-    found = select(AssessmentExpert).where(
-        AssessmentExpert.id == id, AssessmentExpert.assessment_id.in_(seen)
+    visible_ids = Assessment.visible_to(actor, now=request_time()).with_only_columns(Assessment.id)
+    query = select(AssessmentExpert).where(
+        AssessmentExpert.id == id, AssessmentExpert.assessment_id.in_(visible_ids)
     )
-    whole = found.options(
+    whole = query.options(
         joinedload(AssessmentExpert.person), joinedload(AssessmentExpert.assessment)
     )
     return present(db.session.scalar(whole))
@@ -156,5 +156,5 @@ def expert(id: UUID, *, actor: Actor) -> AssessmentExpert:
 
 def stored_files(ids: Sequence[UUID]) -> Mapping[UUID, StoredFile]:
     """Return files by their ids."""
-    found = select(StoredFile).where(StoredFile.id.in_(ids))
-    return {file.id: file for file in db.session.scalars(found)}
+    query = select(StoredFile).where(StoredFile.id.in_(ids))
+    return {file.id: file for file in db.session.scalars(query)}

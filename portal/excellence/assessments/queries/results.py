@@ -66,10 +66,10 @@ def results_by_year(today: date) -> dict[str, Any]:
     """
     years = range(today.year - YEARS + 1, today.year + 1)
     spans = [(date(year, 1, 1), date(year + 1, 1, 1)) for year in years]
-    found = {key: list(numbers) for key, *numbers in db.session.execute(statement(spans, today))}
-    known = [any(numbers) for numbers in zip(*found.values(), strict=True)]
-    first = known.index(True) if any(known) else 0
-    rows = [[key, found[key][first:]] for key in RESULTS if any(found[key])]
+    by_kind = {key: list(numbers) for key, *numbers in db.session.execute(statement(spans, today))}
+    has_data = [any(numbers) for numbers in zip(*by_kind.values(), strict=True)]
+    first = has_data.index(True) if any(has_data) else 0
+    rows = [[key, by_kind[key][first:]] for key in RESULTS if any(by_kind[key])]
     return {"years": list(years)[first:], "rows": rows}
 
 
@@ -77,11 +77,11 @@ def statement(spans: Sequence[Span], today: date) -> Any:
     """Select all lines, each with a column for each year."""
     days = [min(today, date(first.year, 12, 31)) for first, _next in spans]
     began = [within(Participation.joined_on, span) for span in spans]
-    held = [
+    took_place = [
         and_(Event.state == EventState.PUBLISHED, during(Event.ends_at, span, until=today))
         for span in spans
     ]
-    came = [and_(Delegate.state == DelegateState.CONFIRMED, each) for each in held]
+    came = [and_(Delegate.state == DelegateState.CONFIRMED, each) for each in took_place]
     helped = [
         and_(HelpRequest.state == HelpState.DELIVERED, within(HelpRequest.delivered_on, span))
         for span in spans
@@ -90,7 +90,7 @@ def statement(spans: Sequence[Span], today: date) -> Any:
     return union_all(
         line("members", Organisation.id, [is_member(day) for day in days]),
         line("programmes", Participation.organisation_id, began),
-        line("fairs", Event.id, held),
+        line("fairs", Event.id, took_place),
         companies.join(Delegate, Delegate.registration_id == Registration.id).join(
             Event, Event.id == Registration.event_id
         ),
@@ -101,19 +101,19 @@ def statement(spans: Sequence[Span], today: date) -> Any:
     )
 
 
-def line(key: str, counted: Any, conditions: Sequence[ColumnElement[bool]]) -> Numbers:
+def line(key: str, column: Any, conditions: Sequence[ColumnElement[bool]]) -> Numbers:
     """Select how many different things there are of each year."""
-    numbers = (func.count(distinct(case((each, counted)))) for each in conditions)
-    return select(literal(key), *numbers).select_from(counted.class_)
+    numbers = (func.count(distinct(case((each, column)))) for each in conditions)
+    return select(literal(key), *numbers).select_from(column.class_)
 
 
 def is_member(day: date) -> ColumnElement[bool]:
-    """Return what is true of an organisation that is a member on a day, its days of grace too."""
+    """Return the condition for an organisation that is a member on a day, its days of grace too."""
     return Organisation.id.in_(members_on(day, day - cluster.grace()))
 
 
 def is_under_way(span: Span) -> ColumnElement[bool]:
-    """Return what is true of an initiative that ran in a year, here or by a contract of it."""
+    """Return the condition for an initiative that ran in a year, here or by a contract of it."""
     first, after = span
     begins, ends = (datetime(each.year, 1, 1, tzinfo=UTC) for each in span)
     initiative, running = Initiative.__tablename__, InitiativeState.RUNNING.value
@@ -145,12 +145,12 @@ def is_under_way(span: Span) -> ColumnElement[bool]:
 
 
 def within(column: Any, span: Span) -> ColumnElement[bool]:
-    """Return what is true of a day in a year."""
+    """Return the condition for a day in a year."""
     first, after = span
     return and_(column >= first, column < after)
 
 
 def during(column: Any, span: Span, *, until: date) -> ColumnElement[bool]:
-    """Return what is true of a moment in a year, if it is past."""
+    """Return the condition for a moment in a year, if it is past."""
     first, after = (datetime(each.year, 1, 1, tzinfo=UTC) for each in span)
     return and_(column >= first, column < min(after, datetime.combine(until, time(), UTC)))

@@ -11,7 +11,7 @@ from portal.core.wording import N_, Sentence
 from portal.excellence.assessments import mails, policy, rules
 from portal.excellence.assessments.audit_actions import AssessmentAction
 from portal.excellence.assessments.queries import assessments as queries
-from portal.excellence.assessments.service.copied_documents import CopiedDocument, keep_copies
+from portal.excellence.assessments.service.copied_documents import CopiedDocument, save_copies
 from portal.excellence.assessments.service.preparation import PAST
 from portal.excellence.assessments.service.reminders import FREEZE
 from portal.excellence.assessments.workflow import ASSESSMENT
@@ -53,7 +53,7 @@ def begin(copies: Sequence[CopiedDocument] = (), *, actor: Actor, now: datetime)
     db.session.add(assessment)
     for indicator in in_force.indicators:
         db.session.add(AssessmentScore(assessment=assessment, indicator=indicator, created_at=now))
-    keep_copies(assessment, copies, actor=actor, now=now)
+    save_copies(assessment, copies, actor=actor, now=now)
     if earlier:
         hand_on(earlier, assessment)
     audit.record(AssessmentAction.BEGUN, assessment, actor=actor, now=now)
@@ -61,11 +61,11 @@ def begin(copies: Sequence[CopiedDocument] = (), *, actor: Actor, now: datetime)
 
 
 def hand_on(earlier: Assessment, assessment: Assessment) -> None:
-    """Let go on what was said of the same indicators, and what is still to be done about them."""
+    """Carry the scores, notes and open tasks of the same indicators over to a new assessment."""
     goes_on = successors(earlier.indicator_set, assessment.indicator_set)
-    said = {goes_on.get(score.indicator_id): score for score in queries.scores(earlier)}
+    earlier_scores = {goes_on.get(score.indicator_id): score for score in queries.scores(earlier)}
     for score in queries.scores(assessment):
-        if before := said.get(score.indicator):
+        if before := earlier_scores.get(score.indicator):
             score.own_note = before.own_note
             if (before.own_points or 0) <= assessment.indicator_set.most_points:
                 score.own_points = before.own_points
@@ -103,7 +103,9 @@ def plan_visit(
     if ends_at <= now:
         raise Mistake("last", PAST)
     assessment.visit_starts_at, assessment.visit_ends_at = midnight(first), ends_at
-    if rules.not_freezable(assessment, now=now):  # it is time for that later, and to say so again
+    if rules.not_freezable(
+        assessment, now=now
+    ):  # too early to freeze now, so the reminder must be sent again
         remind = Reminder.subject_id == assessment.id, Reminder.rule == FREEZE
         db.session.execute(delete(Reminder).where(*remind))
     audit.record(AssessmentAction.VISIT_PLANNED, assessment, actor=actor, now=now)

@@ -31,15 +31,15 @@ def copy_filed_documents(assessment: Assessment) -> Sequence[CopiedDocument]:
     """Copy what is filed for the indicators, before the transaction that freezes it."""
     indicators = [score.indicator for score in queries.scores(assessment)]
     by_code = {indicator.code: indicator.id for indicator in indicators}
-    found = queries.enclosed_documents(indicators)
-    size = queries.size_of_documents(assessment) + sum(file.size for _row, file in found)
+    enclosed = queries.enclosed_documents(indicators)
+    size = queries.size_of_documents(assessment) + sum(file.size for _row, file in enclosed)
     if size > MOST_BYTES:
         raise Refused(TOO_MUCH)
     return [
         CopiedDocument(
             indicator_id=by_code[row.code], title=row.title, upload=files.copy_file(file)
         )
-        for row, file in found
+        for row, file in enclosed
     ]
 
 
@@ -56,7 +56,7 @@ def copy_earlier_documents(*, now: datetime) -> Sequence[CopiedDocument]:
     ]
 
 
-def keep_copies(
+def save_copies(
     assessment: Assessment, copies: Sequence[CopiedDocument], *, actor: Actor, now: datetime
 ) -> None:
     """Put copies of filed documents into the evidence."""

@@ -48,11 +48,11 @@ def invite(
     helps = db.session.scalar(select(helps_here(person.id, now=now)))
     if roles.standings or roles.staff or roles.seats or helps:
         raise Mistake("email", HAS_ROLE)
-    known = queries.experts(assessment)
-    own = next((expert for expert in known if expert.person_id == person.id), None)
+    experts = queries.experts(assessment)
+    own = next((expert for expert in experts if expert.person_id == person.id), None)
     if own and own.ended_at is None:
         raise Mistake("email", ALREADY)
-    if sum(1 for expert in known if expert.ended_at is None) >= rules.EXPERTS:
+    if sum(1 for expert in experts if expert.ended_at is None) >= rules.EXPERTS:
         raise Mistake("email", ENOUGH)
     expert = own or AssessmentExpert(assessment=assessment, person=person, created_at=now)
     expert.ended_at = None
@@ -63,13 +63,13 @@ def invite(
 
 
 def end_part(expert: AssessmentExpert, *, actor: Actor, now: datetime) -> None:
-    """Let somebody see nothing of the assessment any more. What they said stays."""
+    """End an expert's access to the assessment. Their scores and questions stay."""
     if not policy.prepares(actor, expert):
         raise NotAllowed
     if expert.ended_at is None:
         expert.ended_at = now
         audit.record(AssessmentAction.EXPERT_ENDED, expert.assessment, actor=actor, now=now)
-        if expert.assessment.state is not AssessmentState.GIVEN_UP:  # they heard of that
+        if expert.assessment.state is not AssessmentState.GIVEN_UP:  # they were told already
             mail.queue(mails.part_ended(expert))
 
 
@@ -110,26 +110,28 @@ def ask(
     expert = packs.part_of(assessment, actor=actor)
     if here := db.session.get(ExpertQuestion, key):
         return here
-    asked = ExpertQuestion(
+    expert_question = ExpertQuestion(
         id=key, expert=expert, indicator_id=indicator_id, question=question, created_at=now
     )
-    db.session.add(asked)
+    db.session.add(expert_question)
     audit.record(AssessmentAction.ASKED, assessment, actor=actor, now=now)
-    mail.queue(*(mails.asked(asked, person) for person in queries.office(now=now)))
-    return asked
+    mail.queue(
+        *(mails.question_letter(expert_question, person) for person in queries.office(now=now))
+    )
+    return expert_question
 
 
 def answer(
-    asked: ExpertQuestion, text: str, *, version: int | None, actor: Actor, now: datetime
+    question: ExpertQuestion, text: str, *, version: int | None, actor: Actor, now: datetime
 ) -> None:
     """Answer what an expert asked. A better answer takes the place of the first, and is sent."""
-    if not policy.prepares(actor, asked):
+    if not policy.prepares(actor, question):
         raise NotAllowed
-    lock(asked)
-    require_version(asked, version, theirs={"answer": asked.answer})
-    is_new = asked.answer != text
-    asked.answer, asked.answered_at, asked.answered_by_id = text, now, actor.id
-    assessment = asked.expert.assessment
+    lock(question)
+    require_version(question, version, theirs={"answer": question.answer})
+    is_new = question.answer != text
+    question.answer, question.answered_at, question.answered_by_id = text, now, actor.id
+    assessment = question.expert.assessment
     audit.record(AssessmentAction.QUESTION_ANSWERED, assessment, actor=actor, now=now)
-    if is_new and asked.expert.ended_at is None:
-        mail.queue(mails.answered(asked))
+    if is_new and question.expert.ended_at is None:
+        mail.queue(mails.answer_letter(question))

@@ -17,11 +17,11 @@ from portal.excellence.assessments.presentation.evidence import EnclosedDocument
 from portal.excellence.assessments.queries import assessments as queries
 from portal.excellence.assessments.queries import packs
 from portal.excellence.assessments.queries.results import results_by_year
-from portal.excellence.assessments.service.copied_documents import CopiedDocument, keep_copies
+from portal.excellence.assessments.service.copied_documents import CopiedDocument, save_copies
 from portal.excellence.assessments.workflow import ASSESSMENT
 from portal.excellence.indicators.presentation import write_formula
 from portal.excellence.indicators.service import readings
-from portal.excellence.indicators.service.readings import Worked
+from portal.excellence.indicators.service.readings import ValuesOfDay
 from portal.extensions import db
 from portal.models import Actor, Assessment, AssessmentPack, AssessmentScore
 from portal.platform import audit, files, jobs, language, mail
@@ -38,17 +38,17 @@ WORDS = ("group", "name", "measure", "evidence")
 def freeze(
     assessment: Assessment,
     copies: Sequence[CopiedDocument] = (),
-    values: Worked | None = None,
+    values: ValuesOfDay | None = None,
     *,
     actor: Actor,
     now: datetime,
 ) -> AssessmentPack:
     """Freeze the evidence as it is now, with `values` of this moment: it never changes again."""
     lock(assessment)
-    with db.session.no_autoflush:  # the row is whole again only when all is written
+    with db.session.no_autoflush:  # constraints hold only once all is set
         ASSESSMENT.make("freeze", assessment, actor=actor, now=now)
         assessment.frozen_at = now
-    keep_copies(assessment, copies, actor=actor, now=now)
+    save_copies(assessment, copies, actor=actor, now=now)
     if values:
         readings.save_reading(*values)
     db.session.flush()
@@ -135,8 +135,8 @@ def question_of(score: AssessmentScore, reading: Any) -> dict[str, Any]:
     for each in language.LANGUAGES if reading is not None else ():
         with language.in_language(each):
             words[f"formula_{each}"] = write_formula(reading)
-    known = reading is not None and reading.value is not None
-    behind = reading.listed.items() if known else ()
+    has_value = reading is not None and reading.value is not None
+    behind = reading.listed.items() if has_value else ()
     listed = {name: rows for name, rows in behind if name not in ("missing", "lacks")}
     return {
         "id": str(indicator.id),
@@ -144,8 +144,8 @@ def question_of(score: AssessmentScore, reading: Any) -> dict[str, Any]:
         "words": words,
         "unit": indicator.unit,
         "calculation": indicator.calculation,
-        "value": reading.value if known else None,
-        "as_of": reading.as_of.isoformat() if known else None,
+        "value": reading.value if has_value else None,
+        "as_of": reading.as_of.isoformat() if has_value else None,
         "listed": listed,
         "note": score.own_note,
     }
@@ -181,9 +181,9 @@ def enclose(archive: ZipFile, documents: Sequence[EnclosedDocument], assessment_
 
 
 def hand_over(id: UUID, content: bytes) -> None:
-    """Keep the archive of a pack, unless another worker was first or the pack is gone."""
-    named = Upload(content=content, name="evidence.zip", media_type="application/zip")
-    upload = files.store_bytes(named, folder=AssessmentPack.__tablename__)
+    """Store the archive of a pack, unless another worker was first or the pack is gone."""
+    archive = Upload(content=content, name="evidence.zip", media_type="application/zip")
+    upload = files.store_bytes(archive, folder=AssessmentPack.__tablename__)
     of_pack = select(AssessmentPack.assessment_id).where(AssessmentPack.id == id)
     with transaction():
         locked = select(Assessment).where(Assessment.id.in_(of_pack)).with_for_update()

@@ -71,23 +71,23 @@ def give_score(
     audit.record(AssessmentAction.ANSWERED, score, actor=actor, now=now)
 
 
-def said_last_time(score: AssessmentScore) -> AssessmentScore | None:
-    """Return what we said of the same indicator last time, while nothing is said of it now."""
+def previous_score(score: AssessmentScore) -> AssessmentScore | None:
+    """Return the last assessment's score of the same indicator, while this one is empty."""
     if score.own_note or score.own_points is not None:
         return None
     before = queries.reported_score(score)
-    said = before and (before.own_note or before.own_points is not None)
-    return before if before and said and goes_on(before.indicator, score.indicator) else None
+    has_content = before and (before.own_note or before.own_points is not None)
+    return before if before and has_content and goes_on(before.indicator, score.indicator) else None
 
 
 def without_offer(score: AssessmentScore, points: int | None, note: str) -> tuple[int | None, str]:
     """Leave out of an answer what was filled in from last time and nobody changed."""
-    offered = said_last_time(score)
-    if offered is None:
+    previous = previous_score(score)
+    if previous is None:
         return points, note
     return (
-        None if points == offered.own_points else points,
-        "" if note == offered.own_note else note,
+        None if points == previous.own_points else points,
+        "" if note == previous.own_note else note,
     )
 
 

@@ -89,7 +89,7 @@ def point_field(score: AssessmentScore) -> str:
 
 def decide_outcome(assessment: Assessment, tally: Tally, *, actor: Actor, now: datetime) -> Step:
     """Count an assessment as passed or not."""
-    with db.session.no_autoflush:  # nothing of it is kept before it is permitted
+    with db.session.no_autoflush:  # nothing is flushed before the move is permitted
         move = "pass" if tally.passes else "fail"
         return ASSESSMENT.make(move, assessment, actor=actor, now=now)
 

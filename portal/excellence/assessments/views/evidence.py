@@ -62,9 +62,9 @@ def reopen(assessment: Assessment, form: Form) -> ResponseReturnValue:
 @signed_in(may=policy.is_expert)
 def welcome() -> ResponseReturnValue:
     """Lead an expert to what there is to read, or say why there is nothing."""
-    found = queries.assessments(actor=current_actor())
-    if found:
-        return redirect(url_for(".pack", id=found[0].id))
+    visible = queries.assessments(actor=current_actor())
+    if visible:
+        return redirect(url_for(".pack", id=visible[0].id))
     return render_template("excellence/assessments/welcome.html")
 
 
@@ -85,7 +85,7 @@ def pack(pack: AssessmentPack) -> ResponseReturnValue:
         results=results_of(pack.content),
         recommended=recommended_in(pack.content),
         scores=scores,
-        asked=packs.asked(assessment),
+        expert_questions=packs.expert_questions(assessment),
     )
 
 
@@ -104,14 +104,14 @@ def page_of(question: FrozenQuestion, form: ExpertScoreForm) -> ResponseReturnVa
         id=pack.assessment_id,
         each=evidence_of(pack.content, question.position),
         last=len(pack.content["questions"]),
-        asked=packs.asked(pack.assessment, question.indicator_id),
+        expert_questions=packs.expert_questions(pack.assessment, question.indicator_id),
     )
 
 
 @bp.post("/<uuid:id>/evidence/<int(max=999):position>/score")
 @allows(policy.judges, on=packs.question, form=ExpertScoreForm)
 def score(question: FrozenQuestion, form: ExpertScoreForm) -> ResponseReturnValue:
-    """Keep what an expert thinks, and go on to the next thing."""
+    """Save an expert's score, and go on to the next question."""
     if not form.accepted:
         return page_of(question, form)
     asks = request.form.get("then") == "ask"

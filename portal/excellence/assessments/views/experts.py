@@ -39,12 +39,12 @@ def end_expert(expert: AssessmentExpert, form: Form) -> ResponseReturnValue:
 
 @bp.route("/asked/<uuid:id>", methods=["GET", "POST"])
 @allows(policy.prepares, on=packs.expert_question, form=AnswerForm)
-def answer(asked: ExpertQuestion, form: AnswerForm) -> ResponseReturnValue:
+def answer(question: ExpertQuestion, form: AnswerForm) -> ResponseReturnValue:
     """Answer what an expert asked."""
-    id = asked.expert.assessment_id
+    id = question.expert.assessment_id
     if not form.accepted:
-        return form.page("excellence/assessments/answer.html", asked=asked, id=id)
+        return form.page("excellence/assessments/answer.html", question=question, id=id)
     text, version = form.answer.data or "", form.edited_version.data
-    service.answer(asked, text, version=version, actor=current_actor(), now=request_time())
+    service.answer(question, text, version=version, actor=current_actor(), now=request_time())
     flash(_("Your answer is sent."), "good")
     return redirect(url_for(".assessment", id=id))

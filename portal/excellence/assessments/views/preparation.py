@@ -36,11 +36,11 @@ BESIDE = {"document": ".add_document", "task": ".give_task"}
 def index(form: BeginForm) -> ResponseReturnValue:
     """List the assessments of the cluster, and begin to get ready for another."""
     if form.accepted:
-        begun = assessments.begin(form.copies, actor=current_actor(), now=request_time())
-        return redirect(url_for(".assessment", id=begun.id))
-    found = queries.assessments(actor=current_actor())
+        new_assessment = assessments.begin(form.copies, actor=current_actor(), now=request_time())
+        return redirect(url_for(".assessment", id=new_assessment.id))
+    visible = queries.assessments(actor=current_actor())
     return render_template(
-        "excellence/assessments/index.html", assessments=found, visit_days=rules.visit_days
+        "excellence/assessments/index.html", assessments=visible, visit_days=rules.visit_days
     )
 
 
@@ -57,7 +57,7 @@ def assessment(assessment: Assessment) -> ResponseReturnValue:
         tasks=[task for task in tasks if task.assessment_id == assessment.id],
         recommended=[task for task in tasks if task.assessment_id != assessment.id],
         experts=experts,
-        asked=packs.asked(assessment) if experts else (),
+        expert_questions=packs.expert_questions(assessment) if experts else (),
         visit=rules.visit_days(assessment),
         newer=queries.newer_official_set(assessment, rules.own_day(now)),
         unready=rules.not_freezable(assessment, now=now),
@@ -111,7 +111,7 @@ def question(score: AssessmentScore, form: ScoreForm) -> ResponseReturnValue:
     if rules.not_preparing(assessment) and not form.errors:
         return redirect(url_for(".assessment", id=assessment.id))
     return form.page(
-        "excellence/assessments/question.html", score=score, last=last, **known_of(score)
+        "excellence/assessments/question.html", score=score, last=last, **question_context(score)
     )
 
 
@@ -124,7 +124,7 @@ def page_beside(score: AssessmentScore) -> str | None:
     return url_for(beside, id=id, position=position) if beside else None
 
 
-def known_of(score: AssessmentScore) -> dict[str, object]:
+def question_context(score: AssessmentScore) -> dict[str, object]:
     """Return what a question shows beside itself: the value, the documents, the tasks."""
     readings = queries.newest_readings([score.indicator], with_lists=True)
     return {

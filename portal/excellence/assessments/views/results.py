@@ -32,13 +32,13 @@ def lead_back(assessment: Assessment, reason: Sentence) -> ResponseReturnValue:
 @allows(policy.prepares, on=queries.assessment, form=EditResultForm)
 def result(assessment: Assessment, form: EditResultForm) -> ResponseReturnValue:
     """Enter the points of the report."""
-    now, offered = request_time(), ASSESSMENT.offers("fail", assessment, actor=current_actor())
-    if not form.is_submitted() and (not offered or rules.not_over(assessment, now=now)):
+    now, can_enter = request_time(), ASSESSMENT.offers("fail", assessment, actor=current_actor())
+    if not form.is_submitted() and (not can_enter or rules.not_over(assessment, now=now)):
         return lead_back(assessment, rules.NOT_OVER)
     if not form.accepted:
-        said = packs.scores_of_experts(assessment, now=now)
+        expert_scores = packs.scores_of_experts(assessment, now=now)
         page = "excellence/assessments/result.html"
-        return form.page(page, assessment=assessment, said=said)
+        return form.page(page, assessment=assessment, expert_scores=expert_scores)
     tally = results.enter_result(
         assessment,
         form.points(),
@@ -88,7 +88,11 @@ def certificate(assessment: Assessment, form: CertificateForm) -> ResponseReturn
         return lead_back(assessment, results.NOT_PASSED)
     if not form.accepted:
         return form.page("excellence/assessments/certificate.html", assessment=assessment)
-    given = {"version": form.edited_version.data, "actor": current_actor(), "now": request_time()}
-    results.enter_certificate(assessment, form.words(), form.file.upload, **given)
+    arguments = {
+        "version": form.edited_version.data,
+        "actor": current_actor(),
+        "now": request_time(),
+    }
+    results.enter_certificate(assessment, form.words(), form.file.upload, **arguments)
     flash(_("Saved."), "good")
     return redirect(url_for(".assessment", id=assessment.id))

@@ -40,8 +40,8 @@ def as_id(value: object) -> UUID:
 class ColleagueField(SelectField):  # type: ignore[misc]  # WTForms has no type hints
     """Somebody who works for the cluster."""
 
-    def __init__(self, label: Any, **given: Any) -> None:
-        super().__init__(label, [InputRequired(_("Choose somebody."))], coerce=as_id, **given)
+    def __init__(self, label: Any, **kwargs: Any) -> None:
+        super().__init__(label, [InputRequired(_("Choose somebody."))], coerce=as_id, **kwargs)
         people = colleagues(now=request_time())
         self.choices = [SelectChoice(each.id, each.name) for each in people]
 
@@ -49,8 +49,8 @@ class ColleagueField(SelectField):  # type: ignore[misc]  # WTForms has no type 
 class HolderField(SelectField):  # type: ignore[misc]  # as above
     """Somebody who works for the cluster or did before, unless their name is written."""
 
-    def __init__(self, label: Any, **given: Any) -> None:
-        super().__init__(label, coerce=lambda value: as_id(value) if value else None, **given)
+    def __init__(self, label: Any, **kwargs: Any) -> None:
+        super().__init__(label, coerce=lambda value: as_id(value) if value else None, **kwargs)
         people = colleagues(now=request_time(), former=True)
         nobody = SelectChoice("", _("Choose, or write a name"))
         self.choices = [nobody, *(SelectChoice(each.id, each.name) for each in people)]
@@ -115,7 +115,7 @@ class EditDocumentForm(Edited, DocumentFields):
 
     @classmethod
     def about(cls, document: EvidenceDocument) -> Self:
-        """Begin with what is kept."""
+        """Fill in the stored values."""
         names = ("title", "url", "owner_id", "due_on")
         form = cls(data={name: getattr(document, name) for name in names})
         form.document = document
@@ -124,7 +124,7 @@ class EditDocumentForm(Edited, DocumentFields):
         return form
 
     def validate_due_on(self, field: Any) -> None:
-        """Want another day with what is new: the one here was for getting it, or for the old."""
+        """Require another day with what is new: the one here was for getting it, or for the old."""
         before, is_near = self.document, field.data and field.data <= today() + AHEAD
         is_new = self.file.upload or self.url.data not in ("", before.url)
         if is_new and is_near and field.data == before.due_on:
@@ -170,7 +170,7 @@ class PostFields(Form):
     last_on = DayField(_("Last day"), [Optional()])
 
     def validate_person_id(self, field: Any) -> None:
-        """Want a person or a name."""
+        """Require a person or a name."""
         if field.data and self.name.data:
             raise ValidationError(str(_("Choose somebody or write a name, not both.")))
         if not field.data and not self.name.data:
@@ -199,7 +199,7 @@ class EditPostForm(Edited, PostFields):
 
     @classmethod
     def about(cls, post: OfficePost) -> Self:
-        """Begin with what is kept."""
+        """Fill in the stored values."""
         form = cls(obj=post, data={"last_on": post.to_on - DAY if post.to_on else None})
         if form.edited_version.data is None:
             form.edited_version.data = post.version

@@ -40,7 +40,7 @@ class SheetField(UploadField):
 
 
 class SetForm(Form):
-    """A sheet of indicators: it is shown as we read it, and taken when that was seen."""
+    """A sheet of indicators: it is previewed as parsed, and saved once that was confirmed."""
 
     name = Trimmed(_("What is it called?"), [DataRequired(_("Write a name.")), LINE],
                    description=_("Such as “Quality indicators 2027”."))  # fmt: skip
@@ -96,11 +96,11 @@ class SetForm(Form):
             raise ValidationError(say(refusal.reason)) from None
 
     def read(self) -> None:
-        """Take only what was shown: whoever changes a line sees it again first."""
+        """Accept only the lines that were previewed; a change is previewed again first."""
         super().read()
-        shown = sha256((self.lines.data or "").encode()).hexdigest()[:16]
-        self.accepted = self.accepted and self.seen.data == shown
-        self.seen.data = shown if self.indicators and not self.errors else ""
+        digest = sha256((self.lines.data or "").encode()).hexdigest()[:16]
+        self.accepted = self.accepted and self.seen.data == digest
+        self.seen.data = digest if self.indicators and not self.errors else ""
 
     def words(self) -> SetWords:
         """Return what was said of the whole set."""
@@ -125,11 +125,11 @@ class HundredthsField(DisplayValue, Trimmed):
 
     def process_formdata(self, valuelist: Sequence[str]) -> None:
         """Read the number. Raises ValueError for what is none."""
-        typed = " ".join(" ".join(valuelist).split())
+        text = " ".join(" ".join(valuelist).split())
         self.data = None
-        if not typed:
+        if not text:
             return
-        read = read_number(typed, decimals=2)
+        read = read_number(text, decimals=2)
         if read is None or not 0 <= Decimal(read) < 1_000_000:
             raise ValueError(str(_("Write a number, such as 12 or 12.5.")))
         self.data = int(Decimal(read) * 100)
@@ -151,8 +151,8 @@ class IndicatorForm(Edited, Form):
     def about(cls, indicator: Indicator) -> Self:
         """Begin with what is kept, and offer what the portal can work out."""
         form: Self = super().about(indicator)
-        offered = [(key, translate(each.label)) for key, each in CALCULATIONS.items()]
-        by_name = sorted(offered, key=lambda each: each[1])
+        calculations = [(key, translate(each.label)) for key, each in CALCULATIONS.items()]
+        by_name = sorted(calculations, key=lambda each: each[1])
         form.calculation.choices = [
             SelectChoice("", _("Not at all: documents show it")),
             *(SelectChoice(*each) for each in by_name),

@@ -17,21 +17,21 @@ from portal.platform.auth.who import request_time
 MOST_SETS = 100
 #: For so many years an indicator shows how it was.
 YEARS = 30
-Kept = aliased(IndicatorReading)
+Earlier = aliased(IndicatorReading)
 
 
 def every_indicator() -> Sequence[Indicator]:
     """Return the indicators of all sets, those of the newest last."""
-    found = select(Indicator).join(Indicator.indicator_set)
+    query = select(Indicator).join(Indicator.indicator_set)
     of_set = IndicatorSet.valid_from, IndicatorSet.created_at, IndicatorSet.id
-    oldest = found.order_by(*of_set, Indicator.position)
+    oldest = query.order_by(*of_set, Indicator.position)
     return db.session.scalars(oldest).all()
 
 
 def set_in_force(today: date) -> IndicatorSet | None:
     """Return the indicators that count on a day: the newest set that has begun."""
-    begun = select(IndicatorSet).where(IndicatorSet.valid_from <= today)
-    newest = begun.order_by(IndicatorSet.valid_from.desc(), IndicatorSet.created_at.desc())
+    started = select(IndicatorSet).where(IndicatorSet.valid_from <= today)
+    newest = started.order_by(IndicatorSet.valid_from.desc(), IndicatorSet.created_at.desc())
     return db.session.scalar(newest.options(selectinload(IndicatorSet.indicators)).limit(1))
 
 
@@ -53,54 +53,56 @@ def assessed_sets() -> frozenset[UUID]:
 
 def indicator(id: UUID, *, actor: Actor) -> Indicator:
     """Return an indicator with its set. Raises Missing otherwise."""
-    found = select(Indicator).options(joinedload(Indicator.indicator_set))
-    return present(db.session.scalar(found.where(Indicator.id == id)))
+    query = select(Indicator).options(joinedload(Indicator.indicator_set))
+    return present(db.session.scalar(query.where(Indicator.id == id)))
 
 
 def values(today: date) -> Mapping[str, Row[str, int | None, datetime, str | None]]:
     """Return the value of each calculation on a day, when it was worked out, and what lacks."""
-    found = select(
+    query = select(
         IndicatorReading.calculation,
         IndicatorReading.value,
         IndicatorReading.calculated_at,
         IndicatorReading.listed["lacks"].as_string().label("lacks"),
     ).where(is_newest(indicators.CALCULATIONS, today))
-    return {row.calculation: row for row in db.session.execute(found)}
+    return {row.calculation: row for row in db.session.execute(query)}
 
 
 def reading(calculation: str, today: date) -> IndicatorReading | None:
     """Return the value of a day with the list behind it."""
-    found = select(IndicatorReading).where(
+    query = select(IndicatorReading).where(
         IndicatorReading.calculation == calculation, IndicatorReading.as_of <= today
     )
-    return db.session.scalar(found.order_by(IndicatorReading.as_of.desc()).limit(1))
+    return db.session.scalar(query.order_by(IndicatorReading.as_of.desc()).limit(1))
 
 
 def readings(keys: Collection[str], today: date) -> Mapping[str, IndicatorReading]:
     """Return the values of several calculations on a day, with the lists behind them."""
-    found = select(IndicatorReading).where(is_newest(keys, today))
-    return {row.calculation: row for row in db.session.scalars(found)}
+    query = select(IndicatorReading).where(is_newest(keys, today))
+    return {row.calculation: row for row in db.session.scalars(query)}
 
 
 def is_newest(keys: Collection[str], *days: date) -> ColumnElement[bool]:
-    """Return what is true of the reading that one of these calculations had on one of these days.
+    """Return the condition for the reading that one of these calculations had on one of these days.
 
     Each is looked up by itself: to group readings would go through those of all years.
     """
     if not keys:
         return false()
-    asked = union_all(*(select(literal(key).label("key")) for key in keys)).subquery()
+    key_rows = union_all(*(select(literal(key).label("key")) for key in keys)).subquery()
     until = union_all(*(select(literal(day).label("day")) for day in days)).subquery()
-    before = select(Kept.id).where(Kept.calculation == asked.c.key, Kept.as_of <= until.c.day)
-    last = before.order_by(Kept.as_of.desc()).limit(1).scalar_subquery()
-    return IndicatorReading.id.in_(select(last).select_from(asked.join(until, true())))
+    before = select(Earlier.id).where(
+        Earlier.calculation == key_rows.c.key, Earlier.as_of <= until.c.day
+    )
+    last = before.order_by(Earlier.as_of.desc()).limit(1).scalar_subquery()
+    return IndicatorReading.id.in_(select(last).select_from(key_rows.join(until, true())))
 
 
 def history(calculation: str, today: date) -> Mapping[int, int | None]:
     """Return the last value of each year in which there was another than before."""
     ends = (date(year, 12, 31) for year in range(today.year - YEARS + 1, today.year))
-    found = select(IndicatorReading.as_of, IndicatorReading.value)
-    last = found.where(is_newest([calculation], *ends, today))
+    query = select(IndicatorReading.as_of, IndicatorReading.value)
+    last = query.where(is_newest([calculation], *ends, today))
     return {row.as_of.year: row.value for row in db.session.execute(last)}
 
 

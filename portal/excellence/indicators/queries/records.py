@@ -24,13 +24,13 @@ MOST = 500
 
 def documents(indicator: Indicator) -> Sequence[EvidenceDocument]:
     """Return the documents that show an indicator, those that run out first before the others."""
-    found = select(EvidenceDocument).where(EvidenceDocument.code == indicator.code)
-    whole = found.options(joinedload(EvidenceDocument.file), joinedload(EvidenceDocument.owner))
+    query = select(EvidenceDocument).where(EvidenceDocument.code == indicator.code)
+    whole = query.options(joinedload(EvidenceDocument.file), joinedload(EvidenceDocument.owner))
     nearest = whole.order_by(EvidenceDocument.due_on, EvidenceDocument.id)
     return db.session.scalars(nearest.limit(MOST)).all()
 
 
-def documented(today: date) -> frozenset[str]:
+def documented_codes(today: date) -> frozenset[str]:
     """Return the codes of indicators that a document shows today: experts get no mere links."""
     holds = select(EvidenceDocument.code).where(
         EvidenceDocument.due_on >= today, EvidenceDocument.file_id.is_not(None)
@@ -40,8 +40,8 @@ def documented(today: date) -> frozenset[str]:
 
 def document(id: UUID, *, actor: Actor) -> EvidenceDocument:
     """Return a document that somebody may see. Raises Missing otherwise."""
-    found = EvidenceDocument.visible_to(actor).where(EvidenceDocument.id == id)
-    return present(db.session.scalar(found.options(joinedload(EvidenceDocument.file))))
+    query = EvidenceDocument.visible_to(actor).where(EvidenceDocument.id == id)
+    return present(db.session.scalar(query.options(joinedload(EvidenceDocument.file))))
 
 
 def cluster(*, actor: Actor) -> Cluster:
@@ -51,20 +51,20 @@ def cluster(*, actor: Actor) -> Cluster:
 
 def team() -> Sequence[OfficePost]:
     """Return all posts of the office, those that are filled first, with their training."""
-    found = select(OfficePost).options(
+    query = select(OfficePost).options(
         joinedload(OfficePost.person), selectinload(OfficePost.trainings)
     )
-    present_first = found.order_by(OfficePost.to_on.is_not(None), OfficePost.from_on, OfficePost.id)
+    present_first = query.order_by(OfficePost.to_on.is_not(None), OfficePost.from_on, OfficePost.id)
     return db.session.scalars(present_first.limit(MOST)).all()
 
 
 def post(id: UUID, *, actor: Actor) -> OfficePost:
     """Return a post of the office. Raises Missing otherwise."""
-    found = select(OfficePost).options(joinedload(OfficePost.person))
-    return present(db.session.scalar(found.where(OfficePost.id == id)))
+    query = select(OfficePost).options(joinedload(OfficePost.person))
+    return present(db.session.scalar(query.where(OfficePost.id == id)))
 
 
 def training(id: UUID, *, actor: Actor) -> OfficeTraining:
     """Return training that somebody of the office had. Raises Missing otherwise."""
-    found = select(OfficeTraining).options(joinedload(OfficeTraining.post))
-    return present(db.session.scalar(found.where(OfficeTraining.id == id)))
+    query = select(OfficeTraining).options(joinedload(OfficeTraining.post))
+    return present(db.session.scalar(query.where(OfficeTraining.id == id)))

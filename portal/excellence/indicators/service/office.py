@@ -36,7 +36,7 @@ class PostWords:
 
 
 def found_office(day: date | None, *, actor: Actor, now: datetime) -> None:
-    """Say since when there has been a cluster management."""
+    """Set the day on which the cluster management was founded."""
     cluster = db.session.scalars(select(Cluster).with_for_update()).one()
     cluster.founded_on = day
     audit.record(IndicatorAction.FOUNDED, cluster, actor=actor, now=now)
@@ -94,12 +94,12 @@ def require_time(
 ) -> None:
     """Refuse more than one full post for a person at a time."""
     holder = person_id or name_key(words.name)
-    found = select(OfficePost).where(
+    query = select(OfficePost).where(
         or_(OfficePost.to_on.is_(None), OfficePost.to_on > words.from_on)
     )
     if words.to_on:
-        found = found.where(OfficePost.from_on < words.to_on)
-    at_once = [post for post in db.session.scalars(found) if post is not but]
+        query = query.where(OfficePost.from_on < words.to_on)
+    at_once = [post for post in db.session.scalars(query) if post is not but]
     others = [post for post in at_once if post.holder == holder]
     if others and sum(post.percent for post in others) + words.percent > FULL_POST:
         raise Mistake("percent", Sentence(TOO_MUCH, {"title": others[0].title}))

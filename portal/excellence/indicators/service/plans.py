@@ -1,4 +1,4 @@
-"""What a row of a new sheet goes on from: the same indicator of an earlier set, if there is one.
+"""Match each row of a new sheet with the same indicator of an earlier set, if there is one.
 
 The number alone does not tell: a sheet may use it for something else, or measure it otherwise.
 """
@@ -14,11 +14,11 @@ from portal.excellence.indicators.queries import indicators as queries
 from portal.excellence.indicators.sheets import SheetIndicator
 from portal.models import Indicator, IndicatorSet, IndicatorUnit
 
-#: How words begin that stand in every second name, and tell no indicator from another.
+#: Word stems that are too common to tell indicators apart.
 EVERYWHERE = {"clust", "parti", "manag", "organ", "klyng", "delta"}
-#: So many posts for fifty members are no number of people.
+#: Calculations that give a ratio, not a number of people.
 RATIOS = {"posts_per_50_members"}
-#: How alike two names are that are one; what they tell is otherwise alike by 1 at most.
+#: The likeness of equal names; other names score at most 1.
 SAME_NAME = 2
 
 OTHER_NAME = N_("Until now, this number was “%(name)s”.")
@@ -27,9 +27,9 @@ OTHER_UNIT = N_("Its minimum is “%(minimum)s”, and the portal works out some
 
 @dataclass(frozen=True, kw_only=True)
 class PlannedIndicator:
-    """A row with the indicator `before` that it goes on from.
+    """A row of a sheet with its predecessor, the indicator `before`.
 
-    What was `measured` of that goes on too, unless there is a `doubt` that staff should look at.
+    With `measured` the calculation is carried over; a `doubt` asks staff to check it.
     """
 
     row: SheetIndicator
@@ -39,14 +39,14 @@ class PlannedIndicator:
 
 
 def plan(rows: Sequence[SheetIndicator]) -> Sequence[PlannedIndicator]:
-    """Find for each row what it goes on from: the newest set in which name and unit are alike."""
+    """Find each row's predecessor in the newest set where name and unit are alike."""
     by_set = groupby(queries.every_indicator(), lambda each: each.set_id)
     sets = [list(own) for _id, own in by_set][::-1]
     return [plan_row(row, sets) for row in rows]
 
 
 def plan_row(row: SheetIndicator, sets: Sequence[Sequence[Indicator]]) -> PlannedIndicator:
-    """Find what one row goes on from, in sets of which the newest comes first."""
+    """Find one row's predecessor in sets that are ordered newest first."""
     numbered = [(each, own) for own in sets for each in own if each.code == row.code]
     renumbered = [each for own in sets for each in own if likeness(row.name, each) == SAME_NAME]
     alike = [each for each, own in numbered if is_alike(row.name, each, own)] or renumbered
@@ -65,8 +65,8 @@ def plan_row(row: SheetIndicator, sets: Sequence[Sequence[Indicator]]) -> Planne
 def successors(earlier: IndicatorSet, later: IndicatorSet) -> Mapping[UUID, Indicator]:
     """Return what each indicator of a set is in a later one, by its id, if it is there."""
     by_code = {each.code: each for each in earlier.indicators}
-    found = ((by_code.get(each.code), each) for each in later.indicators)
-    return {before.id: each for before, each in found if before and goes_on(before, each)}
+    pairs = ((by_code.get(each.code), each) for each in later.indicators)
+    return {before.id: each for before, each in pairs if before and goes_on(before, each)}
 
 
 def goes_on(before: Indicator, later: Indicator) -> bool:
@@ -85,18 +85,18 @@ def with_unit(row: SheetIndicator, before: Indicator) -> SheetIndicator:
 
 
 def is_alike(name: str, indicator: Indicator, own: Sequence[Indicator]) -> bool:
-    """Tell whether a name says what an indicator is called, and no other of its set as well."""
-    found = likeness(name, indicator)
-    return found > 0 and all(likeness(name, other) <= found for other in own)
+    """Tell whether a name resembles an indicator's, and no other of its set more."""
+    score = likeness(name, indicator)
+    return score > 0 and all(likeness(name, other) <= score for other in own)
 
 
 def likeness(name: str, indicator: Indicator) -> float:
-    """Return how much of what a name tells is in that of an indicator, in either language."""
-    told = word_beginnings(name)
+    """Return the share of a name's word stems found in an indicator's, in either language."""
+    stems = word_beginnings(name)
     names = indicator.name_en, indicator.name_nb
     if name.casefold() in {each.casefold() for each in names}:
         return SAME_NAME
-    return max(len(told & word_beginnings(each)) / max(len(told), 1) for each in names)
+    return max(len(stems & word_beginnings(each)) / max(len(stems), 1) for each in names)
 
 
 def word_beginnings(name: str) -> set[str]:

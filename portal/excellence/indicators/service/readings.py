@@ -19,26 +19,26 @@ from portal.platform.indicators import AsOf, ListedRow, Reading
 READ = "excellence.read_indicators"
 #: So many rows are kept behind a value; a file of the register has them all.
 MOST_LISTED = 500
-#: A value, and what stands behind it.
-Kept = tuple[int | None, dict[str, Any]]
+#: A value and the details behind it.
+ValueWithDetails = tuple[int | None, dict[str, Any]]
 #: All values, and the day that they are of.
-Worked = tuple[AsOf, Mapping[str, Kept]]
+ValuesOfDay = tuple[AsOf, Mapping[str, ValueWithDetails]]
 
 
-def work_out(*, now: datetime) -> Worked:
+def work_out(*, now: datetime) -> ValuesOfDay:
     """Work out every indicator that a room has a calculation for. It changes nothing.
 
     Of each, only what is kept stays in memory: a list may have all members in it.
     """
-    at, found = indicators.as_of(now=now), {}
+    at, values = indicators.as_of(now=now), {}
     for key, calculation in indicators.CALCULATIONS.items():
         reading = calculation.work_out(at)
-        found[key] = (reading.value, as_kept(reading))
-    return at, found
+        values[key] = (reading.value, as_json(reading))
+    return at, values
 
 
-def save_reading(at: AsOf, readings: Mapping[str, Kept]) -> None:
-    """Keep what was worked out. What is as it was before gets no row of its own."""
+def save_reading(at: AsOf, readings: Mapping[str, ValueWithDetails]) -> None:
+    """Save calculated values. An unchanged value gets no new row."""
     db.session.execute(select(IndicatorSet.id).with_for_update())  # one worker at a time
     for key, (value, listed) in readings.items():
         last = db.session.scalar(
@@ -54,7 +54,7 @@ def save_reading(at: AsOf, readings: Mapping[str, Kept]) -> None:
         last.value, last.listed, last.calculated_at = value, listed, at.now
 
 
-def as_kept(reading: Reading) -> dict[str, Any]:
+def as_json(reading: Reading) -> dict[str, Any]:
     """Return what stands behind a value as JSON: numbers, what lacks, both lists, their lengths."""
     return {
         "numbers": dict(reading.numbers),
@@ -67,12 +67,12 @@ def as_kept(reading: Reading) -> dict[str, Any]:
 
 def as_rows(rows: Sequence[ListedRow]) -> list[list[Any]]:
     """Return the first rows of a list: name in both languages, what of it, day, number."""
-    kept = []
+    result = []
     for row in rows[:MOST_LISTED]:
         name = row.name if isinstance(row.name, Bilingual) else Bilingual(row.name, row.name)
         day = row.on.isoformat() if row.on else None
-        kept.append([*astuple(name), row.about, day, row.number])
-    return kept
+        result.append([*astuple(name), row.about, day, row.number])
+    return result
 
 
 def ask_for_values() -> None:

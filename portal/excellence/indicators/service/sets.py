@@ -1,4 +1,4 @@
-"""The official sheet takes the place of what was written down from memory, as a set of its own.
+"""Import of the official sheet as a set of its own, in place of the provisional one.
 
 An earlier set stays: an assessment keeps the one that it is scored with.
 """
@@ -70,10 +70,10 @@ class IndicatorWords:
 def bring_set(
     words: SetWords, rows: Sequence[SheetIndicator], *, actor: Actor, now: datetime
 ) -> IndicatorSet:
-    """Add a set of indicators. What we said of the same ones goes on with them."""
-    taken = set(db.session.scalars(select(IndicatorSet.key)))
+    """Add a set of indicators; calculations and aims are carried over from their predecessors."""
+    used_keys = set(db.session.scalars(select(IndicatorSet.key)))
     brought = IndicatorSet(
-        key=distinct(slug(words.name) or "indicators", taken), name=words.name,
+        key=distinct(slug(words.name) or "indicators", used_keys), name=words.name,
         source=words.source, valid_from=words.valid_from, official=words.official,
         most_points=words.most_points, pass_percent=words.pass_percent, created_at=now,
     )  # fmt: skip
@@ -93,12 +93,12 @@ def make_indicator(planned: PlannedIndicator, *, language: str) -> Indicator:
     indicator = Indicator(code=row.code, group_en="", group_nb="", name_en="", name_nb="")
     other = "nb" if language == "en" else "en"
     for field in ("group", "name", "measure", "evidence"):
-        said = getattr(row, field)
+        text = getattr(row, field)
         earlier = getattr(before, f"{field}_{language}") if before else ""
-        setattr(indicator, f"{field}_{language}", said or earlier)
-        same = field in ("group", "name") or said.casefold() in ("", earlier.casefold())
-        kept = getattr(before, f"{field}_{other}") if before and same else ""
-        setattr(indicator, f"{field}_{other}", kept)
+        setattr(indicator, f"{field}_{language}", text or earlier)
+        same = field in ("group", "name") or text.casefold() in ("", earlier.casefold())
+        translation = getattr(before, f"{field}_{other}") if before and same else ""
+        setattr(indicator, f"{field}_{other}", translation)
     indicator.unit, indicator.minimum, indicator.unread = row.unit, row.minimum, row.unread
     if before and planned.measured:
         indicator.calculation, indicator.aim = before.calculation, before.aim

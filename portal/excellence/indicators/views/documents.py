@@ -16,7 +16,7 @@ from portal.web.forms.form import Form
 
 
 @bp.route("/indicators/<uuid:id>/documents", methods=["GET", "POST"])
-@allows(policy.keeps, on=queries.indicator, form=DocumentForm)
+@allows(policy.manages, on=queries.indicator, form=DocumentForm)
 def add_document(indicator: Indicator, form: DocumentForm) -> ResponseReturnValue:
     """File a document that shows an indicator, or ask somebody to get it."""
     if not form.accepted:
@@ -54,5 +54,5 @@ def back(code: str) -> ResponseReturnValue:
     if not policy.office(current_actor()):
         return redirect(url_for("site.desk"))
     own = queries.set_in_force(queries.today())
-    found = next((each for each in own.indicators if each.code == code), None) if own else None
-    return redirect(url_for(".indicator", id=found.id) if found else url_for(".index"))
+    indicator = next((each for each in own.indicators if each.code == code), None) if own else None
+    return redirect(url_for(".indicator", id=indicator.id) if indicator else url_for(".index"))

@@ -28,7 +28,7 @@ def index() -> ResponseReturnValue:
     """Show how the cluster stands with every indicator."""
     today = queries.today()
     own, values = queries.set_in_force(today), queries.values(today)
-    documented = records.documented(today)
+    documented = records.documented_codes(today)
     lines = [
         IndicatorLine(
             indicator=each,
@@ -48,7 +48,7 @@ def index() -> ResponseReturnValue:
 
 
 @bp.get("/indicators/<uuid:id>")
-@allows(policy.keeps, on=queries.indicator)
+@allows(policy.manages, on=queries.indicator)
 def indicator(indicator: Indicator) -> ResponseReturnValue:
     """Show an indicator: its value, the list behind it, what is missing, what proves it."""
     today, calculation = queries.today(), CALCULATIONS.get(indicator.calculation)

@@ -15,13 +15,13 @@ from portal.web.exports import download
 @signed_in(may=policy.office)
 def platforms() -> ResponseReturnValue:
     """Show what platforms ask of us, and what they would miss."""
-    readings, chosen = queries.readings(profile.KEYS, queries.today()), choose_language()
-    with language.in_language(chosen):
+    readings, profile_language = queries.readings(profile.KEYS, queries.today()), choose_language()
+    with language.in_language(profile_language):
         parts = profile.parts_of(readings)
     return render_template(
         "excellence/indicators/platforms.html",
         parts=parts,
-        chosen=chosen,
+        chosen=profile_language,
         lacks=list(profile.lacks(readings)),
     )
 
@@ -38,5 +38,5 @@ def export_profile() -> ResponseReturnValue:
 
 def choose_language() -> str:
     """Return the language that the profile is wanted in: a platform may ask for another."""
-    wanted = request.args.get("language", "")
-    return wanted if wanted in language.LANGUAGES else language.current()
+    requested = request.args.get("language", "")
+    return requested if requested in language.LANGUAGES else language.current()

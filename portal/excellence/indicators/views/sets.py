@@ -20,10 +20,12 @@ from portal.web.forms.form import Form
 @signed_in(may=policy.office)
 def sets() -> ResponseReturnValue:
     """List the sets that there are, the newest first."""
-    found, own = queries.sets(), queries.set_in_force(queries.today())
-    kept = queries.assessed_sets() | {each.id for each in found if each.key == first_set.KEY}
+    all_sets, own = queries.sets(), queries.set_in_force(queries.today())
+    protected_ids = queries.assessed_sets() | {
+        each.id for each in all_sets if each.key == first_set.KEY
+    }
     page = "excellence/indicators/sets.html"
-    return render_template(page, sets=found, in_force=own, kept=kept)
+    return render_template(page, sets=all_sets, in_force=own, protected_ids=protected_ids)
 
 
 @bp.route("/sets/new", methods=["GET", "POST"])
@@ -39,7 +41,7 @@ def bring_set(form: SetForm) -> ResponseReturnValue:
 
 
 @bp.post("/sets/<uuid:id>/remove")
-@allows(policy.keeps, on=queries.indicator_set, form=Form)
+@allows(policy.manages, on=queries.indicator_set, form=Form)
 def remove_set(indicator_set: IndicatorSet, form: Form) -> ResponseReturnValue:
     """Throw a set away that was brought wrongly."""
     service.remove_set(indicator_set, actor=current_actor(), now=request_time())
@@ -48,7 +50,7 @@ def remove_set(indicator_set: IndicatorSet, form: Form) -> ResponseReturnValue:
 
 
 @bp.route("/indicators/<uuid:id>/edit", methods=["GET", "POST"])
-@allows(policy.keeps, on=queries.indicator, form=IndicatorForm)
+@allows(policy.manages, on=queries.indicator, form=IndicatorForm)
 def edit_indicator(indicator: Indicator, form: IndicatorForm) -> ResponseReturnValue:
     """Change how an indicator is measured, what passes, and what we aim at."""
     if not form.accepted:

@@ -20,12 +20,12 @@ from portal.excellence.assessments.rules import Tally, not_freezable
 )
 def test_of_31_indicators_on_a_scale_from_0_to_4(points, missed, passes):
     tally = Tally(points=points, most=31 * 4, pass_percent=80, missed=missed)
-    assert (tally.most, tally.needed) == (124, 100)
+    assert (tally.most, tally.points_needed) == (124, 100)
     assert tally.passes is passes
 
 
 def test_another_scale_has_another_border():
-    assert Tally(points=0, most=34 * 5, pass_percent=80).needed == 136
+    assert Tally(points=0, most=34 * 5, pass_percent=80).points_needed == 136
 
 
 def test_evidence_is_frozen_from_a_day_of_the_cluster():
