@@ -96,12 +96,12 @@ class SchemeRoom:
     @property
     def over(self) -> int:
         """By how much what was granted exceeds the ceiling: what was entered late can do that."""
-        return max(-self.balance - self.reserved, 0)
+        return max(-self.balance - self.reserved_cents, 0)
 
     @property
     def offers_fit(self) -> bool:
         """Whether the open offers can still be granted today."""
-        return self.balance >= 0 or not self.reserved
+        return self.balance >= 0 or not self.reserved_cents
 
     @property
     def used(self) -> int:
@@ -109,7 +109,7 @@ class SchemeRoom:
         return self.scheme.ceiling - self.available
 
     @property
-    def reserved(self) -> int:
+    def reserved_cents(self) -> int:
         """What open offers hold today, in cents."""
         return self.room.held_on(self.today)
 
@@ -206,12 +206,12 @@ def places_without_worth(*, today: date) -> Select[UUID]:
 
 def places_to_value(*, today: date) -> Sequence[Row[*tuple[Any, ...]]]:
     """Return the places that staff are to enter the worth of, those of the latest cohorts first."""
-    found = places_without_worth(today=today).add_columns(
+    query = places_without_worth(today=today).add_columns(
         Participation.joined_on, Cohort.name_en, Cohort.name_nb, Organisation.slug,
         Organisation.display_name,
     )  # fmt: skip
     by_cohort = Cohort.starts_on.desc(), Cohort.id, Organisation.name_key
-    joined_query = found.join(Participation.cohort).join(Participation.organisation)
+    joined_query = query.join(Participation.cohort).join(Participation.organisation)
     return db.session.execute(joined_query.order_by(*by_cohort).limit(MOST_COUNTED)).all()
 
 

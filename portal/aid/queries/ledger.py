@@ -393,6 +393,6 @@ def programme_team(*, outside: UUID | None = None, now: datetime) -> Sequence[Pe
             StaffGrant.role == role, *in_force(StaffGrant, now=now)
         )
         people = select(Person).where(Person.id.in_(granted), Person.id.not_in(own), *is_notified())
-        if found := db.session.scalars(people.order_by(Person.id)).all():
-            return found
+        if recipients := db.session.scalars(people.order_by(Person.id)).all():
+            return recipients
     return ()

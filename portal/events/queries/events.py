@@ -50,8 +50,8 @@ def coming_page(mark: str | None, *, now: datetime) -> PageOfRows:
 
 def next_events(*, now: datetime, most: int) -> Sequence[Event]:
     """Return the next few events."""
-    found = coming_events(now=now).order_by(Event.starts_at, Event.id).limit(most)
-    return db.session.scalars(found).all()
+    query = coming_events(now=now).order_by(Event.starts_at, Event.id).limit(most)
+    return db.session.scalars(query).all()
 
 
 def past_page(mark: str | None, *, now: datetime) -> PageOfRows:
@@ -62,8 +62,8 @@ def past_page(mark: str | None, *, now: datetime) -> PageOfRows:
 
 def cancelled_events(*, now: datetime) -> Sequence[Event]:
     """Return the events that would have come and were cancelled."""
-    found = select_events(EventState.CANCELLED).where(Event.starts_at > now)
-    return db.session.scalars(found.order_by(Event.starts_at, Event.id).limit(10)).all()
+    query = select_events(EventState.CANCELLED).where(Event.starts_at > now)
+    return db.session.scalars(query.order_by(Event.starts_at, Event.id).limit(10)).all()
 
 
 def public_slugs() -> Sequence[str]:
@@ -77,8 +77,8 @@ def events_of_organisation(organisation_id: UUID) -> Sequence[Event]:
     confirmed = select(Delegate.event_id).where(
         Delegate.organisation_id == organisation_id, Delegate.state == DelegateState.CONFIRMED
     )
-    found = select_events(EventState.PUBLISHED).where(Event.id.in_(confirmed))
-    return db.session.scalars(found.order_by(Event.starts_at.desc(), Event.id).limit(10)).all()
+    query = select_events(EventState.PUBLISHED).where(Event.id.in_(confirmed))
+    return db.session.scalars(query.order_by(Event.starts_at.desc(), Event.id).limit(10)).all()
 
 
 def sees_picture(id: UUID, *, actor: Actor | None) -> bool:
@@ -119,8 +119,8 @@ def managed_page(state: EventState, mark: str | None, *, actor: Actor) -> PageOf
 
 def drafts(*, actor: Actor) -> Sequence[Event]:
     """Return the events that nobody else sees yet, the newest first."""
-    found = select_events(EventState.DRAFT, actor=actor)
-    return db.session.scalars(found.order_by(Event.starts_at.desc(), Event.id).limit(25)).all()
+    query = select_events(EventState.DRAFT, actor=actor)
+    return db.session.scalars(query.order_by(Event.starts_at.desc(), Event.id).limit(25)).all()
 
 
 def tiers() -> Sequence[MembershipTier]:

@@ -57,7 +57,7 @@ UNKNOWN_NUMBER = Sentence(
 )
 IN_IT = Sentence(N_("They work in this initiative already."))
 TOO_SHORT = Sentence(N_("Choose a day after the first."))
-DEEDS = {
+AUDIT_ACTIONS = {
     "publish": InitiativeAction.PUBLISHED,
     "revise": InitiativeAction.REVISED,
     "end": InitiativeAction.ENDED,
@@ -143,7 +143,7 @@ def move_initiative(initiative: Initiative, move: str, *, actor: Actor, now: dat
     if move == "revise" and request_queries.has_requests(initiative):
         raise Refused(ASKED_ALREADY)
     about = audit.About(step=step)
-    audit.record(DEEDS[move], initiative, actor=actor, now=now, about=about)
+    audit.record(AUDIT_ACTIONS[move], initiative, actor=actor, now=now, about=about)
 
 
 def discard_initiative(initiative: Initiative, *, actor: Actor, now: datetime) -> None:

@@ -77,7 +77,7 @@ class Teaser:
 
 
 @dataclass(frozen=True)
-class Moved:
+class MovedStory:
     """Where a story is that somebody looked for at an address it had before."""
 
     slug: str
@@ -123,7 +123,7 @@ def stories_of_feed(
     return db.session.execute(newest).all()
 
 
-def story(slug: str, *, actor: Actor | None) -> Row[*tuple[Any, ...]] | Teaser | Moved:
+def story(slug: str, *, actor: Actor | None) -> Row[*tuple[Any, ...]] | Teaser | MovedStory:
     """Return a story by its address, to others than its readers its teaser, or where it went.
 
     Raises Missing for one that is not out.
@@ -143,7 +143,7 @@ def story(slug: str, *, actor: Actor | None) -> Row[*tuple[Any, ...]] | Teaser |
         return Teaser(*teaser)
     former = select(Article.slug).join(ArticleSlug, ArticleSlug.article_id == Article.id)
     moved = former.where(ArticleSlug.slug == slug, Article.is_out(now=now))
-    return Moved(present(db.session.scalar(moved)))
+    return MovedStory(present(db.session.scalar(moved)))
 
 
 def tags_of(*ids: UUID) -> Mapping[UUID, Sequence[Row[*tuple[Any, ...]]]]:

@@ -91,9 +91,9 @@ def edit_details(article: Article, form: DetailsForm) -> ResponseReturnValue:
 @allows(policy.edits, on=queries.article)
 def versions(article: Article) -> ResponseReturnValue:
     """List what an article has said, the newest first."""
-    found = queries.versions(article, request.args.get("mark"))
+    page = queries.versions(article, request.args.get("mark"))
     newest = queries.newest_version(article)
-    return render_template("news/manage/versions.html", article=article, newest=newest, found=found)
+    return render_template("news/manage/versions.html", article=article, newest=newest, found=page)
 
 
 @bp.get("/manage/<uuid:id>/versions/<int(max=999999):number>")

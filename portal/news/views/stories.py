@@ -8,7 +8,7 @@ from flask.typing import ResponseReturnValue
 from portal.news import policy
 from portal.news.presentation.structured_data import as_schema
 from portal.news.queries import stories as queries
-from portal.news.queries.stories import ALL, Moved, Subject, Teaser
+from portal.news.queries.stories import ALL, MovedStory, Subject, Teaser
 from portal.news.views.blueprint import bp
 from portal.web.access import everyone, find_actor_if_known, request_time, sees
 
@@ -57,7 +57,7 @@ def member(subject: Subject) -> ResponseReturnValue:
 @sees(on=queries.story, public=True)
 def story(story: Any) -> ResponseReturnValue:
     """Show a story, or its teaser to others than its audience; redirect from former slugs."""
-    if isinstance(story, Moved):
+    if isinstance(story, MovedStory):
         return redirect(url_for(".story", slug=story.slug), code=301)
     if isinstance(story, Teaser):
         return render_template("news/teaser.html", story=story)

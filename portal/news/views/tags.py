@@ -19,8 +19,8 @@ from portal.web.access import allows, current_actor, request_time, signed_in
 @signed_in(may=policy.editor)
 def tags() -> ResponseReturnValue:
     """List the tags with how much has each."""
-    found = queries.tags(request.args.get("mark"))
-    return render_template("news/manage/tags.html", found=found, most=queries.COUNTED)
+    page = queries.tags(request.args.get("mark"))
+    return render_template("news/manage/tags.html", found=page, most=queries.COUNTED)
 
 
 @bp.route("/manage/tags/new", methods=["GET", "POST"])

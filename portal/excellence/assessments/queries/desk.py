@@ -79,7 +79,7 @@ def own_tasks(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]]:
 def own_documents(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]]:
     """Select the documents of somebody that are missing, or run out soon."""
     is_there = EvidenceDocument.file_id.is_not(None) | (EvidenceDocument.url != "")
-    found: Select[*tuple[Any, ...]] = select(
+    query: Select[*tuple[Any, ...]] = select(
         case((is_there, "runs_out"), else_="to_find"),
         EvidenceDocument.id,
         EvidenceDocument.title,
@@ -87,7 +87,7 @@ def own_documents(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]]:
         cast(null(), Assessment.created_at.type),
     )
     soon = EvidenceDocument.due_on <= rules.own_day(now + AHEAD)
-    return found.where(is_up_to(EvidenceDocument.owner_id, actor=actor, now=now), soon)
+    return query.where(is_up_to(EvidenceDocument.owner_id, actor=actor, now=now), soon)
 
 
 def office_parts(*, now: datetime) -> Iterator[Select[*tuple[Any, ...]]]:

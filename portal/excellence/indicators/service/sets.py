@@ -153,5 +153,5 @@ def require_unit(indicator: Indicator, words: IndicatorWords) -> None:
 
 def is_scored(own: IndicatorSet) -> bool:
     """Tell whether experts have seen these indicators in an assessment."""
-    found = exists().where(Assessment.set_id == own.id, Assessment.frozen_at.is_not(None))
-    return bool(db.session.scalar(select(found)))
+    is_frozen = exists().where(Assessment.set_id == own.id, Assessment.frozen_at.is_not(None))
+    return bool(db.session.scalar(select(is_frozen)))

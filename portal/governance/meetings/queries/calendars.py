@@ -73,5 +73,5 @@ def meetings_in_calendar(person_id: UUID, *, now: datetime) -> Sequence[BodyMeet
         BodyMeeting.called_at.is_not(None),
         BodyMeeting.starts_at > now - KEPT,
     )
-    found = rows.options(joinedload(BodyMeeting.body))
-    return db.session.scalars(found.order_by(BodyMeeting.starts_at).limit(MOST)).all()
+    query = rows.options(joinedload(BodyMeeting.body))
+    return db.session.scalars(query.order_by(BodyMeeting.starts_at).limit(MOST)).all()

@@ -165,9 +165,9 @@ def ask_correction(meeting: BodyMeeting, form: CorrectionForm) -> ResponseReturn
     return redirect(url_for("governance.minutes", id=meeting.id))
 
 
-@bp.post("/boards/meetings/<uuid:id>/minutes/settle")
+@bp.post("/boards/meetings/<uuid:id>/minutes/settle", endpoint="settle_minutes")
 @allows(policy.prepares, on=meeting_queries.meeting)
-def settle_minutes(meeting: BodyMeeting) -> ResponseReturnValue:
+def finalise_minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     """Approve the minutes by default, after the time for objections."""
     service.close_approval(meeting, actor=current_actor(), now=request_time())
     flash(_("The minutes are approved."), "good")

@@ -32,7 +32,7 @@ class AnsweredToSend:
         raise StopValidation(None if form.is_draft else _("Answer this question."))
 
 
-class Unanswered:
+class OptionalAnswer:
     """Let a question be left out."""
 
     def __call__(self, _form: Any, field: Any) -> None:
@@ -55,7 +55,7 @@ def options_of(question: ConsultationQuestion) -> list[SelectChoice]:
 def field_for(question: ConsultationQuestion) -> Any:
     """Return the field that asks a question."""
     label = localized_text(question, "label")
-    validators: list[Any] = [AnsweredToSend() if question.required else Unanswered()]
+    validators: list[Any] = [AnsweredToSend() if question.required else OptionalAnswer()]
     if question.kind is ConsultationQuestionKind.TEXT:
         longest = Length(max=5000, message=_("Write at most 5,000 characters."))
         return Prose(label, validators=[*validators, longest])

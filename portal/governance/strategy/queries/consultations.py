@@ -75,8 +75,8 @@ def with_names(responses: Select[Any]) -> Select[Any]:
 
 def response(id: UUID, *, actor: Actor) -> ConsultationResponse:
     """Find one of the actor's responses, with its answers."""
-    found = with_names(ConsultationResponse.visible_to(actor)).where(ConsultationResponse.id == id)
-    loaded = found.options(
+    query = with_names(ConsultationResponse.visible_to(actor)).where(ConsultationResponse.id == id)
+    loaded = query.options(
         joinedload(ConsultationResponse.consultation).selectinload(Consultation.questions),
         selectinload(ConsultationResponse.answers),
     )

@@ -44,7 +44,7 @@ class BallotPage:
     history: PageOfRows | None
     counts: str
     arriving: bool
-    unseated_winners: Sequence[BallotOption]
+    unseated: Sequence[BallotOption]
     reads_earlier: bool
     without_voters: bool
 

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from portal.governance.votes.queries.ballots import count_votes
-from portal.governance.votes.rules.results import Elected, Turnout, elect, outcome
+from portal.governance.votes.rules.results import ElectionResult, Turnout, elect, outcome
 from portal.models import Ballot, BallotAnswer, BallotKind, BallotOption, ResolutionOutcome
 
 
@@ -14,7 +14,7 @@ class Result:
 
     votes: Mapping[BallotOption, int]
     outcome: ResolutionOutcome | None = None
-    elected: Elected[BallotOption]
+    elected: ElectionResult[BallotOption]
 
     @property
     def waits_for_lots(self) -> bool:
@@ -34,9 +34,11 @@ def read_result(ballot: Ballot, turnout: Turnout) -> Result | None:
     if ballot.kind is BallotKind.RESOLUTION:
         by_answer = {option.answer: number for option, number in votes.items()}
         adopted = outcome(ballot.majority, by_answer, turnout)
-        return Result(votes=votes, outcome=adopted, elected=Elected(elected=()))
+        return Result(votes=votes, outcome=adopted, elected=ElectionResult(elected=()))
     stand = {o: n for o, n in votes.items() if o.answer is BallotAnswer.CANDIDATE}
     elected = (
-        elect(stand, ballot.seats) if turnout.is_quorate else Elected[BallotOption](elected=())
+        elect(stand, ballot.seats)
+        if turnout.is_quorate
+        else ElectionResult[BallotOption](elected=())
     )
     return Result(votes=votes, elected=elected)

@@ -56,7 +56,7 @@ def written_counts(ballot: Ballot) -> str:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Elected(Generic[C]):
+class ElectionResult(Generic[C]):
     """Who has a seat, and between whom lots are drawn for those that are left."""
 
     elected: Sequence[C]
@@ -64,20 +64,20 @@ class Elected(Generic[C]):
     left: int = 0
 
 
-def elect(votes: Mapping[C, int], seats: int) -> Elected[C]:
+def elect(votes: Mapping[C, int], seats: int) -> ElectionResult[C]:
     """Give the seats to those with the most votes. Nobody is elected without any.
 
     Where the last seats go to some of several with as many votes as each other, none of them has
     one yet.
     """
     if not seats:
-        return Elected(elected=())
+        return ElectionResult(elected=())
     ranked = sorted((each for each in votes if votes[each]), key=lambda each: -votes[each])
     if len(ranked) <= seats:
-        return Elected(elected=ranked)
+        return ElectionResult(elected=ranked)
     last = votes[ranked[seats - 1]]
     if votes[ranked[seats]] < last:
-        return Elected(elected=ranked[:seats])
+        return ElectionResult(elected=ranked[:seats])
     before = [each for each in ranked if votes[each] > last]
     tied = [each for each in ranked if votes[each] == last]
-    return Elected(elected=before, tied=tied, left=seats - len(before))
+    return ElectionResult(elected=before, tied=tied, left=seats - len(before))

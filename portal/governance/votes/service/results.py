@@ -17,7 +17,7 @@ from portal.governance.votes.queries import ballots as queries
 from portal.governance.votes.queries.electorate import turnout
 from portal.governance.votes.queries.results import read_result
 from portal.governance.votes.rules import ballots as rules
-from portal.governance.votes.rules.results import Elected, outcome, written_counts
+from portal.governance.votes.rules.results import ElectionResult, outcome, written_counts
 from portal.governance.votes.service.ballots import lock, note_times
 from portal.governance.votes.service.letters import ANNOUNCE_RESULT
 from portal.governance.votes.workflow import BALLOT
@@ -107,10 +107,10 @@ def require_possible(ballot: Ballot, counts: Counts) -> None:
         raise Mistake("used", Sentence(MORE_THAN_USED, {"used": counts.used}))
 
 
-def read_elected(ballot: Ballot) -> Elected[BallotOption]:
+def read_elected(ballot: Ballot) -> ElectionResult[BallotOption]:
     """Return who is elected by the votes, and who is tied for the last seats."""
     result = read_result(ballot, turnout(ballot))
-    return result.elected if result else Elected(elected=())
+    return result.elected if result else ElectionResult(elected=())
 
 
 def draw_lots(ballot: Ballot, drawn: Collection[UUID], *, actor: Actor, now: datetime) -> None:
@@ -128,7 +128,7 @@ def draw_lots(ballot: Ballot, drawn: Collection[UUID], *, actor: Actor, now: dat
 
 
 @dataclass(frozen=True, kw_only=True)
-class Certified:
+class Certification:
     """Whether two have certified a protocol, and who was elected to a body that has no room."""
 
     by_two: bool
@@ -142,7 +142,7 @@ def certify(
     replaces_id: UUID | None = None,
     actor: Actor,
     now: datetime,
-) -> Certified:
+) -> Certification:
     """Certify the protocol. With the second person the result becomes part of the record.
 
     `seen_counts` is what `written_counts` returned for the page; changed counts are refused.
@@ -162,16 +162,16 @@ def certify(
     if not still_counts(first, policy.certifies, ballot, now=now):
         ballot.first_certified_by_id, ballot.first_certified_at = actor.id, now
         audit.record(BallotAction.FIRST_CERTIFIED, ballot, actor=actor, now=now)
-        return Certified(by_two=False)
+        return Certification(by_two=False)
     if first == actor.id:
         raise Refused(BY_ANOTHER)
     unseated = save_result(ballot, result, replaces_id=replaces_id, actor=actor, now=now)
-    return Certified(by_two=True, unseated=unseated)
+    return Certification(by_two=True, unseated=unseated)
 
 
 def save_result(
     ballot: Ballot,
-    result: Elected[BallotOption],
+    result: ElectionResult[BallotOption],
     *,
     replaces_id: UUID | None,
     actor: Actor,

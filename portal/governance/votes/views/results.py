@@ -95,7 +95,7 @@ def certify_ballot(ballot: Ballot, form: CertifyForm) -> ResponseReturnValue:
     return redirect(back)
 
 
-def describe_certification(certified: service.Certified) -> None:
+def describe_certification(certified: service.Certification) -> None:
     """Say what it means that somebody certified a protocol."""
     if certified.unseated:
         text = _("Certified. The body has no empty seat for %(names)s: end one, then appoint them.",
