@@ -1,4 +1,4 @@
-"""What is done with aid, as audit actions."""
+"""Audit actions about aid."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction

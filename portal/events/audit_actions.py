@@ -1,4 +1,4 @@
-"""What is done in the events' room, as audit actions."""
+"""Audit actions about events."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction

@@ -1,4 +1,4 @@
-"""What is done in this room, as audit actions."""
+"""Audit actions about initiatives and requests."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction

@@ -1,4 +1,4 @@
-"""What is done in the news room, as audit actions."""
+"""Audit actions about news."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction

@@ -91,7 +91,7 @@ class SubstituteForm(Form):
         return form
 
     def read(self) -> None:
-        """Require a name and an address of whom we do not know."""
+        """Require a name and an address unless a colleague was chosen."""
         super().read()
         if self.who.data:
             return

@@ -187,7 +187,7 @@ class PeopleForm(Form):
         return any(self.answer(row, name) for name in names)
 
     def check(self, row: int) -> None:
-        """Require a name and an address of whom we do not know, and on a ticket."""
+        """Require a ticket, and a name and an address unless a colleague was chosen."""
         if not self.answer(row, "who"):
             for name, message in (("name", NO_NAME), ("email", NO_ADDRESS)):
                 if not self.answer(row, name):

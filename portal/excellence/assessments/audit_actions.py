@@ -1,4 +1,4 @@
-"""What is done about assessments, as audit actions."""
+"""Audit actions about assessments."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction

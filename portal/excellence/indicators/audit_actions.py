@@ -1,4 +1,4 @@
-"""What is done about indicators, as audit actions."""
+"""Audit actions about indicators."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction

@@ -1,4 +1,4 @@
-"""What is done about bodies, as audit actions."""
+"""Audit actions about bodies."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction

@@ -1,4 +1,4 @@
-"""What is done with the strategy and in consultations, as audit actions."""
+"""Audit actions about the strategy and consultations."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction

@@ -1,4 +1,4 @@
-"""What is done about votes, as audit actions. No line tells what somebody chose."""
+"""Audit actions about votes. No line tells what somebody chose."""
 
 from portal.core.wording import N_
 from portal.platform.audit import AuditAction

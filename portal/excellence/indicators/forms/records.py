@@ -124,7 +124,7 @@ class EditDocumentForm(Edited, DocumentFields):
         return form
 
     def validate_due_on(self, field: Any) -> None:
-        """Require another day with what is new: the one here was for getting it, or for the old."""
+        """Require a new date with a new file or link: the stored one was for the old."""
         before, is_near = self.document, field.data and field.data <= today() + AHEAD
         is_new = self.file.upload or self.url.data not in ("", before.url)
         if is_new and is_near and field.data == before.due_on:

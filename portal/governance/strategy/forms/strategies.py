@@ -164,13 +164,13 @@ class ActionForm(AimForm):
             )  # fmt: skip
 
     def validate_measure_en(self, _field: Trimmed) -> None:
-        """Require to know what the figures count."""
+        """Require a measure where there are figures."""
         figures = self.start.data is not None or self.target.data is not None
         if figures and not (self.measure_en.data or self.measure_nb.data):
             raise ValidationError(_("Write what the figures count, in English or in Norwegian."))
 
     def validate_target(self, field: Hundredths) -> None:
-        """Require both figures or neither, and a way between them."""
+        """Require both start and target or neither, and that they differ."""
         if (self.start.data is None) != (field.data is None):
             raise ValidationError(_("Write both figures, or neither."))
         if field.data is not None and field.data == self.start.data:
