@@ -50,7 +50,7 @@ def with_a_pause(_everybody: Barrier) -> None:
 
 def without_a_look(_everybody: Barrier) -> None:
     """Write without looking whether somebody answered since the form was opened."""
-    responses.unchanged = lambda *_given, **_more: None
+    responses.require_version = lambda *_given, **_more: None
 
 
 @pytest.fixture
