@@ -12,7 +12,7 @@ from portal.governance.bodies import policy
 from portal.governance.bodies.queries.electorate import was_member
 from portal.governance.bodies.queries.seats import not_over
 from portal.governance.bodies.rules import SINGLE
-from portal.governance.desk import Part, columns
+from portal.governance.desk_query import Part, columns
 from portal.models import (
     Actor,
     Body,

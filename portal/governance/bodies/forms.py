@@ -199,9 +199,9 @@ class NextTermForm(SuccessorForm):
         form.seat = subjects[0]
         return form
 
-    def invited(self) -> Invited:
+    def invitee(self) -> Invited:
         """Return who gets the seat."""
-        return super().invited() if self.email.data else Invited(email=self.seat.person.email)
+        return super().invitee() if self.email.data else Invited(email=self.seat.person.email)
 
 
 class AppointForm(SuccessorForm):

@@ -7,7 +7,7 @@ from typing import Any, Protocol
 from flask import url_for
 
 from portal.core.wording import N_
-from portal.governance import desk
+from portal.governance import desk_query
 from portal.governance.bodies import desk_lines
 from portal.governance.bodies.queries import bodies as queries
 from portal.models import Actor, Body, Organisation
@@ -51,7 +51,7 @@ def in_sitemap(*, now: datetime) -> Iterable[str]:
 
 
 PLACES: tuple[tuple[list[Any], Any], ...] = (
-    (panels.DESK, desk.lines),
+    (panels.DESK, desk_query.lines),
     (panels.ORGANISATION, of_organisation),
     (panels.SITEMAP, in_sitemap),
 )
@@ -61,7 +61,7 @@ def init_app() -> None:
     """Register the panels and sitemap entries of bodies."""
     item = Item(key="governance", label=N_("Boards"), endpoint="governance.bodies", rank=35)
     navigation.add(item)
-    desk.add(*desk_lines.PARTS)
+    desk_query.add(*desk_lines.PARTS)
     for where, what in PLACES:
         if what not in where:
             where.append(what)

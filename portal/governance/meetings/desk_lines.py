@@ -8,9 +8,9 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, Select, String, case, cast, exists, extract, func, select
 
 from portal.core.wording import N_, Bilingual, Sentence
-from portal.governance import desk
+from portal.governance import desk_query
 from portal.governance.bodies.queries.seats import has_left
-from portal.governance.desk import Part, columns
+from portal.governance.desk_query import Part, columns
 from portal.governance.meetings import policy
 from portal.governance.meetings.queries.approval import IS_DISPUTED
 from portal.governance.meetings.queries.calendars import is_called
@@ -48,7 +48,7 @@ OF_MEETING = {"id": BodyMeeting.id, "text": BodyMeeting.title, "at": BodyMeeting
 
 def init_app() -> None:
     """Add the lines to the desks of the room."""
-    desk.add(
+    desk_query.add(
         Part(key="follow_up", rows=follow_ups, line=follow_up),
         Part(key="left_follow_up", rows=left_follow_ups, line=left_follow_up),
         Part(key="meeting", rows=meetings_to_come, line=meeting_to_come),

@@ -9,9 +9,9 @@ from flask import url_for
 from sqlalchemy import Select, String, case, cast, exists, func, literal, select
 
 from portal.core.wording import N_, Bilingual, Sentence
-from portal.governance import desk
+from portal.governance import desk_query
 from portal.governance.bodies.queries.seats import has_left
-from portal.governance.desk import Part, columns
+from portal.governance.desk_query import Part, columns
 from portal.governance.strategy import policy, rules
 from portal.governance.strategy.queries import strategies as queries
 from portal.models import (
@@ -200,6 +200,6 @@ def in_sitemap(*, now: datetime) -> Iterable[str]:
 
 def init_app() -> None:
     """Register the desk lines and sitemap entries of the strategy."""
-    desk.add(*PARTS)
+    desk_query.add(*PARTS)
     if in_sitemap not in panels.SITEMAP:
         panels.SITEMAP.append(in_sitemap)

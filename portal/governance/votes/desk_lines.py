@@ -6,7 +6,7 @@ from typing import Any
 from sqlalchemy import Select, exists, or_, select
 
 from portal.core.wording import N_, Bilingual, Sentence
-from portal.governance.desk import Part, columns
+from portal.governance.desk_query import Part, columns
 from portal.governance.votes import policy
 from portal.governance.votes.queries.ballots import select_unseated
 from portal.models import (

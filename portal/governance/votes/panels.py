@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from portal.governance import desk
+from portal.governance import desk_query
 from portal.governance.bodies.panels import OF_BODY
 from portal.governance.votes import desk_lines
 from portal.governance.votes.queries import ballots as queries
@@ -25,6 +25,6 @@ def of_assembly(body: Body, *, actor: Actor | None, now: datetime) -> Panel | No
 
 def init_app() -> None:
     """Put votes on desks and on the page of the assembly."""
-    desk.add(*desk_lines.PARTS)
+    desk_query.add(*desk_lines.PARTS)
     if of_assembly not in OF_BODY:
         OF_BODY.append(of_assembly)

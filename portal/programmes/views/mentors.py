@@ -64,7 +64,7 @@ def invite(form: InvitationForm) -> ResponseReturnValue:
     """Ask somebody to be a mentor."""
     if not form.accepted:
         return form.page("programmes/mentors/invite.html")
-    service.invite(form.invited(), actor=current_actor(), now=request_time())
+    service.invite(form.invitee(), actor=current_actor(), now=request_time())
     flash(_("Asked. They answer with a link in the letter."), "good")
     return redirect(url_for(".index"))
 

@@ -39,7 +39,7 @@ class InvitationFields(Form):
         """Take the name that was copied along with the address: another may stand there still."""
         self.name.data = name_beside(field.raw_data[0]) or self.name.data
 
-    def invited(self) -> Invited:
+    def invitee(self) -> Invited:
         """Return whom to ask."""
         return Invited(
             email=self.email.data or "",

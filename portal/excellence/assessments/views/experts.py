@@ -22,7 +22,7 @@ def invite_expert(assessment: Assessment, form: InvitationForm) -> ResponseRetur
     """Give an expert an account."""
     if not form.accepted:
         return form.page("excellence/assessments/invite_expert.html", assessment=assessment)
-    service.invite(assessment, form.invited(), actor=current_actor(), now=request_time())
+    service.invite(assessment, form.invitee(), actor=current_actor(), now=request_time())
     flash(_("The expert has a letter with the way in."), "good")
     return redirect(url_for(".assessment", id=assessment.id))
 

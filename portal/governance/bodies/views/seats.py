@@ -21,7 +21,7 @@ def appoint(body: Body, form: AppointForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("governance/bodies/appoint.html", body=body)
     actor, now = current_actor(), request_time()
-    seat = service.appoint(body, form.invited(), form.terms(), actor=actor, now=now)
+    seat = service.appoint(body, form.invitee(), form.terms(), actor=actor, now=now)
     flash(_("%(name)s has a seat, and gets a letter about it.", name=seat.person.name), "good")
     if reason := service.why_inactive(seat, now=now):
         flash(translate_sentence(reason), "wait")
@@ -40,7 +40,7 @@ def hand_on_seat(seat: BodySeat, form: NextTermForm) -> ResponseReturnValue:
         return form.page("governance/bodies/hand_on.html", seat=seat, back=back, leaves_empty=empty)
     organisation = form.organisation.found if form.organisation else None
     following = service.hand_on(
-        seat, form.invited(), form.days(), organisation=organisation, actor=actor, now=now
+        seat, form.invitee(), form.days(), organisation=organisation, actor=actor, now=now
     )
     flash(_("%(name)s has a seat, and gets a letter about it.", name=following.person.name), "good")
     if reason := service.why_inactive(following, now=now):

@@ -146,7 +146,7 @@ def step_out(
     audit.record(MeetingAction.STEPPED_OUT, item, actor=actor, now=now)
 
 
-def let_back(item: AgendaItem, person_id: UUID, *, actor: Actor, now: datetime) -> None:
+def readmit(item: AgendaItem, person_id: UUID, *, actor: Actor, now: datetime) -> None:
     """Let somebody back into an item. Who stepped out does not see it, and cannot do so."""
     if not policy.prepares_item(actor, item):
         raise NotAllowed

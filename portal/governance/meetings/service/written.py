@@ -157,7 +157,7 @@ def answer(
     audit.record(ResolutionAction.ANSWERED, procedure, actor=actor, now=now)
 
 
-def let_back(recusal: WrittenAnswer, *, actor: Actor, now: datetime) -> None:
+def readmit(recusal: WrittenAnswer, *, actor: Actor, now: datetime) -> None:
     """Let somebody who stepped out of a proposal answer it after all."""
     procedure = recusal.procedure
     lock(procedure)

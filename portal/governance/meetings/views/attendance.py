@@ -69,6 +69,6 @@ def step_out(item: AgendaItem, form: StepOutForm) -> ResponseReturnValue:
 def let_back(recusal: Recusal) -> ResponseReturnValue:
     """Let somebody back into an item."""
     item, person_id = recusal.item, recusal.person_id
-    service.let_back(item, person_id, actor=current_actor(), now=request_time())
+    service.readmit(item, person_id, actor=current_actor(), now=request_time())
     flash(_("They see the papers of this item again."))
     return redirect(url_for("governance.step_out", id=item.id))

@@ -91,7 +91,7 @@ def answer_in_writing(procedure: WrittenProcedure, form: AnswerForm) -> Response
 def let_back_in_writing(recusal: WrittenAnswer) -> ResponseReturnValue:
     """Let somebody who stepped out of a proposal answer it after all."""
     procedure = recusal.procedure
-    service.let_back(recusal, actor=current_actor(), now=request_time())
+    service.readmit(recusal, actor=current_actor(), now=request_time())
     flash(_("They see the proposal again, and can answer it."))
     return redirect_to_procedure(procedure)
 
