@@ -25,6 +25,7 @@ POSTGRESQL_SETTINGS = {
     "lock_timeout": round(sqlite.PATIENCE * 1000),
     "statement_timeout": 15_000,
     "idle_in_transaction_session_timeout": 30_000,
+    "jit": "off",  # compiling a statement with many subqueries takes seconds, running it does not
 }
 
 #: How many statements this request, job or command has sent.

@@ -256,6 +256,12 @@ def time_limits(app, session, dialect):
         event.remove(engine, "begin", ask)
 
 
+@pytest.mark.on_postgresql
+def test_postgresql_compiles_no_statement(app):
+    with app.app_context():
+        assert db.session.connection().exec_driver_sql("SHOW jit").scalar() == "off"
+
+
 def test_pages_have_their_time_whichever_connection_a_pooler_lends_them(time_limits):
     for _ in range(2):
         with transaction(writing=False):
