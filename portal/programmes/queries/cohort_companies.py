@@ -7,7 +7,7 @@ from datetime import date, datetime, timedelta
 from typing import Any, Self
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, case, exists, func, or_, select
+from sqlalchemy import ColumnElement, RowMapping, Select, case, exists, func, or_, select
 from sqlalchemy.orm import aliased
 
 from portal.core.wording import Bilingual
@@ -41,7 +41,7 @@ from portal.programmes.queries.company_needs import (
 )
 from portal.programmes.queries.organisations import BINDING
 from portal.programmes.rules import cohort_needs as rules
-from portal.programmes.rules.cohort_needs import FollowedCompany, Need, OpenMilestone, Reason, Sign
+from portal.programmes.rules.cohort_needs import FollowedCompany, MilestoneGroup, Need, Reason, Sign
 from portal.programmes.rules.cohorts import EDITABLE, PRESENT
 
 #: More companies than any cohort has.
@@ -95,19 +95,19 @@ def lines(
 ) -> PageOfRows:
     """Return companies of a cohort, those first that need somebody: three statements."""
     order = urgency(needed_since(actor=actor, now=now)).label("urgency")
-    found = select_chosen(cohort, chosen, actor=actor, now=now)
-    places = found.with_only_columns(Participation.id, order).limit(MOST).subquery()
+    companies = select_chosen(cohort, chosen, actor=actor, now=now)
+    places = companies.with_only_columns(Participation.id, order).limit(MOST).subquery()
     sorted_by = Order(places.c.urgency, places.c.id)
     # Details are looked up of those alone that are shown.
-    shown = page(select(places), sorted_by, mark, size=size or SIZE)
-    ids = {row.id: place for place, row in enumerate(shown.rows)}
-    rows = db.session.execute(select_companies(actor=actor).where(Participation.id.in_(ids)))
-    in_order = sorted(rows, key=lambda row: ids[row.id])
-    read = [
-        CompanyLine(company, rules.reasons(company, now=now))
-        for company in with_milestones(in_order, is_of_interest(now=now))
+    id_page = page(select(places), sorted_by, mark, size=size or SIZE)
+    day = today(now=now)
+    company_lines = [
+        CompanyLine(company, rules.reasons(company, today=day))
+        for company in followed_companies(
+            cohort, [row.id for row in id_page.rows], day, actor=actor
+        )
     ]
-    return PageOfRows(read, shown.next, shown.previous)
+    return PageOfRows(company_lines, id_page.next, id_page.previous)
 
 
 def all_lines(
@@ -194,26 +194,34 @@ def causes(row: Any, needs: Collection[Need]) -> Iterator[Cause]:
             )  # fmt: skip
 
 
-def select_companies(*, actor: Actor) -> Select[*tuple[Any, ...]]:
+def followed_companies(
+    cohort: Cohort, ids: Sequence[UUID], day: date, *, actor: Actor
+) -> Sequence[FollowedCompany]:
+    """Return companies of a cohort with their milestones as of a day, in the order of their ids."""
+    if not ids:
+        return []
+    statement = select_companies(cohort, actor=actor).where(Participation.id.in_(ids))
+    rows = {row["id"]: row for row in db.session.execute(statement).mappings()}
+    milestones = milestone_groups(ids, day)
+    return [followed_company(rows[id], cohort, milestones[id]) for id in ids if id in rows]
+
+
+def select_companies(cohort: Cohort, *, actor: Actor) -> Select[*tuple[Any, ...]]:
     """Select companies with what their latest signs are, what they owe and their mentor hours."""
     newcomers = exists().where(
-        Newcomer.cohort_id == Cohort.id, Newcomer.state == ParticipationState.ONBOARDING
+        Newcomer.cohort_id == cohort.id, Newcomer.state == ParticipationState.ONBOARDING
     )
     return (
         Participation.visible_to(actor)
         .join(Participation.organisation)
-        .join(Participation.cohort)
         .outerjoin(Participation.responsible)
         .outerjoin(Programme, Programme.id == Participation.next_programme_id)
         .with_only_columns(
             Participation.id, Participation.state, Participation.joined_on,
-            Participation.organisation_id, Organisation.display_name, Organisation.name_key,
-            Organisation.slug, Person.name.label("responsible"),
-            Programme.name_en, Programme.name_nb, Cohort.id.label("cohort_id"),
-            Cohort.name_en.label("cohort_en"),
-            Cohort.name_nb.label("cohort_nb"),
-            Cohort.starts_on, Cohort.state.label("cohort_state"), newcomers.label("newcomers"),
-            *(latest(found).label(sign.name) for sign, found in signs(actor).items()),
+            Participation.organisation_id, Organisation.display_name, Organisation.slug,
+            Person.name.label("responsible"), Programme.name_en, Programme.name_nb,
+            newcomers.label("newcomers"),
+            *(latest(moments).label(sign.value) for sign, moments in signs(actor).items()),
             first_day_owed().label("figures_due_on"),
             closed_since().label("closed_on"),
             *(column.label(name) for name, column in mentor_hours().items()),
@@ -221,55 +229,74 @@ def select_companies(*, actor: Actor) -> Select[*tuple[Any, ...]]:
     )  # fmt: skip
 
 
-def is_of_interest(*, now: datetime) -> ColumnElement[bool]:
-    """Return what is true of milestones that are due soon or past their day, unread or missed."""
-    near = Milestone.state.in_(EDITABLE) & (Milestone.due_on <= today(now=now) + AHEAD)
-    return or_(near, Milestone.state.in_((MilestoneState.SUBMITTED, MilestoneState.MISSED)))
+def milestone_need(day: date) -> ColumnElement[str]:
+    """Return what a milestone that is open or missed needs on a day; NULL if it is yet to come."""
+    return case(
+        (Milestone.state == MilestoneState.MISSED, Need.MISSED.value),
+        (Milestone.state == MilestoneState.SUBMITTED, Need.UNREAD.value),
+        (Milestone.due_on < day, Need.OVERDUE.value),
+    )
 
 
-def with_milestones(rows: Sequence[Any], wanted: ColumnElement[bool]) -> Sequence[FollowedCompany]:
-    """Read companies with those of their milestones that are wanted."""
-    if not rows:
-        return []
-    found = (
+def milestone_groups(
+    ids: Sequence[UUID], day: date
+) -> Mapping[UUID, Mapping[Need | None, MilestoneGroup]]:
+    """Return, by company and need, how many milestones have it and which is due first."""
+    need = milestone_need(day)
+    near = Milestone.state.in_(EDITABLE) & (Milestone.due_on <= day + AHEAD)
+    is_listed = or_(near, Milestone.state.in_((MilestoneState.SUBMITTED, MilestoneState.MISSED)))
+    owner, due_on = Milestone.participation_id, func.min(Milestone.due_on).label("due_on")
+    counts = (
+        select(owner, need.label("need"), due_on, func.count().label("number"))
+        .where(owner.in_(ids), is_listed)
+        .group_by(owner, "need")
+        .subquery()
+    )
+    firsts = (
         select(
-            Milestone.participation_id, Milestone.id, Milestone.title, Milestone.state,
-            Milestone.due_on,
+            owner, counts.c.need, Milestone.id, Milestone.title, Milestone.due_on, counts.c.number
         )
-        .where(Milestone.participation_id.in_([row.id for row in rows]), wanted)
-        .order_by(Milestone.due_on, Milestone.id)
-    )  # fmt: skip
-    milestones = defaultdict(list)
-    for owner, id, title, state, due_on in db.session.execute(found):
-        milestones[owner].append(OpenMilestone(id=id, title=title, state=state, due_on=due_on))
-    return [followed_company(row, milestones[row.id]) for row in rows]
+        .join(counts, (owner == counts.c.participation_id) & (Milestone.due_on == counts.c.due_on))
+        .where(is_listed, need.is_not_distinct_from(counts.c.need))
+        .order_by(Milestone.id)
+    )
+    groups: dict[UUID, dict[Need | None, MilestoneGroup]] = defaultdict(dict)
+    for id, word, *first in db.session.execute(firsts):
+        groups[id].setdefault(Need.of(word) if word else None, MilestoneGroup(*first))
+    return groups
 
 
-def followed_company(row: Any, milestones: Sequence[OpenMilestone]) -> FollowedCompany:
-    """Read a company of the statement."""
-    moments = [(sign, getattr(row, sign.name)) for sign in Sign]
-    days = [(sign, today(now=at) if isinstance(at, datetime) else at) for sign, at in moments if at]
+def followed_company(
+    row: RowMapping, cohort: Cohort, milestones: Mapping[Need | None, MilestoneGroup]
+) -> FollowedCompany:
+    """Read a row of `select_companies`."""
+    next_programme = row["name_en"], row["name_nb"]
     return FollowedCompany(
-        id=row.id,
-        organisation_id=row.organisation_id,
-        name=row.display_name,
-        slug=row.slug,
-        state=row.state,
-        joined_on=row.joined_on,
-        responsible=row.responsible or "",
-        next_programme=Bilingual.of(row, "name") if row.name_en or row.name_nb else None,
-        cohort_id=row.cohort_id,
-        cohort_name=Bilingual.of(row, "cohort"),
-        cohort_state=row.cohort_state,
-        cohort_starts_on=row.starts_on,
-        cohort_has_newcomers=row.newcomers,
-        signs=days,
-        figures_due_on=row.figures_due_on,
-        closed_on=row.closed_on,
-        hours_used=int(row.minutes_used or 0) / 60,
-        hours_agreed=int(row.hours_agreed or 0),
+        id=row["id"],
+        organisation_id=row["organisation_id"],
+        name=row["display_name"],
+        slug=row["slug"],
+        state=row["state"],
+        joined_on=row["joined_on"],
+        responsible=row["responsible"] or "",
+        next_programme=Bilingual(*next_programme) if any(next_programme) else None,
+        cohort_state=cohort.state,
+        cohort_starts_on=cohort.starts_on,
+        cohort_has_newcomers=row["newcomers"],
+        last_sign=last_sign(row),
+        figures_due_on=row["figures_due_on"],
+        closed_on=row["closed_on"],
+        hours_used=int(row["minutes_used"] or 0) / 60,
+        hours_agreed=int(row["hours_agreed"] or 0),
         milestones=milestones,
     )
+
+
+def last_sign(row: RowMapping) -> tuple[Sign, date] | None:
+    """Return by what a company was heard of last, and on which day."""
+    moments = [(sign, row[sign]) for sign in Sign]
+    days = [(sign, today(now=at) if isinstance(at, datetime) else at) for sign, at in moments if at]
+    return max(days, key=lambda sign: sign[1], default=None)
 
 
 def chosen_companies(

@@ -4,7 +4,7 @@ The reasons in words are those of `rules.cohort_needs`; both say the same of eve
 """
 
 from collections.abc import Mapping
-from datetime import date, datetime
+from datetime import UTC, date, datetime
 from typing import Any
 
 from sqlalchemy import (
@@ -22,6 +22,7 @@ from sqlalchemy import (
     select,
     union_all,
 )
+from sqlalchemy.orm import aliased
 
 from portal.models import (
     SOLE_PROPRIETOR,
@@ -54,6 +55,7 @@ from portal.programmes.rules.cohorts import EDITABLE, PRESENT
 UNANSWERED = (FigureRequestState.OPEN, FigureRequestState.RETURNED)
 #: Only companies that take part in a running cohort need somebody.
 FOLLOWED = and_(Participation.state.in_(PRESENT), Cohort.state == CohortState.RUNNING)
+OwnAnswer = aliased(FigureRequest)
 
 Days = Mapping[Need, ColumnElement[Any]]
 
@@ -145,9 +147,21 @@ def signs(actor: Actor) -> Mapping[Sign, Select[Any]]:
         Sign.MILESTONE: select(Milestone.submitted_at).where(
             Milestone.participation_id == own, Milestone.submitted_at.is_not(None)
         ),
-        Sign.FIGURES: select(figures_reported_at()).where(FigureRequest.participation_id == own),
+        Sign.FIGURES: select(figures_reported_at()).where(
+            FigureRequest.participation_id == own, FigureRequest.answered_at >= last_own_answer()
+        ),
         Sign.TALK: talks.where(ContactNote.organisation_id == Participation.organisation_id),
     }
+
+
+def last_own_answer() -> ColumnElement[Any]:
+    """Return when a company last answered a request itself: older requests need not be read."""
+    answered_at = select(func.max(OwnAnswer.answered_at)).where(
+        OwnAnswer.participation_id == Participation.id,
+        OwnAnswer.accepted_at.is_distinct_from(OwnAnswer.answered_at),
+    )
+    never = literal(datetime.min.replace(tzinfo=UTC), FigureRequest.answered_at.type)
+    return func.coalesce(answered_at.correlate(Participation).scalar_subquery(), never)
 
 
 def figures_reported_at() -> ColumnElement[Any]:

@@ -1,15 +1,15 @@
 """Which companies of a cohort need somebody, each with its reasons in words."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta
+from datetime import date, timedelta
+from typing import NamedTuple
 from uuid import UUID
 
 from portal.core.vocabulary import Word
 from portal.core.wording import N_, Bilingual, Sentence
-from portal.models import CohortState, MilestoneState, ParticipationState
-from portal.platform import language
-from portal.programmes.rules.cohorts import EDITABLE, PRESENT
+from portal.models import CohortState, ParticipationState
+from portal.programmes.rules.cohorts import PRESENT
 
 #: A company that was not heard of for so long is silent.
 SILENT_AFTER = timedelta(weeks=6)
@@ -28,6 +28,9 @@ class Need(Word):
     HOURS = "hours", N_("All hours with mentors are used"), "wait"
 
 
+PRIORITY = list(Need)
+
+
 class Sign(Word):
     """By what a company was heard of. Signing in is none of these."""
 
@@ -38,24 +41,24 @@ class Sign(Word):
     TALK = "talk", N_("talk with us")
 
 
-@dataclass(frozen=True, kw_only=True)
-class OpenMilestone:
-    """A milestone that is not settled, or was missed."""
+class MilestoneGroup(NamedTuple):
+    """The milestone that is due first among the `number` of a company that have the same need."""
 
     id: UUID
     title: str
-    state: MilestoneState
     due_on: date
+    number: int
 
 
 @dataclass(frozen=True, kw_only=True)
 class FollowedCompany:
     """A company in its cohort, as far as it decides whether somebody should look after it.
 
-    `signs` are the latest day of each kind. `figures_due_on` is the first day by which figures are
-    owed; `hours_used` and `hours_agreed` are those with its mentors. `closed_on` is since when its
-    figures or the register say that it is closed or bankrupt. `cohort_has_newcomers` while any
-    company of its cohort has not begun, on whichever page of the list that one stands.
+    `last_sign` is by what it was heard of last, and when. `figures_due_on` is the first day by
+    which figures are owed; `hours_used` and `hours_agreed` are those with its mentors. `closed_on`
+    is since when its figures or the register say that it is closed or bankrupt.
+    `cohort_has_newcomers` while any company of its cohort has not begun, on whichever page of the
+    list that one stands. `milestones` are grouped by need; those that are due soon have none.
     """
 
     id: UUID
@@ -66,17 +69,15 @@ class FollowedCompany:
     joined_on: date
     responsible: str = ""
     next_programme: Bilingual | None = None
-    cohort_id: UUID | None = None
-    cohort_name: Bilingual | None = None
     cohort_state: CohortState = CohortState.RUNNING
     cohort_starts_on: date
     cohort_has_newcomers: bool = False
-    signs: Sequence[tuple[Sign, date]] = ()
+    last_sign: tuple[Sign, date] | None = None
     figures_due_on: date | None = None
     closed_on: date | None = None
     hours_used: float = 0
     hours_agreed: int = 0
-    milestones: Sequence[OpenMilestone] = ()
+    milestones: Mapping[Need | None, MilestoneGroup]
 
     @property
     def is_paused(self) -> bool:
@@ -84,13 +85,13 @@ class FollowedCompany:
         return self.state is ParticipationState.PAUSED
 
     @property
-    def last_sign(self) -> tuple[Sign, date] | None:
-        """By what the company was heard of last, and when."""
-        return max(self.signs, key=lambda sign: sign[1], default=None)
+    def next_milestone(self) -> MilestoneGroup | None:
+        """The milestone that is due next."""
+        return self.milestones.get(None)
 
     @property
     def heard_on(self) -> date:
-        """Since when the company says nothing: who only just began is not silent yet."""
+        """The day of its last sign, or its first day if that is later."""
         last = self.last_sign
         began = max(self.joined_on, self.cohort_starts_on)
         return max(last[1], began) if last else began
@@ -106,7 +107,7 @@ class Reason:
     milestone_id: UUID | None = None
 
 
-#: What is said of one milestone, and of several.
+#: The reason in words, for one milestone and for several.
 ABOUT_MILESTONES = {
     Need.MISSED: (
         N_("Missed “%(title)s”, which was due on %(due)s."),
@@ -123,46 +124,31 @@ ABOUT_MILESTONES = {
 }
 
 
-def reasons(company: FollowedCompany, *, now: datetime) -> Sequence[Reason]:
+def reasons(company: FollowedCompany, *, today: date) -> Sequence[Reason]:
     """Return why a company that takes part needs somebody, the most pressing first."""
     if company.state not in PRESENT or company.cohort_state is not CohortState.RUNNING:
         return []
-    found = [*milestone_reasons(company, now=now), *other_reasons(company, now=now)]
-    order = list(Need)
-    return sorted(found, key=lambda reason: order.index(reason.need))
+    unsorted = [*milestone_reasons(company), *other_reasons(company, today=today)]
+    return sorted(unsorted, key=lambda reason: PRIORITY.index(reason.need))
 
 
-def milestone_reasons(company: FollowedCompany, *, now: datetime) -> Iterator[Reason]:
+def milestone_reasons(company: FollowedCompany) -> Iterator[Reason]:
     """Yield what its milestones need: one reason for each state, however many they are."""
-    for need, one_and_many in ABOUT_MILESTONES.items():
-        concerned = [each for each in company.milestones if need_of(each, now=now) is need]
-        if not concerned or (need is Need.OVERDUE and company.is_paused):
+    for need, group in company.milestones.items():
+        if need is None or (need is Need.OVERDUE and company.is_paused):
             continue
-        first = min(concerned, key=lambda each: each.due_on)
-        several = len(concerned) > 1
-        values = {"title": first.title, "due": first.due_on, "number": len(concerned)}
+        several = group.number > 1
+        values = {"title": group.title, "due": group.due_on, "number": group.number}
         yield Reason(
             need=need,
-            text=Sentence(one_and_many[several], values),
-            since=first.due_on,
-            milestone_id=None if several else first.id,
+            text=Sentence(ABOUT_MILESTONES[need][several], values),
+            since=group.due_on,
+            milestone_id=None if several else group.id,
         )
 
 
-def need_of(milestone: OpenMilestone, *, now: datetime) -> Need | None:
-    """Return what a milestone needs now, if anything."""
-    if milestone.state is MilestoneState.MISSED:
-        return Need.MISSED
-    if milestone.state is MilestoneState.SUBMITTED:
-        return Need.UNREAD
-    today = language.day_of(now, language.zone())
-    past = milestone.state in EDITABLE and milestone.due_on < today
-    return Need.OVERDUE if past else None
-
-
-def other_reasons(company: FollowedCompany, *, now: datetime) -> Iterator[Reason]:
+def other_reasons(company: FollowedCompany, *, today: date) -> Iterator[Reason]:
     """Yield what else needs somebody: its end, figures, silence, a late start, mentor hours."""
-    today = language.day_of(now, language.zone())
     owes_since = None if company.closed_on else company.figures_due_on
     if owes_since and owes_since < today:
         text = Sentence(N_("Owes figures since %(due)s."), {"due": owes_since})
@@ -181,11 +167,3 @@ def other_reasons(company: FollowedCompany, *, now: datetime) -> Iterator[Reason
         values = {"hours": company.hours_agreed}
         text = Sentence(N_("Has used all %(hours)s hours agreed with its mentors."), values)
         yield Reason(need=Need.HOURS, text=text, since=today)
-
-
-def coming(company: FollowedCompany, *, now: datetime) -> OpenMilestone | None:
-    """Return the milestone that is due next."""
-    today = language.day_of(now, language.zone())
-    ahead = [each for each in company.milestones if each.state in EDITABLE]
-    due = [each for each in ahead if each.due_on >= today]
-    return min(due, key=lambda each: each.due_on, default=None)

@@ -32,7 +32,7 @@ from portal.programmes.queries.figure_curves import own_figures
 from portal.programmes.queries.mentorings import mentorings_of_company
 from portal.programmes.queries.organisations import organisation
 from portal.programmes.queries.register_figures import record_to_use
-from portal.programmes.rules.cohort_needs import Need, coming
+from portal.programmes.rules.cohort_needs import Need
 from portal.programmes.rules.offers import OVER
 from portal.programmes.rules.register_figures import closing
 from portal.programmes.service import cohorts as service
@@ -78,7 +78,6 @@ def followed_companies(
         mark=mark,
         needs=Need,
         states=ParticipationState,
-        coming=coming,
         offered=[row for row in applications if row.waiting_rank is None],
         waiting=[row for row in applications if row.waiting_rank is not None],
         sessions=session_queries.coming_sessions(cohort, now=now),

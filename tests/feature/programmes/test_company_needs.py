@@ -87,6 +87,22 @@ def test_both_say_the_same_of_every_company(app, companies, cohort, team):
         assert set(queries.chosen_ids(cohort, CompanyFilter(need="any"), **asked)) == needy
 
 
+def test_milestones_are_counted_by_need_and_the_first_of_each_is_named(browser, make, cohort, team):
+    place = make.Participation(cohort=cohort, state=ParticipationState.ACTIVE)
+    for title, state, day in (
+        ("Dropped", "dropped", -9), ("Late", "planned", -9), ("Missed", "missed", -9),
+        ("Later", "in_progress", -1), ("Soon", "planned", 3), ("Today", "planned", 0),
+        ("Today too", "planned", 0),
+    ):  # fmt: skip
+        make.Milestone(participation=place, title=title, state=state, due_on=days(day).date())
+    browser.sign_in(team)
+    page = browser.get("programmes.cohort", id=cohort.id)
+    missed, overdue, *_others, coming = (each.text for each in page.select("tbody p"))
+    assert missed.startswith("Missed “Missed”")
+    assert overdue.startswith("2 milestones are past their day")
+    assert coming.startswith("Next: Today, ")
+
+
 def test_the_list_is_paged_in_the_order_of_need_and_files_have_all(
     browser, companies, cohort, team, monkeypatch
 ):
