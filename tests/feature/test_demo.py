@@ -64,10 +64,10 @@ from portal.platform import files, jobs, passwords
 from portal.platform.auth.who import actor_of
 from portal.platform.demo import may_sign_in
 from portal.platform.exchange_rates import rate_on
+from portal.programmes.queries import portfolio
 from portal.programmes.queries.cohort_companies import CompanyFilter, all_lines, causes_of_manager
 from portal.programmes.queries.figure_curves import own_figures
 from portal.programmes.queries.offers import latest_agreement
-from portal.programmes.queries.portfolio import portfolio
 from portal.programmes.rules.cohort_needs import Need
 from portal.programmes.rules.portfolio import Change
 from portal.programmes.rules.support import support_lines, value_by_scheme
@@ -149,8 +149,8 @@ def test_a_cohort_has_a_year_behind_it_with_one_company_sold_and_one_silent(show
     cohort = running_cohort("Langfart, first crew")
     assert cohort.starts_on < date(2025, 11, 23)
     staff = actor_of(db.session.get_one(Person, cohort.manager_id), now=NOW)
-    overview = portfolio(cohort, today=NOW.date(), actor=staff)
-    employees = overview.rows(overview.latest)[0].change
+    figures = portfolio.requested_figures(cohort)
+    employees = portfolio.changes(cohort, figures, today=NOW.date(), actor=staff)[0].change
     # Counted by hand in figures.toml.
     assert employees == Change(
         companies=8, counted=6, before=306_00, now=354_00, sold=1, silent=1

@@ -1,37 +1,36 @@
 """The figures of all companies of a cohort or a programme, beside applicants turned down."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from functools import cached_property
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, ScalarSelect, and_, or_, select
+from sqlalchemy import Select, case, exists, func, select
 
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import (
     Actor,
-    Application,
-    Call,
-    Cohort,
-    CompanyFate,
     Figure,
     FigureMoment,
     FigureRequest,
     FigureRequestState,
     FigureSource,
-    FigureTotal,
     FigureValue,
     Organisation,
-    Participation,
-    Programme,
     requested_figure,
 )
 from portal.programmes.queries.figure_requests import UNANSWERED
+from portal.programmes.queries.portfolio_changes import select_starts_and_nows, start_and_now
+from portal.programmes.queries.portfolio_scope import (
+    Scope,
+    is_in_scope,
+    is_of_participant,
+    valid_hundredths,
+)
 from portal.programmes.rules.portfolio import (
     Change,
     FigureAnswer,
@@ -39,23 +38,13 @@ from portal.programmes.rules.portfolio import (
     add_up,
     compare_start_and_now,
 )
-from portal.programmes.rules.register_figures import accounts_year
 
-Scope = Cohort | Programme
-#: So many requests are added up at once: those of 1,000 companies in six years.
+#: So many requests fit in one file: those of 1,000 companies in six years.
 MOST = 10_000
 TOO_MANY = Sentence(
     N_("This programme has asked for figures more than 10,000 times. Open one of its cohorts.")
 )
 ORDER = list(FigureMoment)
-
-
-class Value(NamedTuple):
-    """What counts of a figure in a request, who told it, and of which year's accounts it is."""
-
-    hundredths: int | None
-    source: FigureSource | None
-    accounts: str = ""
 
 
 class Time(NamedTuple):
@@ -65,182 +54,143 @@ class Time(NamedTuple):
     months: int
 
 
-@dataclass(frozen=True, kw_only=True)
-class FigureRow:
-    """A figure of all companies: from the start to now, and at a time."""
+@dataclass(frozen=True)
+class Times:
+    """The times at which participants were asked, in order, and how many answers are `unread`.
+
+    `latest` is the last time about which somebody answered, else the first.
+    """
+
+    in_order: Sequence[Time]
+    latest: Time | None
+    unread: int
+
+
+@dataclass(frozen=True)
+class ChangeRow:
+    """A figure from the start to now, of participants and of applicants who were turned down."""
 
     figure: Figure
     change: Change
     turned_down: Change
-    totals: Totals
 
 
-@dataclass(frozen=True)
-class Portfolio:
-    """Every request of a cohort or a programme, with what was told, by figure and request."""
-
-    figures: Sequence[Figure]
-    requests: Sequence[Any]
-    values: Mapping[UUID, Mapping[UUID, Value]]
-    today: date
-
-    @cached_property
-    def taking_part(self) -> Sequence[Any]:
-        """The requests of companies that have or had a place."""
-        return [row for row in self.requests if row.participation_id]
-
-    @cached_property
-    def times(self) -> Sequence[Time]:
-        """The times at which companies were asked, in order."""
-        found = {Time(row.moment, row.months) for row in self.taking_part}
-        return sorted(found, key=lambda time: (ORDER.index(time.moment), time.months))
-
-    @cached_property
-    def latest(self) -> Time | None:
-        """The last time about which somebody answered."""
-        told = [row for row in self.taking_part if row.state not in UNANSWERED]
-        last = max(told, key=lambda row: row.as_of, default=None)
-        return Time(last.moment, last.months) if last else next(iter(self.times), None)
-
-    def at(self, time: Time | None) -> Sequence[Any]:
-        """Return the requests of a time, those without an answer first, then by name.
-
-        Of a company that was in several cohorts the newest counts.
-        """
-        asked = [row for row in self.taking_part if Time(row.moment, row.months) == time]
-        found = {row.organisation_id: row for row in asked}.values()
-        return sorted(found, key=lambda row: (row.state not in UNANSWERED, row.name_key))
-
-    def rows(self, time: Time | None) -> Sequence[FigureRow]:
-        """Return every figure with what the companies add up to."""
-        companies = by_company(self.taking_part)
-        compared = by_company(row for row in self.requests if row.application_id)
-        asked = self.at(time)
-        return [
-            FigureRow(
-                figure=figure,
-                change=self.compare(companies, figure),
-                turned_down=self.compare(compared, figure),
-                totals=add_up(self.answers(asked, figure), figure.total),
-            )
-            for figure in self.figures
-        ]
-
-    def compare(self, companies: Iterable[Sequence[Any]], figure: Figure) -> Change:
-        """Compare the start with now, each company by itself, in however many cohorts it was."""
-        answers = [self.answers(that_count(rows, figure), figure) for rows in companies]
-        return compare_start_and_now([each for each in answers if each], figure.total)
-
-    def answers(self, requests: Iterable[Any], figure: Figure) -> Sequence[FigureAnswer]:
-        """Return what became of a figure in some requests that asked for it."""
-        told = self.values[figure.id]
-        return [self.answer(row, value) for row in requests if (value := told.get(row.id))]
-
-    def answer(self, row: Any, value: Value) -> FigureAnswer:
-        """Return what counts of an answer: nothing while the company is asked about it.
-
-        Of one that was sold only what somebody told counts, not what a register goes on saying.
-        """
-        sold = row.fate is CompanyFate.SOLD and value.source is FigureSource.REGISTER
-        counts = row.state is not FigureRequestState.RETURNED and not sold
-        waits = row.state in UNANSWERED and row.due_on >= self.today
-        told = value.hundredths if counts else None
-        later = row.participation_id is not None and row.moment is not FigureMoment.START
-        return FigureAnswer(
-            told, row.fate, is_due=not waits, accounts=value.accounts, after_start=later
-        )
-
-
-def by_company(requests: Iterable[Any]) -> Sequence[Sequence[Any]]:
-    """Return the requests of each company."""
-    companies = defaultdict(list)
-    for row in requests:
-        companies[row.organisation_id].append(row)
-    return list(companies.values())
-
-
-def that_count(requests: Iterable[Any], figure: Figure) -> Iterator[Any]:
-    """Yield which of some requests, in order of time, tell something new of a figure.
-
-    What adds up would count twice where two cohorts ask a company about the same months, as the
-    first request of a later cohort does: those of the cohort that it came to last count.
-    """
-    if figure.total is FigureTotal.LATEST:
-        yield from requests
-        return
-    newest: dict[UUID, UUID | None] = {}
-    for row in requests:
-        place = newest.get(row.organisation_id, row.participation_id)
-        if row.moment is FigureMoment.START:
-            newest[row.organisation_id] = row.participation_id
-        if row.participation_id == place:
-            yield row
-
-
-def portfolio(scope: Scope, *, today: date, actor: Actor) -> Portfolio:
-    """Return the figures of a cohort or a programme: three statements, however many there are."""
-    asked = or_(
-        FigureRequest.participation_id.in_(select_places(scope)),
-        FigureRequest.application_id.in_(select_applications(scope)),
-    )
+def requested_figures(scope: Scope) -> Sequence[Figure]:
+    """Return the figures that a cohort or a programme has asked for."""
     requests = (
+        select(FigureRequest.id)
+        .join(requested_figure)
+        .where(requested_figure.c.figure_id == Figure.id, is_in_scope(scope))
+    )
+    # One look into an index spares a figure that nobody asks for the search through all requests.
+    is_in_use = exists().where(requested_figure.c.figure_id == Figure.id)
+    statement = select(Figure).where(is_in_use, requests.exists()).order_by(Figure.id)
+    return db.session.scalars(statement).all()
+
+
+def request_times(scope: Scope, *, actor: Actor) -> Times:
+    """Return when the participants of a cohort or a programme were asked."""
+    answered_on = case((FigureRequest.state.not_in(UNANSWERED), FigureRequest.as_of))
+    unread = func.count().filter(FigureRequest.state == FigureRequestState.ANSWERED)
+    columns = FigureRequest.moment, FigureRequest.months
+    statement = (
+        FigureRequest.visible_to(actor)
+        .where(is_of_participant(scope))
+        .with_only_columns(*columns, func.max(answered_on).label("day"), unread.label("unread"))
+        .group_by(*columns)
+    )
+    rows = db.session.execute(statement).all()
+    days = {Time(row.moment, row.months): row.day or date.min for row in rows}
+    in_order = sorted(days, key=lambda time: (ORDER.index(time.moment), time.months))
+    latest = max(in_order, key=lambda time: days[time], default=None)
+    return Times(in_order, latest, sum(row.unread for row in rows))
+
+
+def changes(
+    scope: Scope, figures: Sequence[Figure], *, today: date, actor: Actor
+) -> Sequence[ChangeRow]:
+    """Compare the start with now, each company by itself, in however many cohorts it was."""
+    statement = select_starts_and_nows(scope, figures, today=today, actor=actor)
+    answers = defaultdict(list)
+    for key, turned_down, *columns in db.session.execute(statement):
+        answers[key, turned_down].append(start_and_now(columns))
+    return [
+        ChangeRow(
+            figure,
+            change=compare_start_and_now(answers[figure.key, False], figure.total),
+            turned_down=compare_start_and_now(answers[figure.key, True], figure.total),
+        )
+        for figure in figures
+    ]
+
+
+def select_requests(*, actor: Actor) -> Select[*tuple[Any, ...]]:
+    """Select requests with the names of their companies, in order of time."""
+    return (
         FigureRequest.visible_to(actor)
         .join(FigureRequest.organisation)
-        .where(asked)
         .with_only_columns(
-            FigureRequest.id, FigureRequest.participation_id, FigureRequest.application_id,
-            FigureRequest.organisation_id, FigureRequest.moment, FigureRequest.months,
-            FigureRequest.as_of, FigureRequest.due_on, FigureRequest.state, FigureRequest.fate,
-            Organisation.display_name, Organisation.name_key, Organisation.number,
+            FigureRequest.id, FigureRequest.state, FigureRequest.fate, Organisation.slug,
+            Organisation.display_name, Organisation.name_key,
         )
         .order_by(FigureRequest.as_of, FigureRequest.id)
-        .limit(MOST + 1)
     )  # fmt: skip
-    found = db.session.execute(requests).all()
-    if len(found) > MOST:
-        raise Refused(TOO_MANY)
-    told = values_by_figure(asked)
-    figures = db.session.scalars(select(Figure).where(Figure.id.in_(told)).order_by(Figure.id))
-    return Portfolio(figures.all(), found, told, today)
 
 
-def values_by_figure(asked: ColumnElement[bool]) -> Mapping[UUID, Mapping[UUID, Value]]:
-    """Return what counts of each figure that was asked for, by figure and request."""
-    values = (
-        select(
-            requested_figure.c.request_id, requested_figure.c.figure_id, FigureValue.hundredths,
-            FigureValue.source, FigureValue.source_note,
-        )
-        .join(FigureRequest, FigureRequest.id == requested_figure.c.request_id)
-        .outerjoin(
-            FigureValue,
-            and_(
-                FigureValue.request_id == requested_figure.c.request_id,
-                FigureValue.figure_id == requested_figure.c.figure_id,
-            ),
-        )
-        .where(asked)
-        .order_by(FigureValue.number)
-    )  # fmt: skip
-    told: dict[UUID, dict[UUID, Value]] = defaultdict(dict)
-    for request_id, figure_id, hundredths, source, note in db.session.execute(values):
-        accounts = accounts_year(note) if source is FigureSource.REGISTER else ""
-        told[figure_id][request_id] = Value(hundredths, source, accounts)
-    return told
+def requests_at(scope: Scope, time: Time, *, actor: Actor) -> Sequence[Any]:
+    """Return the requests of a time, those without an answer first, then by name.
 
-
-def select_places(scope: Scope) -> ScalarSelect[UUID]:
-    """Select the companies of a cohort, or of all cohorts of a programme."""
-    found = select(Participation.id)
-    if isinstance(scope, Cohort):
-        return found.where(Participation.cohort_id == scope.id).scalar_subquery()
-    cohorts = select(Cohort.id).where(Cohort.programme_id == scope.id)
-    return found.where(Participation.cohort_id.in_(cohorts)).scalar_subquery()
-
-
-def select_applications(scope: Scope) -> ScalarSelect[UUID]:
-    """Select the applications for a cohort, or to a programme."""
-    calls = select(Call.id).where(
-        Call.cohort_id == scope.id if isinstance(scope, Cohort) else Call.programme_id == scope.id
+    Of a company that was in several cohorts the newest counts.
+    """
+    statement = select_requests(actor=actor).where(
+        is_of_participant(scope),
+        FigureRequest.moment == time.moment,
+        FigureRequest.months == time.months,
     )
-    return select(Application.id).where(Application.call_id.in_(calls)).scalar_subquery()
+    newest = {row.slug: row for row in db.session.execute(statement)}
+    return sorted(newest.values(), key=lambda row: (row.state not in UNANSWERED, row.name_key))
+
+
+def totals(requests: Sequence[Any], figures: Sequence[Figure]) -> Sequence[tuple[Figure, Totals]]:
+    """Return the sum and the median of each figure that some requests ask for."""
+    statement = (
+        select(Figure.key, valid_hundredths(FigureRequest), FigureRequest.fate)
+        .select_from(FigureRequest)
+        .join(FigureRequest.figures)
+        .where(FigureRequest.id.in_([row.id for row in requests]))
+    )
+    answers = defaultdict(list)
+    for key, hundredths, state in db.session.execute(statement):
+        answers[key].append(FigureAnswer(hundredths, state))
+    return [(each, add_up(answers[each.key], each.total)) for each in figures if answers[each.key]]
+
+
+def all_requests(scope: Scope, *, actor: Actor) -> Sequence[Any]:
+    """Return every request in order of time, for a file. Refuses more than a file takes."""
+    statement = select_requests(actor=actor).add_columns(
+        FigureRequest.application_id, FigureRequest.moment, FigureRequest.months,
+        FigureRequest.as_of, Organisation.number,
+    )  # fmt: skip
+    rows = db.session.execute(statement.where(is_in_scope(scope)).limit(MOST + 1)).all()
+    if len(rows) > MOST:
+        raise Refused(TOO_MANY)
+    return rows
+
+
+class Value(NamedTuple):
+    """The current value of a figure in a request, and its source."""
+
+    hundredths: int | None
+    source: FigureSource
+
+
+def all_values(scope: Scope) -> Mapping[tuple[UUID, str], Value]:
+    """Return the current values of all requests, by request and key of the figure."""
+    statement = (
+        select(FigureRequest.id, Figure.key, FigureValue.hundredths, FigureValue.source)
+        .join(FigureRequest.values)
+        .join(FigureValue.figure)
+        .where(is_in_scope(scope))
+        .order_by(FigureValue.number)
+    )
+    return {(id, key): Value(*value) for id, key, *value in db.session.execute(statement)}

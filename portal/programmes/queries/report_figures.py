@@ -1,58 +1,99 @@
 """The figures of companies in a report: from their start to its last day."""
 
 from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from typing import Any
+from uuid import UUID
 
-from portal.models import PORTAL, Actor, Figure, FigureTotal, FigureUnit, Programme, StaffRole
-from portal.programmes.queries.portfolio import Portfolio, portfolio, that_count
+from sqlalchemy import select
+
+from portal.extensions import db
+from portal.models import (
+    PORTAL,
+    Actor,
+    Figure,
+    FigureRequest,
+    FigureTotal,
+    FigureUnit,
+    Organisation,
+    Programme,
+    StaffRole,
+)
+from portal.programmes.queries.portfolio import requested_figures
+from portal.programmes.queries.portfolio_changes import (
+    First,
+    select_starts_and_nows,
+    start_and_now,
+)
+from portal.programmes.queries.portfolio_scope import is_of_participant
 from portal.programmes.queries.report_sections import Period
 from portal.programmes.rules.funder_reports import ReportNumber, ReportSection
 from portal.programmes.rules.portfolio import Change, compare_start_and_now
 
-#: The worker reads for whoever asked, who runs programmes.
+#: The worker reads with the rights of the programme staff who ordered the report.
 TEAM = Actor(id=PORTAL.id, name="", staff=frozenset({StaffRole.PROGRAMMES}))
 UNITS = {FigureUnit.MONEY: "kroner", FigureUnit.PERCENT: "percent"}
 
 
 def figures(programme: Programme, period: Period) -> ReportSection:
     """Return each figure from the start to now, over the companies that answered both times."""
-    found = portfolio(programme, today=period.to_on, actor=TEAM)
-    places = {str(row.organisation_id): str(row.participation_id) for row in found.taking_part}
+    companies, requested = participants(programme), requested_figures(programme)
+    changes = changes_by_company(programme, requested, period)
     numbers, rows, records = [], [], []
-    for figure in found.figures:
-        name = {"en": figure.name_en, "nb": figure.name_nb}
-        asked = changes(found, figure, period)
-        counted = {whose: change for whose, change in asked.items() if change.counted}
-        adds_up = figure.total is FigureTotal.SUM
-        share = len(counted) if figure.unit is FigureUnit.PERCENT and counted else 1
-        before = sum(each.before or 0 for each in counted.values()) // share
-        numbers.append(
-            ReportNumber(
-                key=f"figure.{figure.key}", name=name, unit=UNITS.get(figure.unit, "hundredths"),
-                before=None if adds_up else before, public=False,
-                value=sum(each.now for each in counted.values()) // share,
-                who={whose: [each.before, each.now] for (whose, _), each in counted.items()},
-                asked=sum(each.companies for each in asked.values()),
-            )
-        )  # fmt: skip
+    for figure in requested:
+        own = changes[figure.key]
+        counted = {id: own[id] for id in companies if id in own and own[id].counted}
+        number = report_number(figure, counted, companies=len(own))
+        numbers.append(number)
         rows += [
-            (company, name, (each.before or 0) / 100, each.now / 100)
-            for (_whose, company), each in counted.items()
+            (companies[id].display_name, number.name, (each.before or 0) / 100, each.now / 100)
+            for id, each in counted.items()
         ]
-        records += [places[whose] for whose, _company in counted]
+        records += [str(companies[id].participation_id) for id in counted]
     columns = ("company", "figure", "at_the_start", "now")
     return ReportSection(
         key="figures", numbers=numbers, columns=columns, rows=rows, records=records
     )
 
 
-def changes(found: Portfolio, figure: Figure, period: Period) -> dict[tuple[str, str], Change]:
-    """Compare the start with the last day of a report, for each company by itself."""
-    companies = defaultdict(list)
-    for row in that_count(found.taking_part, figure):
-        if row.as_of <= period.to_on:
-            companies[(str(row.organisation_id), row.display_name)].append(row)
-    return {
-        whose: compare_start_and_now([answers], figure.total)
-        for whose, rows in companies.items()
-        if (answers := found.answers(rows, figure))
-    }
+def report_number(
+    figure: Figure, changes: Mapping[UUID, Change], *, companies: int
+) -> ReportNumber:
+    """Add up the changes that count of so many companies; per cents are averaged."""
+    share = len(changes) if figure.unit is FigureUnit.PERCENT and changes else 1
+    before = sum(each.before or 0 for each in changes.values()) // share
+    return ReportNumber(
+        key=f"figure.{figure.key}",
+        name={"en": figure.name_en, "nb": figure.name_nb},
+        unit=UNITS.get(figure.unit, "hundredths"),
+        before=None if figure.total is FigureTotal.SUM else before,
+        value=sum(each.now for each in changes.values()) // share,
+        who={str(id): [each.before, each.now] for id, each in changes.items()},
+        asked=companies,
+        public=False,
+    )
+
+
+def participants(programme: Programme) -> Mapping[UUID, Any]:
+    """Return the companies in the order of their first requests, with their last participation."""
+    statement = (
+        select(Organisation.id, Organisation.display_name, FigureRequest.participation_id)
+        .join(FigureRequest.organisation)
+        .where(is_of_participant(programme))
+        .order_by(FigureRequest.as_of, FigureRequest.id)
+    )
+    return {row.id: row for row in db.session.execute(statement)}
+
+
+def changes_by_company(
+    programme: Programme, requested: Sequence[Figure], period: Period
+) -> Mapping[str, Mapping[UUID, Change]]:
+    """Compare the start with the last day of a report, by key of the figure and company."""
+    day, totals = period.to_on, {figure.key: figure.total for figure in requested}
+    statement = select_starts_and_nows(programme, requested, today=day, until=day, actor=TEAM)
+    rows = db.session.execute(statement.add_columns(First.organisation_id))
+    changes: dict[str, dict[UUID, Change]] = defaultdict(dict)
+    for key, turned_down, *columns, company in rows:
+        if not turned_down:
+            changes[key][company] = compare_start_and_now([start_and_now(columns)], totals[key])
+    return changes

@@ -1,4 +1,4 @@
-"""What the figures of many companies add up to, and how little of them others may learn."""
+"""What the figures of many companies add up to, and the range that is shown to each of them."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -8,23 +8,25 @@ from typing import NamedTuple
 
 from portal.models import CompanyFate, FigureTotal
 
-#: Of fewer others nobody learns anything.
+#: No range is shown of fewer other companies.
 FEWEST = 5
 
 
 class FigureAnswer(NamedTuple):
-    """What became of one figure of one company at one time, in hundredths.
+    """One figure of one company at one time, in hundredths.
 
-    It `is_due` once it was answered, or nobody waits for an answer any more. `accounts` is the year
-    of the annual accounts that a register took it from. One `after_start` tells what came since the
-    company's first day, or since its last answer.
+    `accounts` is the year of the annual accounts that a register took it from. Of a figure that
+    adds up, `since_start` is the sum of the company's answers after its start, up to this one.
     """
 
     value: int | None
     fate: CompanyFate | None = None
-    is_due: bool = True
     accounts: str = ""
-    after_start: bool = False
+    since_start: int = 0
+
+
+#: The first answer of a company, and the last that is due.
+StartAndNow = tuple[FigureAnswer, FigureAnswer]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -67,43 +69,29 @@ def shows_development(first: FigureAnswer, last: FigureAnswer) -> bool:
     return bool(first.accounts and last.accounts) and first.accounts != last.accounts
 
 
-def first_later(answers: Sequence[FigureAnswer], total: FigureTotal) -> int:
-    """Return the place of the first answer that tells what became of a figure since the start."""
-    return 0 if total is FigureTotal.SUM and answers[0].after_start else 1
-
-
-def compare_start_and_now(
-    companies: Iterable[Sequence[FigureAnswer]], total: FigureTotal
-) -> Change:
-    """Compare the first answers of companies with the last, each company's in order of time.
-
-    What adds up needs no answer of the start: it counts from the first one after it.
-    """
+def compare_start_and_now(companies: Sequence[StartAndNow], total: FigureTotal) -> Change:
+    """Compare the first answers of companies with their last."""
     adds_up = total is FigureTotal.SUM
-    ends = [
-        (answers[0], [each for each in answers[first_later(answers, total) :] if each.is_due])
-        for answers in companies
-    ]
-    both = [(first, later) for first, later in ends if later]
-    sums, missing, incomparable = [], [], 0
-    for first, later in both:
-        now = value_of(later[-1], total)
-        before = value_of(first, total)
-        if adds_up and (now is not None or later[-1].fate is CompanyFate.CLOSED):
-            sums.append((0, sum(each.value or 0 for each in later)))
+    sums, missing, closed, incomparable = [], [], 0, 0
+    for first, last in companies:
+        before, now = value_of(first, total), value_of(last, total)
+        is_closed = last.fate is CompanyFate.CLOSED
+        closed += is_closed
+        if adds_up and (now is not None or is_closed):
+            sums.append((0, last.since_start))
         elif not adds_up and now is not None and before is not None:
-            if shows_development(first, later[-1]):
+            if shows_development(first, last):
                 sums.append((before, now))
             else:
                 incomparable += 1
-        elif later[-1].fate is not CompanyFate.CLOSED:  # which is noted already
-            missing.append(later[-1].fate if now is None else None)
+        elif not is_closed:  # which is noted already
+            missing.append(last.fate if now is None else None)
     return Change(
-        companies=len(both),
+        companies=len(companies),
         counted=len(sums),
         before=None if adds_up else sum(before for before, _now in sums),
         now=sum(now for _before, now in sums),
-        closed=sum(later[-1].fate is CompanyFate.CLOSED for _first, later in both),
+        closed=closed,
         sold=missing.count(CompanyFate.SOLD),
         unreachable=missing.count(CompanyFate.UNREACHABLE),
         silent=sum(fate in {None, CompanyFate.TRADING} for fate in missing),

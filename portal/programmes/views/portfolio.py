@@ -1,21 +1,23 @@
 """The figures of a whole cohort or programme: on a page, and as a file."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
+from uuid import UUID
 
 from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.core.wording import N_
-from portal.models import Cohort, FigureSource, Programme
+from portal.models import Cohort, CompanyFate, Figure, FigureSource, Programme
 from portal.platform import cluster
 from portal.platform.language import says
 from portal.programmes import policy
 from portal.programmes.presentation.figures import describe_change, describe_missing, name_time
 from portal.programmes.queries import portfolio as queries
 from portal.programmes.queries import programmes as programme_queries
-from portal.programmes.queries.portfolio import Portfolio, Scope
+from portal.programmes.queries.portfolio_changes import count_company_states
+from portal.programmes.queries.portfolio_scope import Scope
 from portal.programmes.service import figure_answers
 from portal.programmes.views.blueprint import bp
 from portal.web.access import allows, current_actor, request_time
@@ -42,20 +44,24 @@ def programme_figures(programme: Programme) -> ResponseReturnValue:
 
 def portfolio_page(scope: Scope, *, export: str) -> ResponseReturnValue:
     """Show the figures of many companies, at the time that somebody chose."""
-    found = queries.portfolio(scope, today=cluster.today(now=request_time()), actor=current_actor())
-    times = {f"{time.moment.value}-{time.months}": time for time in found.times}
-    chosen = times.get(request.args.get("at", ""), found.latest)
-    companies = found.at(chosen)
+    today, actor = cluster.today(now=request_time()), current_actor()
+    figures, times = queries.requested_figures(scope), queries.request_times(scope, actor=actor)
+    choices = {f"{time.moment.value}-{time.months}": time for time in times.in_order}
+    chosen = choices.get(request.args.get("at", ""), times.latest)
+    requests = queries.requests_at(scope, chosen, actor=actor) if chosen else []
     return render_template(
         "programmes/figures/portfolio.html",
         scope=scope,
         cohort=scope if isinstance(scope, Cohort) else None,
-        times=times,
+        times=choices,
         chosen=chosen,
-        rows=found.rows(chosen),
-        companies=companies[:LISTED],
-        more=len(companies[LISTED:]),
-        waiting=sum(row.state == "answered" for row in found.requests),
+        changes=queries.changes(scope, figures, today=today, actor=actor),
+        company_states=CompanyFate,
+        state_counts=count_company_states(scope, today=today, actor=actor),
+        totals=queries.totals(requests, figures),
+        companies=requests[:LISTED],
+        more=len(requests[LISTED:]),
+        waiting=times.unread,
         exports=[(_(label), url_for(export, id=scope.id, kind=kind)) for kind, label in KINDS],
         name_time=name_time,
         describe_change=describe_change,
@@ -89,29 +95,34 @@ def export_programme_figures(programme: Programme) -> ResponseReturnValue:
 def portfolio_file(scope: Scope) -> ResponseReturnValue:
     """Give every request as a row."""
     today, kind = cluster.today(now=request_time()), str((request.view_args or {})["kind"])
-    found = queries.portfolio(scope, today=today, actor=current_actor())
+    requests = queries.all_requests(scope, actor=current_actor())
+    rows = file_rows(requests, queries.requested_figures(scope), queries.all_values(scope))
     name = _("figures")
-    return download(kind, f"{name}-{today}", rows_of(found))
+    return download(kind, f"{name}-{today}", rows)
 
 
-def rows_of(found: Portfolio) -> Iterator[Sequence[Any]]:
+def file_rows(
+    requests: Sequence[Any],
+    figures: Sequence[Figure],
+    values: Mapping[tuple[UUID, str], queries.Value],
+) -> Iterator[Sequence[Any]]:
     """Write a heading and one row for each time at which a company was asked."""
-    names = [str(says(figure, "name")) for figure in found.figures]
+    names = [str(says(figure, "name")) for figure in figures]
     yield [
         _("Company"), _("Organisation number"), _("Group"), _("Asked"), _("As of"), _("Answer"),
         _("How the company is"), *names, _("From public registers"),
     ]  # fmt: skip
-    for row in found.requests:
-        known = [found.values[figure.id].get(row.id) for figure in found.figures]
+    for row in requests:
+        answers = [values.get((row.id, figure.key)) for figure in figures]
         registers = [
             name
-            for name, value in zip(names, known, strict=True)
+            for name, value in zip(names, answers, strict=True)
             if value and value.source is FigureSource.REGISTER
         ]
         yield [
             row.display_name, row.number, group_of(row), name_time(row.moment, row.months),
             row.as_of, _(row.state.label), _(row.fate.label) if row.fate else "",
-            *(cell_of(value) for value in known), ", ".join(registers),
+            *(cell_of(value) for value in answers), ", ".join(registers),
         ]  # fmt: skip
 
 

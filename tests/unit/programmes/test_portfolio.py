@@ -65,22 +65,10 @@ def test_accounts_are_compared_with_those_of_another_year_alone():
     assert (change.before, change.now) == (400, 500)
 
 
-def test_a_request_that_still_waits_for_its_answer_is_not_now():
-    asked = [jobs(2), jobs(5), jobs(None, is_due=False)]
-    change = compare_start_and_now([asked, [jobs(9), jobs(None, is_due=False)]], LATEST)
-    assert (change.counted, change.companies, change.before, change.now) == (1, 1, 200, 500)
-
-
 def test_what_adds_up_is_what_came_since_the_start():
-    raised = [[jobs(100), jobs(5), jobs(7)], [jobs(1), jobs(3), jobs(None)]]
+    raised = [[jobs(100), jobs(7, since_start=1200)], [jobs(1), jobs(None, since_start=300)]]
     change = compare_start_and_now(raised, SUM)
     assert (change.counted, change.companies, change.before, change.now) == (1, 2, None, 1200)
-
-
-def test_what_adds_up_and_is_not_asked_at_the_start_counts_from_the_first_answer():
-    raised = [[jobs(5, after_start=True), jobs(7, after_start=True)], [jobs(3, after_start=True)]]
-    change = compare_start_and_now(raised, SUM)
-    assert (change.counted, change.companies, change.now) == (2, 2, 1500)
 
 
 def test_sum_and_median_are_of_those_who_answered():

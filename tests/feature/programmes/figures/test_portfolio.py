@@ -29,12 +29,12 @@ TIMES = ((M.START, 0, 0), (M.END, 0, 6), *((M.AFTERWARDS, 12 * n, 6 + 12 * n) fo
 def tell(make, cohort, employees):
     """Put down what companies told: a list of jobs, a time each. None is no answer."""
 
-    def put(name, *values, fate=None, organisation=None, **more):
+    def put(name, *values, fate=None, organisation=None, times=TIMES, **more):
         organisation = organisation or make.Organisation(display_name=name)
         place = make.Participation(
             cohort=cohort, organisation=organisation, joined_on=date(2026, 3, 1), **more
         )
-        for (moment, months, after), value in zip(TIMES, values, strict=False):
+        for (moment, months, after), value in zip(times, values, strict=False):
             told = CompanyFate.TRADING if value is not None else None
             last = fate if fate and value is values[-1] else told
             answered = value is not None or last
@@ -61,6 +61,12 @@ def cells(page, heading):
     ]
 
 
+def change_of(browser, team, cohort):
+    """Return what staff read of a cohort's first figure from the start to now."""
+    browser.sign_in(team)
+    return cells(browser.get("programmes.cohort_figures", id=cohort.id), "From the start to now")[1]
+
+
 def who_answered(page):
     """Return each company of the list with what it says of its answer."""
     rows = page.find("h2", string="Who answered").find_next("ul").select("li")
@@ -85,6 +91,84 @@ def test_the_portfolio_counts_those_who_answered_both_times(browser, tell, later
     assert who_answered(page) == ["Aa Accepted", "Bb Accepted", "Cc Accepted"]
     whole = browser.get("programmes.programme_figures", id=cohort.programme_id)
     assert cells(whole, "From the start to now") == change
+
+
+@pytest.mark.both_databases
+def test_a_request_that_still_waits_for_its_answer_is_not_now(browser, tell, later, team, cohort):
+    tell("Aa", 2, 5, None)
+    tell("Bb", 9, None, times=TIMES[::2])
+    later(2027, 9, 14)  # the last day to answer about the first year after the programme
+    assert change_of(browser, team, cohort) == "1 of 1 companies: 2 → 5 jobs"
+    later(2027, 9, 15)
+    assert change_of(browser, team, cohort) == "Nothing to compare yet no answer both times: 2"
+
+
+@pytest.mark.both_databases
+def test_what_adds_up_is_what_came_since_the_start(browser, tell, later, team, cohort, employees):
+    employees.total = FigureTotal.SUM
+    tell("Aa", 100, 5, 7)
+    tell("Bb", 1, 3, None)
+    later(2027, 12, 1)
+    change = "1 of 2 companies: 12 jobs since the start no answer both times: 1"
+    assert change_of(browser, team, cohort) == change
+
+
+@pytest.mark.both_databases
+def test_what_adds_up_and_is_not_asked_at_the_start_counts_from_the_first_answer(
+    browser, tell, later, team, cohort, employees
+):
+    employees.total = FigureTotal.SUM
+    tell("Aa", 5, 7, times=TIMES[1:])
+    tell("Bb", 3, times=TIMES[1:])
+    later(2027, 12, 1)
+    assert change_of(browser, team, cohort) == "2 of 2 companies: 15 jobs since the start"
+
+
+@pytest.mark.both_databases
+def test_the_last_correction_counts_and_nothing_that_staff_asked_back(
+    browser, session, make, tell, later, team, cohort, employees
+):
+    employees.total = FigureTotal.SUM
+    tell("Aa", 1, 20, 300, 4000)
+    values = {each.hundredths: each for each in session.scalars(select(FigureValue))}
+    values[20_00].request.state = S.RETURNED
+    for old, new in ((300_00, 500_00), (4000_00, 6000_00)):
+        make.FigureValue(request=values[old].request, figure=employees, number=2, hundredths=new)
+    later(2028, 12, 1)
+    assert change_of(browser, team, cohort) == "1 of 1 companies: 6,500 jobs since the start"
+
+
+@pytest.mark.both_databases
+def test_what_adds_up_counts_in_the_cohort_that_a_company_came_to_last(
+    browser, make, tell, later, team, cohort, company, employees
+):
+    employees.total = FigureTotal.SUM
+    tell("", 1, 20, 300, organisation=company)
+    place = make.Participation(cohort=make.Cohort(programme=cohort.programme), organisation=company)
+    for moment, day, value in ((M.START, date(2027, 1, 4), 9), (M.END, date(2027, 6, 1), 4000)):
+        request = make.FigureRequest(
+            participation=place, moment=moment, as_of=day, figures=[employees], state=S.ACCEPTED,
+            answered_at=datetime(2027, 6, 9, tzinfo=UTC),
+        )  # fmt: skip
+        make.FigureValue(request=request, figure=employees, hundredths=value * 100)
+    later(2027, 12, 1)
+    assert change_of(browser, team, cohort) == "1 of 1 companies: 320 jobs since the start"
+    page = browser.get("programmes.programme_figures", id=cohort.programme_id)
+    assert cells(page, "From the start to now")[1] == "1 of 1 companies: 4,020 jobs since the start"
+
+
+def test_the_button_counts_the_answers_that_it_accepts(browser, make, team, cohort, employees):
+    answer = {"state": S.ANSWERED, "answered_at": datetime(2026, 3, 1, tzinfo=UTC)}
+    answer |= {"figures": [employees]}
+    call = make.Call(cohort=cohort, programme=cohort.programme)
+    refused = make.Application(call=call, sent=True, state=ApplicationState.UNSUCCESSFUL)
+    make.FigureRequest(
+        participation=None, application=refused, organisation=refused.organisation, **answer
+    )
+    browser.sign_in(team)
+    assert "Accept all" not in browser.get("programmes.cohort_figures", id=cohort.id).text
+    make.FigureRequest(participation=make.Participation(cohort=cohort), **answer)
+    assert "Accept all that wait: 1" in browser.get("programmes.cohort_figures", id=cohort.id).text
 
 
 def test_applicants_who_were_turned_down_stand_beside_the_companies_and_in_no_sum_of_theirs(

@@ -1,0 +1,218 @@
+"""What became of each company of a portfolio from its start to now.
+
+A company's first and last request are found by index, so the years between them cost nothing. Only
+figures that add up are read of every request, and the database sums those.
+"""
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from datetime import date
+from typing import Any
+
+from sqlalchemy import (
+    CTE,
+    ColumnElement,
+    FromClause,
+    ScalarSelect,
+    Select,
+    Subquery,
+    and_,
+    case,
+    exists,
+    false,
+    func,
+    literal,
+    or_,
+    select,
+    true,
+    tuple_,
+    union_all,
+)
+from sqlalchemy.orm import aliased
+
+from portal.extensions import db
+from portal.models import (
+    Actor,
+    Application,
+    Cohort,
+    CompanyFate,
+    Figure,
+    FigureMoment,
+    FigureRequest,
+    FigureSource,
+    FigureTotal,
+    FigureValue,
+    Participation,
+    requested_figure,
+)
+from portal.programmes.queries.figure_requests import UNANSWERED
+from portal.programmes.queries.portfolio_scope import (
+    Scope,
+    current_value,
+    is_of_applicant,
+    is_of_participant,
+    is_participation_in,
+    select_applications,
+    select_participations,
+    valid_hundredths,
+)
+from portal.programmes.rules.portfolio import FigureAnswer, StartAndNow
+from portal.programmes.rules.register_figures import TURNOVER, accounts_year
+
+First, Last, Start = aliased(FigureRequest), aliased(FigureRequest), aliased(FigureRequest)
+
+
+def select_companies(scope: Scope, *, actor: Actor) -> Subquery:
+    """Select each company once with its number of `cohorts`, and those `turned_down`."""
+    participants = (
+        Participation.visible_to(actor)
+        .where(is_participation_in(scope))
+        .with_only_columns(
+            Participation.organisation_id, false().label("turned_down"),
+            func.count().label("cohorts"),
+        )
+        .group_by(Participation.organisation_id)
+    )  # fmt: skip
+    requests = FigureRequest.visible_to(actor).where(FigureRequest.application_id == Application.id)
+    applicants = (
+        select_applications(scope)
+        .where(requests.exists())
+        .with_only_columns(Application.organisation_id, true(), literal(0))
+        .distinct()
+    )
+    return union_all(participants, applicants).subquery("company")
+
+
+def select_requests(scope: Scope, company: FromClause) -> Select[Any]:
+    """Select the requests to the company of the enclosing statement."""
+    in_scope = case((company.c.turned_down, is_of_applicant(scope)), else_=is_of_participant(scope))
+    own = FigureRequest.organisation_id == company.c.organisation_id
+    return select(FigureRequest.id).where(own, in_scope).correlate_except(FigureRequest)
+
+
+def is_due(today: date) -> ColumnElement[bool]:
+    """Return what is true of a request that was answered, or whose last day is past."""
+    return or_(FigureRequest.state.not_in(UNANSWERED), FigureRequest.due_on < today)
+
+
+def earliest(requests: Select[Any]) -> ScalarSelect[Any]:
+    """Take the first of some requests."""
+    return requests.order_by(FigureRequest.as_of, FigureRequest.id).limit(1).scalar_subquery()
+
+
+def newest(requests: Select[Any]) -> ScalarSelect[Any]:
+    """Take the last of some requests."""
+    backwards = requests.order_by(FigureRequest.as_of.desc(), FigureRequest.id.desc())
+    return backwards.limit(1).scalar_subquery()
+
+
+def select_comparable_requests(scope: Scope, company: FromClause, *, until: date) -> Select[Any]:
+    """Select the requests to a company, up to a day, that count for the enclosing figure.
+
+    A figure that adds up would count twice where two cohorts ask about the same months: once the
+    company has started in another cohort, only the requests of that one after its start count.
+    """
+    requests = select_requests(scope, company).where(FigureRequest.as_of <= until)
+    if isinstance(scope, Cohort):
+        return requests
+    last_start = (
+        select(Start.participation_id)
+        .where(
+            Start.organisation_id == FigureRequest.organisation_id,
+            Start.moment == FigureMoment.START,
+            Start.participation_id.in_(select_participations(scope)),
+            tuple_(Start.as_of, Start.id) < tuple_(FigureRequest.as_of, FigureRequest.id),
+        )
+        .order_by(Start.as_of.desc(), Start.id.desc())
+        .limit(1)
+        .correlate_except(Start)
+    )
+    own = FigureRequest.participation_id
+    is_current = func.coalesce(last_start.scalar_subquery(), own) == own
+    return requests.where(
+        or_(company.c.cohorts <= 1, Figure.total == FigureTotal.LATEST, is_current)
+    )
+
+
+def select_starts_and_nows(
+    scope: Scope, figures: Sequence[Figure], *, today: date, until: date = date.max, actor: Actor
+) -> Select[*tuple[Any, ...]]:
+    """Select the first and the last answer of each company for each figure, up to a day.
+
+    A row has the figure's key, `turned_down`, and the columns that `start_and_now` reads. A figure
+    that adds up needs no answer of the start: it counts from a participant's first answer after it.
+    """
+    pair = select_first_and_last(scope, figures, today=today, until=until, actor=actor)
+    adds_up = Figure.total == FigureTotal.SUM
+    first_counts = and_(adds_up, ~pair.c.turned_down, First.moment != FigureMoment.START)
+    since_start = (
+        select_comparable_requests(scope, pair, until=until)
+        .where(is_due(today), or_(FigureRequest.id != First.id, first_counts))
+        .with_only_columns(func.sum(valid_hundredths(FigureRequest)))
+    )
+    return (
+        select(
+            Figure.key, pair.c.turned_down, *answer_columns(First), *answer_columns(Last),
+            case((adds_up, since_start.scalar_subquery())),
+        )
+        .select_from(pair)
+        .join(Figure, Figure.id == pair.c.figure_id)
+        .join(First, First.id == pair.c.first_id)
+        .join(Last, Last.id == pair.c.last_id)
+        .where(or_(Last.id != First.id, first_counts))
+    )  # fmt: skip
+
+
+def select_first_and_last(
+    scope: Scope, figures: Sequence[Figure], *, today: date, until: date, actor: Actor
+) -> CTE:
+    """Select, for each company and figure, the first request for it and the last that is due."""
+    company = select_companies(scope, actor=actor)
+    asks_for_figure = exists().where(
+        requested_figure.c.request_id == FigureRequest.id, requested_figure.c.figure_id == Figure.id
+    )
+    requests = select_comparable_requests(scope, company, until=until).where(
+        asks_for_figure.correlate_except(requested_figure)
+    )
+    pairs = select(
+        company,
+        Figure.id.label("figure_id"),
+        earliest(requests).label("first_id"),
+        newest(requests.where(is_due(today))).label("last_id"),
+    ).join_from(company, Figure, Figure.id.in_([figure.id for figure in figures]))
+    return pairs.cte("pair").prefix_with("MATERIALIZED")  # else each use runs the subqueries again
+
+
+def answer_columns(request: Any) -> Sequence[ColumnElement[Any]]:
+    """Return the value of an answer, the company's state, and which accounts a turnover is from."""
+    note = case((FigureValue.source == FigureSource.REGISTER, FigureValue.source_note))
+    accounts = case((Figure.key == TURNOVER, current_value(note, request)))
+    return valid_hundredths(request), request.fate, accounts
+
+
+def start_and_now(columns: Sequence[Any]) -> StartAndNow:
+    """Read the two answers in a row of `select_starts_and_nows`."""
+    before, first_state, first_note, now, last_state, last_note, since_start = columns
+    return (
+        FigureAnswer(before, first_state, accounts_year(first_note) if first_note else ""),
+        FigureAnswer(
+            now, last_state, accounts_year(last_note) if last_note else "", int(since_start or 0)
+        ),
+    )
+
+
+def count_company_states(
+    scope: Scope, *, today: date, actor: Actor
+) -> Mapping[bool, Counter[CompanyFate | None]]:
+    """Count companies by the state in their last due request, by whether they were turned down."""
+    company = select_companies(scope, actor=actor)
+    counts = (
+        select(company.c.turned_down, Last.fate, func.count())
+        .select_from(company)
+        .join(Last, Last.id == newest(select_requests(scope, company).where(is_due(today))))
+        .group_by(company.c.turned_down, Last.fate)
+    )
+    states: dict[bool, Counter[CompanyFate | None]] = {False: Counter(), True: Counter()}
+    for turned_down, state, number in db.session.execute(counts):
+        states[turned_down][state] = number
+    return states

@@ -1,0 +1,76 @@
+"""Which companies and requests a portfolio covers, and which value of an answer counts."""
+
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, ScalarSelect, Select, and_, case, or_, select
+
+from portal.models import (
+    Application,
+    Call,
+    Cohort,
+    CompanyFate,
+    Figure,
+    FigureRequest,
+    FigureRequestState,
+    FigureSource,
+    FigureValue,
+    Participation,
+    Programme,
+)
+
+Scope = Cohort | Programme
+
+
+def is_participation_in(scope: Scope) -> ColumnElement[bool]:
+    """Return what is true of participations in a cohort, or in any cohort of a programme."""
+    if isinstance(scope, Cohort):
+        return Participation.cohort_id == scope.id
+    return Participation.cohort_id.in_(select(Cohort.id).where(Cohort.programme_id == scope.id))
+
+
+def select_participations(scope: Scope) -> Select[UUID]:
+    """Select the participations in a cohort or a programme."""
+    return select(Participation.id).where(is_participation_in(scope))
+
+
+def select_applications(scope: Scope) -> Select[UUID]:
+    """Select the applications for a cohort, or to a programme."""
+    calls = select(Call.id).where(
+        Call.cohort_id == scope.id if isinstance(scope, Cohort) else Call.programme_id == scope.id
+    )
+    return select(Application.id).where(Application.call_id.in_(calls))
+
+
+def is_of_participant(scope: Scope) -> ColumnElement[bool]:
+    """Return what is true of requests to companies that take part, or did."""
+    return FigureRequest.participation_id.in_(select_participations(scope))
+
+
+def is_of_applicant(scope: Scope) -> ColumnElement[bool]:
+    """Return what is true of requests to applicants who were turned down."""
+    return FigureRequest.application_id.in_(select_applications(scope))
+
+
+def is_in_scope(scope: Scope) -> ColumnElement[bool]:
+    """Return what is true of all requests of a cohort or a programme."""
+    return or_(is_of_participant(scope), is_of_applicant(scope))
+
+
+def current_value(column: Any, request: Any) -> ScalarSelect[Any]:
+    """Select a column of the last correction, in a request, of the enclosing statement's figure."""
+    return (
+        select(column)
+        .where(FigureValue.request_id == request.id, FigureValue.figure_id == Figure.id)
+        .order_by(FigureValue.number.desc())
+        .limit(1)
+        .correlate_except(FigureValue)
+        .scalar_subquery()
+    )
+
+
+def valid_hundredths(request: Any) -> ScalarSelect[Any]:
+    """Select that value, or NULL where staff asked back or a register speaks of a sold company."""
+    is_sold = and_(request.fate == CompanyFate.SOLD, FigureValue.source == FigureSource.REGISTER)
+    is_void = or_(request.state == FigureRequestState.RETURNED, is_sold)
+    return current_value(case((is_void, None), else_=FigureValue.hundredths), request)
