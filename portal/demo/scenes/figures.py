@@ -20,7 +20,7 @@ from portal.models import (
 )
 from portal.programmes.rules.figure_values import read_figure
 from portal.programmes.service import figure_answers, figure_dictionary, figure_requests
-from portal.programmes.service.figure_answers import GivenAnswer, GivenFigure
+from portal.programmes.service.figure_answers import SubmittedAnswer, SubmittedFigure
 from portal.programmes.service.figure_dictionary import FigurePlan
 
 #: What the programmes of the demo ask for, beside each quarter or year.
@@ -68,9 +68,9 @@ def report_figures(demo: Demo, key: tuple[str, str], script: Entry, *, now: date
     newest = select(FigureRequest).where(FigureRequest.participation_id == place.id)
     request = db.session.scalars(newest.order_by(FigureRequest.as_of.desc()).limit(1)).one()
     values, source = script.get("figures", {}), script.get("source", "")
-    answer = GivenAnswer(
+    answer = SubmittedAnswer(
         figures=[
-            GivenFigure(
+            SubmittedFigure(
                 figure_id=figure.id,
                 key=figure.key,
                 hundredths=read_figure(values[figure.key], figure.unit),

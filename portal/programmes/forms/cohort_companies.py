@@ -40,19 +40,21 @@ class ChosenCompaniesForm(Form):
     def about(cls, cohort: Cohort) -> Self:
         """Offer the companies that take part, with those ticked that were chosen."""
         form = cls()
-        found = queries.chosen_companies(cohort, actor=current_actor())
-        form.companies.choices = [SelectChoice(e.id, e.organisation.display_name) for e in found]
+        companies = queries.chosen_companies(cohort, actor=current_actor())
+        form.companies.choices = [
+            SelectChoice(e.id, e.organisation.display_name) for e in companies
+        ]
         if not form.is_submitted():
             chosen = CompanyFilter.of(request.args)
-            form.companies.data = [each.id for each in found]
-            if chosen.given():
+            form.companies.data = [each.id for each in companies]
+            if chosen.query_args():
                 actor, now = current_actor(), request_time()
                 form.companies.data = queries.chosen_ids(cohort, chosen, actor=actor, now=now)
         form.prepare(cohort)
         return form
 
     def prepare(self, cohort: Cohort) -> None:
-        """Offer what else is to be chosen."""
+        """Set further choices; for subclasses."""
 
     def read(self) -> None:
         """Show the questions first, when all that was sent is who is ticked."""
@@ -90,8 +92,8 @@ class CompanyLetterForm(ChosenCompaniesForm):
 
 def by_language(*texts: Any) -> Bilingual:
     """Return what was written in the language of the page, and once more in the other."""
-    written = [text or "" for text in texts]
-    return Bilingual(*(reversed(written) if language.current() == "nb" else written))
+    in_order = [text or "" for text in texts]
+    return Bilingual(*(reversed(in_order) if language.current() == "nb" else in_order))
 
 
 class GiveMilestoneForm(ChosenCompaniesForm):
@@ -110,16 +112,16 @@ class GiveMilestoneForm(ChosenCompaniesForm):
 
     def prepare(self, cohort: Cohort) -> None:
         """Offer the milestones of the programme, each with its day; those to come are ticked."""
-        found = [
+        templates = [
             (each, template_queries.day_of(each, cohort))
             for each in template_queries.templates(cohort.programme_id)
         ]
         self.template_ids.choices = [
-            SelectChoice(each.id, f"{each.title}, {language.day(day)}") for each, day in found
+            SelectChoice(each.id, f"{each.title}, {language.day(day)}") for each, day in templates
         ]
         if not self.is_submitted() or TICKED in request.form:
             today = request_time().date()
-            self.template_ids.data = [each.id for each, day in found if day >= today]
+            self.template_ids.data = [each.id for each, day in templates if day >= today]
 
 
 class TemplateFields(Form):
@@ -157,9 +159,9 @@ class AddTemplateForm(TemplateFields):
 
     @classmethod
     def about(cls, _programme: Programme) -> Self:
-        """Begin with nothing."""
+        """Return an empty form."""
         return cls()
 
 
 class EditTemplateForm(Edited, TemplateFields):
-    """The same about a milestone that there is."""
+    """Edit an existing milestone template."""

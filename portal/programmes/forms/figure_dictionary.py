@@ -78,7 +78,7 @@ class FigureForm(Form):
 
 
 class EditFigureForm(Edited, FigureForm):
-    """The same about a figure that there is."""
+    """Edit an existing figure."""
 
 
 def fields_of(figure: Figure) -> dict[str, Any]:
@@ -100,12 +100,12 @@ class PlanForm(Form):
     @classmethod
     def about(cls, programme: Programme) -> Self:
         """Show what is asked; a programme that asks for nothing yet begins with all, as usual."""
-        offered = queries.figures_to_ask()
-        planned = {row.figure_id: row for row in queries.planned_figures(programme)}
-        fields = {name: field for each in offered for name, field in fields_of(each).items()}
-        usual = {} if planned else {each.id: USUAL for each in offered}
-        values = field_values(offered, planned or usual)
-        form: Self = type(cls.__name__, (cls,), {"figures": offered, **fields})(data=values)
+        figures = queries.figures_to_ask()
+        plan = {row.figure_id: row for row in queries.planned_figures(programme)}
+        fields = {name: field for each in figures for name, field in fields_of(each).items()}
+        usual = {} if plan else {each.id: USUAL for each in figures}
+        values = field_values(figures, plan or usual)
+        form: Self = type(cls.__name__, (cls,), {"figures": figures, **fields})(data=values)
         for figure, parts in form.rows:
             parts[1].choices = choices(FigureRhythm)
             for field in parts:
@@ -128,4 +128,4 @@ class PlanForm(Form):
 
 
 class EditPlanForm(Edited, PlanForm):
-    """The same, for two who may plan at once."""
+    """The plan with its version, which detects concurrent edits."""

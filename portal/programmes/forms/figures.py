@@ -16,17 +16,17 @@ from portal.models import CompanyFate, FigureRequest, FigureRequestState, Figure
 from portal.platform import throttle
 from portal.platform.language import say, says, translate
 from portal.programmes.presentation.figures import write_figure, write_number
-from portal.programmes.queries.figure_sheets import AskedFigure, FigureSheet
+from portal.programmes.queries.figure_sheets import FigureSheet, SheetEntry
 from portal.programmes.rules.answers import NOT_A_NUMBER, NOT_AN_AMOUNT
 from portal.programmes.rules.figure_values import guess_meant, is_counted_whole, read_figure
-from portal.programmes.service.figure_answers import GivenAnswer, GivenFigure
+from portal.programmes.service.figure_answers import SubmittedAnswer, SubmittedFigure
 from portal.web.forms.fields import DisplayValue, Prose, Trimmed
 from portal.web.forms.form import BlankForm, EditedVersion, Form
 from portal.web.forms.words import WordField, choices
 
 SINCE = N_("Since %(day)s.")
 LAST_TIME = N_("%(value)s on %(day)s.")
-TOLD_ELSEWHERE = N_("%(value)s on %(day)s, told in “%(cohort)s”.")
+REPORTED_ELSEWHERE = N_("%(value)s on %(day)s, told in “%(cohort)s”.")
 FROM_REGISTER = N_("The register says %(value)s (%(register)s).")
 MEANT = N_(
     "Did you mean %(meant)s? Last time it was %(before)s. If %(typed)s is right, send it again."
@@ -39,7 +39,7 @@ AS_BEFORE = N_("What you had not written is filled in as last time.")
 NOTHING_NEW = N_("Where only what is new since then counts, that is 0.")
 STILL_EMPTY = N_("What you did not answer then is empty, which is no answer, and not 0.")
 NOTHING = _("Write at least one figure, or say what has become of the company.")
-#: What a register knows of these is no answer of theirs.
+#: In these states a value that was filled in from a register is not saved.
 GONE = frozenset({CompanyFate.SOLD, CompanyFate.UNREACHABLE})
 #: How many colleagues one company may send its link to.
 HANDED_OVER = "5 per 1 day"
@@ -54,8 +54,8 @@ class FigureField(DisplayValue, Trimmed):
     data: Any
     meant: int | None = None
 
-    def __init__(self, *, unit: FigureUnit, whole: bool = False, **asked: Any) -> None:
-        super().__init__(**asked)
+    def __init__(self, *, unit: FigureUnit, whole: bool = False, **options: Any) -> None:
+        super().__init__(**options)
         self.unit, self.whole = unit, whole
 
     def display_value(self) -> str:
@@ -74,44 +74,44 @@ class FigureField(DisplayValue, Trimmed):
             raise ValueError(say(Sentence(NOT_WHOLE, {"below": below, "above": below + 1})))
 
 
-def name_of(asked: AskedFigure) -> str:
+def name_of(entry: SheetEntry) -> str:
     """Return the name of the field for a figure."""
-    return f"figure_{asked.figure.key}"
+    return f"figure_{entry.figure.key}"
 
 
-def describe(asked: AskedFigure) -> str:
+def describe(entry: SheetEntry) -> str:
     """Say what a figure counts, what it was last time, and where it is known from."""
-    figure = asked.figure
-    told = [says(figure, "help")]
-    if asked.since:
-        told.append(say(Sentence(SINCE, {"day": asked.since})))
+    figure = entry.figure
+    sentences = [says(figure, "help")]
+    if entry.since:
+        sentences.append(say(Sentence(SINCE, {"day": entry.since})))
     elif figure.period != "day":
-        told.append(f"{translate(figure.period.label)}.")
-    if there := asked.elsewhere:
+        sentences.append(f"{translate(figure.period.label)}.")
+    if there := entry.elsewhere:
         value = write_figure(there.hundredths, figure.unit)
-        said = {"cohort": Bilingual.of(there, "name"), "value": value, "day": there.as_of}
-        told.append(say(Sentence(TOLD_ELSEWHERE, said)))
-    elif asked.before is not None:
-        before = {"value": write_figure(asked.before, figure.unit), "day": asked.before_on}
-        told.append(say(Sentence(LAST_TIME, before)))
-    told.append(describe_register_value(asked))
-    return " ".join(filter(None, told))
+        values = {"cohort": Bilingual.of(there, "name"), "value": value, "day": there.as_of}
+        sentences.append(say(Sentence(REPORTED_ELSEWHERE, values)))
+    elif entry.before is not None:
+        before = {"value": write_figure(entry.before, figure.unit), "day": entry.before_on}
+        sentences.append(say(Sentence(LAST_TIME, before)))
+    sentences.append(describe_register_value(entry))
+    return " ".join(filter(None, sentences))
 
 
-def describe_register_value(asked: AskedFigure) -> str:
+def describe_register_value(entry: SheetEntry) -> str:
     """Say what a register tells of a figure, also once that was put down as the answer."""
-    known, given = asked.known, asked.given
-    if given and given.source is FigureSource.REGISTER:
-        value, register = given.hundredths, given.source_note
-        if known and known.hundredths == value:
-            register = known.told
-    elif known and known.hint:
-        return say(known.hint)
-    elif known and given is None:
-        value, register = known.hundredths, known.told
+    from_register, current = entry.from_register, entry.current
+    if current and current.source is FigureSource.REGISTER:
+        value, register = current.hundredths, current.source_note
+        if from_register and from_register.hundredths == value:
+            register = from_register.label
+    elif from_register and from_register.hint:
+        return say(from_register.hint)
+    elif from_register and current is None:
+        value, register = from_register.hundredths, from_register.label
     else:
         return ""
-    return translate(FROM_REGISTER, value=write_figure(value, asked.figure.unit), register=register)
+    return translate(FROM_REGISTER, value=write_figure(value, entry.figure.unit), register=register)
 
 
 class FiguresForm(Form):
@@ -138,43 +138,43 @@ class FiguresForm(Form):
                 description=describe(each),
                 render_kw={"inputmode": "decimal", "autocomplete": "off"},
             )
-            for each in sheet.asked
+            for each in sheet.entries
         }
-        values = {name_of(each): first_value(each, repeat=repeat) for each in sheet.asked}
+        values = {name_of(each): first_value(each, repeat=repeat) for each in sheet.entries}
         fate = sheet.request.fate or (CompanyFate.CLOSED if sheet.closing else None)
-        made: Self = type(cls.__name__, (cls,), {"sheet": sheet, **fields})(
-            data=values | {"fate": fate if fate in cls.fates() else CompanyFate.TRADING}
+        form: Self = type(cls.__name__, (cls,), {"sheet": sheet, **fields})(
+            data=values | {"fate": fate if fate in cls.company_states() else CompanyFate.TRADING}
         )
-        made.filled = repeat and not made.is_submitted()
+        form.filled = repeat and not form.is_submitted()
         if sheet.request.state is not FigureRequestState.RETURNED:
-            del made.reply
-        made.fate.choices = choices(cls.fates())
+            del form.reply
+        form.fate.choices = choices(cls.company_states())
         if sheet.closing and sheet.closing.hint:
-            made.fate.description = say(sheet.closing.hint)
-        if made.edited_version.data is None:
-            made.edited_version.data = sheet.request.version
-        return made
+            form.fate.description = say(sheet.closing.hint)
+        if form.edited_version.data is None:
+            form.edited_version.data = sheet.request.version
+        return form
 
     @staticmethod
-    def fates() -> Sequence[CompanyFate]:
+    def company_states() -> Sequence[CompanyFate]:
         """Return what a company can say has become of it."""
         return [fate for fate in CompanyFate if fate is not CompanyFate.UNREACHABLE]
 
     @property
-    def figures(self) -> Sequence[tuple[AskedFigure, Any]]:
+    def figures(self) -> Sequence[tuple[SheetEntry, Any]]:
         """The figures with their fields, in order."""
-        return [(each, self[name_of(each)]) for each in self.sheet.asked]
+        return [(each, self[name_of(each)]) for each in self.sheet.entries]
 
     def read(self) -> None:
-        """Ask where thousands may be missing; want something to be told."""
+        """Ask where thousands may be missing; require a figure from a company in business."""
         if "same" in request.form:
             self.fill_as_before()
             return
         super().read()
-        for asked, field in self.figures:
+        for entry, field in self.figures:
             if not field.errors:
-                self.ask_what_was_meant(asked, field)
-        nothing = all(field.data is None for _asked, field in self.figures)
+                self.ask_what_was_meant(entry, field)
+        nothing = all(field.data is None for _entry, field in self.figures)
         if self.accepted and nothing and self.fate.data is CompanyFate.TRADING:
             self.form_errors.append(str(NOTHING))
             self.accepted = False
@@ -182,75 +182,81 @@ class FiguresForm(Form):
     def fill_as_before(self) -> None:
         """Fill in what was told last time wherever nothing was written yet."""
         self.filled = True
-        for asked, field in self.figures:
-            at_first = write_number(first_value(asked, repeat=False))
+        for entry, field in self.figures:
+            at_first = write_number(first_value(entry, repeat=False))
             if "".join(field.raw_data or ()).strip() in {"", at_first}:
-                field.data, field.raw_data = first_value(asked, repeat=True), None
+                field.data, field.raw_data = first_value(entry, repeat=True), None
 
     def describe_filled(self) -> str:
         """Say what was filled in as last time: nothing new is 0, and no answer is none."""
         figures = self.figures
         nothing_new = any(each.since and field.data == 0 for each, field in figures)
-        still_empty = any(field.data is None for _asked, field in figures)
-        told = [AS_BEFORE, nothing_new and NOTHING_NEW, still_empty and STILL_EMPTY]
-        return " ".join(translate(text) for text in told if text)
+        still_empty = any(field.data is None for _entry, field in figures)
+        sentences = [AS_BEFORE, nothing_new and NOTHING_NEW, still_empty and STILL_EMPTY]
+        return " ".join(translate(text) for text in sentences if text)
 
-    def ask_what_was_meant(self, asked: AskedFigure, field: Any) -> None:
+    def ask_what_was_meant(self, entry: SheetEntry, field: Any) -> None:
         """Ask once about an amount that is a thousand times another; the answer counts."""
-        unit, before, text = asked.figure.unit, asked.before, MEANT
-        if before is None and asked.known:
-            before, text = asked.known.hundredths, MEANT_OTHERWISE
+        unit, before, text = entry.figure.unit, entry.before, MEANT
+        if before is None and entry.from_register:
+            before, text = entry.from_register.hundredths, MEANT_OTHERWISE
         meant = guess_meant(field.data, before, unit)
         if meant is None or request.form.get(f"{field.name}_asked") == str(field.data):
             if meant is not None and f"{field.name}_meant" in request.form:
                 field.data = meant
             return
         values = {"meant": meant, "before": before, "typed": field.data}
-        said = {name: write_figure(value, unit) for name, value in values.items()}
-        field.meant, field.errors = meant, [say(Sentence(text, said))]
+        amounts = {name: write_figure(value, unit) for name, value in values.items()}
+        field.meant, field.errors = meant, [say(Sentence(text, amounts))]
         self.accepted = False
 
     def clash(self, clash: Clash) -> None:
         """Show what others told as people write it."""
         super().clash(clash)
-        for asked, field in self.figures:
+        for entry, field in self.figures:
             if field.name in self.theirs:
-                field.theirs = write_figure(field.theirs, asked.figure.unit)
+                field.theirs = write_figure(field.theirs, entry.figure.unit)
 
-    def answer(self) -> GivenAnswer:
-        """Return what was told."""
-        return GivenAnswer(
-            figures=[self.given(asked, field.data) for asked, field in self.figures],
+    def answer(self) -> SubmittedAnswer:
+        """Return the submitted answer."""
+        return SubmittedAnswer(
+            figures=[self.with_source(entry, field.data) for entry, field in self.figures],
             fate=self.fate.data,
             reply=self.reply.data or "" if "reply" in self else "",
             version=self.edited_version.data,
         )
 
-    def given(self, asked: AskedFigure, value: int | None) -> GivenFigure:
+    def with_source(self, entry: SheetEntry, value: int | None) -> SubmittedFigure:
         """Return a value with its source: what a register told and the company left as it is.
 
         Of a company that is gone nobody has confirmed what stood in the field at first.
         """
-        known = asked.known if asked.known and asked.known.hundredths == value else None
-        if known and asked.given is None and self.fate.data in GONE:
-            known, value = None, None
-        return GivenFigure(
-            figure_id=asked.figure.id,
-            key=asked.figure.key,
+        from_register = (
+            entry.from_register
+            if entry.from_register and entry.from_register.hundredths == value
+            else None
+        )
+        if from_register and entry.current is None and self.fate.data in GONE:
+            from_register, value = None, None
+        return SubmittedFigure(
+            figure_id=entry.figure.id,
+            key=entry.figure.key,
             hundredths=value,
-            source=FigureSource.REGISTER if known and value is not None else FigureSource.COMPANY,
-            source_note=known.source if known else "",
+            source=FigureSource.REGISTER
+            if from_register and value is not None
+            else FigureSource.COMPANY,
+            source_note=from_register.source if from_register else "",
         )
 
 
-def first_value(asked: AskedFigure, *, repeat: bool) -> int | None:
+def first_value(entry: SheetEntry, *, repeat: bool) -> int | None:
     """Return what stands in a field at first."""
-    if asked.given is not None:
-        return asked.given.hundredths
-    if repeat and asked.same is not None:
-        return asked.same
-    if asked.known and asked.known.hundredths is not None:
-        return asked.known.hundredths
+    if entry.current is not None:
+        return entry.current.hundredths
+    if repeat and entry.same is not None:
+        return entry.same
+    if entry.from_register and entry.from_register.hundredths is not None:
+        return entry.from_register.hundredths
     return None
 
 
@@ -267,23 +273,23 @@ class EnterFiguresForm(FiguresForm):
     )
 
     @staticmethod
-    def fates() -> Sequence[CompanyFate]:
+    def company_states() -> Sequence[CompanyFate]:
         """Return everything that may have become of a company."""
         return list(CompanyFate)
 
-    def answer(self) -> GivenAnswer:
+    def answer(self) -> SubmittedAnswer:
         """Return what was told, and where staff know it from."""
         return replace(super().answer(), source=self.source_note.data or "")
 
-    def given(self, asked: AskedFigure, value: int | None) -> GivenFigure:
+    def with_source(self, entry: SheetEntry, value: int | None) -> SubmittedFigure:
         """Return a value with what staff say of its source, or what a register told."""
-        told = super().given(asked, value)
-        if told.source is FigureSource.REGISTER:
-            return told
-        return GivenFigure(
-            figure_id=asked.figure.id,
-            key=asked.figure.key,
-            hundredths=told.hundredths,
+        reported = super().with_source(entry, value)
+        if reported.source is FigureSource.REGISTER:
+            return reported
+        return SubmittedFigure(
+            figure_id=entry.figure.id,
+            key=entry.figure.key,
+            hundredths=reported.hundredths,
             source=FigureSource.STAFF,
             source_note=self.source_note.data or "",
         )
@@ -331,17 +337,17 @@ class HandOverForm(BlankForm):
         ],
     )
 
-    asked: FigureRequest
+    figure_request: FigureRequest
 
     @classmethod
-    def about(cls, *subjects: Any, **_given: object) -> Self:
+    def about(cls, *subjects: Any, **_options: object) -> Self:
         """Remember which company's link is sent on."""
         form = cls()
-        form.asked = subjects[0]
+        form.figure_request = subjects[0]
         return form
 
     def read(self) -> None:
-        """Count the letter that is asked for."""
+        """Apply the rate limit on handing over."""
         super().read()
         if self.accepted:
-            throttle.hit(HANDED_OVER, "figures", str(self.asked.id))
+            throttle.hit(HANDED_OVER, "figures", str(self.figure_request.id))

@@ -30,26 +30,26 @@ def link_path(request: FigureRequest, *, to_colleague: bool = False) -> str:
     return f"/figures/{link_token(request, to_colleague=to_colleague)}"
 
 
-def asked(request: FigureRequest, people: Iterable[Person]) -> Sequence[Letter]:
+def request_letters(request: FigureRequest, people: Iterable[Person]) -> Sequence[Letter]:
     """Ask a company for its figures."""
     subject = N_("%(company)s on %(day)s: a few figures")
     text = N_("How does %(company)s do? Tell us a few figures, as they were on %(day)s.")
-    return to_people(request, people, (subject, (text, how_long(request), BY)))
+    return letters_to(request, people, (subject, (text, effort_sentence(request), BY)))
 
 
-def how_long(request: FigureRequest) -> str:
+def effort_sentence(request: FigureRequest) -> str:
     """Return how little it takes: at the start there is nothing yet that stays the same."""
     return NOTHING_BEFORE if request.moment is FigureMoment.START else NO_SIGN_IN
 
 
-def reminded(request: FigureRequest, people: Iterable[Person]) -> Sequence[Letter]:
+def reminder_letters(request: FigureRequest, people: Iterable[Person]) -> Sequence[Letter]:
     """Remind a company of the figures that it has not told."""
     subject = N_("We still miss the figures of %(company)s")
     text = N_("We asked for a few figures of %(company)s, as they were on %(day)s.")
-    return to_people(request, people, (subject, (text, how_long(request), BY)))
+    return letters_to(request, people, (subject, (text, effort_sentence(request), BY)))
 
 
-def to_call(request: FigureRequest, cohort: Cohort, person: Person) -> Letter:
+def call_letter(request: FigureRequest, cohort: Cohort, person: Person) -> Letter:
     """Ask somebody on the team to call a company that answers no letter."""
     subject = N_("Call %(company)s about its figures")
     texts = (
@@ -57,46 +57,46 @@ def to_call(request: FigureRequest, cohort: Cohort, person: Person) -> Letter:
         N_("Call them, and enter what you learn. That a company is closed, sold or cannot be"
            " reached is an answer, too."),
     )  # fmt: skip
-    said = written(request, (subject, texts), why_staff(cohort, person))
+    content = letter_content(request, (subject, texts), why_staff(cohort, person))
     address = mail.link(f"/programmes/manage/figure-requests/{request.id}")
-    return Letter(**mail.to(person), **said, button=(ENTER, address))
+    return Letter(**mail.to(person), **content, button=(ENTER, address))
 
 
-def asked_back(request: FigureRequest, people: Iterable[Person]) -> Sequence[Letter]:
+def question_letters(request: FigureRequest, people: Iterable[Person]) -> Sequence[Letter]:
     """Ask a company about the figures that it told."""
     subject = N_("A question about the figures of %(company)s")
     texts = (
         N_("Thank you for your figures. We have a question: %(question)s"),
         N_("Correct them, or send them again if they are right."),
     )
-    return to_people(request, people, (subject, texts))
+    return letters_to(request, people, (subject, texts))
 
 
-def handed_over(request: FigureRequest) -> Letter:
+def colleague_letter(request: FigureRequest) -> Letter:
     """Ask a colleague for the figures, at the last address that somebody of the company gave."""
     subject = N_("%(company)s on %(day)s: a few figures")
     texts = (
         N_("A colleague thinks that you know the figures of %(company)s as they were on %(day)s."),
-        how_long(request),
+        effort_sentence(request),
         BY,
     )
     return Letter(
         address=request.contact_email.split()[-1],
         language=language.current(),
-        **written(request, (subject, texts), TAKE_OVER),
+        **letter_content(request, (subject, texts), TAKE_OVER),
         button=(ANSWER, mail.link(link_path(request, to_colleague=True))),
     )
 
 
-def to_people(request: FigureRequest, people: Iterable[Person], words: Words) -> Sequence[Letter]:
+def letters_to(request: FigureRequest, people: Iterable[Person], words: Words) -> Sequence[Letter]:
     """Write to people of the company."""
     why = TAKES_PART if request.participation else APPLIED
     button = (ANSWER, mail.link(link_path(request)))
-    said = written(request, words, why)
-    return [Letter(**mail.to(person), **said, button=button) for person in people]
+    content = letter_content(request, words, why)
+    return [Letter(**mail.to(person), **content, button=button) for person in people]
 
 
-def written(request: FigureRequest, words: Words, why: str) -> dict[str, Any]:
+def letter_content(request: FigureRequest, words: Words, why: str) -> dict[str, Any]:
     """Return the words of a letter with their gaps filled."""
     values = sentence_values(request)
     return {

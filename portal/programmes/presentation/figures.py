@@ -69,15 +69,15 @@ def describe_change(figure: Figure, change: Change) -> str:
     now = write_figure(round(change.now / share), figure.unit)
     if figure.unit is FigureUnit.PEOPLE:
         now = translate(JOBS, number=now)
-    said = {"counted": change.counted, "companies": change.companies, "now": now}
+    values = {"counted": change.counted, "companies": change.companies, "now": now}
     if change.before is None:
-        return translate_sentence(Sentence(ADDED, said))
+        return translate_sentence(Sentence(ADDED, values))
     before = write_figure(round(change.before / share), figure.unit)
     words = AVERAGED if figure.unit is FigureUnit.PERCENT else COMPARED
-    return translate_sentence(Sentence(words, said | {"before": before}))
+    return translate_sentence(Sentence(words, values | {"before": before}))
 
 
 def describe_missing(change: Change) -> str:
     """Say which companies closed, and which are in neither sum."""
-    told = [(text, getattr(change, name)) for name, text in NOTES]
-    return ", ".join(translate(text, number=number) for text, number in told if number)
+    notes = [(text, getattr(change, name)) for name, text in NOTES]
+    return ", ".join(translate(text, number=number) for text, number in notes if number)

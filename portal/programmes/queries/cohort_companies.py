@@ -62,18 +62,18 @@ class CompanyFilter:
     state: ParticipationState | None = None
 
     @classmethod
-    def of(cls, asked: Mapping[str, str]) -> Self:
-        """Read an address; what we never wrote there narrows nothing."""
-        need, state = asked.get("need", ""), asked.get("state", "")
+    def of(cls, args: Mapping[str, str]) -> Self:
+        """Read the filter from query arguments; unknown values are ignored."""
+        need, state = args.get("need", ""), args.get("state", "")
         return cls(
             need=need if need in {NEEDS, *Need} else "",
             state=ParticipationState.of(state) if state in set(ParticipationState) else None,
         )
 
-    def given(self) -> dict[str, str]:
-        """Return what narrows the list, for the addresses of its links."""
-        found = {"need": self.need, "state": self.state.value if self.state else ""}
-        return {name: value for name, value in found.items() if value}
+    def query_args(self) -> dict[str, str]:
+        """Return the filter as query arguments, for links."""
+        args = {"need": self.need, "state": self.state.value if self.state else ""}
+        return {name: value for name, value in args.items() if value}
 
 
 @dataclass(frozen=True)
@@ -121,27 +121,27 @@ def chosen_ids(
     cohort: Cohort, chosen: CompanyFilter, *, actor: Actor, now: datetime
 ) -> Sequence[UUID]:
     """Return which companies of a cohort somebody looks for."""
-    found = select_chosen(cohort, chosen, actor=actor, now=now)
-    return db.session.scalars(found.with_only_columns(Participation.id).limit(MOST)).all()
+    statement = select_chosen(cohort, chosen, actor=actor, now=now)
+    return db.session.scalars(statement.with_only_columns(Participation.id).limit(MOST)).all()
 
 
 def select_chosen(
     cohort: Cohort, chosen: CompanyFilter, *, actor: Actor, now: datetime
 ) -> Select[Participation]:
     """Select the companies of a cohort that somebody looks for."""
-    found = (
+    statement = (
         Participation.visible_to(actor)
         .join(Participation.organisation)
         .join(Participation.cohort)
         .where(Participation.cohort_id == cohort.id)
     )
     if chosen.state:
-        found = found.where(Participation.state == chosen.state)
+        statement = statement.where(Participation.state == chosen.state)
     if chosen.need:
         days = needed_since(actor=actor, now=now)
-        wanted = days.values() if chosen.need == NEEDS else [days[Need.of(chosen.need)]]
-        found = found.where(FOLLOWED, or_(*(since.is_not(None) for since in wanted)))
-    return found
+        need_days = days.values() if chosen.need == NEEDS else [days[Need.of(chosen.need)]]
+        statement = statement.where(FOLLOWED, or_(*(since.is_not(None) for since in need_days)))
+    return statement
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -175,12 +175,14 @@ def causes_of_manager(needs: Collection[Need], *, actor: Actor, now: datetime) -
         .subquery()
     )  # fmt: skip
     cohort = companies.c.cohort_id, companies.c.name_en, companies.c.name_nb
-    found = select(*cohort).group_by(*cohort).order_by(companies.c.cohort_id)
+    statement = select(*cohort).group_by(*cohort).order_by(companies.c.cohort_id)
     for need in needs:
         since = companies.c[need.name]
         name = func.min(case((since.is_not(None), companies.c.display_name)))
-        found = found.add_columns(func.count(since), name, func.min(since))
-    return [cause for row in db.session.execute(found.limit(20)) for cause in causes(row, needs)]
+        statement = statement.add_columns(func.count(since), name, func.min(since))
+    return [
+        cause for row in db.session.execute(statement.limit(20)) for cause in causes(row, needs)
+    ]
 
 
 def causes(row: Any, needs: Collection[Need]) -> Iterator[Cause]:
@@ -303,11 +305,13 @@ def chosen_companies(
     cohort: Cohort, ids: Sequence[UUID] | None = None, *, actor: Actor
 ) -> Sequence[Participation]:
     """Return the companies that take part in a cohort, or those of them with these ids."""
-    found = Participation.visible_to(actor).join(Participation.organisation)
-    found = found.where(Participation.cohort_id == cohort.id, Participation.state.in_(PRESENT))
+    statement = Participation.visible_to(actor).join(Participation.organisation)
+    statement = statement.where(
+        Participation.cohort_id == cohort.id, Participation.state.in_(PRESENT)
+    )
     if ids is not None:
-        found = found.where(Participation.id.in_(ids))
-    in_order = found.order_by(Organisation.name_key, Participation.id)
+        statement = statement.where(Participation.id.in_(ids))
+    in_order = statement.order_by(Organisation.name_key, Participation.id)
     return db.session.scalars(in_order.limit(MOST).options(*with_cohort_and_company())).all()
 
 
@@ -317,7 +321,7 @@ def people_to_notify(
     """Return, for each company, the responsible, else who binds it: one statement for all."""
     ids = [each.id for each in participations]
     responsible: ColumnElement[bool] = Person.id == Participation.responsible_id
-    found = (
+    statement = (
         select(Participation.id, responsible.label("responsible"), Person)
         .join(Affiliation, Affiliation.organisation_id == Participation.organisation_id)
         .join(Person, Person.id == Affiliation.person_id)
@@ -327,6 +331,6 @@ def people_to_notify(
         .order_by(Person.name, Person.id)
     )
     people: dict[UUID, dict[bool, list[Person]]] = {id: {True: [], False: []} for id in ids}
-    for id, is_responsible, person in db.session.execute(found):
+    for id, is_responsible, person in db.session.execute(statement):
         people[id][bool(is_responsible)].append(person)
     return {id: both[True] or both[False] for id, both in people.items()}

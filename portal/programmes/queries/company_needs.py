@@ -74,20 +74,20 @@ def needed_since(*, actor: Actor, now: datetime) -> Days:
     today = cluster.today(now=now)
     began = first_day_in_cohort()
     is_late = and_(Participation.state == ParticipationState.ONBOARDING, began < today)
-    closed, goes_on = closed_since(), Participation.state != ParticipationState.PAUSED
+    closed_on, goes_on = closed_since(), Participation.state != ParticipationState.PAUSED
     late = first_milestone(Milestone.state.in_(EDITABLE), Milestone.due_on < today)
     silent = silent_since(today - SILENT_AFTER, actor=actor)
-    found: Days = {
-        Need.CLOSED: closed,
+    days: Days = {
+        Need.CLOSED: closed_on,
         Need.MISSED: first_milestone(Milestone.state == MilestoneState.MISSED),
         Need.UNREAD: first_milestone(Milestone.state == MilestoneState.SUBMITTED),
         Need.OVERDUE: case((goes_on, late)),
-        Need.FIGURES: case((closed.is_(None), first_day_owed(FigureRequest.due_on < today))),
-        Need.SILENT: case((and_(closed.is_(None), goes_on), silent)),
+        Need.FIGURES: case((closed_on.is_(None), first_day_owed(FigureRequest.due_on < today))),
+        Need.SILENT: case((and_(closed_on.is_(None), goes_on), silent)),
         Need.NOT_BEGUN: case((is_late, began)),
         Need.HOURS: case((has_used_all_hours(), literal(today, Date))),
     }
-    return {need: found[need] for need in Need}
+    return {need: days[need] for need in Need}
 
 
 def first_day_in_cohort() -> ColumnElement[date]:
@@ -96,53 +96,53 @@ def first_day_in_cohort() -> ColumnElement[date]:
     return case((joined_later, Participation.joined_on), else_=Cohort.starts_on)
 
 
-def first_milestone(*wanted: ColumnElement[bool]) -> ColumnElement[Any]:
+def first_milestone(*conditions: ColumnElement[bool]) -> ColumnElement[Any]:
     """Return the first day on which one of a company's milestones of some kind was due."""
-    found = select(func.min(Milestone.due_on)).where(
-        Milestone.participation_id == Participation.id, *wanted
+    first_due = select(func.min(Milestone.due_on)).where(
+        Milestone.participation_id == Participation.id, *conditions
     )
-    return found.correlate(Participation).scalar_subquery()
+    return first_due.correlate(Participation).scalar_subquery()
 
 
-def first_day_owed(*wanted: ColumnElement[bool]) -> ColumnElement[Any]:
+def first_day_owed(*conditions: ColumnElement[bool]) -> ColumnElement[Any]:
     """Return the first day by which a company owes figures."""
     owed = select(func.min(FigureRequest.due_on)).where(
         FigureRequest.participation_id == Participation.id,
         is_one_of(FigureRequest.state, UNANSWERED),
-        *wanted,
+        *conditions,
     )
     return owed.correlate(Participation).scalar_subquery()
 
 
 def closed_since() -> ColumnElement[Any]:
     """Return since when its figures or the register say that a company is closed or bankrupt."""
-    told = select(func.min(FigureRequest.as_of)).where(
+    by_figures = select(func.min(FigureRequest.as_of)).where(
         FigureRequest.participation_id == Participation.id,
         is_one_of(FigureRequest.fate, [CompanyFate.CLOSED]),
     )
     asked_on = func.date(CompanyRecord.asked_at, type_=Date)
-    registered = select(func.coalesce(CompanyRecord.deleted_on, asked_on)).where(
+    by_register = select(func.coalesce(CompanyRecord.deleted_on, asked_on)).where(
         CompanyRecord.organisation_id == Organisation.id,
         or_(CompanyRecord.bankrupt, CompanyRecord.deleted_on.is_not(None)),
         Organisation.legal_form != SOLE_PROPRIETOR,
     )
     return func.coalesce(
-        told.correlate(Participation).scalar_subquery(),
-        registered.correlate(Organisation).scalar_subquery(),
+        by_figures.correlate(Participation).scalar_subquery(),
+        by_register.correlate(Organisation).scalar_subquery(),
     )
 
 
 def signs(actor: Actor) -> Mapping[Sign, Select[Any]]:
     """Select, for each kind of sign, the moments at which a company was heard of."""
     own = Participation.id
-    held = MentorSession.state == SessionState.HELD
+    is_held = MentorSession.state == SessionState.HELD
     talks = ContactNote.visible_to(actor).with_only_columns(ContactNote.held_on)
     return {
         Sign.SESSION: select(CohortSession.starts_at)
         .join(Attendance, Attendance.session_id == CohortSession.id)
         .where(Attendance.participation_id == own, Attendance.came),
         Sign.MENTOR: select(MentorSession.starts_at).where(
-            MentorSession.participation_id == own, held
+            MentorSession.participation_id == own, is_held
         ),
         Sign.MILESTONE: select(Milestone.submitted_at).where(
             Milestone.participation_id == own, Milestone.submitted_at.is_not(None)
@@ -179,17 +179,18 @@ def figures_reported_at() -> ColumnElement[Any]:
     return case((is_entered, before_that), else_=FigureRequest.answered_at)
 
 
-def latest(found: Select[Any]) -> ScalarSelect[Any]:
+def latest(moments: Select[Any]) -> ScalarSelect[Any]:
     """Take the latest of what is found for a company."""
-    [moment] = found.selected_columns
-    newest = found.with_only_columns(func.max(moment))
+    [moment] = moments.selected_columns
+    newest = moments.with_only_columns(func.max(moment))
     return newest.correlate(Participation).scalar_subquery()
 
 
 def silent_since(last: date, *, actor: Actor) -> ColumnElement[Any]:
     """Return since when nothing is heard of a company, if that is since a day or longer."""
     days = [
-        select(func.date(latest(found), type_=Date).label("day")) for found in signs(actor).values()
+        select(func.date(latest(moments), type_=Date).label("day"))
+        for moments in signs(actor).values()
     ]
     began = [select(day.label("day")) for day in (Participation.joined_on, Cohort.starts_on)]
     heard = union_all(*(each.correlate(Participation, Cohort) for each in [*days, *began]))

@@ -26,7 +26,7 @@ from portal.programmes.rules.portfolio import find_middle_half
 
 #: So many points of a curve are shown, the newest.
 POINTS = 6
-TOLD = (FigureRequestState.ANSWERED, FigureRequestState.ACCEPTED)
+REPORTED = (FigureRequestState.ANSWERED, FigureRequestState.ACCEPTED)
 #: Amounts from here on are drawn in thousands, in hundredths.
 THOUSANDS = 1_000_000
 
@@ -55,7 +55,7 @@ class OwnFigures:
 
     curves: Sequence[Curve]
     open_request: FigureRequest | None
-    #: What lets people of the company answer it; staff enter figures elsewhere.
+    #: The link's token, for people of the company; staff enter figures elsewhere.
     answer_at: str = ""
 
 
@@ -65,24 +65,24 @@ def own_figures(place: Participation | Application, *, actor: Actor | None) -> O
     Companies that the reader belongs to as well are none of the others.
     """
     rows = own_rows(place)
-    told = [row for row in rows if row.FigureRequest.state not in UNANSWERED]
+    answers = [row for row in rows if row.FigureRequest.state not in UNANSWERED]
     others: Mapping[UUID, Sequence[int]] = {}
-    if told and isinstance(place, Participation):
+    if answers and isinstance(place, Participation):
         own = {place.organisation_id, *(actor.organisation_ids if actor else ())}
-        others = values_of_others(place, told[-1].FigureRequest, own=own)
-    last = {(row.FigureValue.figure_id, row.FigureRequest.id): row for row in told if row.Figure}
+        others = values_of_others(place, answers[-1].FigureRequest, own=own)
+    last = {(row.FigureValue.figure_id, row.FigureRequest.id): row for row in answers if row.Figure}
     by_figure = defaultdict(list)
     for row in last.values():
         if row.FigureValue.hundredths is not None:
             by_figure[row.Figure].append(row)
     waits = [row.FigureRequest for row in rows if row.FigureRequest.state in UNANSWERED]
-    drawn = [
-        draw(figure, found, others.get(figure.id, ()))
-        for figure, found in sorted(by_figure.items(), key=lambda item: item[0].id)
+    curves = [
+        make_curve(figure, figure_rows, others.get(figure.id, ()))
+        for figure, figure_rows in sorted(by_figure.items(), key=lambda item: item[0].id)
     ]
     waiting = waits[-1] if waits else None
-    tells = waiting and actor and actor.belongs_to(waiting.organisation_id)
-    return OwnFigures(drawn, waiting, link_token(waiting) if waiting and tells else "")
+    may_answer = waiting and actor and actor.belongs_to(waiting.organisation_id)
+    return OwnFigures(curves, waiting, link_token(waiting) if waiting and may_answer else "")
 
 
 def own_rows(place: Participation | Application) -> Sequence[Row[*tuple[Any, ...]]]:
@@ -92,20 +92,20 @@ def own_rows(place: Participation | Application) -> Sequence[Row[*tuple[Any, ...
         if isinstance(place, Participation)
         else FigureRequest.application_id
     )
-    found = (
+    statement = (
         select(FigureRequest, FigureValue, Figure)
         .outerjoin(FigureRequest.values)
         .outerjoin(FigureValue.figure)
         .where(key == place.id)
         .order_by(FigureRequest.as_of, FigureRequest.id, FigureValue.number)
     )
-    return db.session.execute(found.limit(2000)).all()
+    return db.session.execute(statement.limit(2000)).all()
 
 
 def values_of_others(
     place: Participation, request: FigureRequest, *, own: set[UUID]
 ) -> Mapping[UUID, Sequence[int]]:
-    """Return what others in the cohort told at the same time in their way, as they answered."""
+    """Return the values of the cohort's other companies for the same time, in order of answer."""
     rows = (
         select(FigureRequest.id, FigureValue.figure_id, FigureValue.hundredths)
         .join(FigureRequest.participation)
@@ -114,26 +114,26 @@ def values_of_others(
             Participation.cohort_id == place.cohort_id,
             FigureRequest.moment == request.moment,
             FigureRequest.months == request.months,
-            FigureRequest.state.in_(TOLD),
-            FigureRequest.fate != CompanyFate.UNREACHABLE,  # registers told of these
+            FigureRequest.state.in_(REPORTED),
+            FigureRequest.fate != CompanyFate.UNREACHABLE,  # their values are from registers
             FigureRequest.organisation_id.not_in(own),
         )
         .order_by(FigureRequest.answered_at, FigureRequest.id, FigureValue.number)
     )
-    told: dict[UUID, dict[UUID, int | None]] = defaultdict(dict)
+    by_figure: dict[UUID, dict[UUID, int | None]] = defaultdict(dict)
     for row in db.session.execute(rows.limit(20_000)):
-        told[row.figure_id][row.id] = row.hundredths
+        by_figure[row.figure_id][row.id] = row.hundredths
     return {
         figure: [value for value in values.values() if value is not None]
-        for figure, values in told.items()
+        for figure, values in by_figure.items()
     }
 
 
-def draw(figure: Figure, rows: Sequence[Any], others: Sequence[int]) -> Curve:
+def make_curve(figure: Figure, rows: Sequence[Any], others: Sequence[int]) -> Curve:
     """Return a figure with its newest points, and where the others are."""
-    shown = rows[-POINTS:]
+    newest = rows[-POINTS:]
     large = figure.unit is FigureUnit.MONEY and any(
-        row.FigureValue.hundredths >= THOUSANDS for row in shown
+        row.FigureValue.hundredths >= THOUSANDS for row in newest
     )
     divisor = 100_000 if large else 100
     half = find_middle_half(others)
@@ -145,7 +145,7 @@ def draw(figure: Figure, rows: Sequence[Any], others: Sequence[int]) -> Curve:
                 write_month(row.FigureRequest.as_of),
                 round(row.FigureValue.hundredths / divisor, 0 if large else 2),
             )
-            for row in shown
+            for row in newest
         ],
         others=half and (write_figure(half[0], figure.unit), write_figure(half[1], figure.unit)),
     )

@@ -48,8 +48,9 @@ from portal.programmes.rules.figure_times import FigureTime, Stay
 from portal.programmes.rules.register_figures import KNOWN
 
 LaterRequest = aliased(FigureRequest)
-#: How many requests one run of a job deals with; the next goes on.
+#: The reminder that asks staff to call a company.
 CALL = "figures-call"
+#: How many requests one run of a job deals with; the next goes on.
 AT_ONCE = 500
 UNANSWERED = (FigureRequestState.OPEN, FigureRequestState.RETURNED)
 HEX = re.compile(r"[0-9a-f]{32}")
@@ -78,19 +79,19 @@ def with_company() -> Sequence[ORMOption]:
 
 def figure_request(id: UUID, *, actor: Actor) -> FigureRequest:
     """Return a request for figures that this person may see. Raises Missing otherwise."""
-    found = FigureRequest.visible_to(actor).where(FigureRequest.id == id)
-    return present(db.session.scalar(found.options(*with_company())))
+    statement = FigureRequest.visible_to(actor).where(FigureRequest.id == id)
+    return present(db.session.scalar(statement.options(*with_company())))
 
 
 def source_of_answer(request: FigureRequest) -> str:
-    """Return where staff know from what was told last, if it was they who put it down."""
-    entered = select(AuditEvent.note).where(
+    """Return the source of the last answer, if staff entered it."""
+    notes = select(AuditEvent.note).where(
         AuditEvent.subject_type == FigureRequest.__tablename__,
         AuditEvent.subject_id == request.id,
         AuditEvent.action == FigureAction.ENTERED.value,
         AuditEvent.at == request.answered_at,
     )
-    return db.session.scalar(entered.order_by(AuditEvent.seq.desc()).limit(1)) or ""
+    return db.session.scalar(notes.order_by(AuditEvent.seq.desc()).limit(1)) or ""
 
 
 @dataclass(frozen=True)
@@ -112,42 +113,42 @@ def request_to_move(id: UUID, move: str, *, actor: Actor) -> RequestMove:
 
 
 def any_request(id: UUID) -> FigureRequest:
-    """Return a request for figures to the portal itself, which needs nobody's leave."""
-    found = select(FigureRequest).where(FigureRequest.id == id)
-    return present(db.session.scalar(found.options(*with_company())))
+    """Return a request for figures without a check of visibility: for jobs and signed links."""
+    statement = select(FigureRequest).where(FigureRequest.id == id)
+    return present(db.session.scalar(statement.options(*with_company())))
 
 
 def link_purposes(request: FigureRequest) -> Iterator[str]:
-    """Yield for what the links to a request are signed: its own people's, and each colleague's."""
+    """Yield the signing purposes of a request's links: the contact's, then each colleague's."""
     yield f"figures:{request.contact_id}"
     for address in request.contact_email.split():
         yield f"figures:{address}"
 
 
 def link_token(request: FigureRequest, *, to_colleague: bool = False) -> str:
-    """Return what lets its reader answer a request: its own people, or the last colleague."""
+    """Return the signed token of a request's link: the contact's, or the last colleague's."""
     purpose = list(link_purposes(request))[-1 if to_colleague else 0]
     return tokens.sign_id(request.id, purpose=purpose)
 
 
 def request_by_link(token: str, *, actor: Actor | None) -> FigureRequest:
-    """Return what is asked of whoever has the link in their letter. Raises Missing.
+    """Return the request that a link's token names. Raises Missing.
 
     People of the company who are signed in may answer by any link to it, also an old one.
     """
     key = token.partition(".")[0]
     if not HEX.fullmatch(key):
         raise Missing
-    found = any_request(UUID(key))
-    if actor and actor.belongs_to(found.organisation_id):
-        return found
-    if not any(tokens.is_signed(token, purpose=each) for each in link_purposes(found)):
-        raise PassedOn(found.contact) if was_of_colleague(token, found) else Missing
-    return found
+    request = any_request(UUID(key))
+    if actor and actor.belongs_to(request.organisation_id):
+        return request
+    if not any(tokens.is_signed(token, purpose=each) for each in link_purposes(request)):
+        raise PassedOn(request.contact) if was_of_colleague(token, request) else Missing
+    return request
 
 
 class PassedOn(Missing):
-    """A link of somebody who still belongs to the company, where `now_asked` has another one."""
+    """An old link of somebody who still belongs to the company; `now_asked` is the new contact."""
 
     def __init__(self, now_asked: Person | None) -> None:
         super().__init__()
@@ -168,12 +169,12 @@ def earlier_requests(place: Participation | Application) -> Sequence[Row[*tuple[
         else FigureRequest.application_id
     )
     columns = FigureRequest.moment, FigureRequest.months, FigureRequest.as_of, FigureRequest.fate
-    found = select(*columns).where(key == place.id).order_by(FigureRequest.as_of)
-    return db.session.execute(found).all()
+    statement = select(*columns).where(key == place.id).order_by(FigureRequest.as_of)
+    return db.session.execute(statement).all()
 
 
 def end_reported_elsewhere(place: Participation | Application) -> CompanyFate | None:
-    """Return that a company closed or was sold, if that is the last it told since it came here."""
+    """Return that a company closed or was sold, if its last answer since it joined says so."""
     came_on = place.joined_on if isinstance(place, Participation) else place.created_at.date()
     last = (
         select(FigureRequest.fate)
@@ -196,9 +197,9 @@ def plan_of(programme_id: UUID) -> Sequence[PlannedFigure]:
 
 def plans(*conditions: ColumnElement[bool]) -> Plans:
     """Return what programmes ask for, by programme."""
-    found = select(PlannedFigure).join(PlannedFigure.figure).where(Figure.archived_at.is_(None))
+    statement = select(PlannedFigure).join(PlannedFigure.figure).where(Figure.archived_at.is_(None))
     whole = joinedload(PlannedFigure.figure, innerjoin=True)
-    in_order = found.where(*conditions).options(whole).order_by(PlannedFigure.position)
+    in_order = statement.where(*conditions).options(whole).order_by(PlannedFigure.position)
     by_programme = defaultdict(list)
     for planned in db.session.scalars(in_order):
         by_programme[planned.programme_id].append(planned)
@@ -206,11 +207,11 @@ def plans(*conditions: ColumnElement[bool]) -> Plans:
 
 
 def participations_to_ask(*, now: datetime) -> Sequence[UUID]:
-    """Return the companies of cohorts whose day for figures has come: for the portal alone."""
+    """Return the companies of cohorts that are due to be asked for figures: for jobs."""
     today = cluster.today(now=now)
     oldest = months_after(today, -times.YEAR * times.YEARS_AFTERWARDS) - times.STILL_ASKED
     last = func.coalesce(Participation.left_on, Cohort.ends_on)
-    found = (
+    statement = (
         select(
             Participation.id, Cohort.programme_id, Participation.joined_on, Participation.left_on,
             Cohort.starts_on, Cohort.ends_on, Participation.created_at,
@@ -219,7 +220,7 @@ def participations_to_ask(*, now: datetime) -> Sequence[UUID]:
         .where(Cohort.starts_on <= today, last > oldest)
         .where(Cohort.state != CohortState.CANCELLED)
     )  # fmt: skip
-    rows = [(row.id, row.programme_id, times_of(row)) for row in db.session.execute(found)]
+    rows = [(row.id, row.programme_id, times_of(row)) for row in db.session.execute(statement)]
     return find_due(rows, FigureRequest.participation_id, today=today)
 
 
@@ -250,7 +251,7 @@ def applications_to_ask(*, now: datetime) -> Sequence[UUID]:
         .where(its_call.programme_id == Call.programme_id)
         .where(later.figures_agreed_at.is_not(None), later.ended_at > Application.ended_at)
     )
-    found = (
+    statement = (
         Application.open_to_figures()
         .join(Application.call)
         .where(~took_part.exists(), ~again.exists())
@@ -258,7 +259,7 @@ def applications_to_ask(*, now: datetime) -> Sequence[UUID]:
     )
     rows = [
         (id, programme_id, times.times_afterwards(cluster.today(now=ended_at)))
-        for id, programme_id, ended_at in db.session.execute(found)
+        for id, programme_id, ended_at in db.session.execute(statement)
         if ended_at
     ]
     return find_due(rows, FigureRequest.application_id, today=cluster.today(now=now))
@@ -268,22 +269,22 @@ def find_due(
     rows: Iterable[tuple[UUID, UUID, Iterator[FigureTime]]], key: Any, *, today: date
 ) -> Sequence[UUID]:
     """Return those of some companies that are to be asked now, as many as one run deals with."""
-    planned, earlier = plans(), defaultdict(list)
+    programme_plans, earlier = plans(), defaultdict(list)
     recently = today - 2 * timedelta(days=366)
-    asked = select(
+    requests = select(
         key.label("place"), FigureRequest.moment, FigureRequest.months, FigureRequest.as_of,
         FigureRequest.fate,
     ).where(
         key.is_not(None),
         or_(FigureRequest.as_of > recently, FigureRequest.fate.in_(times.OVER)),
     )  # fmt: skip
-    for row in db.session.execute(asked):
+    for row in db.session.execute(requests):
         earlier[row.place].append(row)
     due = [
         id
         for id, programme_id, when in rows
-        if programme_id in planned
-        and times.find_due(when, planned[programme_id], earlier[id], today=today)
+        if programme_id in programme_plans
+        and times.find_due(when, programme_plans[programme_id], earlier[id], today=today)
     ]
     return due[:AT_ONCE]
 
@@ -298,21 +299,21 @@ def requests_to_remind(*, now: datetime) -> Sequence[UUID]:
             for (state, late), name in RULES.items()
         )
     )
-    sent = exists().where(Reminder.subject_id == FigureRequest.id, Reminder.rule == rule)
-    found = select(FigureRequest.id).where(
+    is_reminded = exists().where(Reminder.subject_id == FigureRequest.id, Reminder.rule == rule)
+    statement = select(FigureRequest.id).where(
         FigureRequest.state.in_(UNANSWERED),
         FigureRequest.due_on <= today + times.REMINDED_BEFORE,
         FigureRequest.due_on > today - times.SILENT_AFTER,
-        ~sent,
+        ~is_reminded,
     )
-    in_order = found.order_by(FigureRequest.due_on, FigureRequest.id).limit(AT_ONCE)
+    in_order = statement.order_by(FigureRequest.due_on, FigureRequest.id).limit(AT_ONCE)
     return db.session.scalars(in_order).all()
 
 
 def is_past() -> ColumnElement[bool]:
     """Return what is true of a request after which its company was asked again.
 
-    Whoever answers the last has answered those, but for the start.
+    The later request replaces it, unless it is that of the start.
     """
     again = exists().where(
         LaterRequest.participation_id == FigureRequest.participation_id,
@@ -324,12 +325,12 @@ def is_past() -> ColumnElement[bool]:
 def requests_to_call(*, now: datetime) -> Sequence[UUID]:
     """Return the requests that nobody answers of companies that have left their cohort.
 
-    Those that take part stand on the desk of whoever runs it. What was silent for long already when
-    the portal learned to ask for calls is left alone.
+    Those that take part stand on the desk of whoever runs it. Requests that are more than nine
+    weeks overdue are left out.
     """
     silent_since = cluster.today(now=now) - times.SILENT_AFTER
-    sent = exists().where(Reminder.subject_id == FigureRequest.id, Reminder.rule == CALL)
-    found = (
+    is_reminded = exists().where(Reminder.subject_id == FigureRequest.id, Reminder.rule == CALL)
+    statement = (
         select(FigureRequest.id)
         .join(FigureRequest.participation)
         .where(
@@ -337,40 +338,40 @@ def requests_to_call(*, now: datetime) -> Sequence[UUID]:
             Participation.left_on.is_not(None),
             ~is_past(),
             FigureRequest.due_on.between(silent_since - 8 * times.SILENT_AFTER, silent_since),
-            ~sent,
+            ~is_reminded,
         )
     )
-    in_order = found.order_by(FigureRequest.due_on, FigureRequest.id).limit(AT_ONCE)
+    in_order = statement.order_by(FigureRequest.due_on, FigureRequest.id).limit(AT_ONCE)
     return db.session.scalars(in_order).all()
 
 
 def requests_to_look_up(*, now: datetime) -> Sequence[UUID]:
-    """Return the requests that nobody answers and that registers may: for the portal alone."""
-    today, asked = cluster.today(now=now), requested_figure.c
-    valued = exists().where(
-        FigureValue.request_id == asked.request_id, FigureValue.figure_id == asked.figure_id
+    """Return the unanswered requests for which registers may have values: for jobs."""
+    today, requested = cluster.today(now=now), requested_figure.c
+    has_value = exists().where(
+        FigureValue.request_id == requested.request_id, FigureValue.figure_id == requested.figure_id
     )
     lacking = (
         select(Figure.id)
-        .join(requested_figure, asked.figure_id == Figure.id)
-        .where(asked.request_id == FigureRequest.id, Figure.key.in_(KNOWN), ~valued)
+        .join(requested_figure, requested.figure_id == Figure.id)
+        .where(requested.request_id == FigureRequest.id, Figure.key.in_(KNOWN), ~has_value)
     )
-    closed = exists().where(
+    is_closed = exists().where(
         CompanyRecord.organisation_id == FigureRequest.organisation_id,
         or_(CompanyRecord.bankrupt, CompanyRecord.deleted_on.is_not(None)),
     )
     silent = FigureRequest.state.in_(UNANSWERED) & (
         FigureRequest.due_on <= today - times.SILENT_AFTER
     )
-    found = (
+    statement = (
         select(FigureRequest.id)
         .join(FigureRequest.organisation)
         .where(FigureRequest.as_of > months_after(today, -18))
         .where(or_(silent, FigureRequest.fate == CompanyFate.UNREACHABLE))
-        .where(or_(lacking.exists(), closed))
+        .where(or_(lacking.exists(), is_closed))
         .where(Organisation.legal_form != SOLE_PROPRIETOR)
     )
-    return db.session.scalars(found.order_by(FigureRequest.id).limit(4 * AT_ONCE)).all()
+    return db.session.scalars(statement.order_by(FigureRequest.id).limit(4 * AT_ONCE)).all()
 
 
 def select_unread_figures(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]] | None:
@@ -400,7 +401,7 @@ def select_own_requests(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ..
     """Select what this person's companies are asked for now, the newest first."""
     if not actor.organisation_ids:
         return None
-    found = (
+    statement = (
         select(
             FigureRequest.id, FigureRequest.contact_id, FigureRequest.contact_email,
             FigureRequest.as_of, FigureRequest.due_on, FigureRequest.moment,
@@ -410,4 +411,4 @@ def select_own_requests(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ..
         .where(FigureRequest.organisation_id.in_(actor.organisation_ids))
         .where(FigureRequest.state.in_(UNANSWERED), ~is_past())
     )  # fmt: skip
-    return found.order_by(FigureRequest.as_of.desc(), FigureRequest.id).limit(5)
+    return statement.order_by(FigureRequest.as_of.desc(), FigureRequest.id).limit(5)

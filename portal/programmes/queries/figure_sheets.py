@@ -26,11 +26,11 @@ from portal.programmes.rules.figure_times import ANSWER_WITHIN, is_same_time
 from portal.programmes.rules.register_figures import RegisterFigure, closing
 
 #: A value with the request that it answered, and the name of the cohort.
-ToldValue = Row[*tuple[Any, ...]]
+ReportedValue = Row[*tuple[Any, ...]]
 
 
 @dataclass(frozen=True, kw_only=True)
-class AskedFigure:
+class SheetEntry:
     """A figure that is asked for: what was answered, and what was before.
 
     `since` is from when on it is counted where it adds up, and was told before. `elsewhere` is what
@@ -38,12 +38,12 @@ class AskedFigure:
     """
 
     figure: Figure
-    given: FigureValue | None
+    current: FigureValue | None
     before: int | None
     before_on: date | None
     since: date | None
-    elsewhere: ToldValue | None
-    known: RegisterFigure | None
+    elsewhere: ReportedValue | None
+    from_register: RegisterFigure | None
 
     @property
     def same(self) -> int | None:
@@ -65,7 +65,7 @@ class FigureSheet:
     """
 
     request: FigureRequest
-    asked: Sequence[AskedFigure]
+    entries: Sequence[SheetEntry]
     closing: RegisterFigure | None
 
     @property
@@ -76,11 +76,11 @@ class FigureSheet:
     @property
     def is_repeated(self) -> bool:
         """Tell whether the company told figures before."""
-        return any(each.same is not None for each in self.asked)
+        return any(each.same is not None for each in self.entries)
 
 
 def sheet_by_link(token: str, *, actor: Actor | None) -> FigureSheet:
-    """Return what is asked of whoever has the link in their letter. Raises Missing."""
+    """Return the sheet of the request that a link's token names. Raises Missing."""
     return make_sheet(request_by_link(token, actor=actor))
 
 
@@ -91,21 +91,23 @@ def figure_sheet(id: UUID, *, actor: Actor) -> FigureSheet:
 
 def make_sheet(request: FigureRequest) -> FigureSheet:
     """Put what is known beside each figure that a request asks for."""
-    given = {value.figure_id: value for value in request.values}
-    told = reported_values(request)
+    current_values = {value.figure_id: value for value in request.values}
+    history = reported_values(request)
     record = record_to_use(request.organisation)
-    known = register_figures(request.organisation, record, as_of=request.as_of)
+    from_registers = register_figures(request.organisation, record, as_of=request.as_of)
     return FigureSheet(
         request,
         [
-            AskedFigure(
+            SheetEntry(
                 figure=figure,
-                given=given.get(figure.id),
-                before=found.hundredths if (found := last_before(request, figure, told)) else None,
-                before_on=found.as_of if found else None,
-                since=find_since(request, figure, found),
-                elsewhere=find_elsewhere(request, figure, told),
-                known=known.get(figure.key),
+                current=current_values.get(figure.id),
+                before=previous.hundredths
+                if (previous := last_before(request, figure, history))
+                else None,
+                before_on=previous.as_of if previous else None,
+                since=find_since(request, figure, previous),
+                elsewhere=find_elsewhere(request, figure, history),
+                from_register=from_registers.get(figure.key),
             )
             for figure in request.figures
         ],
@@ -125,34 +127,36 @@ def find_since(request: Any, figure: Figure, before: Any) -> date | None:
 
 
 def find_elsewhere(
-    request: FigureRequest, figure: Figure, told: Sequence[ToldValue]
-) -> ToldValue | None:
-    """Return what a company told in another cohort for the same time: its beginning and its end."""
-    since = find_since(request, figure, last_before(request, figure, told))
-    found = [
+    request: FigureRequest, figure: Figure, history: Sequence[ReportedValue]
+) -> ReportedValue | None:
+    """Return the value that a company reported in another cohort for the same period."""
+    since = find_since(request, figure, last_before(request, figure, history))
+    matches = [
         row
-        for row in told
+        for row in history
         if row.figure_id == figure.id
         and row.participation_id not in {None, request.participation_id}
         and is_same_time(row.as_of, request.as_of)
-        and is_same_time(find_since(row, figure, last_before(row, figure, told)), since)
+        and is_same_time(find_since(row, figure, last_before(row, figure, history)), since)
     ]
-    return found[-1] if found else None
+    return matches[-1] if matches else None
 
 
-def last_before(request: Any, figure: Figure, told: Sequence[ToldValue]) -> ToldValue | None:
+def last_before(
+    request: Any, figure: Figure, history: Sequence[ReportedValue]
+) -> ReportedValue | None:
     """Return the last value of a figure before a request.
 
     What adds up is counted for each place in a cohort by itself.
     """
-    found = [row for row in told if row.figure_id == figure.id and row.as_of < request.as_of]
+    matches = [row for row in history if row.figure_id == figure.id and row.as_of < request.as_of]
     if figure.total is FigureTotal.SUM:
         place = request.participation_id, request.application_id
-        found = [row for row in found if (row.participation_id, row.application_id) == place]
-    return found[-1] if found else None
+        matches = [row for row in matches if (row.participation_id, row.application_id) == place]
+    return matches[-1] if matches else None
 
 
-def reported_values(request: FigureRequest) -> Sequence[ToldValue]:
+def reported_values(request: FigureRequest) -> Sequence[ReportedValue]:
     """Return what a company told until about the day of a request, in order of time."""
     rows = (
         select(

@@ -10,12 +10,12 @@ from portal.core.errors import present
 from portal.extensions import db
 from portal.models import Actor, Figure, FigureValue, PlannedFigure, Programme
 
-#: A dictionary that is longer is none that anybody reads.
+#: The most figures that are listed.
 MOST = 200
 
 
 def figure(id: UUID, *, actor: Actor) -> Figure:
-    """Return a figure of the dictionary, which is no secret. Raises Missing otherwise."""
+    """Return a figure of the dictionary, which everybody may see. Raises Missing."""
     return present(db.session.get(Figure, id))
 
 
@@ -34,20 +34,20 @@ def figure_to_move(id: UUID, move: str, *, actor: Actor) -> FigureMove:
 
 def dictionary() -> Sequence[Figure]:
     """Return every figure, those that are still asked first."""
-    found = select(Figure).order_by(Figure.archived_at.is_not(None), Figure.id)
-    return db.session.scalars(found.limit(MOST)).all()
+    statement = select(Figure).order_by(Figure.archived_at.is_not(None), Figure.id)
+    return db.session.scalars(statement.limit(MOST)).all()
 
 
 def figures_to_ask() -> Sequence[Figure]:
     """Return the figures that programmes can ask for."""
-    found = select(Figure).where(Figure.archived_at.is_(None)).order_by(Figure.id)
-    return db.session.scalars(found.limit(MOST)).all()
+    statement = select(Figure).where(Figure.archived_at.is_(None)).order_by(Figure.id)
+    return db.session.scalars(statement.limit(MOST)).all()
 
 
 def planned_figures(programme: Programme) -> Sequence[PlannedFigure]:
     """Return what a programme asks for."""
-    found = select(PlannedFigure).where(PlannedFigure.programme_id == programme.id)
-    return db.session.scalars(found.order_by(PlannedFigure.position)).all()
+    statement = select(PlannedFigure).where(PlannedFigure.programme_id == programme.id)
+    return db.session.scalars(statement.order_by(PlannedFigure.position)).all()
 
 
 def has_values(figure: Figure) -> bool:

@@ -15,7 +15,7 @@ from portal.programmes.rules.register_figures import RegisterFigure
 
 
 def record_to_use(organisation: Organisation) -> CompanyRecord | None:
-    """Return what the register of companies says of one, but for people who trade alone."""
+    """Return what the register of companies says of one, except of sole proprietors."""
     may = rules.may_be_looked_up(organisation)
     return company_record(organisation.id) if may else None
 
@@ -26,23 +26,23 @@ def register_figures(
     """Return what registers tell of a company around a day, by the keys of the dictionary."""
     if not rules.may_be_looked_up(organisation):
         return {}
-    told = {
+    by_key = {
         rules.EMPLOYEES: rules.employees(record, as_of=as_of),
         rules.TURNOVER: rules.turnover(
             last_accounts(organisation, as_of=as_of), as_of=as_of, to_kroner=to_kroner
         ),
     }
-    return {key: figure for key, figure in told.items() if figure}
+    return {key: figure for key, figure in by_key.items() if figure}
 
 
 def last_accounts(organisation: Organisation, *, as_of: date) -> CompanyAccounts | None:
     """Return the last accounts of a company itself before a day."""
-    found = select(CompanyAccounts).where(
+    statement = select(CompanyAccounts).where(
         CompanyAccounts.organisation_id == organisation.id,
         CompanyAccounts.of_group.is_(False),
         CompanyAccounts.last_on <= as_of,
     )
-    return db.session.scalar(found.order_by(CompanyAccounts.last_on.desc()).limit(1))
+    return db.session.scalar(statement.order_by(CompanyAccounts.last_on.desc()).limit(1))
 
 
 def to_kroner(amount: int, currency: str, day: date) -> int | None:

@@ -19,7 +19,7 @@ from portal.models import (
 QUARTER, YEAR = 3, 12
 #: For so many years after its programme a company is asked.
 YEARS_AFTERWARDS = 5
-#: What was not asked on its day is asked within so many days; then the next time comes.
+#: A request that was not made on its day is still made within so many days.
 STILL_ASKED = timedelta(days=60)
 ANSWER_WITHIN = timedelta(days=21)
 #: How long before its last day a request is reminded of; and after that day, once more.
@@ -124,14 +124,14 @@ def find_due(
     """Return the newest time that has come, unless it or a later one was asked about."""
     if any(each.fate in OVER for each in earlier):
         return None
-    asked = {(each.moment, each.months) for each in earlier}
+    past_times = {(each.moment, each.months) for each in earlier}
     last = max((each.as_of for each in earlier), default=date.min)
     due = [
         time
         for time in times
         if last < time.as_of <= today
         and max(time.as_of, time.known_on or time.as_of) > today - STILL_ASKED
-        and (time.moment, time.months) not in asked
+        and (time.moment, time.months) not in past_times
         and any(is_asked_at(planned, time) for planned in plan)
     ]
     return max(due, key=lambda time: time.as_of, default=None)
@@ -148,8 +148,8 @@ def is_answered(request: FigureRequest) -> bool:
 
 def not_reportable(request: FigureRequest, *, now: datetime) -> Sentence | None:
     """Say that figures are in that staff have accepted already, or do without."""
-    settled = request.state in {FigureRequestState.ACCEPTED, FigureRequestState.WAIVED}
-    return FIGURES_ARE_IN if settled and is_answered(request) else None
+    is_final = request.state in {FigureRequestState.ACCEPTED, FigureRequestState.WAIVED}
+    return FIGURES_ARE_IN if is_final and is_answered(request) else None
 
 
 def not_to_be_asked(request: FigureRequest, *, now: datetime) -> Sentence | None:
@@ -157,5 +157,5 @@ def not_to_be_asked(request: FigureRequest, *, now: datetime) -> Sentence | None
     if request.application and request.application.figures_agreed_at is None:
         return NOT_AGREED
     accepted = request.state is FigureRequestState.ACCEPTED
-    told = accepted and request.fate is not CompanyFate.UNREACHABLE
-    return FIGURES_ARE_IN if told and not request.is_entered else None
+    has_figures = accepted and request.fate is not CompanyFate.UNREACHABLE
+    return FIGURES_ARE_IN if has_figures and not request.is_entered else None

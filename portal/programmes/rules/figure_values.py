@@ -6,12 +6,12 @@ from decimal import Decimal
 from portal.core.amounts import read_amount, read_number
 from portal.models import FigureTotal, FigureUnit
 
-#: What a slip of the thousands makes of an amount.
+#: The factors by which an amount is off when thousands or millions are mistaken.
 SLIPS = (1_000, 1_000_000)
 #: What people put before a figure that is about right, and behind one to say what is counted.
 ABOUT = re.compile(r"(?:ca\.?|cirka|omtrent|about|~)\s*(?=\d)", re.IGNORECASE)
 COUNTED = re.compile(r"(?<=\d)\s*(?:ansatte?|personer|stk\.?|employees?|people|%)$", re.IGNORECASE)
-#: A company's amounts change by so much from one time to the next, and seldom by more.
+#: The largest factor by which an amount usually changes from one request to the next.
 USUAL = 5
 
 
@@ -28,9 +28,9 @@ def read_figure(text: str, unit: FigureUnit) -> int | None:
 
 
 def is_counted_whole(unit: FigureUnit, total: FigureTotal) -> bool:
-    """Tell whether halves are a slip: of people, and of things that are added up, such as rights.
+    """Tell whether only whole numbers are valid: for people, and for counts that add up.
 
-    Of other numbers they are not: two people may do the work of one and a half.
+    Other numbers, such as full-time equivalents, may have decimals.
     """
     return unit is FigureUnit.PEOPLE or (unit is FigureUnit.NUMBER and total is FigureTotal.SUM)
 

@@ -103,7 +103,7 @@ def compare_start_and_now(companies: Sequence[StartAndNow], total: FigureTotal) 
 class Totals:
     """A figure of many companies at one time: how many were asked, and what they answered."""
 
-    asked: int
+    companies: int
     answered: int
     total: int
     middle: int | None
@@ -114,7 +114,7 @@ def add_up(answers: Iterable[FigureAnswer], total: FigureTotal) -> Totals:
     every = [value_of(answer, total) for answer in answers]
     values = [value for value in every if value is not None]
     return Totals(
-        asked=len(every),
+        companies=len(every),
         answered=len(values),
         total=sum(values),
         middle=round(median(values)) if values else None,
@@ -122,10 +122,10 @@ def add_up(answers: Iterable[FigureAnswer], total: FigureTotal) -> Totals:
 
 
 def find_middle_half(others: Sequence[int]) -> tuple[int, int] | None:
-    """Return between which values the middle half of the others lies, given as they answered.
+    """Return the interquartile range of other companies' values, given in order of answer.
 
-    They count by whole fives, so that what one more answer changes tells nobody what it was, and
-    the ends are rounded outwards, so that they are nobody's own figures.
+    Values count in batches of five and the ends are rounded outwards, so that no single company's
+    value can be inferred.
     """
     counted = others[: len(others) // FEWEST * FEWEST]
     if not counted:

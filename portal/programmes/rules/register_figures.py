@@ -30,17 +30,17 @@ FOREIGN = N_("%(register)s says %(currency)s %(amount)s for %(year)s. Write it i
 class RegisterFigure:
     """What a register tells of a figure: a value with its source, or else a `hint`.
 
-    `told` names the register, and the year that a value is of.
+    `label` names the register, and the year that a value is of.
     """
 
     hundredths: int | None = None
     source: str = ""
-    told: str = ""
+    label: str = ""
     hint: Sentence | None = None
 
 
 def may_be_looked_up(organisation: Organisation) -> bool:
-    """Tell whether registers are asked about a company: not about people who trade alone."""
+    """Tell whether registers are asked about a company: not about sole proprietors."""
     return organisation.legal_form != SOLE_PROPRIETOR
 
 
@@ -61,7 +61,7 @@ def employees(record: CompanyRecord | None, *, as_of: date) -> RegisterFigure | 
     if record.employees is None:
         return None
     source = f"{COMPANIES} {language.day_of(record.asked_at, language.zone())}"
-    return RegisterFigure(hundredths=record.employees * 100, source=source, told=COMPANIES)
+    return RegisterFigure(hundredths=record.employees * 100, source=source, label=COMPANIES)
 
 
 def closing(record: CompanyRecord | None) -> RegisterFigure | None:
@@ -70,8 +70,8 @@ def closing(record: CompanyRecord | None) -> RegisterFigure | None:
         return None
     source = f"{COMPANIES} {language.day_of(record.asked_at, language.zone())}"
     if record.deleted_on:
-        said = {"register": COMPANIES, "day": record.deleted_on}
-        return RegisterFigure(source=source, hint=Sentence(DELETED, said))
+        values = {"register": COMPANIES, "day": record.deleted_on}
+        return RegisterFigure(source=source, hint=Sentence(DELETED, values))
     if record.bankrupt:
         return RegisterFigure(source=source, hint=Sentence(BANKRUPT, {"register": COMPANIES}))
     return None
@@ -80,7 +80,7 @@ def closing(record: CompanyRecord | None) -> RegisterFigure | None:
 def turnover(
     accounts: CompanyAccounts | None, *, as_of: date, to_kroner: ToKroner
 ) -> RegisterFigure | None:
-    """Return the turnover of the last accounts. Absent is not 0, and a group is no company."""
+    """Return the turnover of the last accounts. Group accounts and missing values give None."""
     if accounts is None or accounts.of_group or accounts.turnover is None:
         return None
     is_year = (accounts.last_on - accounts.first_on).days + 1 in A_YEAR
@@ -89,10 +89,10 @@ def turnover(
     year = accounts.last_on.year
     kroner = to_kroner(accounts.turnover, accounts.currency, accounts.last_on)
     if kroner is None:
-        said = {"register": ACCOUNTS, "currency": accounts.currency, "year": year}
+        values = {"register": ACCOUNTS, "currency": accounts.currency, "year": year}
         amount = f"{accounts.turnover:,}".replace(",", "\N{NO-BREAK SPACE}")
-        return RegisterFigure(hint=Sentence(FOREIGN, said | {"amount": amount}))
+        return RegisterFigure(hint=Sentence(FOREIGN, values | {"amount": amount}))
     foreign = "" if accounts.currency == "NOK" else f", {accounts.currency} {accounts.turnover}"
     asked_on = language.day_of(accounts.asked_at, language.zone())
     source = f"{ACCOUNTS} {asked_on}: {year}{foreign}"
-    return RegisterFigure(hundredths=kroner, source=source, told=f"{ACCOUNTS} {year}")
+    return RegisterFigure(hundredths=kroner, source=source, label=f"{ACCOUNTS} {year}")

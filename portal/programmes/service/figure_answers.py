@@ -30,7 +30,7 @@ from portal.programmes.queries import figure_requests as queries
 from portal.programmes.rules.figure_times import OVER, SILENT_AFTER, STILL_ASKED
 from portal.programmes.service.figure_requests import (
     ask_again,
-    give_time,
+    extend_deadline,
     record,
     waive,
     write_to_company,
@@ -44,7 +44,7 @@ WHAT = Sentence(N_("Write what you want to know."))
 
 
 @dataclass(frozen=True, kw_only=True)
-class GivenFigure:
+class SubmittedFigure:
     """A value that somebody gives, in hundredths. None is no answer."""
 
     figure_id: UUID
@@ -55,51 +55,55 @@ class GivenFigure:
 
 
 @dataclass(frozen=True, kw_only=True)
-class GivenAnswer:
-    """What somebody tells of a company at once, having seen a version of what was told before.
+class SubmittedAnswer:
+    """An answer to a request, with the version of the request that its form showed.
 
     `source` is where staff know it from, also where there is no figure.
     """
 
-    figures: Sequence[GivenFigure]
+    figures: Sequence[SubmittedFigure]
     fate: CompanyFate = CompanyFate.TRADING
     reply: str = ""
     source: str = ""
     version: int | None
 
 
-def answer(request: FigureRequest, given: GivenAnswer, *, now: datetime) -> None:
-    """Take the figures that a company tells by its link. Sent twice, they are told once."""
+def answer(request: FigureRequest, submission: SubmittedAnswer, *, now: datetime) -> None:
+    """Take the figures that a company tells by its link. Sent twice, they are saved once."""
     lock(request)
-    if is_repeated(request, given) and request.state is FigureRequestState.ANSWERED:
+    if is_repeated(request, submission) and request.state is FigureRequestState.ANSWERED:
         return
-    require_version(request, given.version, theirs=current_values(request))
+    require_version(request, submission.version, theirs=current_values(request))
     FIGURES.make("answer", request, actor=PORTAL, now=now)
     was_over = request.fate in OVER
-    save_values(request, given, actor=PORTAL, now=now)
-    request.reply = given.reply or request.reply
+    save_values(request, submission, actor=PORTAL, now=now)
+    request.reply = submission.reply or request.reply
     record(FigureAction.ANSWERED, request, actor=PORTAL, now=now)
     waive_earlier(request, actor=PORTAL, now=now)
-    share_fate(request, was_over=was_over, actor=PORTAL, now=now)
+    propagate_closure(request, was_over=was_over, actor=PORTAL, now=now)
 
 
-def enter(request: FigureRequest, given: GivenAnswer, *, actor: Actor, now: datetime) -> None:
-    """Put down what staff learned elsewhere, with where they know it from."""
+def enter(
+    request: FigureRequest, submission: SubmittedAnswer, *, actor: Actor, now: datetime
+) -> None:
+    """Save figures that staff learned elsewhere, with their source."""
     lock(request)
-    require_version(request, given.version, theirs=current_values(request))
-    with db.session.no_autoflush:  # the row is whole again only when all is written
+    require_version(request, submission.version, theirs=current_values(request))
+    with db.session.no_autoflush:  # the check constraint holds only once all is set
         FIGURES.make("enter", request, actor=actor, now=now)
         was_over = request.fate in OVER
-        save_values(request, given, actor=actor, now=now)
+        save_values(request, submission, actor=actor, now=now)
         request.accepted_at, request.accepted_by_id = now, actor.id
         request.question = request.contact_email = ""
-    record(FigureAction.ENTERED, request, note=given.source, internal=True, actor=actor, now=now)
+    record(
+        FigureAction.ENTERED, request, note=submission.source, internal=True, actor=actor, now=now
+    )
     waive_earlier(request, actor=actor, now=now)
-    share_fate(request, was_over=was_over, actor=actor, now=now)
+    propagate_closure(request, was_over=was_over, actor=actor, now=now)
 
 
 def ask_company(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
-    """Ask a company again. What staff put down for it, perhaps by mistake, counts no more."""
+    """Ask a company again. What staff entered for it, perhaps by mistake, counts no more."""
     was_over = request.fate in OVER
     ask_again(request, actor=actor, now=now)
     for value in last_values(request.values).values():
@@ -124,7 +128,7 @@ def accept(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
 
 def accept_all(cohort: Cohort, *, actor: Actor, now: datetime) -> int:
     """Accept all figures of a cohort that wait for it, but those of people's own companies."""
-    answered = (
+    unread = (
         select(FigureRequest)
         .join(FigureRequest.participation)
         .where(Participation.cohort_id == cohort.id)
@@ -132,10 +136,10 @@ def accept_all(cohort: Cohort, *, actor: Actor, now: datetime) -> int:
         .where(actor.is_outside(FigureRequest.organisation_id))
         .order_by(FigureRequest.id)
     )
-    found = db.session.scalars(answered.limit(MOST_AT_ONCE)).all()
-    for request in found:
+    requests = db.session.scalars(unread.limit(MOST_AT_ONCE)).all()
+    for request in requests:
         accept(request, actor=actor, now=now)
-    return len(found)
+    return len(requests)
 
 
 def ask_back(request: FigureRequest, question: str, *, actor: Actor, now: datetime) -> None:
@@ -145,13 +149,13 @@ def ask_back(request: FigureRequest, question: str, *, actor: Actor, now: dateti
     lock(request)
     FIGURES.make("return", request, actor=actor, now=now)
     request.question, request.reply = question, ""
-    give_time(request, today(now=now) + 2 * SILENT_AFTER)
+    extend_deadline(request, today(now=now) + 2 * SILENT_AFTER)
     record(FigureAction.RETURNED, request, actor=actor, now=now)
-    write_to_company(request, letters.asked_back, now=now)
+    write_to_company(request, letters.question_letters, now=now)
 
 
 def waive_earlier(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
-    """Do without what the same company was asked before: but for its start, it is past."""
+    """Waive the company's earlier unanswered requests, except that of its start."""
     earlier = select(FigureRequest).where(
         FigureRequest.participation_id == request.participation_id
         if request.participation_id
@@ -164,8 +168,10 @@ def waive_earlier(request: FigureRequest, *, actor: Actor, now: datetime) -> Non
         waive(each, actor=actor, now=now)
 
 
-def share_fate(request: FigureRequest, *, was_over: bool, actor: Actor, now: datetime) -> None:
-    """Let other programmes know that a company closed or was sold, or that this was a mistake."""
+def propagate_closure(
+    request: FigureRequest, *, was_over: bool, actor: Actor, now: datetime
+) -> None:
+    """Apply a closure or sale to the company's other requests, or undo that."""
     if request.fate in OVER:
         waive_elsewhere(request, actor=actor, now=now)
     elif was_over:
@@ -173,7 +179,7 @@ def share_fate(request: FigureRequest, *, was_over: bool, actor: Actor, now: dat
 
 
 def ask_elsewhere(request: FigureRequest, *, now: datetime) -> None:
-    """Ask a company that is there after all what other programmes did without, if that is new."""
+    """Undo a mistaken closure or sale on the company's other requests; reopen the recent ones."""
     others = select(FigureRequest).where(
         FigureRequest.organisation_id == request.organisation_id,
         FigureRequest.id != request.id,
@@ -199,10 +205,12 @@ def waive_elsewhere(request: FigureRequest, *, actor: Actor, now: datetime) -> N
         each.fate = request.fate
 
 
-def save_values(request: FigureRequest, given: GivenAnswer, *, actor: Actor, now: datetime) -> None:
-    """Keep what was told: a value that differs is added, and the one before stays."""
+def save_values(
+    request: FigureRequest, submission: SubmittedAnswer, *, actor: Actor, now: datetime
+) -> None:
+    """Save an answer: a value that differs is added, and the one before stays."""
     last = last_values(request.values)
-    for each in given.figures:
+    for each in submission.figures:
         before = last.get(each.figure_id)
         if each.hundredths == (before.hundredths if before else None):
             continue
@@ -217,7 +225,7 @@ def save_values(request: FigureRequest, given: GivenAnswer, *, actor: Actor, now
             created_at=now,
         )
         db.session.add(value)
-    request.fate, request.answered_at = given.fate, now
+    request.fate, request.answered_at = submission.fate, now
 
 
 def last_values(values: Iterable[FigureValue]) -> Mapping[UUID, FigureValue]:
@@ -225,18 +233,18 @@ def last_values(values: Iterable[FigureValue]) -> Mapping[UUID, FigureValue]:
     return {value.figure_id: value for value in values}
 
 
-def is_repeated(request: FigureRequest, given: GivenAnswer) -> bool:
-    """Tell whether just that was told before."""
+def is_repeated(request: FigureRequest, submission: SubmittedAnswer) -> bool:
+    """Tell whether an answer equals the one that is stored."""
     last = last_values(request.values)
     same = all(
         each.hundredths == (before.hundredths if (before := last.get(each.figure_id)) else None)
-        for each in given.figures
+        for each in submission.figures
     )
-    return same and request.fate is given.fate
+    return same and request.fate is submission.fate
 
 
 def current_values(request: FigureRequest) -> Mapping[str, object]:
-    """Return what was told so far, by the fields of the form."""
+    """Return the stored answer, by the fields of the form."""
     last = last_values(request.values)
-    told = {f"figure_{each.figure.key}": each.hundredths for each in last.values()}
-    return told | {"fate": request.fate or CompanyFate.TRADING}
+    by_field = {f"figure_{each.figure.key}": each.hundredths for each in last.values()}
+    return by_field | {"fate": request.fate or CompanyFate.TRADING}

@@ -95,9 +95,9 @@ FIRST: Mapping[str, FigureWords] = {
 
 def write_first_figures(*, now: datetime) -> None:
     """Write the dictionary that a portal begins with. What is there already is left alone."""
-    known = set(db.session.scalars(select(Figure.key)))
+    existing_keys = set(db.session.scalars(select(Figure.key)))
     for key, words in FIRST.items():
-        if key not in known:
+        if key not in existing_keys:
             db.session.add(Figure(key=key, created_at=now, **asdict(words)))
     db.session.flush()
 
@@ -105,8 +105,8 @@ def write_first_figures(*, now: datetime) -> None:
 def make_figure(words: FigureWords, *, actor: Actor, now: datetime) -> Figure:
     """Add a figure to the dictionary."""
     require_new_names(words)
-    wanted = (slug(words.name_en or words.name_nb) or "figure").replace("-", "_")
-    key = distinct(wanted, set(db.session.scalars(select(Figure.key))))
+    base_key = (slug(words.name_en or words.name_nb) or "figure").replace("-", "_")
+    key = distinct(base_key, set(db.session.scalars(select(Figure.key))))
     figure = Figure(key=key, created_at=now, **asdict(words))
     db.session.add(figure)
     audit.record(FigureAction.MADE, figure, actor=actor, now=now)
@@ -126,11 +126,11 @@ def edit_figure(
     figure: Figure, words: FigureWords, *, version: int | None, actor: Actor, now: datetime
 ) -> None:
     """Change what a figure is called. What its values mean stays once there are any."""
-    kept = {name: getattr(figure, name) for name in asdict(words)}
-    require_version(figure, version, theirs=kept)
+    current = {name: getattr(figure, name) for name in asdict(words)}
+    require_version(figure, version, theirs=current)
     require_new_names(words, but=figure)
     for name in ("unit", "period", "total"):
-        if kept[name] is not getattr(words, name) and queries.has_values(figure):
+        if current[name] is not getattr(words, name) and queries.has_values(figure):
             raise Mistake(name, IN_USE)
     for name, value in asdict(words).items():
         setattr(figure, name, value)
@@ -159,15 +159,15 @@ def plan_figures(
 ) -> None:
     """Say which figures a programme asks for, and when. What was asked before stays as it is."""
     lock(programme)
-    offered = queries.figures_to_ask()
-    if not {figure.id for figure in offered} >= plan.keys():
+    figures = queries.figures_to_ask()
+    if not {figure.id for figure in figures} >= plan.keys():
         raise Refused(NO_SUCH)
-    kept = {row.figure_id: row for row in queries.planned_figures(programme)}
-    require_version(programme, version, theirs=field_values(offered, kept))
+    current_rows = {row.figure_id: row for row in queries.planned_figures(programme)}
+    require_version(programme, version, theirs=field_values(figures, current_rows))
     bump_version(programme)
-    for position, (figure_id, wanted) in enumerate(plan.items(), start=1):
-        row = kept.get(figure_id)
-        if wanted.is_empty:
+    for position, (figure_id, times) in enumerate(plan.items(), start=1):
+        row = current_rows.get(figure_id)
+        if times.is_empty:
             if row:
                 db.session.delete(row)
             continue
@@ -175,7 +175,7 @@ def plan_figures(
             row = PlannedFigure(programme_id=programme.id, figure_id=figure_id, created_at=now)
             db.session.add(row)
         row.position = position
-        for name, value in asdict(wanted).items():
+        for name, value in asdict(times).items():
             setattr(row, name, value)
     audit.record(FigureAction.PLANNED, programme, actor=actor, now=now)
 
@@ -186,11 +186,11 @@ def field_name(figure: Figure, part: str) -> str:
 
 
 def field_values(
-    offered: Sequence[Figure], planned: Mapping[UUID, PlannedFigure | FigurePlan]
+    figures: Sequence[Figure], planned: Mapping[UUID, PlannedFigure | FigurePlan]
 ) -> dict[str, object]:
     """Return when figures are asked, by the names of the form's fields."""
     return {
         field_name(figure, part): getattr(planned.get(figure.id, FigurePlan()), part)
-        for figure in offered
+        for figure in figures
         for part in PARTS
     }

@@ -81,18 +81,20 @@ def ask(
     """
     earlier, plan = queries.earlier_requests(place), queries.plan_of(programme_id)
     due = times.find_due(when, plan, earlier, today=today(now=now))
-    lost = bool(earlier) and earlier[-1].fate is CompanyFate.UNREACHABLE
-    if due is None or (lost and not may_be_looked_up(place.organisation)):
+    is_unreachable = bool(earlier) and earlier[-1].fate is CompanyFate.UNREACHABLE
+    if due is None or (is_unreachable and not may_be_looked_up(place.organisation)):
         return None
     request = make_request(place, due, now=now)
     request.figures = [each.figure for each in plan if times.is_asked_at(each, due)]
-    known = CompanyFate.UNREACHABLE if lost else queries.end_reported_elsewhere(place)
-    if known:
-        request.state, request.fate = FigureRequestState.WAIVED, known
+    company_state = (
+        CompanyFate.UNREACHABLE if is_unreachable else queries.end_reported_elsewhere(place)
+    )
+    if company_state:
+        request.state, request.fate = FigureRequestState.WAIVED, company_state
     db.session.add(request)
     record(FigureAction.ASKED, request, actor=PORTAL, now=now)
-    if not known:
-        write_to_company(request, letters.asked, now=now)
+    if not company_state:
+        write_to_company(request, letters.request_letters, now=now)
     return request
 
 
@@ -120,8 +122,8 @@ def people_to_ask(request: FigureRequest, *, now: datetime) -> Sequence[Person]:
     application = place.application if place else request.application
     first = [place and place.responsible_id, application and application.lead_id]
     for id in filter(None, first):
-        if found := people_to_notify(request.organisation_id, Person.id == id, now=now):
-            return found
+        if people := people_to_notify(request.organisation_id, Person.id == id, now=now):
+            return people
     return people_who_bind(request.organisation_id, now=now)
 
 
@@ -132,7 +134,7 @@ def write_to_company(request: FigureRequest, letter: Write, *, now: datetime) ->
     db.session.flush()  # links are signed for the request and for whom we write to
     mail.queue(*letter(request, people))
     if request.contact_email:
-        mail.queue(letters.handed_over(request))
+        mail.queue(letters.colleague_letter(request))
 
 
 def remind(request: FigureRequest, *, now: datetime) -> None:
@@ -143,7 +145,7 @@ def remind(request: FigureRequest, *, now: datetime) -> None:
         return
     db.session.add(Reminder(subject_id=request.id, rule=rule, sent_at=now))
     record(FigureAction.REMINDED, request, actor=PORTAL, now=now)
-    write_to_company(request, letters.reminded, now=now)
+    write_to_company(request, letters.reminder_letters, now=now)
 
 
 def send_again(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
@@ -151,10 +153,12 @@ def send_again(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
     lock(request)
     if request.state not in queries.UNANSWERED:
         raise Refused(ANSWERED)
-    give_time(request, today(now=now) + 2 * times.SILENT_AFTER)
+    extend_deadline(request, today(now=now) + 2 * times.SILENT_AFTER)
     record(FigureAction.SENT_AGAIN, request, actor=actor, now=now)
     is_question = request.state is FigureRequestState.RETURNED
-    write_to_company(request, letters.asked_back if is_question else letters.asked, now=now)
+    write_to_company(
+        request, letters.question_letters if is_question else letters.request_letters, now=now
+    )
 
 
 def ask_for_call(request: FigureRequest, *, now: datetime) -> None:
@@ -166,36 +170,36 @@ def ask_for_call(request: FigureRequest, *, now: datetime) -> None:
     if not was_reminded(request.id, queries.CALL):
         db.session.add(Reminder(subject_id=request.id, rule=queries.CALL, sent_at=now))
         people = who_runs(place.cohort, now=now)
-        mail.queue(*(letters.to_call(request, place.cohort, person) for person in people))
+        mail.queue(*(letters.call_letter(request, place.cohort, person) for person in people))
 
 
 def look_up(request: FigureRequest, *, now: datetime) -> None:
-    """Put down what open registers tell of a company that does not answer."""
+    """Save what open registers know of a company that does not answer."""
     lock(request)
-    known = record_to_use(request.organisation)
-    if gone := closing(known):
+    company_record = record_to_use(request.organisation)
+    if closure := closing(company_record):
         if request.state in queries.UNANSWERED:
-            waive(request, reason=gone.source, actor=PORTAL, now=now)
+            waive(request, reason=closure.source, actor=PORTAL, now=now)
         request.fate = CompanyFate.CLOSED
         return
-    told = register_figures(request.organisation, known, as_of=request.as_of)
+    from_registers = register_figures(request.organisation, company_record, as_of=request.as_of)
     answered = {value.figure_id for value in request.values}
-    found = [
+    new_values = [
         FigureValue(
             request=request,
             figure=figure,
-            hundredths=told[figure.key].hundredths,
+            hundredths=from_registers[figure.key].hundredths,
             source=FigureSource.REGISTER,
-            source_note=told[figure.key].source,
+            source_note=from_registers[figure.key].source,
             created_at=now,
         )
         for figure in request.figures
         if figure.id not in answered
-        and figure.key in told
-        and told[figure.key].hundredths is not None
+        and figure.key in from_registers
+        and from_registers[figure.key].hundredths is not None
     ]
-    if found:
-        db.session.add_all(found)
+    if new_values:
+        db.session.add_all(new_values)
         record(FigureAction.LOOKED_UP, request, actor=PORTAL, now=now)
 
 
@@ -208,11 +212,11 @@ def hand_over(request: FigureRequest, address: str, *, now: datetime) -> None:
     request.contact_email = " ".join([*others, address])
     db.session.flush()
     record(FigureAction.HANDED_OVER, request, actor=PORTAL, now=now)
-    mail.queue(letters.handed_over(request))
+    mail.queue(letters.colleague_letter(request))
 
 
 def release_contact(person_id: UUID, organisation_id: UUID, *, now: datetime) -> None:
-    """Let the links of somebody who left a company open its figures no longer."""
+    """Invalidate the links of somebody who left a company."""
     theirs = update(FigureRequest).where(
         FigureRequest.contact_id == person_id, FigureRequest.organisation_id == organisation_id
     )
@@ -221,7 +225,7 @@ def release_contact(person_id: UUID, organisation_id: UUID, *, now: datetime) ->
 
 
 def stop_asking(application: Application, *, actor: Actor, now: datetime) -> None:
-    """Let an applicant who agrees no more off what is still asked."""
+    """Waive the open requests of an applicant who withdrew consent."""
     open_ones = select(FigureRequest).where(
         FigureRequest.application_id == application.id, FigureRequest.state.in_(queries.UNANSWERED)
     )
@@ -230,23 +234,23 @@ def stop_asking(application: Application, *, actor: Actor, now: datetime) -> Non
 
 
 def waive(request: FigureRequest, *, reason: str = "", actor: Actor, now: datetime) -> None:
-    """Do without the figures of a company this time; whose address was given is forgotten."""
+    """Waive a request, and remove the addresses of colleagues from it."""
     step = FIGURES.make("waive", request, actor=PORTAL, now=now)
     request.contact_email = ""
     record(FigureAction.WAIVED, request, step=step, note=reason, actor=actor, now=now)
 
 
 def ask_again(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
-    """Ask a company again that was not reached, or that we had done without."""
+    """Ask a company again that was not reached, or whose request was waived."""
     lock(request)
     step = FIGURES.make("ask_again", request, actor=actor, now=now)
     request.fate = request.answered_at = request.accepted_at = request.accepted_by_id = None
-    give_time(request, today(now=now) + times.ANSWER_WITHIN)
+    extend_deadline(request, today(now=now) + times.ANSWER_WITHIN)
     record(FigureAction.ASKED_AGAIN, request, step=step, actor=actor, now=now)
-    write_to_company(request, letters.asked, now=now)
+    write_to_company(request, letters.request_letters, now=now)
 
 
-def give_time(request: FigureRequest, day: date) -> None:
+def extend_deadline(request: FigureRequest, day: date) -> None:
     """Let a company answer until a day at least; reminders, and the call after them, come again."""
     request.due_on = max(request.due_on, day)
     for rule in (*queries.RULES.values(), queries.CALL):
@@ -254,15 +258,15 @@ def give_time(request: FigureRequest, day: date) -> None:
 
 
 def count_as_during(participation: Participation, *, actor: Actor, now: datetime) -> None:
-    """Keep what was asked of a company when its cohort ended; its end is asked about when it comes.
+    """Relabel the requests since a company's end as `DURING`, and waive the unanswered ones.
 
-    What it has not answered is given up.
+    Its cohort was extended: it is asked about the new end when that comes.
     """
-    asked = select(FigureRequest).where(
+    requests = select(FigureRequest).where(
         FigureRequest.participation_id == participation.id,
         FigureRequest.moment.in_((FigureMoment.END, FigureMoment.AFTERWARDS)),
     )
-    for request in db.session.scalars(asked.with_for_update()):
+    for request in db.session.scalars(requests.with_for_update()):
         if request.state in queries.UNANSWERED:
             waive(request, actor=actor, now=now)
         request.moment = FigureMoment.DURING
@@ -270,7 +274,7 @@ def count_as_during(participation: Participation, *, actor: Actor, now: datetime
 
 
 def record(
-    deed: FigureAction,
+    action: FigureAction,
     request: FigureRequest,
     *,
     step: Step | None = None,
@@ -279,7 +283,7 @@ def record(
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Record a deed in the timelines of the request and of the company."""
+    """Record an action in the timelines of the request and of the company."""
     about = About(
         organisation_id=request.organisation_id,
         details=audit.in_both("title", in_words(request.as_of)),
@@ -287,7 +291,7 @@ def record(
         note=note,
         internal=internal,
     )
-    audit.record(deed, request, actor=actor, now=now, about=about)
+    audit.record(action, request, actor=actor, now=now, about=about)
 
 
 def in_words(day: date) -> Bilingual:

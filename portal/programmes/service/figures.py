@@ -13,7 +13,7 @@ from portal.programmes.service.locks import lock
 
 
 def agree(application: Application, *, actor: Actor, now: datetime) -> None:
-    """Keep that we may ask for figures later. Whoever agreed is asked where nobody leads it."""
+    """Save the consent to be asked for figures. Whoever agreed becomes lead if there is none."""
     if not policy.binds(actor, application):
         raise NotAllowed
     lock(application)
@@ -24,7 +24,7 @@ def agree(application: Application, *, actor: Actor, now: datetime) -> None:
 
 
 def take_back(application: Application, *, actor: Actor, now: datetime) -> None:
-    """Do not ask for figures any more, and keep no contact that was only kept for that."""
+    """Withdraw the consent, and remove a contact that was retained only for it."""
     if not policy.binds(actor, application):
         raise NotAllowed
     lock(application)
@@ -37,8 +37,8 @@ def take_back(application: Application, *, actor: Actor, now: datetime) -> None:
 
 
 def record(
-    deed: ApplicationAction, application: Application, *, actor: Actor, now: datetime
+    action: ApplicationAction, application: Application, *, actor: Actor, now: datetime
 ) -> None:
     """Record it in the timeline of the application."""
     about = About(organisation_id=application.organisation_id)
-    audit.record(deed, application, actor=actor, now=now, about=about)
+    audit.record(action, application, actor=actor, now=now, about=about)

@@ -28,9 +28,9 @@ from portal.web.access import allows, current_actor, request_time
 def export_companies(cohort: Cohort) -> ResponseReturnValue:
     """Give all companies that the list shows on its pages as a file."""
     chosen, actor, now = CompanyFilter.of(request.args), current_actor(), request_time()
-    found = queries.all_lines(cohort, chosen, actor=actor, now=now)
+    lines = queries.all_lines(cohort, chosen, actor=actor, now=now)
     kind = (request.view_args or {})["kind"]
-    return exports.download(kind, "companies", company_rows(found))
+    return exports.download(kind, "companies", company_rows(lines))
 
 
 def company_rows(lines: Sequence[CompanyLine]) -> Iterator[Sequence[Any]]:
@@ -58,13 +58,13 @@ def write_to_companies(cohort: Cohort, form: CompanyLetterForm) -> ResponseRetur
     """Write to companies of a cohort, to each person in their language."""
     if not form.accepted:
         return form.page("programmes/cohorts/write.html", cohort=cohort)
-    written = cohort_letters.write_to_companies(
+    mailing = cohort_letters.write_to_companies(
         cohort, form.ids(), **form.words(), actor=current_actor(), now=request_time()
     )
-    number = written.people
+    number = mailing.people
     flash(ngettext("%(num)s e-mail is on its way.", "%(num)s e-mails are on their way.", number))
-    if written.without:
-        names = ", ".join(each.organisation.display_name for each in written.without)
+    if mailing.without:
+        names = ", ".join(each.organisation.display_name for each in mailing.without)
         flash(_("Nobody can be written to at: %(names)s.", names=names), "warning")
     return redirect(url_for(".cohort", id=cohort.id))
 

@@ -51,8 +51,8 @@ def edit_figure(figure: Figure, form: EditFigureForm) -> ResponseReturnValue:
 @allows(policy.runs, on=queries.figure_to_move)
 def move_figure(moved: FigureMove) -> ResponseReturnValue:
     """Ask for a figure no more, or again."""
-    deed = service.archive_figure if moved.move == "archive" else service.restore_figure
-    deed(moved.figure, actor=current_actor(), now=request_time())
+    action = service.archive_figure if moved.move == "archive" else service.restore_figure
+    action(moved.figure, actor=current_actor(), now=request_time())
     flash(_("Saved."))
     return redirect(url_for(".figures"))
 

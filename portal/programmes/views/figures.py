@@ -49,39 +49,41 @@ def explain_old_link(error: Missing) -> ResponseReturnValue:
 @sees(on=sheets.sheet_by_link, form=FiguresForm, public=True)
 def answer(sheet: FigureSheet, form: FiguresForm) -> ResponseReturnValue:
     """Let whoever has the letter tell the figures. Opening the link changes nothing."""
-    asked = sheet.request
+    figure_request = sheet.request
     if form.accepted:
-        service.answer(asked, form.answer(), now=request_time())
+        service.answer(figure_request, form.answer(), now=request_time())
         return redirect(url_for(".answer", **(request.view_args or {})))
-    told = is_answered(asked)
-    corrects = asked.state is FigureRequestState.ANSWERED and "correct" in request.args
-    if told and request.method == "GET" and not corrects:
-        return for_one_reader(thanks_page(asked))
+    is_done = is_answered(figure_request)
+    corrects = figure_request.state is FigureRequestState.ANSWERED and "correct" in request.args
+    if is_done and request.method == "GET" and not corrects:
+        return for_one_reader(thanks_page(figure_request))
     return for_one_reader(form.page("programmes/figures/answer.html", sheet=sheet))
 
 
-def thanks_page(asked: FigureRequest) -> ResponseReturnValue:
+def thanks_page(figure_request: FigureRequest) -> ResponseReturnValue:
     """Thank for the figures and give them back as curves.
 
     Once staff have accepted them, only the company's own people who are signed in see them.
     """
-    place = asked.participation or asked.application
-    corrects, actor = asked.state is FigureRequestState.ANSWERED, find_actor_if_known()
-    shows = place and (corrects or (actor and actor.belongs_to(asked.organisation_id)))
+    place = figure_request.participation or figure_request.application
+    corrects, actor = figure_request.state is FigureRequestState.ANSWERED, find_actor_if_known()
+    shows = place and (corrects or (actor and actor.belongs_to(figure_request.organisation_id)))
     figures = own_figures(place, actor=actor) if place and shows else None
-    page = "programmes/figures/told.html"
-    return render_template(page, asked=asked, figures=figures, corrects=corrects)
+    page = "programmes/figures/thanks.html"
+    return render_template(page, figure_request=figure_request, figures=figures, corrects=corrects)
 
 
 @figures_bp.route("/<token>/hand-over", methods=["GET", "POST"])
 @sees(on=queries.request_by_link, form=HandOverForm, public=True)
-def hand_over(asked: FigureRequest, form: HandOverForm) -> ResponseReturnValue:
+def hand_over(figure_request: FigureRequest, form: HandOverForm) -> ResponseReturnValue:
     """Let a colleague tell the figures: they get the link."""
     token = (request.view_args or {})["token"]
     if not form.accepted:
-        page = form.page("programmes/figures/hand_over.html", asked=asked, token=token)
+        page = form.page(
+            "programmes/figures/hand_over.html", figure_request=figure_request, token=token
+        )
         return for_one_reader(page)
-    figure_requests.hand_over(asked, form.email.data or "", now=request_time())
+    figure_requests.hand_over(figure_request, form.email.data or "", now=request_time())
     flash(_("We have sent the link to %(address)s.", address=form.email.data))
     return redirect(url_for(".answer", token=token))
 
@@ -94,7 +96,7 @@ def figure_request(sheet: FigureSheet) -> ResponseReturnValue:
     return render_template(
         "programmes/figures/request.html",
         sheet=sheet,
-        asked=sheet.request,
+        figure_request=sheet.request,
         source=queries.source_of_answer(sheet.request),
         moves={move.name for move in moves},
         timeline=audit.timeline(sheet.request, request.args.get("mark"), internal=True),
@@ -105,46 +107,46 @@ def figure_request(sheet: FigureSheet) -> ResponseReturnValue:
 @allows(policy.checks_figures, on=queries.request_to_move)
 def move_figures(moved: queries.RequestMove) -> ResponseReturnValue:
     """Accept what a company told, or ask it again."""
-    deed = service.accept if moved.move == "accept" else service.ask_company
-    deed(moved.request, actor=current_actor(), now=request_time())
+    action = service.accept if moved.move == "accept" else service.ask_company
+    action(moved.request, actor=current_actor(), now=request_time())
     flash(_("Saved."))
     return redirect(url_for(".figure_request", id=moved.request.id))
 
 
 @bp.post("/manage/figure-requests/<uuid:id>/send-again")
 @allows(policy.checks_figures, on=queries.figure_request)
-def send_figures_letter(asked: FigureRequest) -> ResponseReturnValue:
+def send_figures_letter(figure_request: FigureRequest) -> ResponseReturnValue:
     """Send a company its link once more."""
-    figure_requests.send_again(asked, actor=current_actor(), now=request_time())
-    if asked.contact:
-        flash(_("We have sent the link to %(address)s.", address=asked.contact.email))
+    figure_requests.send_again(figure_request, actor=current_actor(), now=request_time())
+    if figure_request.contact:
+        flash(_("We have sent the link to %(address)s.", address=figure_request.contact.email))
     else:
         flash(_("Nobody could be written to."), "warning")
-    return redirect(url_for(".figure_request", id=asked.id))
+    return redirect(url_for(".figure_request", id=figure_request.id))
 
 
 @bp.route("/manage/figure-requests/<uuid:id>/waive", methods=["GET", "POST"])
 @allows(policy.checks_figures, on=queries.figure_request, form=WaiveFiguresForm)
-def waive_figures(asked: FigureRequest, form: WaiveFiguresForm) -> ResponseReturnValue:
+def waive_figures(figure_request: FigureRequest, form: WaiveFiguresForm) -> ResponseReturnValue:
     """Do without the figures of a company, and say why."""
     if not form.accepted:
-        return form.page("programmes/figures/waive.html", asked=asked)
+        return form.page("programmes/figures/waive.html", figure_request=figure_request)
     reason = form.reason.data or ""
-    figure_requests.waive(asked, reason=reason, actor=current_actor(), now=request_time())
+    figure_requests.waive(figure_request, reason=reason, actor=current_actor(), now=request_time())
     flash(_("Saved."))
-    return redirect(url_for(".figure_request", id=asked.id))
+    return redirect(url_for(".figure_request", id=figure_request.id))
 
 
 @bp.route("/manage/figure-requests/<uuid:id>/ask-back", methods=["GET", "POST"])
 @allows(policy.checks_figures, on=queries.figure_request, form=QuestionForm)
-def ask_back(asked: FigureRequest, form: QuestionForm) -> ResponseReturnValue:
+def ask_back(figure_request: FigureRequest, form: QuestionForm) -> ResponseReturnValue:
     """Ask a company about its figures."""
     if not form.accepted:
-        return form.page("programmes/figures/ask_back.html", asked=asked)
+        return form.page("programmes/figures/ask_back.html", figure_request=figure_request)
     question = form.question.data or ""
-    service.ask_back(asked, question, actor=current_actor(), now=request_time())
+    service.ask_back(figure_request, question, actor=current_actor(), now=request_time())
     flash(_("The company has got your question."))
-    return redirect(url_for(".figure_request", id=asked.id))
+    return redirect(url_for(".figure_request", id=figure_request.id))
 
 
 @bp.route("/manage/figure-requests/<uuid:id>/enter", methods=["GET", "POST"])
@@ -152,7 +154,7 @@ def ask_back(asked: FigureRequest, form: QuestionForm) -> ResponseReturnValue:
 def enter_figures(sheet: FigureSheet, form: EnterFiguresForm) -> ResponseReturnValue:
     """Put down what staff learned elsewhere."""
     if not form.accepted:
-        return form.page("programmes/figures/enter.html", sheet=sheet, asked=sheet.request)
+        return form.page("programmes/figures/enter.html", sheet=sheet, figure_request=sheet.request)
     service.enter(sheet.request, form.answer(), actor=current_actor(), now=request_time())
     flash(_("Saved."))
     return redirect(url_for(".figure_request", id=sheet.request.id))

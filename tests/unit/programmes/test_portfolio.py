@@ -73,15 +73,15 @@ def test_what_adds_up_is_what_came_since_the_start():
 
 def test_sum_and_median_are_of_those_who_answered():
     totals = add_up([jobs(1), jobs(None), jobs(0), jobs(8), jobs(9, CompanyFate.CLOSED)], LATEST)
-    assert (totals.asked, totals.answered, totals.total, totals.middle) == (5, 4, 900, 50)
+    assert (totals.companies, totals.answered, totals.total, totals.middle) == (5, 4, 900, 50)
 
 
 @settings(derandomize=True, max_examples=80, deadline=None)
 @given(st.lists(st.integers(0, 10**9).map(lambda n: n * 100), max_size=23), st.integers(0, 10**9))
 def test_of_fewer_than_five_others_nothing_is_told_also_not_by_subtracting(others, one_more):
-    told = find_middle_half(others)
-    assert (told is None) is (len(others) < 5)
-    if told:
-        assert told[0] <= told[1]
+    middle_half = find_middle_half(others)
+    assert (middle_half is None) is (len(others) < 5)
+    if middle_half:
+        assert middle_half[0] <= middle_half[1]
     if len(others) % 5 != 4:
-        assert find_middle_half([*others, one_more * 100]) == told
+        assert find_middle_half([*others, one_more * 100]) == middle_half
