@@ -193,4 +193,5 @@ def all_values(scope: Scope) -> Mapping[tuple[UUID, str], Value]:
         .where(is_in_scope(scope))
         .order_by(FigureValue.number)
     )
-    return {(id, key): Value(*value) for id, key, *value in db.session.execute(statement)}
+    rows = db.session.execute(statement)
+    return {(id, key): Value(hundredths, source) for id, key, hundredths, source in rows}
