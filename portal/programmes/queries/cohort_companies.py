@@ -252,6 +252,7 @@ def milestone_groups(
         select(owner, need.label("need"), due_on, func.count().label("number"))
         .where(owner.in_(ids), is_listed)
         .group_by(owner, "need")
+        .limit(MOST * len(Need))
         .subquery()
     )
     firsts = (

@@ -44,6 +44,8 @@ MOST = 10_000
 TOO_MANY = Sentence(
     N_("This programme has asked for figures more than 10,000 times. Open one of its cohorts.")
 )
+#: More times than any programme asks at: one a month for forty years.
+MOST_TIMES = 500
 ORDER = list(FigureMoment)
 
 
@@ -98,6 +100,7 @@ def request_times(scope: Scope, *, actor: Actor) -> Times:
         .where(is_of_participant(scope))
         .with_only_columns(*columns, func.max(answered_on).label("day"), unread.label("unread"))
         .group_by(*columns)
+        .limit(MOST_TIMES)
     )
     rows = db.session.execute(statement).all()
     days = {Time(row.moment, row.months): row.day or date.min for row in rows}
