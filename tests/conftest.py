@@ -38,7 +38,7 @@ def pytest_configure(config: pytest.Config) -> None:
 
 
 def pytest_collection_finish() -> None:
-    """Leave what stays to the end alone: looking for rubbish in it again and again takes long."""
+    """Freeze what is loaded by now: the garbage collector would scan it again and again."""
     gc.freeze()
     gc.set_threshold(100_000, 20, 100)
 
@@ -54,7 +54,7 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
 
 
 @pytest.fixture(scope="session", autouse=True)
-def _compiled() -> None:
+def _compile_catalogues() -> None:
     compile_all()
 
 
@@ -132,13 +132,13 @@ def browser(app: Flask, session: Session) -> Browser:
 
 @pytest.fixture
 def another_browser(app: Flask, session: Session) -> Browser:
-    """A second one, for stories of two people."""
+    """A second one, for tests with two people."""
     return Browser(app, session)
 
 
 @pytest.fixture
 def at(monkeypatch: pytest.MonkeyPatch) -> Callable[[datetime], None]:
-    """Say what time it is from now on: `at(datetime(2026, 12, 1, 12, tzinfo=UTC))`."""
+    """Set the clock: `at(datetime(2026, 12, 1, 12, tzinfo=UTC))`."""
 
     def set_clock(moment: datetime) -> None:
         monkeypatch.setattr(clock, "now", lambda: moment)
@@ -153,6 +153,6 @@ def data() -> Path:
 
 
 @pytest.fixture
-def unthrottled(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Let everything be tried as often as a test likes."""
+def no_throttle(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Switch the rate limits off."""
     monkeypatch.setattr(throttle, "hit", lambda *_: None)

@@ -14,14 +14,14 @@ from portal.core.alphabet import name_key
 from portal.extensions import db
 from portal.models import Base
 from portal.search.index import rebuild
-from tests.architecture.sample_data import is_typed, marked
+from tests.architecture.sample_data import is_typed, mark_text
 from tests.support.names import words_of
 
 TABLES: Mapping[str, Table] = Base.metadata.tables
 Vary = Callable[[int], Mapping[str, Any]]
 
 #: Rows with a timeline: by their tables, what the sample data calls them.
-STORIES = (
+TIMELINES = (
     ("organisation", "own_id"), ("person", "colleague"), ("application", "sent"),
     ("application", "draft"), ("programme", "programme"), ("cohort", "planned"),
     ("call", "fresh"), ("participation", "participation"), ("milestone", "milestone_submitted"),
@@ -44,10 +44,10 @@ def add_rows(app: Flask, known: Mapping[str, str], size: int) -> None:
             connection.execution_options(isolation_level="AUTOCOMMIT").execute(text("ANALYZE"))
 
 
-def typed(values: Mapping[str, Any]) -> dict[str, Any]:
+def mark_typed_values(values: Mapping[str, Any]) -> dict[str, Any]:
     """Mark the texts among some values that people type, as all of the sample data is marked."""
     return {
-        name: marked(value) if is_typed(name) and isinstance(value, str) else value
+        name: mark_text(value) if is_typed(name) and isinstance(value, str) else value
         for name, value in values.items()
     }
 
@@ -68,15 +68,15 @@ class BulkData:
         self.members(firms, people)
         self.applicants(firms)
         self.companies(firms)
-        self.waiting(firms, people)
-        self.joining(firms)
+        self.queues(firms, people)
+        self.membership_applications(firms)
         self.lists()
-        self.belonging()
+        self.benefits_and_renewals()
         self.own_data(people)
         self.news()
         self.events()
-        for table, name in STORIES:
-            self.story(table, self.id(name))
+        for table, name in TIMELINES:
+            self.timeline(table, self.id(name))
 
     def id(self, name: str) -> UUID:
         """Return the key of what the sample data calls so."""
@@ -90,7 +90,9 @@ class BulkData:
         row = dict(self.connection.execute(like).mappings().one())
         keys = [uuid7() for _ in self.numbers]
         copies = [
-            row | {"id": key, "created_at": self.at + timedelta(seconds=n)} | typed(vary(n))
+            row
+            | {"id": key, "created_at": self.at + timedelta(seconds=n)}
+            | mark_typed_values(vary(n))
             for n, key in zip(self.numbers, keys, strict=True)
         ]
         self.connection.execute(insert(table), copies)
@@ -152,7 +154,7 @@ class BulkData:
         self.copy("milestone", planned, lambda n: {"participation_id": rows[n]})
         self.copy("milestone", planned, lambda n: {"title": f"Milestone {n}"})
 
-    def waiting(self, firms: list[UUID], people: list[UUID]) -> None:
+    def queues(self, firms: list[UUID], people: list[UUID]) -> None:
         """Let much wait for staff and for the organisation."""
         self.copy("membership_enquiry", self.id("enquiry"), lambda n: {"name": f"Person {n}"})
         self.copy("join_request", self.id("request"), lambda n: {"person_id": people[n]})
@@ -170,7 +172,7 @@ class BulkData:
         page = {"page_key": "about"}
         self.copy("page_revision", None, lambda n: page | {"number": 10 + n})
 
-    def joining(self, firms: list[UUID]) -> None:
+    def membership_applications(self, firms: list[UUID]) -> None:
         """Let every firm apply for membership, and much be asked of one."""
         self.copy(
             "membership_application", self.id("joining_sent"),
@@ -193,7 +195,7 @@ class BulkData:
                 "member_import_row", None, lambda n, more=line | more: more | {"number": 10 + n}
             )
 
-    def belonging(self) -> None:
+    def benefits_and_renewals(self) -> None:
         """Let much of a benefit be used, and many runs of renewals be long."""
         self.copy("benefit_use", self.id("benefit_use"), lambda n: {"reference": f"«Use {n}»"})
         self.copy("renewal_run", self.id("renewals_done"), lambda n: {"total": n})
@@ -211,7 +213,7 @@ class BulkData:
         self.copy("retention_run", self.id("clearing_counted"), lambda n: {"counted_at": self.at})
 
     def news(self) -> None:
-        """Let much be told of the organisation, under one tag, and much be proposed by it."""
+        """Add many articles about the organisation, under one tag, and many proposals by it."""
         written = (("article_live", "published_at"), ("article_review", "edited_at"),
                    ("article_proposed", "created_at"))  # fmt: skip
         for name, moment in written:
@@ -227,11 +229,11 @@ class BulkData:
                 lambda n, keys=keys, first=first: first | {"article_id": keys[n]},
             )  # fmt: skip
             if name == "article_live":
-                self.told(keys)
+                self.link_articles(keys)
         draft = {"article_id": self.id("article_draft")}
         self.copy("article_revision", None, lambda n: draft | {"number": 10 + n})
 
-    def told(self, articles: list[UUID]) -> None:
+    def link_articles(self, articles: list[UUID]) -> None:
         """Let articles be about the organisation and have the tag."""
         for table, column in (
             ("article_tag", "tag_id"),
@@ -277,8 +279,8 @@ class BulkData:
             "registration_closes_at": begins - timedelta(days=1),
         }  # fmt: skip
 
-    def story(self, table: str, of: UUID) -> None:
-        """Let much have happened to a row."""
+    def timeline(self, table: str, of: UUID) -> None:
+        """Give a row a long timeline."""
         events = TABLES["audit_event"]
         line = dict(self.connection.execute(select(events).limit(1)).mappings().one())
         last = self.connection.scalar(select(func.max(events.c.seq))) or 0

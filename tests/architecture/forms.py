@@ -34,7 +34,7 @@ def fields_of_class(sample: SamplePortal, row: Row) -> dict[str, str]:
 
 def fields(sample: SamplePortal, row: Row, body: Mapping[str, Any], *, kind: str) -> list[str]:
     """Name every field of a form: those that are sent, those of its class, and on its page."""
-    shown = NAMED.findall(sample.open("GET", sample.place(row), kind=kind).text)
+    shown = NAMED.findall(sample.open("GET", sample.path_of(row), kind=kind).text)
     return sorted({*body, *fields_of_class(sample, row), *shown} - {"csrf_token"})
 
 
@@ -45,5 +45,5 @@ def fields_without_class(sample: SamplePortal, row: Row, asked: list[str]) -> li
 
 
 def is_explained(response: Any) -> bool:
-    """Tell whether an answer is none of a failure."""
+    """Tell whether a response is no server error."""
     return response.status_code < 500 and b"Something went wrong" not in response.data

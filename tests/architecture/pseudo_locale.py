@@ -45,7 +45,7 @@ SPOKEN = """
 HIDDEN = re.compile(r'<input[^>]* type="hidden"[^>]*>')
 
 
-def wrapped(text: str) -> str:
+def wrap_text(text: str) -> str:
     """Put a text between marks, and what stands in its gaps outside of them."""
     parts = GAP.split(text)
     return "".join(part if GAP.fullmatch(part) else f"⟦{part}⟧" for part in parts if part)
@@ -62,9 +62,9 @@ def write_catalogue(folder: Path) -> None:
     catalogue = Catalog(locale=PSEUDO)
     for text in texts():
         if isinstance(text, str):
-            catalogue.add(text, wrapped(text))
+            catalogue.add(text, wrap_text(text))
         else:
-            catalogue.add(text, (wrapped(text[-1]),))
+            catalogue.add(text, (wrap_text(text[-1]),))
     path = folder / PSEUDO / "LC_MESSAGES" / "messages.mo"
     path.parent.mkdir(parents=True)
     with path.open("wb") as file:
@@ -86,7 +86,7 @@ def pseudo_locale(folder: Path) -> Iterator[None]:
 
 
 @cache
-def unmarked(text: str) -> str:
+def unmarked_text(text: str) -> str:
     """Return what is left of a text without what is marked, held by the sample data, or a name."""
     for pattern in (re.compile("⟦[^⟦⟧]*⟧"), re.compile("«[^«»]*»")):
         while pattern.search(text):
@@ -96,12 +96,12 @@ def unmarked(text: str) -> str:
     return " ".join(text.split())
 
 
-def untranslatable(html: str) -> set[str]:
+def untranslatable_texts(html: str) -> set[str]:
     """Return the texts of a page that nobody can translate; marks in it change none."""
     page = document_fromstring(html)
     for inside in page.cssselect("mark, wbr, span.nowrap"):
         inside.drop_tag()
-    left = map(unmarked, page.xpath(SPOKEN))
+    left = map(unmarked_text, page.xpath(SPOKEN))
     return {text for text in left if re.search("[A-Za-zÆØÅæøå]", text)}
 
 

@@ -55,31 +55,31 @@ ALWAYS_FEW = ("FROM section JOIN form_version", "FROM application_decision", "FR
 PLANS: dict[str, str] = {}
 
 
-def opened(sample: SamplePortal, row: Row, *, kind: str) -> list[Statement]:
-    """Open a page and listen."""
-    path = sample.place(row)
+def page_statements(sample: SamplePortal, row: Row, *, kind: str) -> list[Statement]:
+    """Return the statements that a page sends."""
+    path = sample.path_of(row)
     with recorded_statements() as statements:
         status = sample.open("GET", path, kind=kind).status_code
     assert status == 200, (row, kind)
     return statements
 
 
-def keeps_to_its_budget(row: Row, asked: list[Statement], before: list[Statement]) -> None:
+def check_budget(row: Row, asked: list[Statement], before: list[Statement]) -> None:
     """Fail when a page asks too much, or more where there are more rows."""
     budget = ON_A_DESK if row.endpoint == "site.desk" else MOST
     assert len(asked) <= budget, "\n".join(asked)
     assert len(asked) == len(before), "\n".join([*asked, "but:", *before])
 
 
-def is_bounded(statement: Statement) -> None:
+def check_bounded(statement: Statement) -> None:
     """Fail when a statement skips rows of its page, or counts them without end."""
-    skips = statement.rstrip().endswith("OFFSET ?") and statement.given[-1] != 0
-    assert not skips, f"{statement}\n{statement.given}"
+    skips = statement.rstrip().endswith("OFFSET ?") and statement.parameters[-1] != 0
+    assert not skips, f"{statement}\n{statement.parameters}"
     bounded = "LIMIT" in statement or any(each in statement for each in ALWAYS_FEW)
     assert bounded or "count(" not in statement, statement
 
 
-def explained(sample: SamplePortal, asked: list[Statement]) -> list[tuple[str, str]]:
+def query_plans(sample: SamplePortal, asked: list[Statement]) -> list[tuple[str, str]]:
     """Return how SQLite finds the rows of each statement that reads."""
     reading = [each for each in asked if each.lstrip().startswith(("SELECT", "WITH"))]
     new = [statement for statement in reading if statement not in PLANS]
@@ -91,11 +91,11 @@ def explained(sample: SamplePortal, asked: list[Statement]) -> list[tuple[str, s
 
 def explain(connection: Connection, statement: Statement) -> str:
     """Ask SQLite how it would find the rows of a statement."""
-    plan = connection.exec_driver_sql(f"EXPLAIN QUERY PLAN {statement}", statement.given)
+    plan = connection.exec_driver_sql(f"EXPLAIN QUERY PLAN {statement}", statement.parameters)
     return "\n".join(step.detail for step in plan)
 
 
-def goes_by_indexes(row: Row, plans: list[tuple[str, str]]) -> None:
+def check_indexes(row: Row, plans: list[tuple[str, str]]) -> None:
     """Fail when rows are searched from end to end, or a long list sorted before its first page."""
     for statement, plan in plans:
         assert not SCANNED.search(plan), f"{plan}\n{statement}"

@@ -1,4 +1,4 @@
-"""A portal with sample data, which is put back after whatever worked."""
+"""A portal with sample data, which is restored after a test changed it."""
 
 from collections.abc import Iterator, Mapping
 from io import BytesIO
@@ -18,12 +18,12 @@ from tests.support.databases import Database
 
 Dump = Mapping[str, list[str]]
 
-#: When somebody was last here is noted at any visit, and says nothing of a deed.
-PASSING = {"login_session": {"seen_at"}}
+#: Columns that every request updates.
+IGNORED_COLUMNS = {"login_session": {"seen_at"}}
 
 
 class SamplePortal:
-    """A portal in which one of everything is, that can be looked at whole and put back."""
+    """A portal with one of everything, whose database can be dumped and restored."""
 
     def __init__(self, database: Database) -> None:
         self.database, self.app = database, database.app
@@ -31,13 +31,15 @@ class SamplePortal:
         self.visitors = {kind: visitor(self.app, kind) for kind in KINDS}
         self.client = Client(self.app, use_cookies=False)
         self.columns = {
-            table.name: [c.name for c in table.columns if c.name not in PASSING.get(table.name, ())]
+            table.name: [
+                c.name for c in table.columns if c.name not in IGNORED_COLUMNS.get(table.name, ())
+            ]
             for table in Base.metadata.sorted_tables
         }
-        self.keep()
+        self.save_baseline()
 
-    def keep(self) -> None:
-        """Let the sample data be from now on what it is put back to."""
+    def save_baseline(self) -> None:
+        """Make the present data what `restore` goes back to."""
         self.snapshot = take_snapshot(self.database)
         self.before = self.dump()
 
@@ -61,14 +63,14 @@ class SamplePortal:
         data |= {"csrf_token": self.visitors[kind].token} if token else {}
         return self.open("POST", path, kind=kind, data=data, **more)
 
-    def place(self, row: Row) -> str:
+    def path_of(self, row: Row) -> str:
         """Return where a row of the matrix leads."""
         with self.app.test_request_context():
-            path = self.app.url_for(row.endpoint, **self.told(row.to.values))
+            path = self.app.url_for(row.endpoint, **self.resolve(row.to.values))
         return f"{path}?{urlencode(row.to.query)}" if row.to.query else path
 
-    def told(self, values: Mapping[str, Any]) -> dict[str, Any]:
-        """Put what the data calls {this} into some values."""
+    def resolve(self, values: Mapping[str, Any]) -> dict[str, Any]:
+        """Replace each {name} in the values with what the sample data has under that name."""
         return {name: fill(value, self.known) for name, value in values.items()}
 
     def dump(self, *tables: str) -> Dump:
@@ -76,13 +78,13 @@ class SamplePortal:
         found: dict[str, list[str]] = {table: [] for table in tables or self.columns}
         with self.app.app_context(), db.engine.connect() as connection:
             cursor = connection.connection.cursor()  # of the driver: hundreds of small questions
-            for statement in self.everything(connection.dialect.name, list(found)):
+            for statement in self.dump_statements(connection.dialect.name, list(found)):
                 for table, *row in cursor.execute(statement).fetchall():
                     found[table].append(repr(row))
         return {table: sorted(rows) for table, rows in found.items()}
 
-    def everything(self, dialect: str, tables: list[str]) -> Iterator[str]:
-        """Write what reads every row: table by table in a file, at once from a server."""
+    def dump_statements(self, dialect: str, tables: list[str]) -> Iterator[str]:
+        """Yield the SQL that reads every row: a statement per table on SQLite, else one in all."""
         parts = []
         for table in tables:
             listed = ", ".join(f'"{name}"' for name in self.columns[table])
@@ -90,7 +92,7 @@ class SamplePortal:
             parts.append(f"SELECT '{table}', {listed} FROM \"{table}\"")  # noqa: S608 - our names
         yield from [" UNION ALL ".join(parts)] if dialect == "postgresql" else parts
 
-    def deeds(self) -> int:
+    def new_audit_lines(self) -> int:
         """Count the lines of the audit that were not there when the sample data was built."""
         with self.app.app_context(), db.engine.connect() as connection:
             lines = connection.scalar(select(func.count()).select_from(AuditEvent))
@@ -100,9 +102,9 @@ class SamplePortal:
         """Put the sample data back to how it was built."""
         self.snapshot.restore()
 
-    def changed(self, *but: str) -> dict[str, list[str]]:
+    def changed_rows(self, *but: str) -> dict[str, list[str]]:
         """Return what is not as it was built, by table, leaving out some tables."""
-        touched = self.snapshot.touched() - {*but}
+        touched = self.snapshot.touched_tables() - {*but}
         now = self.dump(*touched) if touched else {}
         return {
             table: sorted(set(now[table]) ^ set(self.before[table]))
@@ -112,7 +114,7 @@ class SamplePortal:
 
 
 def fill(value: Any, known: Mapping[str, str]) -> Any:
-    """Put what the sample data knows into the gaps of one value, or of each of several."""
+    """Replace the placeholders in one value, or in each of a list."""
     if isinstance(value, bytes):
         return value
     if isinstance(value, str):

@@ -1,4 +1,4 @@
-"""How a portal is put back: only where it was touched, for what is whole is left alone."""
+"""Snapshots of a database, which restore only what was written to."""
 
 import os
 from collections.abc import Iterator
@@ -17,7 +17,7 @@ STAMPS = " UNION ALL ".join(
     f"SELECT '{name}', count(*), max(xmin::text::bigint) FROM \"{name}\""  # noqa: S608 - our names
     for name in NAMES
 )
-#: Works inside of PostgreSQL, which remembers there how: to be told anew would take it longer.
+#: Stored functions, whose plans PostgreSQL caches: faster than sending the SQL each time.
 WORKS = (
     f"""CREATE FUNCTION kept.stamps() RETURNS TABLE (name text, amount bigint, newest bigint)
 LANGUAGE plpgsql AS $$ BEGIN RETURN QUERY {STAMPS}; END $$""",
@@ -43,7 +43,7 @@ END $$""",
 class Snapshot(Protocol):
     """A portal as it was when this was made."""
 
-    def touched(self) -> set[str]:
+    def touched_tables(self) -> set[str]:
         """Name every table that was written to since, and perhaps others."""
 
     def restore(self) -> None:
@@ -56,26 +56,26 @@ def take_snapshot(database: Database) -> Snapshot:
 
 
 class FileSnapshot:
-    """A copy of an SQLite; whoever writes to it leaves its log or a younger file."""
+    """A copy of an SQLite file; a write shows as a WAL file or a newer modification time."""
 
     def __init__(self, database: Database, file: os.PathLike[str]) -> None:
         self.database, self.file = database, os.fspath(file)
         database.seal(database.file)
-        self.age()
+        self.backdate()
 
-    def age(self) -> None:
-        """Let the file be from long ago, whatever the clock of the disk is worth."""
+    def backdate(self) -> None:
+        """Set an old modification time, so that a write shows however coarse the clock is."""
         os.utime(self.file, (1, 1))
 
-    def touched(self) -> set[str]:
+    def touched_tables(self) -> set[str]:
         log = f"{self.file}-wal"
         logged = os.path.exists(log) and os.path.getsize(log)
         return set(NAMES) if logged or os.stat(self.file).st_mtime_ns != 10**9 else set()
 
     def restore(self) -> None:
-        if self.touched():
+        if self.touched_tables():
             self.database.clear()
-            self.age()
+            self.backdate()
 
 
 class TableSnapshot:
@@ -83,7 +83,7 @@ class TableSnapshot:
 
     def __init__(self, database: Database) -> None:
         self.database = database
-        with self.connected() as connection:
+        with self.connection() as connection:
             connection.exec_driver_sql("CREATE SCHEMA kept")
             for name in NAMES:
                 connection.exec_driver_sql(f'CREATE TABLE kept."{name}" AS TABLE "{name}"')
@@ -91,14 +91,14 @@ class TableSnapshot:
                 connection.execute(text(work))
 
     @contextmanager
-    def connected(self) -> Iterator[Connection]:
+    def connection(self) -> Iterator[Connection]:
         with self.database.app.app_context(), db.engine.begin() as connection:
             yield connection
 
-    def touched(self) -> set[str]:
-        with self.connected() as connection:
+    def touched_tables(self) -> set[str]:
+        with self.connection() as connection:
             return set(connection.exec_driver_sql("SELECT kept.touched()").scalars())
 
     def restore(self) -> None:
-        with self.connected() as connection:
+        with self.connection() as connection:
             connection.exec_driver_sql("SELECT kept.restore()")

@@ -8,9 +8,9 @@ import pytest
 from portal.models import Base
 from tests.architecture.forms import NASTY, fields, fields_without_class, is_explained
 from tests.architecture.matrix import Row
-from tests.architecture.pseudo_locale import PSEUDO, pseudo_locale, untranslatable
+from tests.architecture.pseudo_locale import PSEUDO, pseudo_locale, untranslatable_texts
 from tests.architecture.sample_portal import SamplePortal
-from tests.architecture.visits import ROWS, named, visitors, who_may
+from tests.architecture.visits import ROWS, row_params, visitors, who_may
 from tests.support.databases import Database, temporary_database
 
 #: What a refused deed may leave behind: that it was tried.
@@ -38,7 +38,7 @@ COLUMNS = {column.name for table in Base.metadata.sorted_tables for column in ta
 #: What every form has, or may have, whatever it asks.
 OF_FORMS = {"csrf_token", "language", "theme", "next"}
 
-pytestmark = pytest.mark.usefixtures("unthrottled")
+pytestmark = pytest.mark.usefixtures("no_throttle")
 
 
 @pytest.fixture(scope="module")
@@ -51,13 +51,13 @@ def sample(tmp_path_factory: pytest.TempPathFactory) -> Iterator[SamplePortal]:
         database.close()
 
 
-@pytest.mark.parametrize("row", named(method="POST"))
+@pytest.mark.parametrize("row", row_params(method="POST"))
 def test_an_action(sample: SamplePortal, row: Row) -> None:
     try:
         is_refused_and_leaves_nothing(sample, row)
         for kind in visitors(row):
             if row.status(kind) < 400:
-                asked = fields(sample, row, sample.told(row.to.body), kind=kind)
+                asked = fields(sample, row, sample.resolve(row.to.body), kind=kind)
                 is_done_and_told(sample, row, asked, kind=kind)
                 sample.restore()
                 takes_anything(sample, row, fields_without_class(sample, row, asked), kind=kind)
@@ -68,22 +68,22 @@ def test_an_action(sample: SamplePortal, row: Row) -> None:
 
 def is_refused_and_leaves_nothing(sample: SamplePortal, row: Row) -> None:
     """Fail when somebody does what they may not, or leaves a trace of having tried."""
-    path, sent = sample.place(row), sample.told(row.to.body)
+    path, sent = sample.path_of(row), sample.resolve(row.to.body)
     for kind in visitors(row):
         if row.status(kind) >= 400:
             assert sample.post(path, sent, kind=kind).status_code == row.status(kind), kind
-    assert sample.changed(*TRACES) == {}
+    assert sample.changed_rows(*TRACES) == {}
 
 
 def is_done_and_told(sample: SamplePortal, row: Row, asked: list[str], *, kind: str) -> None:
     """Fail when a deed is not done, leaves no line in the audit, or takes what it did not ask."""
     unasked = dict.fromkeys(COLUMNS - {*asked, *OF_FORMS}, str(MARK))
-    earlier = sample.deeds()
-    response = sample.post(sample.place(row), sample.told(row.to.body) | unasked, kind=kind)
+    earlier = sample.new_audit_lines()
+    response = sample.post(sample.path_of(row), sample.resolve(row.to.body) | unasked, kind=kind)
     assert response.status_code == row.status(kind), kind
-    lines, told = LINES.get(row.endpoint, 1), sample.deeds() - earlier
+    lines, told = LINES.get(row.endpoint, 1), sample.new_audit_lines() - earlier
     assert row.to.quiet or told == lines, f"{kind}: {told} lines in the audit"
-    written = str(sample.changed())
+    written = str(sample.changed_rows())
     assert str(MARK) not in written
     assert MARK.hex not in written
 
@@ -91,18 +91,18 @@ def is_done_and_told(sample: SamplePortal, row: Row, asked: list[str], *, kind: 
 def takes_anything(sample: SamplePortal, row: Row, names: list[str], *, kind: str) -> None:
     """Fail when a form fails on fields that `test_form_fields` cannot know by their class."""
     if names:
-        mad = sample.told(row.to.body) | dict.fromkeys(names, NASTY["what nobody types"])
-        response = sample.post(sample.place(row), mad, kind=kind)
+        mad = sample.resolve(row.to.body) | dict.fromkeys(names, NASTY["what nobody types"])
+        response = sample.post(sample.path_of(row), mad, kind=kind)
         assert is_explained(response), response.status
         sample.restore()
 
 
 def says_what_is_missing(sample: SamplePortal, row: Row) -> None:
     """Fail when an empty form is answered with words that nobody can translate."""
-    response = sample.post(sample.place(row), {}, kind=who_may(row), language=PSEUDO)
+    response = sample.post(sample.path_of(row), {}, kind=who_may(row), language=PSEUDO)
     assert is_explained(response), response.status
     if response.status_code >= 400 and response.mimetype == "text/html":
-        assert untranslatable(response.text) == set()
+        assert untranslatable_texts(response.text) == set()
 
 
 def test_no_form_is_exempt_from_its_token(sample: SamplePortal) -> None:
@@ -111,14 +111,14 @@ def test_no_form_is_exempt_from_its_token(sample: SamplePortal) -> None:
         if row.method == "POST":
             by_origin = row.to.guarded == "origin"
             response = sample.post(
-                sample.place(row), sample.told(row.to.body), kind=who_may(row), token=False,
+                sample.path_of(row), sample.resolve(row.to.body), kind=who_may(row), token=False,
                 headers=elsewhere if by_origin else {},
             )  # fmt: skip
             assert response.status_code == (403 if by_origin else 400), row
-    assert sample.changed() == {}
+    assert sample.changed_rows() == {}
 
 
 def test_who_must_sign_in_first_is_told_in_words_of_ours(sample: SamplePortal) -> None:
     response = sample.post("/sign-out", {}, kind="stranger", language=PSEUDO)
     assert response.status_code == 401
-    assert untranslatable(response.text) == set()
+    assert untranslatable_texts(response.text) == set()

@@ -11,7 +11,7 @@ from tests.support.browser import status_of
 
 ROOMS = sorted({row.endpoint.partition(".")[0] for row in ROWS})
 
-pytestmark = [pytest.mark.on_postgresql, pytest.mark.usefixtures("unthrottled")]
+pytestmark = [pytest.mark.on_postgresql, pytest.mark.usefixtures("no_throttle")]
 
 
 @pytest.mark.parametrize("room", ROOMS)
@@ -19,11 +19,11 @@ def test_whatever_is_opened_or_sent_works_there_too(sample: SamplePortal, room: 
     wrong = {}
     for row in ROWS:
         if row.endpoint.partition(".")[0] == room:
-            kind, path = who_may(row), sample.place(row)
+            kind, path = who_may(row), sample.path_of(row)
             if row.method == "GET":
                 response = sample.open("GET", path, kind=kind)
             else:
-                response = sample.post(path, sample.told(row.to.body), kind=kind)
+                response = sample.post(path, sample.resolve(row.to.body), kind=kind)
                 sample.restore()
             if status_of(response) != row.status(kind):
                 wrong[str(row)] = response.status

@@ -13,11 +13,11 @@ DEEDS = {
 }  # fmt: skip
 
 
-def test_everything_else_is_closed_to_experts(sample, unthrottled):
+def test_everything_else_is_closed_to_experts(sample, no_throttle):
     sample.visitors["expert"] = visitor(sample.app, "expert")
     opened = set()
     for row in ROWS:
-        path = sample.place(row)
+        path = sample.path_of(row)
         if row.method != "GET" or path.startswith("/account") or row.status("stranger") == 200:
             continue
         if status_of(sample.open("GET", path, kind="expert")) == 200:
@@ -25,14 +25,14 @@ def test_everything_else_is_closed_to_experts(sample, unthrottled):
     assert opened == EVIDENCE
 
 
-def test_experts_do_nothing_but_score_and_ask(sample, unthrottled):
+def test_experts_do_nothing_but_score_and_ask(sample, no_throttle):
     sample.visitors["expert"] = visitor(sample.app, "expert")
     done = set()
     for row in ROWS:
-        path = sample.place(row)
+        path = sample.path_of(row)
         if row.method != "POST" or path.startswith("/account") or row.status("stranger") < 400:
             continue
-        if sample.post(path, sample.told(row.to.body), kind="expert").status_code < 400:
+        if sample.post(path, sample.resolve(row.to.body), kind="expert").status_code < 400:
             done.add(row.endpoint)
         sample.restore()
     assert done == DEEDS

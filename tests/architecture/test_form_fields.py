@@ -12,7 +12,7 @@ from tests.architecture.visits import ROWS, who_may
 #: In so many forms each class of field is tried. What PostgreSQL takes of one, it takes of all.
 FORMS = {"sqlite": 3, "postgresql": 1}
 
-pytestmark = [pytest.mark.both_databases, pytest.mark.usefixtures("unthrottled")]
+pytestmark = [pytest.mark.both_databases, pytest.mark.usefixtures("no_throttle")]
 
 
 def fields_by_class(sample: SamplePortal, forms: int) -> dict[str, list[tuple[Row, str]]]:
@@ -34,8 +34,8 @@ def test_every_class_of_field_takes_anything_without_failing(
     try:
         for fields in found.values():
             for row, name in fields:  # by itself, so that the deed is reached as well
-                body = sample.told(row.to.body) | {name: text}
-                response = sample.post(sample.place(row), body, kind=who_may(row))
+                body = sample.resolve(row.to.body) | {name: text}
+                response = sample.post(sample.path_of(row), body, kind=who_may(row))
                 assert is_explained(response), f"{row}, {name}: {response.status}"
                 if response.status_code < 400:
                     sample.restore()

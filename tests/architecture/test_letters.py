@@ -30,7 +30,7 @@ from portal.platform import jobs, mail, tokens
 from tests import factories
 from tests.architecture.sample_data.people import token_of, visitor
 from tests.architecture.sample_portal import SamplePortal
-from tests.architecture.visits import named
+from tests.architecture.visits import row_params
 from tests.factories.members import LONG_AGO
 from tests.support.databases import Database, temporary_database
 
@@ -63,7 +63,7 @@ def fill(sample: SamplePortal) -> None:
         session.flush()
         give_browsers(session)
         session.commit()
-    sample.keep()
+    sample.save_baseline()
 
 
 def give_browsers(session: Session) -> None:
@@ -153,13 +153,13 @@ def lay_there(people: SamplePortal) -> frozenset[Any]:
     return frozenset(row.id for row in letters(people, frozenset()))
 
 
-@pytest.mark.parametrize("row", named(method="POST"))
+@pytest.mark.parametrize("row", row_params(method="POST"))
 def test_a_deed_writes_to_those_alone_who_may_see_what_it_was_about(
-    people, lay_there, unthrottled, row
+    people, lay_there, no_throttle, row
 ):
     try:
         for kind in row.those_who(get_in=True)[:1]:
-            people.post(people.place(row), people.told(row.to.body), kind=kind)
+            people.post(people.path_of(row), people.resolve(row.to.body), kind=kind)
             work(people)
             assert told_wrongly(people, letters(people, lay_there)) == []
     finally:

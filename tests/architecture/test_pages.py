@@ -13,9 +13,14 @@ from tests.architecture import query_limits
 from tests.architecture.bulk_data import add_rows
 from tests.architecture.forms import NASTY, is_explained
 from tests.architecture.matrix import Row
-from tests.architecture.pseudo_locale import PSEUDO, pseudo_locale, texts_to_read, untranslatable
+from tests.architecture.pseudo_locale import (
+    PSEUDO,
+    pseudo_locale,
+    texts_to_read,
+    untranslatable_texts,
+)
 from tests.architecture.sample_portal import SamplePortal
-from tests.architecture.visits import named, readers, visitors, who_may
+from tests.architecture.visits import readers, row_params, visitors, who_may
 from tests.support.browser import status_of
 from tests.support.databases import Database, temporary_database
 from tests.support.page_checks import check_page
@@ -50,7 +55,7 @@ def filled(folder: Path, size: int) -> Iterator[SamplePortal]:
 @pytest.fixture(scope="module")
 def few(tmp_path_factory: pytest.TempPathFactory) -> Iterator[SamplePortal]:
     with filled(tmp_path_factory.mktemp("few"), FEW) as sample:
-        sample.keep()
+        sample.save_baseline()
         yield sample
 
 
@@ -66,9 +71,9 @@ def refusals() -> set[str]:
     return set()
 
 
-@pytest.mark.parametrize("row", named(method="GET"))
+@pytest.mark.parametrize("row", row_params(method="GET"))
 def test_a_page(few: SamplePortal, many: SamplePortal, refusals: set[str], row: Row) -> None:
-    path, close = few.place(row), readers(row)
+    path, close = few.path_of(row), readers(row)
     with noted_questions(few.app) as questions:
         for kind in visitors(row):
             if kind not in close:
@@ -81,7 +86,7 @@ def test_a_page(few: SamplePortal, many: SamplePortal, refusals: set[str], row: 
             keeps_to_its_statements(few, many, row, asked, kind=kind)
     if questions:
         takes_any_question(few, row)
-    assert few.changed() == {}
+    assert few.changed_rows() == {}
     few.restore()  # so that the next page need not be compared because of this one
 
 
@@ -100,7 +105,7 @@ def noted_questions(app: Flask) -> Iterator[set[str]]:
 
 def takes_any_question(sample: SamplePortal, row: Row) -> None:
     """Fail when a page fails on what somebody wrote in its address."""
-    path, kind = sample.place(row).partition("?")[0], who_may(row)
+    path, kind = sample.path_of(row).partition("?")[0], who_may(row)
     for text in (NASTY["a huge number"], NASTY["a formula of words"]):
         asked = f"{path}?{urlencode(dict.fromkeys(ASKED, text))}"
         mad = sample.open("GET", asked, kind=kind)
@@ -111,7 +116,7 @@ def speaks_our_words(html: str, path: str, refusals: set[str]) -> None:
     """Fail when a refusal says something that nobody can translate; read each only once."""
     said = texts_to_read(html, path)
     if said not in refusals:
-        assert untranslatable(html) == set(), path
+        assert untranslatable_texts(html) == set(), path
         refusals.add(said)
 
 
@@ -125,7 +130,7 @@ def is_fit_to_be_shown(sample: SamplePortal, path: str, *, kind: str) -> list[St
     assert response.status_code == 200, kind
     if response.mimetype == "text/html":
         check_page(response.text, PSEUDO)
-        assert untranslatable(response.text) == set(), kind
+        assert untranslatable_texts(response.text) == set(), kind
     return asked
 
 
@@ -133,11 +138,11 @@ def keeps_to_its_statements(
     few: SamplePortal, many: SamplePortal, row: Row, before: list[Statement], *, kind: str
 ) -> None:
     """Fail when a page asks much, or more of many rows than of few, or goes past the indexes."""
-    asked = query_limits.opened(many, row, kind=kind)
+    asked = query_limits.page_statements(many, row, kind=kind)
     if len(asked) != len(before):  # once, a portal may ask for what it keeps from then on
-        asked = query_limits.opened(many, row, kind=kind)
-        before = query_limits.opened(few, row, kind=kind)
-    query_limits.keeps_to_its_budget(row, asked, before)
+        asked = query_limits.page_statements(many, row, kind=kind)
+        before = query_limits.page_statements(few, row, kind=kind)
+    query_limits.check_budget(row, asked, before)
     for statement in asked:
-        query_limits.is_bounded(statement)
-    query_limits.goes_by_indexes(row, query_limits.explained(many, asked))
+        query_limits.check_bounded(statement)
+    query_limits.check_indexes(row, query_limits.query_plans(many, asked))

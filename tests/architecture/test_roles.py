@@ -9,7 +9,7 @@ from tests.architecture.matrix import Row
 from tests.architecture.sample_data import KINDS
 from tests.architecture.sample_portal import SamplePortal
 from tests.architecture.visits import DECIDE_THEMSELVES, ROWS
-from tests.support.guards import Guard, asking, find_guard, refusal
+from tests.support.guards import Guard, find_guard, refusal, request_as
 
 BY_RULE = {"HEAD", "OPTIONS"}
 #: What Flask serves by itself, to everybody alike.
@@ -36,16 +36,16 @@ def test_no_row_is_written_twice():
 @pytest.fixture(scope="module")
 def guards(sample: SamplePortal) -> list[tuple[Row, Guard, Callable[[], object]]]:
     """Every row of the table with the guard that it is about."""
-    return [(row, *find_guard(sample.app, sample.place(row), row.method)) for row in ROWS]
+    return [(row, *find_guard(sample.app, sample.path_of(row), row.method)) for row in ROWS]
 
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_guards_let_in_whom_the_table_says(
-    sample: SamplePortal, guards: Any, unthrottled: None, kind: str
+    sample: SamplePortal, guards: Any, no_throttle: None, kind: str
 ) -> None:
     answers: dict[Guard, int | None] = {}
     wrong = {}
-    with asking(sample.app, sample.visitors[kind].cookie):
+    with request_as(sample.app, sample.visitors[kind].cookie):
         for row, guard, enter in guards:
             if guard not in answers:
                 answers[guard] = refusal(enter)
@@ -67,7 +67,7 @@ def test_other_methods_are_not_there(sample: SamplePortal) -> None:
     for method in ("PUT", "PATCH", "DELETE"):
         assert sample.open(method, "/news", kind="boss").status_code in {400, 405}
     assert sample.open("HEAD", "/news", kind="boss").data == b""
-    assert sample.changed() == {}
+    assert sample.changed_rows() == {}
 
 
 def test_a_subject_of_one_organisation_is_not_at_the_address_of_another(
@@ -80,14 +80,14 @@ def test_a_subject_of_one_organisation_is_not_at_the_address_of_another(
         ]
         if not rule.rule.startswith("/organisations/<slug>/") or "id" not in rule.arguments:
             continue
-        own = sample.told(row.to.values)
+        own = sample.resolve(row.to.values)
         other = sample.known["own" if own["slug"] == sample.known["young"] else "young"]
         with sample.app.test_request_context():
             path = sample.app.url_for(row.endpoint, **own | {"slug": other})
         for kind in ("boss", "membership", "administrator", "foreign"):
-            sent = sample.told(row.to.body) | {"csrf_token": sample.visitors[kind].token}
+            sent = sample.resolve(row.to.body) | {"csrf_token": sample.visitors[kind].token}
             response = sample.open(row.method, path, kind=kind, data=sent)
             assert response.status_code == 404, f"{kind}: {row}"
         tried.add(row.endpoint)
     assert len(tried) >= 10
-    assert sample.changed("throttle") == {}
+    assert sample.changed_rows("throttle") == {}

@@ -31,13 +31,13 @@ def written(html: str) -> set[str]:
     return lines | {box.text.strip() for box in page.select("main textarea")}
 
 
-def test_every_form_is_shown_again_as_it_was_sent(sample: SamplePortal, unthrottled: None) -> None:
+def test_every_form_is_shown_again_as_it_was_sent(sample: SamplePortal, no_throttle: None) -> None:
     shown = 0
     for row in forms(sample):
-        path, sent, kind = sample.place(row), sample.told(row.to.body), who_may(row)
+        path, sent, kind = sample.path_of(row), sample.resolve(row.to.body), who_may(row)
         response = sample.post(path, sent | {SHOWN_AGAIN: ""}, kind=kind)
         assert response.status_code in {200, 302, 409}, f"{row}: {response.status}"
-        assert sample.changed() == {}, row
+        assert sample.changed_rows() == {}, row
         if response.status_code == 200 and row.status(kind) < 400:
             texts = {t for n, t in sent.items() if isinstance(t, str) and n not in SECRET}
             assert {text for text in texts if " " in text} - written(response.text) == set(), row

@@ -7,38 +7,38 @@ import pytest
 
 from tests.architecture.matrix import (
     Row,
+    admissions,
     aid,
     assessments,
     ballots,
-    belonging,
     bodies,
     cohorts,
     companies,
-    deciding,
+    decisions,
     events,
     factors,
     figures,
-    importing,
+    imports,
     initiatives,
-    joining,
     label,
     meetings,
     members,
+    memberships,
     mentors,
     news,
     privacy,
     programmes,
     rows_of,
     search,
+    sign_in,
     site,
     strategy,
-    ways,
 )
 from tests.architecture.sample_data import KINDS
 
 ROOMS = (
-    members, factors, ways, privacy, importing, joining, belonging,
-    site, programmes, deciding, cohorts, mentors, search,
+    members, factors, sign_in, privacy, imports, admissions, memberships,
+    site, programmes, decisions, cohorts, mentors, search,
     news, events, companies, aid, figures, assessments, ballots, label,
     strategy,
     initiatives,
@@ -56,7 +56,7 @@ DECIDE_THEMSELVES = {
 }  # fmt: skip
 
 
-def named(*, method: str) -> list[Any]:
+def row_params(*, method: str) -> list[Any]:
     """Return the rows of a method, each as a test of its own."""
     found = [row for row in ROWS if row.method == method]
     return [pytest.param(row, id=f"{row.endpoint} {row.variant}".strip()) for row in found]
@@ -78,7 +78,7 @@ def who_may(row: Row) -> str:
 
 
 def has_page(row: Row) -> bool:
-    """Tell whether the form of a deed is a page at the same address."""
+    """Tell whether a POST has a page with its form at the same address."""
     return any(
         (page.method, page.endpoint, page.to.values) == ("GET", row.endpoint, row.to.values)
         for page in ROWS
@@ -86,6 +86,6 @@ def has_page(row: Row) -> bool:
 
 
 def readers(row: Row) -> list[str]:
-    """Return who reads a page closely: whoever may and is least, and whoever may and is most."""
+    """Return the least and the most privileged of those who may open a page."""
     may = [kind for kind in row.those_who(get_in=True) if row.status(kind) == 200]
     return list(dict.fromkeys([may[0], may[-1]])) if may else []

@@ -33,11 +33,11 @@ from tests.bench import (
     refresh,
     renewals,
 )
-from tests.bench.measuring import Cost, measure
+from tests.bench.measurement import Cost, measure
 from tests.bench.pages import pages
 from tests.bench.seeding import people as seeded_people
 from tests.bench.seeding import seed
-from tests.bench.serving import floor, portal
+from tests.bench.servers import floor, portal
 from tests.support import postgres
 from tests.support.databases import Database, temporary_database
 
@@ -45,7 +45,7 @@ GROWTH = 1.3
 MEGABYTES = 170
 #: How long a search may take, in milliseconds.
 SEARCH = 150
-#: What is poured in, and the pages that are opened then.
+#: What is seeded, and the pages that are opened then.
 SCENES = {
     "everything": (seed, pages),
     "people": (seeded_people.seed, people.pages),
@@ -60,31 +60,31 @@ SCENES = {
 
 def main() -> int:
     """Run everything and print it."""
-    given = arguments()
+    options = parse_arguments()
     compile_all()
     failures: list[str] = []
     with ExitStack() as stack, tempfile.TemporaryDirectory() as place:
         server = None
-        if "postgresql" in given.databases:
+        if "postgresql" in options.databases:
             server = stack.enter_context(postgres.server())
-        for kind in given.databases:
-            for web in given.servers:
+        for kind in options.databases:
+            for web in options.servers:
                 costs = {
                     size: run(
                         Path(place), server if kind == "postgresql" else None,
-                        size=size, web=web, given=given, failures=failures,
+                        size=size, web=web, options=options, failures=failures,
                     )
-                    for size in given.sizes
+                    for size in options.sizes
                 }  # fmt: skip
-                failures += growth(costs, kind)
+                failures += excess_growth(costs, kind)
     for failure in failures:
         print(f"OVER: {failure}")
     print("Every page is within its bars." if not failures else f"{len(failures)} over the bars.")
     return 1 if failures else 0
 
 
-def arguments() -> argparse.Namespace:
-    """Read what was asked for."""
+def parse_arguments() -> argparse.Namespace:
+    """Parse the command line."""
     parser = argparse.ArgumentParser(prog="make bench")
     split = lambda text: text.split(",")  # noqa: E731 - a converter
     parser.add_argument("--sizes", type=lambda t: [int(n) for n in t.split(",")],
@@ -98,26 +98,26 @@ def arguments() -> argparse.Namespace:
 
 
 def run(
-    place: Path, postgres_url: str | None, *, size: int, web: str, given: argparse.Namespace,
+    place: Path, postgres_url: str | None, *, size: int, web: str, options: argparse.Namespace,
     failures: list[str],
 ) -> list[Cost]:  # fmt: skip
     """Measure the floor and every page on one database of one size under one server."""
-    kind, requests = "PostgreSQL" if postgres_url else "SQLite", given.requests
-    fill, opened = SCENES[given.scene]
-    print(f"\n{kind}, {given.scene}, {size:,} organisations, {web}, {requests} requests a page",
+    kind, requests = "PostgreSQL" if postgres_url else "SQLite", options.requests
+    fill, list_pages = SCENES[options.scene]
+    print(f"\n{kind}, {options.scene}, {size:,} organisations, {web}, {requests} requests a page",
           flush=True)  # fmt: skip
     with temporary_database(postgres_url, place) as url:
         database, started = Database(url, place), perf_counter()
-        known = fill(database.app, size)
+        refs = fill(database.app, size)
         print(f"made in {perf_counter() - started:.0f} s", flush=True)
         database.close()
         with floor(url, place, web=web) as least, portal(url, place, web=web) as running:
-            wanted = [page for page in opened(known)
-                      if page.name.startswith(tuple(given.pages.split(",")))]  # fmt: skip
-            costs = [measure(running, least, page, requests=requests) for page in wanted]
+            selected = [page for page in list_pages(refs)
+                      if page.name.startswith(tuple(options.pages.split(",")))]  # fmt: skip
+            costs = [measure(running, least, page, requests=requests) for page in selected]
             memory = running.memory()
     show(costs, memory=memory)
-    failures += over(costs, memory=memory, where=f"{kind} {size:,}")
+    failures += exceeded_limits(costs, memory=memory, where=f"{kind} {size:,}")
     return costs
 
 
@@ -132,37 +132,41 @@ def show(costs: list[Cost], *, memory: float) -> None:
     print(f"memory of the largest web process: {memory:.0f} MB", flush=True)
 
 
-def over(costs: list[Cost], *, memory: float, where: str) -> list[str]:
+def exceeded_limits(costs: list[Cost], *, memory: float, where: str) -> list[str]:
     """Say which pages are over their bars."""
-    found = []
+    failures = []
     for cost in costs:
         page, times = cost.page, cost.ratio
         if times > page.times:
-            found.append(f"{where}, {page.name}: {times:.1f} times the floor, {page.times} allowed")
+            failures.append(
+                f"{where}, {page.name}: {times:.1f} times the floor, {page.times} allowed"
+            )
         if cost.statements > page.statements:
-            found.append(f"{where}, {page.name}: {cost.statements} statements")
+            failures.append(f"{where}, {page.name}: {cost.statements} statements")
         if page.name.startswith("search") and cost.p50 > SEARCH:
-            found.append(f"{where}, {page.name}: {cost.p50:.0f} ms, {SEARCH} allowed")
+            failures.append(f"{where}, {page.name}: {cost.p50:.0f} ms, {SEARCH} allowed")
     if memory > MEGABYTES:
-        found.append(f"{where}: {memory:.0f} MB in a web process, {MEGABYTES} allowed")
-    return found
+        failures.append(f"{where}: {memory:.0f} MB in a web process, {MEGABYTES} allowed")
+    return failures
 
 
-def growth(costs: dict[int, list[Cost]], kind: str) -> list[str]:
+def excess_growth(costs: dict[int, list[Cost]], kind: str) -> list[str]:
     """Say which pages cost more than they may when there is a hundred times as much."""
     if len(costs) < 2:
         return []
     small, large = costs[min(costs)], costs[max(costs)]
-    found = []
-    for few, many in zip(small, large, strict=True):
-        grown = in_floors(many) / in_floors(few)
+    failures = []
+    for before, after in zip(small, large, strict=True):
+        grown = relative_cpu(after) / relative_cpu(before)
         if grown > GROWTH:
-            found.append(f"{kind}, {few.page.name}: {grown:.2f} times as much at the larger size")
-    return found
+            failures.append(
+                f"{kind}, {before.page.name}: {grown:.2f} times as much at the larger size"
+            )
+    return failures
 
 
-def in_floors(cost: Cost) -> float:
-    """Return all CPU of a page against that of the floor, which does not grow."""
+def relative_cpu(cost: Cost) -> float:
+    """Return the CPU of a page, PostgreSQL's included, as a multiple of the floor's."""
     return cost.ratio * (1 + cost.postgres / cost.cpu)
 
 

@@ -17,19 +17,19 @@ from portal.extensions import db
 from portal.models import AidEntry, AidKind, AidNotice, ControlLink, LinkState, Organisation
 from tests import factories
 from tests.bench.browsers import sign_in
-from tests.bench.measuring import Page
+from tests.bench.measurement import Page
 from tests.bench.pages import SIGNED_IN
-from tests.bench.seeding import hurry
+from tests.bench.seeding import tune_for_load
+from tests.bench.seeding.inserts import bulk_insert
 from tests.bench.seeding.members import organisation
-from tests.bench.seeding.pouring import pour
 from tests.support.databases import refresh_statistics
 
 COMPANIES, A_YEAR = 200, 800
 
 
-def pages(known: Mapping[str, str]) -> list[Page]:
+def pages(refs: Mapping[str, str]) -> list[Page]:
     """Return what staff open: all that waits, one company's account, and the form for a grant."""
-    account, cookie = f"/aid/organisations/{known['slug']}", known["cookie"]
+    account, cookie = f"/aid/organisations/{refs['slug']}", refs["cookie"]
     return [
         Page(name="aid", endpoint="aid.index", path="/aid/", cookie=cookie, times=SIGNED_IN),
         Page(name="account", endpoint="aid.account", path=account, cookie=cookie, times=SIGNED_IN),
@@ -46,18 +46,18 @@ def seed(app: Flask, size: int) -> dict[str, str]:
         staff = factories.staff("programmes", email="staff@example.org").id
         scheme = factories.AidScheme().id
         session.commit()
-    tables = poured(scheme, size)
+    tables = rows_by_table(scheme, size)
     with app.app_context(), db.engine.connect() as connection:
-        hurry(connection)
+        tune_for_load(connection)
         with connection.begin():
             for table, rows in tables.items():
-                pour(connection, table, rows)
+                bulk_insert(connection, table, rows)
     refresh_statistics(app)
     [browser] = sign_in(app, [staff])
     return {"slug": tables[Organisation.__table__][0]["slug"], "cookie": browser.cookie}
 
 
-def poured(scheme: UUID, size: int) -> dict[Any, list[dict[str, Any]]]:
+def rows_by_table(scheme: UUID, size: int) -> dict[Any, list[dict[str, Any]]]:
     """Return the rows of each table, in the order in which they are put in."""
     now = clock.now()
     base: dict[str, Any] = {"created_at": now, "version": 1}

@@ -1,4 +1,4 @@
-"""What the browsers of people hold who are signed in, without each of them signing in."""
+"""Session cookies and CSRF tokens of signed-in users, made without the sign-in page."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -15,7 +15,7 @@ from portal.platform.database import transaction
 
 
 @dataclass(frozen=True, kw_only=True)
-class Held:
+class Credentials:
     """One person's cookie, and the token that goes with it in every form."""
 
     person_id: UUID
@@ -23,21 +23,21 @@ class Held:
     csrf: str
 
 
-def sign_in(app: Flask, person_ids: Sequence[UUID]) -> list[Held]:
-    """Open a session for each of these people; return what their browsers hold, in order."""
-    opened = []
+def sign_in(app: Flask, person_ids: Sequence[UUID]) -> list[Credentials]:
+    """Open a session for each of these people; return their credentials, in order."""
+    tokens = []
     with app.app_context(), transaction():
         for id in person_ids:
             person = db.session.get_one(Person, id)
-            opened.append(open_session(person, browser="bench", address="", now=clock.now()))
-    return [hold(app, id, token) for id, token in zip(person_ids, opened, strict=True)]
+            tokens.append(open_session(person, browser="bench", address="", now=clock.now()))
+    return [credentials_for(app, id, token) for id, token in zip(person_ids, tokens, strict=True)]
 
 
-def hold(app: Flask, person_id: UUID, token: str) -> Held:
-    """Put a session in a browser, with the token that any page with a form gives it once."""
+def credentials_for(app: Flask, person_id: UUID, token: str) -> Credentials:
+    """Return the cookie of a session, with a CSRF token."""
     with app.test_request_context():
         store_in_browser(token)
         csrf = generate_csrf()
-        kept = dict(session)
+        contents = dict(session)
     serializer = app.session_interface.get_signing_serializer(app)
-    return Held(person_id=person_id, cookie=serializer.dumps(kept), csrf=csrf)
+    return Credentials(person_id=person_id, cookie=serializer.dumps(contents), csrf=csrf)

@@ -30,9 +30,9 @@ from portal.extensions import db
 from portal.models import AffiliationRole, Delegate, Event
 from portal.platform.database import transaction
 from tests import factories
-from tests.bench.browsers import Held, sign_in
-from tests.bench.rushing import Rushed, Sent, rush
-from tests.bench.serving import portal
+from tests.bench.browsers import Credentials, sign_in
+from tests.bench.load import FormPost, LoadResult, send_all
+from tests.bench.servers import portal
 from tests.support import postgres
 from tests.support.databases import Database, temporary_database
 
@@ -56,35 +56,35 @@ class Size:
 class Outcome:
     """How a burst went, where it left the delegates, and what the checks find."""
 
-    portal: Rushed
+    portal: LoadResult
     states: Counter[str]
     findings: Sequence[str]
 
-    def wrong(self, size: Size) -> list[str]:
+    def failures(self, size: Size) -> list[str]:
         """Say what is not as it must be, whatever time it took."""
-        wanted = {"confirmed": size.places, "waitlisted": size.people - size.places}
-        found = [f"the checks find: {finding}" for finding in self.findings]
-        if self.states != wanted:
-            found.append(f"delegates are {dict(self.states)}")
+        expected = {"confirmed": size.places, "waitlisted": size.people - size.places}
+        problems = [f"the checks find: {finding}" for finding in self.findings]
+        if self.states != expected:
+            problems.append(f"delegates are {dict(self.states)}")
         if self.portal.answers != {302: size.people}:
-            found.append(f"the portal answered {dict(self.portal.answers)}")
-        return found
+            problems.append(f"the portal answered {dict(self.portal.answers)}")
+        return problems
 
 
-def main(given: Sequence[str] = tuple(sys.argv[1:])) -> int:
+def main(argv: Sequence[str] = tuple(sys.argv[1:])) -> int:
     """Let every burst happen, and print how it went."""
-    asked = arguments(given)
+    options = parse_arguments(argv)
     compile_all()
     failures: list[str] = []
     with ExitStack() as stack, tempfile.TemporaryDirectory() as place:
         server = None
-        if "postgresql" in asked.databases:
+        if "postgresql" in options.databases:
             server = stack.enter_context(postgres.server())
         print(f"{'database':<12}{'workers':>8}{'seconds':>9}{'longest':>9}{'CPU ms':>8}  delegates")
-        for kind in asked.databases:
-            for workers in asked.workers:
-                size = Size(people=asked.people, places=asked.places,
-                            connections=asked.connections, workers=workers)  # fmt: skip
+        for kind in options.databases:
+            for workers in options.workers:
+                size = Size(people=options.people, places=options.places,
+                            connections=options.connections, workers=workers)  # fmt: skip
                 url = server if kind == "postgresql" else None
                 failures += report(kind, burst(url, Path(place), size), size)
     for failure in failures:
@@ -93,8 +93,8 @@ def main(given: Sequence[str] = tuple(sys.argv[1:])) -> int:
     return 1 if failures else 0
 
 
-def arguments(given: Sequence[str]) -> argparse.Namespace:
-    """Read what was asked for."""
+def parse_arguments(argv: Sequence[str]) -> argparse.Namespace:
+    """Parse the command line."""
     parser = argparse.ArgumentParser(prog="make bench ARGS=burst")
     parser.add_argument("--people", type=int, default=Size.people)
     parser.add_argument("--places", type=int, default=Size.places)
@@ -103,18 +103,18 @@ def arguments(given: Sequence[str]) -> argparse.Namespace:
                         default=[1, 2, 4])  # fmt: skip
     parser.add_argument("--databases", type=lambda t: t.split(","),
                         default=["sqlite", "postgresql"])  # fmt: skip
-    return parser.parse_args(given)
+    return parser.parse_args(argv)
 
 
 def report(kind: str, outcome: Outcome, size: Size) -> list[str]:
     """Print a line about one burst; return what is wrong with it."""
-    rushed = outcome.portal
-    print(f"{kind:<12}{size.workers:>8}{rushed.seconds:>9.2f}{rushed.longest:>9.2f}"
-          f"{rushed.cpu / size.people:>8.2f}  {dict(outcome.states)}", flush=True)  # fmt: skip
-    found = outcome.wrong(size)
-    if rushed.longest > LONGEST:
-        found.append(f"somebody waited {rushed.longest:.1f} s, {LONGEST:.0f} allowed")
-    return [f"{kind}, {size.workers} workers: {each}" for each in found]
+    result = outcome.portal
+    print(f"{kind:<12}{size.workers:>8}{result.seconds:>9.2f}{result.longest:>9.2f}"
+          f"{result.cpu / size.people:>8.2f}  {dict(outcome.states)}", flush=True)  # fmt: skip
+    problems = outcome.failures(size)
+    if result.longest > LONGEST:
+        problems.append(f"somebody waited {result.longest:.1f} s, {LONGEST:.0f} allowed")
+    return [f"{kind}, {size.workers} workers: {each}" for each in problems]
 
 
 def burst(postgres_url: str | None, place: Path, size: Size) -> Outcome:
@@ -124,15 +124,15 @@ def burst(postgres_url: str | None, place: Path, size: Size) -> Outcome:
         early, everybody = prepare(database.app, size)
         database.close()
         with portal(url, place, workers=size.workers) as running:
-            if rush(running, early, connections=size.workers).answers != {302: len(early)}:
+            if send_all(running, early, connections=size.workers).answers != {302: len(early)}:
                 raise SystemExit(f"It did not even begin: {running.log.read_text()[-2000:]}")
-            rushed = rush(running, everybody, connections=size.connections)
-        outcome = Outcome(portal=rushed, **left(database.app))
+            result = send_all(running, everybody, connections=size.connections)
+        outcome = Outcome(portal=result, **final_state(database.app))
         database.close()
     return outcome
 
 
-def prepare(app: Flask, size: Size) -> tuple[list[Sent], list[Sent]]:
+def prepare(app: Flask, size: Size) -> tuple[list[FormPost], list[FormPost]]:
     """Make events and all who want to go there; return, by event, the form that each sends.
 
     The first event is for a few who come early: a portal that was just started compiles its
@@ -167,20 +167,20 @@ def make_people(number: int) -> list[tuple[UUID, UUID]]:
     return people
 
 
-def form(slug: str, ticket_id: UUID, held: Held, who: tuple[UUID, UUID]) -> Sent:
+def form(slug: str, ticket_id: UUID, browser: Credentials, who: tuple[UUID, UUID]) -> FormPost:
     """Fill in the form as the page gives it to one person: each has a token of its own."""
     filled = {
-        "csrf_token": held.csrf, "client_token": f"burst-{held.person_id}", "rows": "1",
+        "csrf_token": browser.csrf, "client_token": f"burst-{browser.person_id}", "rows": "1",
         "acting_for": str(who[1]), "people-0-ticket_id": str(ticket_id), "note": "",
     }  # fmt: skip
-    return Sent(f"/events/{slug}/register", held.cookie, urlencode(filled))
+    return FormPost(f"/events/{slug}/register", browser.cookie, urlencode(filled))
 
 
-def left(app: Flask) -> dict[str, Any]:
+def final_state(app: Flask) -> dict[str, Any]:
     """Return where the delegates are, and what the checks find wrong."""
-    counted = select(Delegate.state, func.count()).join(Event).where(Event.slug == "burst")
+    counts = select(Delegate.state, func.count()).join(Event).where(Event.slug == "burst")
     with app.app_context(), transaction(writing=False):
-        rows = db.session.execute(counted.group_by(Delegate.state)).all()
+        rows = db.session.execute(counts.group_by(Delegate.state)).all()
         findings = [finding.about.text for finding in checks.audit(now=clock.now())]
     return {"states": Counter({state.value: many for state, many in rows}), "findings": findings}
 

@@ -33,26 +33,26 @@ from portal.models import (
 )
 from tests import factories
 from tests.bench.browsers import sign_in
-from tests.bench.measuring import Page
+from tests.bench.measurement import Page
 from tests.bench.pages import ON_A_DESK, SIGNED_IN
-from tests.bench.seeding import hurry
+from tests.bench.seeding import tune_for_load
+from tests.bench.seeding.inserts import bulk_insert
 from tests.bench.seeding.members import organisation
-from tests.bench.seeding.pouring import pour
 from tests.support.databases import refresh_statistics
 
 COMPANIES, FIGURES, QUARTER = 200, 5, timedelta(days=91)
 
 
-def pages(known: Mapping[str, str]) -> list[Page]:
+def pages(refs: Mapping[str, str]) -> list[Page]:
     """Return the page of the cohort, whole and narrowed, its figures, and its manager's desk."""
-    path, cookie = f"/programmes/cohorts/{known['cohort']}", known["cookie"]
+    path, cookie = f"/programmes/cohorts/{refs['cohort']}", refs["cookie"]
     return [
         Page(name="cohort", endpoint="programmes.cohort", path=path, cookie=cookie,
              times=SIGNED_IN),
         Page(name="cohort, the silent", endpoint="programmes.cohort", path=f"{path}?need=silent",
              cookie=cookie, times=SIGNED_IN),
         Page(name="portfolio", endpoint="programmes.cohort_figures", cookie=cookie,
-             path=f"/programmes/manage/cohorts/{known['cohort']}/figures", times=SIGNED_IN),
+             path=f"/programmes/manage/cohorts/{refs['cohort']}/figures", times=SIGNED_IN),
         Page(name="manager's desk", endpoint="site.desk", path="/desk", cookie=cookie,
              statements=ON_A_DESK, times=SIGNED_IN),
     ]  # fmt: skip
@@ -69,29 +69,29 @@ def seed(app: Flask, size: int) -> dict[str, str]:
             manager=staff, state=CohortState.RUNNING, capacity=COMPANIES, starts_on=starts
         )
         figures = [figure.id for figure in factories.Figure.create_batch(FIGURES)]
-        known = {"cohort": cohort.id, "staff": staff.id, "figures": figures}
+        refs = {"cohort": cohort.id, "staff": staff.id, "figures": figures}
         session.commit()
     with app.app_context(), db.engine.connect() as connection:
-        hurry(connection)
+        tune_for_load(connection)
         with connection.begin():
-            for table, rows in poured(known, size).items():
-                pour(connection, table, rows)
+            for table, rows in rows_by_table(refs, size).items():
+                bulk_insert(connection, table, rows)
     refresh_statistics(app)
-    [browser] = sign_in(app, [known["staff"]])
-    return {"cohort": str(known["cohort"]), "cookie": browser.cookie}
+    [browser] = sign_in(app, [refs["staff"]])
+    return {"cohort": str(refs["cohort"]), "cookie": browser.cookie}
 
 
-def poured(known: Mapping[str, Any], size: int) -> dict[Any, list[dict[str, Any]]]:
+def rows_by_table(refs: Mapping[str, Any], size: int) -> dict[Any, list[dict[str, Any]]]:
     """Return the rows of each table, in the order in which they are put in."""
     now = clock.now()
     base: dict[str, Any] = {"created_at": now - timedelta(days=200), "version": 1}
-    day, staff = base["created_at"].date(), known["staff"]
+    day, staff = base["created_at"].date(), refs["staff"]
     firms = [(number, uuid7(), uuid7()) for number in range(COMPANIES)]
-    met = {"id": uuid7(), "cohort_id": known["cohort"], "title": "Start", "minutes": 60}
+    met = {"id": uuid7(), "cohort_id": refs["cohort"], "title": "Start", "minutes": 60}
     return {
         Organisation.__table__: [organisation(n, firm, base) for n, firm, _place in firms],
         Participation.__table__: [
-            base | {"id": place, "cohort_id": known["cohort"], "organisation_id": firm,
+            base | {"id": place, "cohort_id": refs["cohort"], "organisation_id": firm,
                     "joined_on": day, "state": ParticipationState.ACTIVE}
             for _n, firm, place in firms
         ],
@@ -115,15 +115,15 @@ def poured(known: Mapping[str, Any], size: int) -> dict[Any, list[dict[str, Any]
                     "held_on": (now - timedelta(days=n)).date(), "author_id": staff}
             for n, firm, _place in firms
         ],
-    } | poured_figures(known, firms, base, size)  # fmt: skip
+    } | figure_rows(refs, firms, base, size)  # fmt: skip
 
 
-def poured_figures(
-    known: Mapping[str, Any], firms: list[Any], base: dict[str, Any], size: int
+def figure_rows(
+    refs: Mapping[str, Any], firms: list[Any], base: dict[str, Any], size: int
 ) -> dict[Any, list[dict[str, Any]]]:
     """Return so many requests for figures, a quarter apart for each company, with their values."""
     now, day = clock.now(), base["created_at"].date()
-    asked = [
+    requests = [
         (uuid7(), firms[number % COMPANIES], QUARTER * (number // COMPANIES))
         for number in range(size)
     ]
@@ -135,15 +135,15 @@ def poured_figures(
                     "answered_at": base["created_at"] - ago,
                     "state": FigureRequestState.ACCEPTED if ago else FigureRequestState.ANSWERED,
                     "accepted_at": now - ago if ago else None}
-            for id, (_n, firm, place), ago in asked
+            for id, (_n, firm, place), ago in requests
         ],
         requested_figure: [
             {"request_id": id, "figure_id": figure}
-            for id, _firm, _ago in asked for figure in known["figures"]
+            for id, _firm, _ago in requests for figure in refs["figures"]
         ],
         FigureValue.__table__: [
             base | {"id": uuid7(), "request_id": id, "figure_id": figure,
                     "hundredths": 300, "source": FigureSource.COMPANY}
-            for id, _firm, _ago in asked for figure in known["figures"]
+            for id, _firm, _ago in requests for figure in refs["figures"]
         ],
     }  # fmt: skip

@@ -28,33 +28,33 @@ from portal.models import (
 )
 from tests import factories
 from tests.bench.browsers import sign_in
-from tests.bench.measuring import Page
+from tests.bench.measurement import Page
 from tests.bench.pages import ON_A_DESK, SIGNED_IN
-from tests.bench.seeding import assembly, hurry, strategy
-from tests.bench.seeding.known import Known
-from tests.bench.seeding.members import Firms, organisation, pour_memberships
-from tests.bench.seeding.pouring import pour
+from tests.bench.seeding import assembly, strategy, tune_for_load
+from tests.bench.seeding.inserts import bulk_insert
+from tests.bench.seeding.members import Firms, insert_memberships, organisation
+from tests.bench.seeding.references import References
 from tests.support.databases import refresh_statistics
 
 #: Every body meets six times a year, about four items, and resolves half of them.
 BODIES, MEETINGS, ITEMS = 5, 120, 4
 
 
-def pages(known: Mapping[str, str]) -> list[Page]:
+def pages(refs: Mapping[str, str]) -> list[Page]:
     """Return what the office and members open."""
-    of = {"cookie": known["cookie"], "times": SIGNED_IN}
-    board, meeting = f"/boards/{known['board']}", f"/boards/meetings/{known['meeting']}"
-    vote = f"/votes/{known['vote']}"
+    of = {"cookie": refs["cookie"], "times": SIGNED_IN}
+    board, meeting = f"/boards/{refs['board']}", f"/boards/meetings/{refs['meeting']}"
+    vote = f"/votes/{refs['vote']}"
     return [
         Page(name="boards", endpoint="governance.bodies", path="/boards", **of),
         Page(name="board", endpoint="governance.body", path=board, **of),
         Page(name="its meetings", endpoint="governance.meetings", path=f"{board}/meetings", **of),
         Page(name="meeting", endpoint="governance.meeting", path=meeting, **of),
-        *of_assembly(known),
+        *of_assembly(refs),
         Page(name="resolutions", endpoint="governance.resolutions", path="/resolutions", **of),
         Page(name="votes", endpoint="governance.ballots", path="/votes", **of),
         Page(name="open vote", endpoint="governance.ballot", path=vote, **of),
-        *of_strategy(known),
+        *of_strategy(refs),
         Page(name="strategy", endpoint="governance.strategy", path="/strategy", **of),
         Page(name="get help", endpoint="initiatives.index", path="/initiatives", **of),
         Page(name="label", endpoint="label.index", path="/label/", **of),
@@ -62,12 +62,12 @@ def pages(known: Mapping[str, str]) -> list[Page]:
     ]  # fmt: skip
 
 
-def of_assembly(known: Mapping[str, str]) -> list[Page]:
+def of_assembly(refs: Mapping[str, str]) -> list[Page]:
     """Return minutes, and the pages that name members: who sits, who came, who voted how."""
-    annual, vote = f"/boards/meetings/{known['annual']}", f"/votes/{known['certified']}"
-    return signed_in(known, [
-        ("minutes", "minutes", f"/boards/meetings/{known['minuted']}/minutes"),
-        ("assembly, people", "people_of_body", f"/boards/{known['assembly']}/people"),
+    annual, vote = f"/boards/meetings/{refs['annual']}", f"/votes/{refs['certified']}"
+    return signed_in(refs, [
+        ("minutes", "minutes", f"/boards/meetings/{refs['minuted']}/minutes"),
+        ("assembly, people", "people_of_body", f"/boards/{refs['assembly']}/people"),
         ("assembly, meeting", "meeting", annual),
         ("assembly, attendance", "meeting_attendance", f"{annual}/attendance"),
         ("assembly, minutes", "minutes", f"{annual}/minutes"),
@@ -76,22 +76,22 @@ def of_assembly(known: Mapping[str, str]) -> list[Page]:
     ])  # fmt: skip
 
 
-def of_strategy(known: Mapping[str, str]) -> list[Page]:
+def of_strategy(refs: Mapping[str, str]) -> list[Page]:
     """Return how the strategy came about, from the consultation that asked all members."""
-    asked = f"/consultations/{known['consultation']}"
-    return signed_in(known, [
+    path = f"/consultations/{refs['consultation']}"
+    return signed_in(refs, [
         ("consultations", "consultations", "/consultations"),
-        ("what came in", "consultation", asked),
-        ("thoughts", "consultation_thoughts", f"{asked}/thoughts"),
-        ("a thought", "consultation_thought", f"/consultations/thoughts/{known['thought']}"),
-        ("an action", "strategy_action", f"/strategy/actions/{known['action']}"),
+        ("what came in", "consultation", path),
+        ("thoughts", "consultation_thoughts", f"{path}/thoughts"),
+        ("a thought", "consultation_thought", f"/consultations/thoughts/{refs['thought']}"),
+        ("an action", "strategy_action", f"/strategy/actions/{refs['action']}"),
         ("versions", "strategy_versions", "/strategy/versions"),
     ])  # fmt: skip
 
 
-def signed_in(known: Mapping[str, str], named: list[tuple[str, str, str]]) -> list[Page]:
+def signed_in(refs: Mapping[str, str], named: list[tuple[str, str, str]]) -> list[Page]:
     """Return pages of this room, each by its name, view and address, as the office opens them."""
-    of = {"cookie": known["cookie"], "times": SIGNED_IN}
+    of = {"cookie": refs["cookie"], "times": SIGNED_IN}
     return [
         Page(name=name, endpoint=f"governance.{view}", path=path, **of)
         for name, view, path in named
@@ -101,24 +101,24 @@ def signed_in(known: Mapping[str, str], named: list[tuple[str, str, str]]) -> li
 def seed(app: Flask, size: int) -> dict[str, str]:
     """Fill an empty database; return the addresses and the sign-in token that the pages need."""
     with app.app_context(), Session(db.engine) as session, factories.filling(session):
-        made = few(size)
+        ids = seed_base(size)
         session.commit()
     with app.app_context(), db.engine.connect() as connection:
         connection.execution_options(patient=True)
-        hurry(connection)
+        tune_for_load(connection)
         with connection.begin():
-            made |= many(connection, size, made)
+            ids |= seed_bulk(connection, size, ids)
     refresh_statistics(app)
-    [browser] = sign_in(app, [made["staff"]])
+    [browser] = sign_in(app, [ids["staff"]])
     named = ("board", "meeting", "minuted", "assembly", "annual", "vote", "thought")
-    consultation, _questions, actions = made["years"][-1]
-    return {name: str(made[name]) for name in named} | {
+    consultation, _questions, actions = ids["years"][-1]
+    return {name: str(ids[name]) for name in named} | {
         "consultation": str(consultation), "action": str(actions[0]),
-        "certified": str(made["certified"][0]), "cookie": browser.cookie,
+        "certified": str(ids["certified"][0]), "cookie": browser.cookie,
     }  # fmt: skip
 
 
-def few(size: int) -> dict[str, Any]:
+def seed_base(size: int) -> dict[str, Any]:
     """Make what there is as much of in a small cluster as in a large one."""
     factories.set_up()
     factories.Organisation(display_name="Aa mine", slug="mine")  # which the floor shows
@@ -141,34 +141,34 @@ def few(size: int) -> dict[str, Any]:
     }
 
 
-def many(connection: Connection, size: int, made: Mapping[str, Any]) -> dict[str, UUID]:
-    """Pour in members with all that they did, and meetings; return a thought and a meeting."""
-    known = Known(
-        now=clock.now(), staff_id=made["staff"], tiers=[made["tier"]], tags=(), terms_id=uuid7()
+def seed_bulk(connection: Connection, size: int, ids: Mapping[str, Any]) -> dict[str, UUID]:
+    """Insert members with all that they did, and meetings; return a thought and a meeting."""
+    refs = References(
+        now=clock.now(), staff_id=ids["staff"], tiers=[ids["tier"]], tags=(), terms_id=uuid7()
     )
-    firms = pour_members(connection, size, tier_id=made["tier"], vote_id=made["vote"])
-    people = assembly.pour_representatives(connection, firms, known)
-    assembly.pour_attendance(connection, made["annual"], firms, known)
-    assembly.pour_votes(connection, made["certified"], firms, people, known)
+    firms = insert_members(connection, size, tier_id=ids["tier"], vote_id=ids["vote"])
+    people = assembly.insert_representatives(connection, firms, refs)
+    assembly.insert_attendance(connection, ids["annual"], firms, refs)
+    assembly.insert_votes(connection, ids["certified"], firms, people, refs)
     return {
-        "thought": strategy.pour_answers(connection, made["years"], firms, known.base),
-        "meeting": pour_meetings(connection, made["bodies"], now=known.now),
+        "thought": strategy.insert_answers(connection, ids["years"], firms, refs.base),
+        "meeting": insert_meetings(connection, ids["bodies"], now=refs.now),
     }
 
 
-def pour_members(connection: Connection, size: int, *, tier_id: UUID, vote_id: UUID) -> Firms:
+def insert_members(connection: Connection, size: int, *, tier_id: UUID, vote_id: UUID) -> Firms:
     """Make as many members, all of which may vote."""
     base: dict[str, Any] = {"created_at": clock.now(), "version": 1}
     firms = [(number, uuid7()) for number in range(size)]
     rows = (organisation(number, id, base) for number, id in firms)
-    pour(connection, Organisation.__table__, rows)
-    pour_memberships(connection, firms, base, tier_id)
+    bulk_insert(connection, Organisation.__table__, rows)
+    insert_memberships(connection, firms, base, tier_id)
     may_vote = ({"ballot_id": vote_id, "organisation_id": id, "weight": 1} for _number, id in firms)
-    pour(connection, BallotEntitlement.__table__, may_vote)
+    bulk_insert(connection, BallotEntitlement.__table__, may_vote)
     return firms
 
 
-def pour_meetings(connection: Connection, bodies: list[UUID], *, now: datetime) -> UUID:
+def insert_meetings(connection: Connection, bodies: list[UUID], *, now: datetime) -> UUID:
     """Let every body meet for twenty years; return the latest meeting of the first."""
     base: dict[str, Any] = {"created_at": now, "version": 1}
     meetings = [
@@ -182,9 +182,9 @@ def pour_meetings(connection: Connection, bodies: list[UUID], *, now: datetime) 
                 "purpose": AgendaPurpose.DECIDE}
         for meeting in meetings for position in range(1, ITEMS + 1)
     ]  # fmt: skip
-    pour(connection, BodyMeeting.__table__, meetings)
-    pour(connection, AgendaItem.__table__, items)
-    pour(connection, Resolution.__table__, (
+    bulk_insert(connection, BodyMeeting.__table__, meetings)
+    bulk_insert(connection, AgendaItem.__table__, items)
+    bulk_insert(connection, Resolution.__table__, (
         base | {"id": uuid7(), "number": f"2000-{number}", "title": "Budget", "text": "Adopted.",
                 "body_id": meetings[number // (ITEMS // 2)]["body_id"], "item_id": item["id"],
                 "outcome": ResolutionOutcome.ADOPTED, "audience": GovernanceAudience.MEMBERS,

@@ -13,20 +13,20 @@ from portal.extensions import db
 from portal.models import HelpRequest, HelpState, Organisation
 from tests import factories
 from tests.bench.browsers import sign_in
-from tests.bench.measuring import Page
+from tests.bench.measurement import Page
 from tests.bench.pages import SIGNED_IN
-from tests.bench.seeding import hurry
-from tests.bench.seeding.members import organisation, pour_memberships
-from tests.bench.seeding.pouring import pour
+from tests.bench.seeding import tune_for_load
+from tests.bench.seeding.inserts import bulk_insert
+from tests.bench.seeding.members import insert_memberships, organisation
 from tests.factories.initiatives import CatalogueItem
 from tests.support.databases import refresh_statistics
 
 A_YEAR, YEARS = 500, 20
 
 
-def pages(known: Mapping[str, str]) -> list[Page]:
+def pages(refs: Mapping[str, str]) -> list[Page]:
     """Return what members open, and what those who answer open."""
-    of, centre = {"cookie": known["cookie"], "times": SIGNED_IN}, f"/initiatives/{known['centre']}"
+    of, centre = {"cookie": refs["cookie"], "times": SIGNED_IN}, f"/initiatives/{refs['centre']}"
     return [
         Page(name="get help", endpoint="initiatives.index", path="/initiatives", **of),
         Page(name="initiative", endpoint="initiatives.initiative", path=centre, **of),
@@ -52,7 +52,7 @@ def seed(app: Flask, size: int) -> dict[str, str]:
         firm: (now - timedelta(days=365 * number // A_YEAR)).date()
         for number, firm in firms[: A_YEAR * YEARS]
     }
-    asked = [
+    requests = [
         base | {"id": uuid7(), "item_id": item_id, "organisation_id": firm,
                 "asked_by_id": staff, "asked_on": day, "due_on": day, "quantity": 3,
                 "wish": "Sort our pictures.", "state": HelpState.DELIVERED, "agreed": 3,
@@ -60,12 +60,12 @@ def seed(app: Flask, size: int) -> dict[str, str]:
         for firm, day in days.items()
     ]  # fmt: skip
     with app.app_context(), db.engine.connect() as connection:
-        hurry(connection)
+        tune_for_load(connection)
         with connection.begin():
             companies = (organisation(number, firm, base) for number, firm in firms)
-            pour(connection, Organisation.__table__, companies)
-            pour_memberships(connection, firms, base, tier)
-            pour(connection, HelpRequest.__table__, asked)
+            bulk_insert(connection, Organisation.__table__, companies)
+            insert_memberships(connection, firms, base, tier)
+            bulk_insert(connection, HelpRequest.__table__, requests)
     refresh_statistics(app)
     [browser] = sign_in(app, [staff])
     return {"centre": centre, "cookie": browser.cookie}

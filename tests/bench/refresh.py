@@ -33,8 +33,8 @@ from portal.members.organisations import jobs
 from portal.models import Cluster, Counter, Organisation
 from portal.platform.database import transaction
 from tests import factories
-from tests.bench.seeding.members import name_of, organisation, pour_memberships
-from tests.bench.seeding.pouring import pour
+from tests.bench.seeding.inserts import bulk_insert
+from tests.bench.seeding.members import insert_memberships, name_of, organisation
 from tests.support import postgres
 from tests.support.databases import Database, settings, temporary_database
 from tests.support.processes import PROCESSES
@@ -46,22 +46,22 @@ LONGEST = 5.0
 QUARTER = 15
 
 
-def main(given: Sequence[str] = tuple(sys.argv[1:])) -> int:
+def main(argv: Sequence[str] = tuple(sys.argv[1:])) -> int:
     """Refresh on each database, on two days, and print what it took."""
     parser = argparse.ArgumentParser(prog="make bench ARGS=refresh")
     parser.add_argument("--members", type=int, default=5_000)
     parser.add_argument("--databases", default="sqlite,postgresql")
-    asked = parser.parse_args(given)
+    options = parser.parse_args(argv)
     compile_all()
     waits: list[float] = []
     with ExitStack() as stack, tempfile.TemporaryDirectory() as place:
-        kinds = asked.databases.split(",")
+        kinds = options.databases.split(",")
         server = stack.enter_context(postgres.server()) if "postgresql" in kinds else None
         print(f"{'database':<12}{'day':>4}{'questions':>11}{'minutes':>9}{'busy s':>8}{'CPU s':>7}"
               f"{'wait ms':>9}{'longest':>9}")  # fmt: skip
         for kind in kinds:
             with temporary_database(server if kind == "postgresql" else None, Path(place)) as url:
-                waits += refresh(url, Path(place), kind, members=asked.members)
+                waits += refresh(url, Path(place), kind, members=options.members)
     return 1 if max(waits) > LONGEST else 0
 
 
@@ -76,7 +76,7 @@ def refresh(url: str, place: Path, kind: str, *, members: int) -> list[float]:
         answers.bodies |= bodies(members)
         for day in (0, 1):
             began, cpu = perf_counter(), process_time()
-            with somebody_writing(url, place) as waited:
+            with background_writer(url, place) as waited:
                 questions, minutes = work(app, answers, start + timedelta(days=day))
             waits += waited
             print(f"{kind:<12}{day + 1:>4}{questions:>11}{minutes:>9}"
@@ -97,25 +97,25 @@ def work(app: Flask, answers: Answers, start: datetime) -> tuple[int, int]:
                 jobs.ask_registers()
             jobs.ask_figures()
         minute += 1
-        if asked := len(answers.paths()):
-            questions, last = questions + asked, minute
+        if count := len(answers.paths()):
+            questions, last = questions + count, minute
     return questions, last
 
 
 @contextmanager
-def somebody_writing(url: str, place: Path) -> Iterator[list[float]]:
+def background_writer(url: str, place: Path) -> Iterator[list[float]]:
     """Let another process write again and again; tell in the end how long it waited each time."""
-    stop, told, waited = PROCESSES.Event(), PROCESSES.Queue(), []
-    writer = PROCESSES.Process(target=write, args=(url, str(place), stop, told))
+    stop, results, waited = PROCESSES.Event(), PROCESSES.Queue(), []
+    writer = PROCESSES.Process(target=write, args=(url, str(place), stop, results))
     writer.start()
-    told.get(timeout=60)
+    results.get(timeout=60)
     yield waited
     stop.set()
-    waited += told.get(timeout=60)
+    waited += results.get(timeout=60)
     writer.join()
 
 
-def write(url: str, folder: str, stop: Event, told: Any) -> None:
+def write(url: str, folder: str, stop: Event, results: Any) -> None:
     """Write something small twenty times a second; tell how many seconds each time took."""
     app, waited = create_app(settings(url, Path(folder))), []
     with app.app_context():
@@ -125,9 +125,9 @@ def write(url: str, folder: str, stop: Event, told: Any) -> None:
                 db.session.merge(Counter(series="bench", value=len(waited)))
             waited.append(perf_counter() - began)
             if len(waited) == 1:
-                told.put("ready")
+                results.put("ready")
             sleep(0.05)
-    told.put(waited[1:])
+    results.put(waited[1:])
 
 
 def fill(app: Flask, members: int) -> None:
@@ -140,22 +140,23 @@ def fill(app: Flask, members: int) -> None:
     base = {"created_at": clock.now(), "version": 1}
     firms = [(number, uuid7()) for number in range(members)]
     rows = (
-        organisation(number, id, base) | {"number_kind": "norwegian", "number": registered(number)}
+        organisation(number, id, base)
+        | {"number_kind": "norwegian", "number": register_number(number)}
         for number, id in firms
     )
     with app.app_context(), db.engine.begin() as connection:
-        pour(connection, Organisation.__table__, rows)
-        pour_memberships(connection, firms, base, tier_id)
+        bulk_insert(connection, Organisation.__table__, rows)
+        insert_memberships(connection, firms, base, tier_id)
 
 
-def registered(number: int) -> str:
+def register_number(number: int) -> str:
     """Return the number that a company has in the registers."""
     return str(300_000_000 + number)
 
 
 def bodies(members: int) -> Mapping[str, Any]:
     """Return what the registers tell: accounts of everybody, and a group of every tenth."""
-    numbers = [registered(number) for number in range(members)]
+    numbers = [register_number(number) for number in range(members)]
     changed = [
         {"organisasjonsnummer": number, "oppdateringsid": place}
         for place, number in enumerate(numbers[::50])

@@ -38,31 +38,31 @@ from portal.models import (
 from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 from tests import factories
+from tests.bench.seeding.inserts import bulk_insert
 from tests.bench.seeding.members import organisation
-from tests.bench.seeding.pouring import pour
 from tests.support import postgres
 from tests.support.databases import Database, temporary_database
 
 SECONDS = 60
 
 
-def main(given: Sequence[str] = tuple(sys.argv[1:])) -> int:
+def main(argv: Sequence[str] = tuple(sys.argv[1:])) -> int:
     """Renew on each database, and print how long it took."""
     parser = argparse.ArgumentParser(prog="python -m tests.bench.renewals")
     parser.add_argument("--members", type=int, default=10_000)
     parser.add_argument("--databases", default="sqlite,postgresql")
-    asked = parser.parse_args(given)
+    options = parser.parse_args(argv)
     compile_all()
     failed = False
     with ExitStack() as stack, tempfile.TemporaryDirectory() as place:
-        kinds = asked.databases.split(",")
+        kinds = options.databases.split(",")
         server = stack.enter_context(postgres.server()) if "postgresql" in kinds else None
         for kind in kinds:
             with temporary_database(server if kind == "postgresql" else None, Path(place)) as url:
                 database = Database(url, Path(place))
-                seconds, wrong = run(database.app, asked.members)
+                seconds, wrong = run(database.app, options.members)
                 database.close()
-            print(f"{kind}: {asked.members} members renewed in {seconds:.1f} s {wrong}")
+            print(f"{kind}: {options.members} members renewed in {seconds:.1f} s {wrong}")
             failed = failed or bool(wrong) or seconds > SECONDS
     return 1 if failed else 0
 
@@ -97,25 +97,25 @@ def fill(app: Flask, count: int) -> UUID:
     year = {"from_on": date(now.year, 1, 1), "to_on": date(now.year + 1, 1, 1)}
     rows = [(n, uuid7(), uuid7(), uuid7()) for n in range(count)]
     with app.app_context(), db.engine.begin() as connection:
-        pour(connection, Organisation.__table__,
+        bulk_insert(connection, Organisation.__table__,
              (organisation(n, firm, base) for n, firm, _, _ in rows))  # fmt: skip
-        pour(connection, Membership.__table__, (
+        bulk_insert(connection, Membership.__table__, (
             base | {"id": member, "organisation_id": firm, "number": 10_000 + n,
                     "approved_at": now, "end_note": ""}
             for n, firm, member, _ in rows
         ))  # fmt: skip
-        pour(connection, MembershipPeriod.__table__, (
+        bulk_insert(connection, MembershipPeriod.__table__, (
             base | year | {"id": uuid7(), "membership_id": member, "tier_id": tier_id,
                            "year_from_on": year["from_on"]}
             for _, _, member, _ in rows
         ))  # fmt: skip
-        pour(connection, Person.__table__, (
+        bulk_insert(connection, Person.__table__, (
             base | {"id": who, "email": f"{n}@firm.example", "name": f"Person {n}",
                     "name_key": f"person {n}", "phone": "", "language": ("en", "nb")[n % 2],
                     "state": PersonState.ACTIVE, "verified_at": now}
             for n, _, _, who in rows
         ))  # fmt: skip
-        pour(connection, Affiliation.__table__, (
+        bulk_insert(connection, Affiliation.__table__, (
             base | {"id": uuid7(), "person_id": who, "organisation_id": firm,
                     "role": AffiliationRole.REPRESENTATIVE, "title": "", "reason": "",
                     "starts_at": now}

@@ -1,4 +1,4 @@
-"""The invented cluster, loaded once for all tests of a worker that look at it."""
+"""The demo, loaded once for all tests of a worker that read it."""
 
 from collections.abc import Iterator
 
@@ -36,7 +36,7 @@ def open_registers(
 
 
 @pytest.fixture
-def shown(demo_portal: DemoPortal) -> Iterator[Flask]:
+def demo_app(demo_portal: DemoPortal) -> Iterator[Flask]:
     with demo_portal.database.app.app_context():
         yield demo_portal.database.app
         db.session.rollback()

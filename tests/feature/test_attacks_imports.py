@@ -28,7 +28,7 @@ from tests.feature.members.importing import (
     written,
     xlsx,
 )
-from tests.support.bounds import run_in_bounds
+from tests.support.resource_limits import run_with_limits
 
 SPACE = 'xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"'
 SHEET = "xl/worksheets/sheet1.xml"
@@ -89,7 +89,7 @@ def test_a_small_file_that_becomes_large_is_refused_before_it_does(
     bomb = with_part(part, becomes())
     assert len(bomb) < 100_000
     read = partial(read_table, name="members.xlsx")
-    assert run_in_bounds(read, bomb, megabytes=500, seconds=9) == "refused"
+    assert run_with_limits(read, bomb, megabytes=500, seconds=9) == "refused"
     upload(browser, bomb, "members.xlsx", expect=422)
     assert "root:" not in browser.response.text
     assert session.scalar(select(func.count()).select_from(MemberImport)) == 0

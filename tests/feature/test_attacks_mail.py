@@ -53,7 +53,7 @@ def test_a_domain_with_letters_of_its_own_is_reached(domain, travels_as):
     assert b"kari@" + travels_as in travelling(recipient=f"kari@{domain}")
 
 
-def test_an_address_that_no_letter_reaches_is_refused(browser, unthrottled):
+def test_an_address_that_no_letter_reaches_is_refused(browser, no_throttle):
     answers = {"name": "Kari", "email": "bjørn@example.org", "password": "x", "accepts": "y"}
     page = browser.fill("members.sign_up", answers, expect=422)
     assert "Write a whole e-mail address" in page.select_one("#email-error").text

@@ -3,7 +3,7 @@
 from itertools import cycle
 
 from portal.models import Audience
-from tests.feature.search.conftest import find, index, shown  # noqa: F401 - what stories share
+from tests.feature.search.conftest import find, index, make_listed  # noqa: F401 - what stories share
 from tests.support.statements import recorded_statements
 
 HOSTILE = (
@@ -16,8 +16,8 @@ HOSTILE = (
 KINDS = ("", "article", "person", "colleague", "nothing", "' OR 1=1")
 
 
-def test_marks_of_databases_mean_nothing(browser, index, shown, subtests):  # noqa: F811
-    shown(display_name="Nordlys", standfirst="Light from the north.")
+def test_marks_of_databases_mean_nothing(browser, index, make_listed, subtests):  # noqa: F811
+    make_listed(display_name="Nordlys", standfirst="Light from the north.")
     index()
     for words, kind in [*zip(HOSTILE, cycle(KINDS)), *((HOSTILE[2], kind) for kind in KINDS)]:
         with subtests.test(words=words[:40], kind=kind):
@@ -25,8 +25,8 @@ def test_marks_of_databases_mean_nothing(browser, index, shown, subtests):  # no
             assert "Nordlys" not in page.main.text
 
 
-def test_a_thousand_words_cost_no_more_than_six(browser, index, shown):  # noqa: F811
-    shown(display_name="Nordlys")
+def test_a_thousand_words_cost_no_more_than_six(browser, index, make_listed):  # noqa: F811
+    make_listed(display_name="Nordlys")
     index()
     few, *many = (
         " ".join(map(str, range(6))),
@@ -49,8 +49,8 @@ def test_zero_bytes_and_broken_letters_find_nothing(browser):
         browser.open("GET", f"/members?{query.replace('q=', 'place=')}", expect={200, 404})
 
 
-def test_nothing_tells_how_much_is_hidden(browser, find, index, make, shown):  # noqa: F811
-    shown(display_name="Nordlys Open", standfirst="Seaweed.")
+def test_nothing_tells_how_much_is_hidden(browser, find, index, make, make_listed):  # noqa: F811
+    make_listed(display_name="Nordlys Open", standfirst="Seaweed.")
     index()
     before = browser.get("search.results", q="seaweed nordlys").main.decode()
     for number in range(30):
@@ -67,11 +67,13 @@ def test_nothing_tells_how_much_is_hidden(browser, find, index, make, shown):  #
 
 
 def test_nobody_is_found_by_the_address_or_telephone_that_is_not_shown(
-    browser, index, make, shown  # noqa: F811 - the fixture
+    browser, index, make, make_listed  # noqa: F811 - the fixture
 ):  # fmt: skip
-    company = shown(display_name="Nordlys", website="https://hidden.example", shows_website=False)
+    company = make_listed(
+        display_name="Nordlys", website="https://hidden.example", shows_website=False
+    )
     make.colleague(company, name="Kari Nes", email="kari@nordlys.no", phone="99887766")
-    rival = make.colleague(shown(display_name="Rival"))
+    rival = make.colleague(make_listed(display_name="Rival"))
     browser.sign_in(rival)
     index()
     for words in ("kari", "kari@nordlys.no", "99887766", "hidden.example", "nes"):
@@ -79,8 +81,8 @@ def test_nobody_is_found_by_the_address_or_telephone_that_is_not_shown(
         assert not page.select("main section"), words
 
 
-def test_who_left_a_company_finds_its_people_no_more(browser, index, make, session, shown):  # noqa: F811
-    company = shown(display_name="Nordlys")
+def test_who_left_a_company_finds_its_people_no_more(browser, index, make, session, make_listed):  # noqa: F811
+    company = make_listed(display_name="Nordlys")
     make.colleague(company, name="Kari Zyx")
     leaver = make.Affiliation(organisation=company)
     browser.sign_in(leaver.person)
@@ -90,8 +92,10 @@ def test_who_left_a_company_finds_its_people_no_more(browser, index, make, sessi
     assert not browser.get("search.results", q="zyx").select("main section")
 
 
-def test_titles_and_pieces_are_shown_as_text(browser, index, make, shown):  # noqa: F811
-    shown(display_name="<b>Nordlys</b>", standfirst='<mark onclick="x">seaweed</mark> & "more"')
+def test_titles_and_pieces_are_shown_as_text(browser, index, make, make_listed):  # noqa: F811
+    make_listed(
+        display_name="<b>Nordlys</b>", standfirst='<mark onclick="x">seaweed</mark> & "more"'
+    )
     index()
     page = browser.get("search.results", q='seaweed <script>alert(1)</script>"><img src=x>')
     assert "<script>alert" not in browser.response.text
@@ -100,8 +104,8 @@ def test_titles_and_pieces_are_shown_as_text(browser, index, make, shown):  # no
     assert not page.select("main b")
 
 
-def test_a_filter_takes_anything(browser, shown):  # noqa: F811 - the fixture
-    shown(display_name="Nordlys")
+def test_a_filter_takes_anything(browser, make_listed):  # noqa: F811 - the fixture
+    make_listed(display_name="Nordlys")
     filters = ("sector", "size", "place", "offers", "seeks", "mark")
     for value in (*HOSTILE, "<script>alert(1)</script>"):
         browser.get("members.directory", **dict.fromkeys(filters, value))
@@ -110,7 +114,7 @@ def test_a_filter_takes_anything(browser, shown):  # noqa: F811 - the fixture
         browser.get("members.directory", **{name: "x" * 10_000})
 
 
-def test_a_size_that_is_not_shown_is_not_found_by_asking(browser, shown):  # noqa: F811
-    shown(display_name="Nordlys", size="large", shows_size=False)
+def test_a_size_that_is_not_shown_is_not_found_by_asking(browser, make_listed):  # noqa: F811
+    make_listed(display_name="Nordlys", size="large", shows_size=False)
     page = browser.get("members.directory", size="large")
     assert "Nordlys" not in page.main.text

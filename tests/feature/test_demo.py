@@ -82,7 +82,7 @@ def count(model: type[Row]) -> int:
     return db.session.scalar(select(func.count()).select_from(model)) or 0
 
 
-def test_the_demo_is_a_whole_cluster(shown: Flask) -> None:
+def test_the_demo_is_a_whole_cluster(demo_app: Flask) -> None:
     cluster = db.session.scalars(select(Cluster)).one()
     assert (cluster.name, cluster.place, cluster.demo) == ("Fjord Media Cluster", "Bergen", True)
     assert 42 <= count(Organisation) <= 52
@@ -91,7 +91,9 @@ def test_the_demo_is_a_whole_cluster(shown: Flask) -> None:
     assert count(Membership) >= 35
 
 
-def test_there_is_an_organisation_of_every_kind_and_some_wait_to_be_confirmed(shown: Flask) -> None:
+def test_there_is_an_organisation_of_every_kind_and_some_wait_to_be_confirmed(
+    demo_app: Flask,
+) -> None:
     assert states(Organisation, "kind") == set(OrganisationKind) - {OrganisationKind.OTHER}
     unconfirmed = select(func.count()).where(Organisation.confirmed_at.is_(None))
     assert db.session.scalar(unconfirmed) == 3
@@ -99,7 +101,7 @@ def test_there_is_an_organisation_of_every_kind_and_some_wait_to_be_confirmed(sh
     assert db.session.scalars(hidden).all() == ["hulderlys-vfx"]
 
 
-def test_everybody_whose_sign_in_is_printed_can_use_the_password(shown: Flask) -> None:
+def test_everybody_whose_sign_in_is_printed_can_use_the_password(demo_app: Flask) -> None:
     for name in (
         "founder", "representative", "coordinator", "mentor",
         "programmes", "membership", "events", "editor", "admin",
@@ -109,26 +111,26 @@ def test_everybody_whose_sign_in_is_printed_can_use_the_password(shown: Flask) -
         assert person.verified_at is not None
 
 
-def test_nobody_else_can_sign_in(shown: Flask) -> None:
+def test_nobody_else_can_sign_in(demo_app: Flask) -> None:
     others = select(Person.password_hash).where(Person.email.not_like("%@demo.example")).distinct()
     hashes = db.session.scalars(others).all()
     assert len(hashes) == 1
     assert not passwords.fits(hashes[0], PASSWORD)
 
 
-def test_staff_of_every_role_are_there_and_two_for_programmes(shown: Flask) -> None:
+def test_staff_of_every_role_are_there_and_two_for_programmes(demo_app: Flask) -> None:
     roles = list(db.session.scalars(select(StaffGrant.role)))
     assert set(roles) == set(StaffRole)
     assert roles.count(StaffRole.PROGRAMMES) == 2
 
 
-def test_every_state_of_what_people_wish_for_is_present(shown: Flask) -> None:
+def test_every_state_of_what_people_wish_for_is_present(demo_app: Flask) -> None:
     assert states(Invitation) == set(InvitationState)
     assert states(JoinRequest) == set(RequestState)
     assert states(MembershipEnquiry) == set(EnquiryState)
 
 
-def test_every_state_of_programmes_is_present(shown: Flask) -> None:
+def test_every_state_of_programmes_is_present(demo_app: Flask) -> None:
     assert states(Call) == set(CallState)
     assert states(Cohort) == set(CohortState)
     assert states(FormVersion) == set(FormState)
@@ -145,7 +147,9 @@ def running_cohort(name: str) -> Cohort:
     return db.session.scalars(found).one()
 
 
-def test_a_cohort_has_a_year_behind_it_with_one_company_sold_and_one_silent(shown: Flask) -> None:
+def test_a_cohort_has_a_year_behind_it_with_one_company_sold_and_one_silent(
+    demo_app: Flask,
+) -> None:
     cohort = running_cohort("Langfart, first crew")
     assert cohort.starts_on < date(2025, 11, 23)
     staff = actor_of(db.session.get_one(Person, cohort.manager_id), now=NOW)
@@ -160,7 +164,7 @@ def test_a_cohort_has_a_year_behind_it_with_one_company_sold_and_one_silent(show
 
 
 def test_that_cohort_has_met_all_year_and_its_companies_have_met_their_mentors(
-    shown: Flask,
+    demo_app: Flask,
 ) -> None:
     cohort = running_cohort("Langfart, first crew")
     sessions = select(CohortSession).filter_by(cohort_id=cohort.id).order_by("starts_at")
@@ -176,7 +180,7 @@ def test_that_cohort_has_met_all_year_and_its_companies_have_met_their_mentors(
     assert states(MentorSession) == set(SessionState) - {SessionState.CANCELLED}
 
 
-def test_a_company_sees_its_year_beside_the_middle_half_of_the_others(shown: Flask) -> None:
+def test_a_company_sees_its_year_beside_the_middle_half_of_the_others(demo_app: Flask) -> None:
     cohort = running_cohort("Langfart, first crew")
     company = db.session.scalars(select(Organisation).filter_by(slug="steinvik-sport")).one()
     mine = select(Participation).filter_by(cohort_id=cohort.id, organisation_id=company.id)
@@ -185,7 +189,7 @@ def test_a_company_sees_its_year_beside_the_middle_half_of_the_others(shown: Fla
     assert employees.others == ("35", "61")
 
 
-def test_its_companies_told_their_figures_at_the_start_and_since(shown: Flask):
+def test_its_companies_told_their_figures_at_the_start_and_since(demo_app: Flask):
     running = running_cohort("Naust, fourth cohort")
     answers = (
         select(FigureRequest.moment, func.count())
@@ -199,7 +203,7 @@ def test_its_companies_told_their_figures_at_the_start_and_since(shown: Flask):
 
 
 def test_a_cohort_of_eight_is_running_and_every_company_has_somebody_responsible(
-    shown: Flask,
+    demo_app: Flask,
 ) -> None:
     running = running_cohort("Naust, fourth cohort")
     companies = db.session.scalars(select(Participation).filter_by(cohort_id=running.id)).all()
@@ -208,7 +212,7 @@ def test_a_cohort_of_eight_is_running_and_every_company_has_somebody_responsible
     assert all(len(company.milestones) >= 3 for company in companies)
 
 
-def test_as_many_places_are_held_as_there_are_open_offers_and_companies(shown: Flask) -> None:
+def test_as_many_places_are_held_as_there_are_open_offers_and_companies(demo_app: Flask) -> None:
     gone = [ParticipationState.LEFT_EARLY, ParticipationState.TERMINATED]
     for cohort in db.session.scalars(select(Cohort)):
         offers = db.session.scalars(select(Offer.state).filter_by(cohort_id=cohort.id)).all()
@@ -217,7 +221,7 @@ def test_as_many_places_are_held_as_there_are_open_offers_and_companies(shown: F
         assert cohort.held == offers.count(OfferState.OPEN) + len(inside)
 
 
-def test_a_call_is_in_decision_and_answers_in_three_days(shown: Flask) -> None:
+def test_a_call_is_in_decision_and_answers_in_three_days(demo_app: Flask) -> None:
     call = db.session.scalars(
         select(Call)
         .where(Call.state == CallState.PUBLISHED, Call.closes_at <= NOW)
@@ -230,7 +234,7 @@ def test_a_call_is_in_decision_and_answers_in_three_days(shown: Flask) -> None:
     assert sorted(db.session.scalars(ranks)) == [1, 2]
 
 
-def test_the_founder_has_a_running_place_and_a_draft_half_filled_in(shown: Flask) -> None:
+def test_the_founder_has_a_running_place_and_a_draft_half_filled_in(demo_app: Flask) -> None:
     company = db.session.scalars(select(Organisation).filter_by(slug="tekstavind")).one()
     mine = select(Application).filter_by(organisation_id=company.id)
     found = {row.state: row for row in db.session.scalars(mine)}
@@ -240,14 +244,14 @@ def test_the_founder_has_a_running_place_and_a_draft_half_filled_in(shown: Flask
     assert place.state is ParticipationState.ACTIVE
 
 
-def test_the_representative_belongs_to_two_organisations(shown: Flask) -> None:
+def test_the_representative_belongs_to_two_organisations(demo_app: Flask) -> None:
     email = "representative@demo.example"
     person = db.session.scalars(select(Person).filter_by(email=email)).one()
     names = {each.organisation_name for each in actor_of(person, now=NOW).standings}
     assert names == {"Strime Playout", "Småfisk Spill"}
 
 
-def test_a_decision_waits_for_somebody_else_of_the_programme_team(shown: Flask) -> None:
+def test_a_decision_waits_for_somebody_else_of_the_programme_team(demo_app: Flask) -> None:
     drafts = select(ApplicationDecision).filter_by(state=DecisionState.DRAFT)
     assert db.session.scalars(drafts).one().prepared_by.email == "jonas@demo.example"
 
@@ -256,7 +260,7 @@ def test_a_worker_that_starts_has_nothing_to_make_up_for(
     demo_portal: DemoPortal, server: str | None, tmp_path: Path, at: Callable[[datetime], None]
 ) -> None:
     at(NOW)
-    with demo_portal.copied(server, tmp_path) as database, database.app.app_context():
+    with demo_portal.copy(server, tmp_path) as database, database.app.app_context():
         letters = count(OutgoingMail)
         for name in jobs.PERIODIC:
             jobs.REGISTRY[name]()
@@ -264,13 +268,13 @@ def test_a_worker_that_starts_has_nothing_to_make_up_for(
         assert count(OutgoingMail) == letters
 
 
-def test_every_page_says_that_it_is_a_demo(shown: Flask) -> None:
+def test_every_page_says_that_it_is_a_demo(demo_app: Flask) -> None:
     for path, code in (("/", 200), ("/sign-in", 200), ("/news", 200), ("/nowhere", 404)):
-        page = shown.test_client().get(path, headers={"Accept-Language": "en"})
+        page = demo_app.test_client().get(path, headers={"Accept-Language": "en"})
         assert (page.status_code, "This is a demo." in page.text) == (code, True), path
 
 
-def test_memberships_stand_in_every_way(shown: Flask) -> None:
+def test_memberships_stand_in_every_way(demo_app: Flask) -> None:
     today = NOW.date()
     found = set()
     for membership in db.session.scalars(select(Membership)):
@@ -278,7 +282,7 @@ def test_memberships_stand_in_every_way(shown: Flask) -> None:
     assert found == set(MembershipStatus)
 
 
-def test_a_call_closes_in_nine_days_at_noon(shown: Flask) -> None:
+def test_a_call_closes_in_nine_days_at_noon(demo_app: Flask) -> None:
     oslo = ZoneInfo("Europe/Oslo")
     closes = db.session.scalars(
         select(Call.closes_at).where(
@@ -288,21 +292,23 @@ def test_a_call_closes_in_nine_days_at_noon(shown: Flask) -> None:
     assert closes == datetime(2026, 12, 2, 12, tzinfo=oslo)
 
 
-def test_what_happened_stands_in_the_order_of_time(shown: Flask) -> None:
+def test_what_happened_stands_in_the_order_of_time(demo_app: Flask) -> None:
     moments = list(db.session.scalars(select(AuditEvent.at).order_by(AuditEvent.seq)))
     assert len(moments) > 1000
     assert moments == sorted(moments)
     assert moments[-1] <= NOW
 
 
-def test_rows_were_made_when_the_story_says(shown: Flask) -> None:
+def test_rows_were_made_when_the_story_says(demo_app: Flask) -> None:
     for model in (Person, Organisation, Application, OutgoingMail, Call, Cohort, Event, Article):
         newest = db.session.scalar(select(func.max(model.created_at)))
         assert newest is not None
         assert newest <= NOW
 
 
-def test_the_letters_of_the_past_were_sent_on_their_day_and_wait_for_nobody(shown: Flask) -> None:
+def test_the_letters_of_the_past_were_sent_on_their_day_and_wait_for_nobody(
+    demo_app: Flask,
+) -> None:
     assert states(OutgoingMail) == {MailState.SENT}
     assert count(OutgoingMail) > 200
     differs = select(func.count()).where(OutgoingMail.sent_at != OutgoingMail.created_at)
@@ -310,14 +316,14 @@ def test_the_letters_of_the_past_were_sent_on_their_day_and_wait_for_nobody(show
     assert db.session.scalar(select(func.count()).where(Job.done_at.is_(None))) == 0
 
 
-def test_every_logo_is_in_the_store_and_harmless(shown: Flask) -> None:
+def test_every_logo_is_in_the_store_and_harmless(demo_app: Flask) -> None:
     rows = [row.logo for row in db.session.scalars(select(Organisation))]
     assert all(row is not None and row.media_type == "image/webp" for row in rows)
     assert rows[0] is not None
     assert files.media_type_of(files.read(rows[0])) == "image/webp"
 
 
-def test_the_demo_is_not_loaded_twice(shown: Flask) -> None:
+def test_the_demo_is_not_loaded_twice(demo_app: Flask) -> None:
     before = count(Person)
     with pytest.raises(Refused):
         demo.load(password=PASSWORD, now=NOW)
@@ -334,17 +340,17 @@ def test_the_demo_is_not_loaded_beside_somebody(empty: Flask) -> None:
 
 
 def test_the_demos_people_sign_in_only_with_the_mark_and_on_this_machine(
-    shown: Flask, monkeypatch: pytest.MonkeyPatch
+    demo_app: Flask, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setitem(shown.config, "LOCAL", True)
+    monkeypatch.setitem(demo_app.config, "LOCAL", True)
     assert may_sign_in("founder@demo.example")
-    monkeypatch.setitem(shown.config, "LOCAL", False)
+    monkeypatch.setitem(demo_app.config, "LOCAL", False)
     assert not may_sign_in("founder@demo.example")
     assert not may_sign_in("Founder@DEMO.example")
     assert may_sign_in("kari@firma.no")
 
 
-def test_its_own_registers_told_of_years_groups_and_rates(shown: Flask) -> None:
+def test_its_own_registers_told_of_years_groups_and_rates(demo_app: Flask) -> None:
     company = db.session.scalars(select(Organisation).filter_by(slug="kvitbris-film-tv")).one()
     years = select(CompanyAccounts.last_on).filter_by(organisation_id=company.id, of_group=False)
     assert {day.year for day in db.session.scalars(years)} == {2023, 2024, 2025}
@@ -353,7 +359,7 @@ def test_its_own_registers_told_of_years_groups_and_rates(shown: Flask) -> None:
     assert rate_on("DKK", NOW.date()).rate == Decimal("1.5605")
 
 
-def test_the_report_that_was_handed_over_says_what_the_accelerator_did(shown: Flask) -> None:
+def test_the_report_that_was_handed_over_says_what_the_accelerator_did(demo_app: Flask) -> None:
     report = db.session.scalars(select(FunderReport)).one()
     found = {n["key"]: n["value"] for part in report.content["sections"] for n in part["numbers"]}
     # Counted by hand in medvind-5.toml and aid.toml.
@@ -365,7 +371,7 @@ def test_the_report_that_was_handed_over_says_what_the_accelerator_did(shown: Fl
     }  # fmt: skip
 
 
-def test_a_place_that_is_offered_now_brings_aid(shown: Flask) -> None:
+def test_a_place_that_is_offered_now_brings_aid(demo_app: Flask) -> None:
     cohort = db.session.scalars(select(Cohort).filter_by(name_en="Naust, fifth cohort")).one()
     agreement = latest_agreement(cohort.id)
     assert agreement is not None

@@ -32,7 +32,7 @@ def count(model: type[Row]) -> int:
 def test_refreshing_moves_every_date_and_leaves_the_past_past(
     demo_portal: DemoPortal, server: str | None, tmp_path: Path
 ) -> None:
-    with demo_portal.copied(server, tmp_path) as database, database.app.app_context():
+    with demo_portal.copy(server, tmp_path) as database, database.app.app_context():
         refreshed()
 
 
@@ -85,7 +85,7 @@ def refuses_change() -> None:
 def test_refreshing_by_exactly_a_year_meets_no_period_of_the_same_membership(
     demo_portal: DemoPortal, server: str | None, tmp_path: Path
 ) -> None:
-    with demo_portal.copied(server, tmp_path) as database, database.app.app_context():
+    with demo_portal.copy(server, tmp_path) as database, database.app.app_context():
         for days in (365, 0):
             demo.refresh(now=NOW + timedelta(days=days))
             newest = db.session.scalar(select(func.max(AuditEvent.at)))

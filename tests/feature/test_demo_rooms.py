@@ -68,11 +68,11 @@ def delegates(slug: str, state: DelegateState) -> list[str]:
     return [row.name for row in db.session.scalars(rows.order_by(Delegate.waiting_number))]
 
 
-def test_the_accounts_of_all_events_are_true(shown: Flask) -> None:
+def test_the_accounts_of_all_events_are_true(demo_app: Flask) -> None:
     assert checks.audit(now=NOW) == []
 
 
-def test_the_new_sign_ins_have_their_roles(shown: Flask) -> None:
+def test_the_new_sign_ins_have_their_roles(demo_app: Flask) -> None:
     for name, role in (("editor", StaffRole.EDITOR), ("events", StaffRole.EVENTS)):
         roles = select(StaffGrant.role).filter_by(person_id=person(name).id)
         assert db.session.scalars(roles).all() == [role]
@@ -83,16 +83,18 @@ def test_the_new_sign_ins_have_their_roles(shown: Flask) -> None:
         assert passwords.fits(person(name).password_hash, PASSWORD)
 
 
-def test_events_stand_in_every_way_but_under_way(shown: Flask) -> None:
+def test_events_stand_in_every_way_but_under_way(demo_app: Flask) -> None:
     found = {rules.phase(row, now=NOW) for row in db.session.scalars(select(Event))}
     assert found == set(EventPhase) - {EventPhase.RUNNING, EventPhase.CLOSED}
 
 
-def test_delegates_stand_in_every_way(shown: Flask) -> None:
+def test_delegates_stand_in_every_way(demo_app: Flask) -> None:
     assert set(db.session.scalars(select(Delegate.state))) == set(DelegateState)
 
 
-def test_the_stand_in_amsterdam_is_nearly_full_and_people_wait_for_the_hotel(shown: Flask) -> None:
+def test_the_stand_in_amsterdam_is_nearly_full_and_people_wait_for_the_hotel(
+    demo_app: Flask,
+) -> None:
     ibc = event("ibc-in-amsterdam")
     assert ibc.starts_at == datetime(2027, 9, 10, 7, 30, tzinfo=UTC)
     assert rules.phase(ibc, now=NOW) is EventPhase.OPEN
@@ -108,7 +110,7 @@ def test_the_stand_in_amsterdam_is_nearly_full_and_people_wait_for_the_hotel(sho
     assert db.session.scalars(replaced).all() == ["Thuy Linh Pham"]
 
 
-def test_the_coordinator_has_an_offer_open_and_somebody_who_waits(shown: Flask) -> None:
+def test_the_coordinator_has_an_offer_open_and_somebody_who_waits(demo_app: Flask) -> None:
     mine = select(Registration.id).filter_by(registered_by_id=person("coordinator").id)
     rows = db.session.scalars(select(Delegate).where(Delegate.registration_id.in_(mine))).all()
     open_ = [row for row in rows if row.state is DelegateState.OFFERED]
@@ -118,20 +120,20 @@ def test_the_coordinator_has_an_offer_open_and_somebody_who_waits(shown: Flask) 
     assert waits == ["Marius Aadnøy"]
 
 
-def test_the_meeting_at_home_is_soon_and_free(shown: Flask) -> None:
+def test_the_meeting_at_home_is_soon_and_free(demo_app: Flask) -> None:
     voices = event("an-evening-about-voices")
     assert voices.starts_at - NOW < timedelta(days=9)
     assert [ticket.price_ore for ticket in voices.tickets] == [None, None]
     assert len(delegates(voices.slug, DelegateState.CONFIRMED)) == 24
 
 
-def test_a_past_event_has_its_delegates(shown: Flask) -> None:
+def test_a_past_event_has_its_delegates(demo_app: Flask) -> None:
     day = event("small-crews-large-screens-a-studio-day-at-voss")
     assert rules.phase(day, now=NOW) is EventPhase.PAST
     assert len(delegates(day.slug, DelegateState.CONFIRMED)) == 22
 
 
-def test_articles_stand_in_every_way(shown: Flask) -> None:
+def test_articles_stand_in_every_way(demo_app: Flask) -> None:
     rows = db.session.scalars(select(Article)).all()
     found = [phase(row, now=NOW) for row in rows]
     assert {each: found.count(each) for each in ArticlePhase} == {
@@ -149,7 +151,7 @@ def test_articles_stand_in_every_way(shown: Flask) -> None:
     assert [row.tier and row.tier.code for row in rows if row.audience is Audience.TIER] == ["gold"]
 
 
-def test_the_label_has_two_versions_and_another_story_one_that_waits(shown: Flask) -> None:
+def test_the_label_has_two_versions_and_another_story_one_that_waits(demo_app: Flask) -> None:
     numbers = {
         row.slug: (row.live_number, row.number)
         for row in db.session.scalars(select(Article)) if row.number > 1
@@ -160,7 +162,7 @@ def test_the_label_has_two_versions_and_another_story_one_that_waits(shown: Flas
     }
 
 
-def test_eleven_pictures_are_in_the_store_with_words_for_them(shown: Flask) -> None:
+def test_eleven_pictures_are_in_the_store_with_words_for_them(demo_app: Flask) -> None:
     rows = select(ArticleRevision).where(ArticleRevision.picture_id.is_not(None))
     pictures = {row.picture_id: row.alternative for row in db.session.scalars(rows)}
     assert len(pictures) == 11
@@ -169,7 +171,7 @@ def test_eleven_pictures_are_in_the_store_with_words_for_them(shown: Flask) -> N
         assert files.media_type_of(files.read(row)) == "image/webp"
 
 
-def test_stories_and_events_are_found(shown: Flask) -> None:
+def test_stories_and_events_are_found(demo_app: Flask) -> None:
     kinds = dict(
         db.session.execute(
             select(SearchDocument.kind, func.count()).group_by(SearchDocument.kind)
@@ -179,18 +181,18 @@ def test_stories_and_events_are_found(shown: Flask) -> None:
     assert kinds["event"] == 14
 
 
-def test_applications_for_membership_stand_in_every_way(shown: Flask) -> None:
+def test_applications_for_membership_stand_in_every_way(demo_app: Flask) -> None:
     assert set(db.session.scalars(select(MembershipApplication.state))) == set(JoiningState)
 
 
-def test_benefits_are_used_in_part_and_beyond(shown: Flask) -> None:
+def test_benefits_are_used_in_part_and_beyond(demo_app: Flask) -> None:
     uses = db.session.scalars(select(BenefitUse)).all()
     assert len(uses) == 11
     assert sum(use.goodwill for use in uses) == 1
     assert sum(use.quantity < 0 for use in uses) == 1
 
 
-def test_something_waits_for_everybody_who_looks_after_members(shown: Flask) -> None:
+def test_something_waits_for_everybody_who_looks_after_members(demo_app: Flask) -> None:
     assert db.session.scalars(select(OrganisationProposal.state)).all() == [ProposalState.OPEN]
     assert db.session.scalars(select(MergeRecord.state)).all() == [MergeState.PROPOSED]
     assert SuccessionState.OPEN in db.session.scalars(select(Succession.state)).all()
@@ -199,7 +201,7 @@ def test_something_waits_for_everybody_who_looks_after_members(shown: Flask) -> 
     assert requests == {PrivacyState.RECEIVED, PrivacyState.CHECKED}
 
 
-def test_a_person_has_each_second_factor(shown: Flask) -> None:
+def test_a_person_has_each_second_factor(demo_app: Flask) -> None:
     app = select(AuthenticatorApp.person_id).where(AuthenticatorApp.confirmed_at.is_not(None))
     assert db.session.scalars(app).all() == [person("app").id]
     codes = select(RecoveryCode.person_id).where(RecoveryCode.active_at.is_not(None)).distinct()
@@ -207,12 +209,12 @@ def test_a_person_has_each_second_factor(shown: Flask) -> None:
     assert db.session.scalars(select(Passkey.person_id)).all() == [person("jonas").id]
 
 
-def test_people_chose_in_every_way_who_sees_them(shown: Flask) -> None:
+def test_people_chose_in_every_way_who_sees_them(demo_app: Flask) -> None:
     assert set(db.session.scalars(select(PersonVisibility.name))) == set(Reach)
     assert set(db.session.scalars(select(PersonVisibility.email))) == set(Reach)
 
 
-def test_domains_are_confirmed_and_one_waits(shown: Flask) -> None:
+def test_domains_are_confirmed_and_one_waits(demo_app: Flask) -> None:
     rows = db.session.scalars(select(OrganisationDomain).order_by(OrganisationDomain.domain))
     assert [(row.domain, row.verified_at is not None) for row in rows] == [
         ("byfjord.example", True), ("steinvik-live.example", False), ("steinvik.example", True),
@@ -222,7 +224,7 @@ def test_domains_are_confirmed_and_one_waits(shown: Flask) -> None:
 def test_moved_to_another_day_fairs_stay_in_their_month_and_accounts_true(
     demo_portal: DemoPortal, server: str | None, tmp_path: Path
 ) -> None:
-    with demo_portal.copied(server, tmp_path) as database, database.app.app_context():
+    with demo_portal.copy(server, tmp_path) as database, database.app.app_context():
         for days in (300, 11):
             moved(NOW + timedelta(days=days))
 
@@ -244,12 +246,12 @@ def moved(now: datetime) -> None:
     db.session.rollback()
 
 
-def test_the_members_voted_last_spring_vote_now_and_will_elect(shown: Flask) -> None:
+def test_the_members_voted_last_spring_vote_now_and_will_elect(demo_app: Flask) -> None:
     states = db.session.scalars(select(Ballot.state).order_by(Ballot.opens_at)).all()
     assert [state.value for state in states] == ["certified", "open", "scheduled"]
 
 
-def test_every_indicator_that_is_worked_out_has_a_value(shown: Flask) -> None:
+def test_every_indicator_that_is_worked_out_has_a_value(demo_app: Flask) -> None:
     indicators = db.session.scalars(select(Indicator).where(Indicator.calculation != "")).all()
     values = newest_readings(indicators)
     assert len(values) == 23

@@ -1,4 +1,4 @@
-"""A real Chromium before a real server: as wide as a phone or a desk, in one of two languages."""
+"""A real Chromium and a real server: at the width of a phone or a desktop, in two languages."""
 
 import threading
 from collections.abc import Callable, Iterator
@@ -14,37 +14,40 @@ from werkzeug.serving import WSGIRequestHandler, make_server
 
 from portal.core import clock
 from portal.platform import passwords
-from tests.journeys.visitor import DESK, PASSWORD, PHONE, Visitor, Walk
+from tests.journeys.visitor import DESK, PASSWORD, PHONE, Variant, Visitor
 from tests.support import chromium
-from tests.support.parts import DATABASES, chosen
+from tests.support.parts import DATABASES, excluded_parts
 from tests.support.ports import free_port
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    config.addinivalue_line("markers", "walks(*ways): how this journey can be made")
+    config.addinivalue_line("markers", "variants(*variants): those in which it can run")
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
-    """Make each journey one way: its name decides which, so that half of them are in English.
+    """Run each journey in one variant, chosen by its name, so that half of them are in English.
 
-    Whoever asks for one kind of database makes it every way on that.
+    When a database is chosen, it runs in every variant.
     """
     marks = metafunc.definition.iter_markers("parametrize")
-    if "walk" not in metafunc.fixturenames or any("walk" in mark.args[0] for mark in marks):
+    if "variant" not in metafunc.fixturenames or any("variant" in mark.args[0] for mark in marks):
         return
-    marked, mark = metafunc.definition.get_closest_marker("walks"), metafunc.definition.add_marker
-    ways = marked.args if marked else (DESK, PHONE)
-    if metafunc.config.getoption("db") or {*DATABASES} & {*chosen()}:
+    marked, mark = (
+        metafunc.definition.get_closest_marker("variants"),
+        metafunc.definition.add_marker,
+    )
+    variants = marked.args if marked else (DESK, PHONE)
+    if metafunc.config.getoption("db") or {*DATABASES} & {*excluded_parts()}:
         mark("both_databases")
     else:
-        ways = [ways[crc32(metafunc.definition.name.encode()) % len(ways)]]
-        if ways[0].language == "en":
+        variants = [variants[crc32(metafunc.definition.name.encode()) % len(variants)]]
+        if variants[0].language == "en":
             mark("on_postgresql")
-    metafunc.parametrize("walk", ways, ids=str)
+    metafunc.parametrize("variant", variants, ids=str)
 
 
-class Quiet(WSGIRequestHandler):
-    """Answers without telling the terminal."""
+class QuietHandler(WSGIRequestHandler):
+    """Does not log requests."""
 
     def log_request(self, *_: object) -> None:
         pass
@@ -67,7 +70,7 @@ def address(app: Flask) -> Iterator[str]:
     port = free_port()
     before = app.config["BASE_URL"]
     app.config["BASE_URL"] = f"http://127.0.0.1:{port}"
-    server = make_server("127.0.0.1", port, app, threaded=True, request_handler=Quiet)
+    server = make_server("127.0.0.1", port, app, threaded=True, request_handler=QuietHandler)
     serving = threading.Thread(target=server.serve_forever, daemon=True)
     serving.start()
     yield app.config["BASE_URL"]
@@ -78,12 +81,12 @@ def address(app: Flask) -> Iterator[str]:
 
 
 @pytest.fixture
-def visitors(chrome: Browser, address: str, walk: Walk, app: Flask) -> Iterator[object]:
+def visitors(chrome: Browser, address: str, variant: Variant, app: Flask) -> Iterator[object]:
     """Make people with browsers of their own: `visitors()`, or `visitors(script=False)`."""
     made: list[Visitor] = []
 
     def make(*, script: bool = True) -> Visitor:
-        made.append(Visitor(chrome, address, walk=walk, app=app, script=script))
+        made.append(Visitor(chrome, address, variant=variant, app=app, script=script))
         return made[-1]
 
     yield make
@@ -97,10 +100,10 @@ def visitor(visitors) -> Visitor:
 
 
 @pytest.fixture
-def known(app: Flask, walk: Walk) -> dict[str, str]:
-    """What somebody is made with who signs in on this walk: `make.staff("programmes", **known)`."""
+def credentials(app: Flask, variant: Variant) -> dict[str, str]:
+    """The password and language of a user: `make.staff("programmes", **credentials)`."""
     with app.app_context():
-        return {"password_hash": passwords.hash_password(PASSWORD), "language": walk.language}
+        return {"password_hash": passwords.hash_password(PASSWORD), "language": variant.language}
 
 
 @pytest.fixture
@@ -116,17 +119,14 @@ def pass_time(monkeypatch: pytest.MonkeyPatch) -> Callable[[timedelta], None]:
 
 
 @pytest.fixture
-def settled(session: Session) -> Session:
-    """A session whose writes are on record before anybody visits, and that waits for the visitors.
-
-    PostgreSQL would cut it off where pages take long and it has looked something up.
-    """
+def db_session(session: Session) -> Session:
+    """The session, committed and without PostgreSQL's idle timeout, which slow pages would hit."""
     session.commit()
-    event.listen(session, "after_begin", be_patient)
+    event.listen(session, "after_begin", disable_idle_timeout)
     return session
 
 
-def be_patient(_session: Session, _transaction: object, connection: Connection) -> None:
+def disable_idle_timeout(_session: Session, _transaction: object, connection: Connection) -> None:
     """Let a transaction lie idle for as long as it takes."""
     if connection.dialect.name == "postgresql":
         connection.exec_driver_sql("SET LOCAL idle_in_transaction_session_timeout = 0")

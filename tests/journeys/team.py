@@ -20,11 +20,11 @@ def make_programme(visitor: Visitor) -> None:
     visitor.go("/admin")
     visitor.follow("Programmes and calls")
     visitor.follow("Make a programme")
-    both(visitor, "Name", NAME["en"], NAME["nb"])
-    both(visitor, "In one sentence,", "Twelve weeks on the quay.", "Tolv uker på kaia.")
+    fill_both(visitor, "Name", NAME["en"], NAME["nb"])
+    fill_both(visitor, "In one sentence,", "Twelve weeks on the quay.", "Tolv uker på kaia.")
     visitor.press("Make programme")
     visitor.follow("Plan a cohort")
-    both(visitor, "Name", COHORT["en"], COHORT["nb"])
+    fill_both(visitor, "Name", COHORT["en"], COHORT["nb"])
     visitor.fill("First day", "2027-03-01")
     visitor.fill("Last day", "2027-05-28")
     visitor.fill("Places", "none")
@@ -33,44 +33,44 @@ def make_programme(visitor: Visitor) -> None:
     visitor.fill("Places", "1")
     visitor.press("Plan cohort")
     visitor.follow("Write the agreement")
-    both(visitor, "The agreement", "You come, we **help**.", "Dere kommer, vi **hjelper**.")
+    fill_both(visitor, "The agreement", "You come, we **help**.", "Dere kommer, vi **hjelper**.")
     visitor.press("Keep as a new version")
 
 
 def draft_call(visitor: Visitor, *, opens: datetime, closes: datetime) -> None:
     """Draft the call of the cohort that is open, with a term and questions."""
     visitor.follow("Draft a call")
-    both(visitor, "Title", TITLE["en"], TITLE["nb"])
-    both(visitor, "The whole text", "For companies at sea.", "For selskaper på havet.")
+    fill_both(visitor, "Title", TITLE["en"], TITLE["nb"])
+    fill_both(visitor, "The whole text", "For companies at sea.", "For selskaper på havet.")
     visitor.fill("Opens", f"{opens:%Y-%m-%dT%H:%M}")
     visitor.fill("Closes", f"{closes:%Y-%m-%dT%H:%M}")
     visitor.fill("Decision promised by", f"{closes + timedelta(days=30):%Y-%m-%d}")
     visitor.press("Draft call")
     visitor.sees("Before you can publish:")
     visitor.follow("Terms")
-    both(visitor, "Term", "You have a product.", "Dere har et produkt.")
+    fill_both(visitor, "Term", "You have a product.", "Dere har et produkt.")
     visitor.press("Add term")
-    back(visitor)
-    ask(visitor)
-    back(visitor)
+    go_back(visitor)
+    add_questions(visitor)
+    go_back(visitor)
 
 
-def ask(visitor: Visitor) -> None:
+def add_questions(visitor: Visitor) -> None:
     """Write a page of questions."""
     visitor.follow("Questions")
-    both(visitor, "Title", "Your company", "Selskapet")
+    fill_both(visitor, "Title", "Your company", "Selskapet")
     visitor.press("Add page")
     for kind, english, norwegian in QUESTIONS:
         visitor.page.locator("main details > summary").click()
         visitor.follow(kind)
-        both(visitor, "Question", english, norwegian)
+        fill_both(visitor, "Question", english, norwegian)
         visitor.press("Add question")
 
 
 def publish_call(visitor: Visitor) -> None:
     """Look at the preview, say that it is right, and publish."""
     visitor.follow("Preview")
-    visitor.sees(QUESTIONS[1][1 if visitor.walk.language == "en" else 2])
+    visitor.sees(QUESTIONS[1][1 if visitor.variant.language == "en" else 2])
     visitor.press("I have read it, it is right")
     visitor.follow("Publish")
     visitor.press("Publish")
@@ -98,12 +98,12 @@ def approve(visitor: Visitor, *companies: str) -> None:
     visitor.press("Approve what is ticked")
 
 
-def both(visitor: Visitor, label: str, english: str, norwegian: str) -> None:
+def fill_both(visitor: Visitor, label: str, english: str, norwegian: str) -> None:
     """Fill in what is asked in two languages."""
     visitor.fill(f"{label} in English", english)
     visitor.fill(f"{label} in Norwegian", norwegian)
 
 
-def back(visitor: Visitor) -> None:
+def go_back(visitor: Visitor) -> None:
     """Follow the way back that stands above the page's name."""
-    visitor.take("main .above a")
+    visitor.follow_first("main .above a")

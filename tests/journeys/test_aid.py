@@ -17,11 +17,11 @@ PACKAGE = [
 
 
 def test_a_manager_reads_why_a_place_cannot_be_offered_and_from_when(
-    settled, make, known, visitors, walk
+    db_session, make, credentials, visitors, variant
 ):
-    manager = make.staff("programmes", email=MANAGER, **known)
+    manager = make.staff("programmes", email=MANAGER, **credentials)
     now = clock.now()
-    settled.add(
+    db_session.add(
         ExchangeRate(currency="EUR", quoted_on=now.date(), millionths=11_500_000, asked_at=now)
     )
     company = make.Organisation(display_name="Fjordlyd")
@@ -35,7 +35,7 @@ def test_a_manager_reads_why_a_place_cannot_be_offered_and_from_when(
         call=make.Call(closed=True, cohort=cohort), organisation=company, sent=True,
         state=ApplicationState.WAITLISTED, waiting_rank=1,
     )  # fmt: skip
-    settled.commit()
+    db_session.commit()
 
     petra = visitors()
     petra.sign_in(MANAGER)
@@ -44,16 +44,16 @@ def test_a_manager_reads_why_a_place_cannot_be_offered_and_from_when(
     petra.page.get_by_text("Fjordlyd", exact=False).first.wait_for()
     said = petra.page.locator("main").inner_text()
     assert re.search(r"\b1[,\s]000\b", said)  # what is left, in euro
-    fits = {"en": "It fits from 2 June", "nb": "fra 2. juni"}[walk.language]
+    fits = {"en": "It fits from 2 June", "nb": "fra 2. juni"}[variant.language]
     assert f"{fits} {now.year + 2}." in " ".join(said.split())
     petra.go(f"/aid/organisations/{company.slug}")
     petra.sees("What it was given")
 
 
 def test_the_report_of_last_year_stays_and_the_next_says_what_changed(
-    settled, app, make, known, visitors
+    db_session, app, make, credentials, visitors
 ):
-    make.staff("programmes", email=MANAGER, **known)
+    make.staff("programmes", email=MANAGER, **credentials)
     programme = make.Programme()
     year = clock.now().year - 1
     cohort = make.Cohort(programme=programme, starts_on=date(year, 2, 1), ends_on=date(year, 9, 1))
@@ -62,33 +62,33 @@ def test_the_report_of_last_year_stays_and_the_next_says_what_changed(
             cohort=cohort, organisation=make.Organisation(display_name=name),
             joined_on=date(year, 2, 1), state=ParticipationState.ACTIVE,
         )  # fmt: skip
-    settled.commit()
+    db_session.commit()
 
     petra = visitors()
     petra.sign_in(MANAGER)
-    make_report(petra, app, settled, programme)
+    make_report(petra, app, db_session, programme)
     petra.fill("What do you want to say to the funder?", "Three companies, three first customers.")
     petra.tick("It is right, and stays as it is from now on")
     petra.press("Hand over the report")
     petra.sees("Handed over")
 
-    settled.rollback()
+    db_session.rollback()
     make.Participation(
         cohort=cohort, organisation=make.Organisation(display_name="Dun"),
         joined_on=date(year, 3, 1), state=ParticipationState.ACTIVE,
     )  # fmt: skip
-    settled.commit()
-    make_report(petra, app, settled, programme)
+    db_session.commit()
+    make_report(petra, app, db_session, programme)
     petra.page.locator("#changes").wait_for()
     assert "3 → 4" in petra.page.locator("main").inner_text()
 
 
-def make_report(petra, app, settled, programme):
+def make_report(petra, app, db_session, programme):
     """Ask for the report of last year, let the worker make it, and look at it."""
     petra.go(f"/programmes/manage/programmes/{programme.id}/reports")
     petra.press("Make the report")
-    settled.rollback()
-    report = settled.query(FunderReport).order_by(FunderReport.id.desc()).first()
+    db_session.rollback()
+    report = db_session.query(FunderReport).order_by(FunderReport.id.desc()).first()
     with app.app_context():
         jobs.make_report(str(report.id))
     petra.go(f"/programmes/manage/reports/{report.id}")

@@ -7,19 +7,19 @@ from portal.models import Application, ApplicationState, OutgoingMail
 EMAIL = "sunniva@skarv.example"
 
 
-def test_from_sign_up_to_a_sent_application(settled, make, visitor, walk):
+def test_from_sign_up_to_a_sent_application(db_session, make, visitor, variant):
     call = make.Call(title_en="Spring accelerator", title_nb="Vårens akselerator")
     make.questions(call, "short", "long", "number", "single", "multiple", "yesno", "date", "link")
-    settled.commit()
+    db_session.commit()
 
     visitor.go("/")
     visitor.go("/programmes")
-    visitor.follow({"en": "Spring accelerator", "nb": "Vårens akselerator"}[walk.language])
+    visitor.follow({"en": "Spring accelerator", "nb": "Vårens akselerator"}[variant.language])
     visitor.follow("Sign up to apply")
     visitor.sign_up("Sunniva Berge", EMAIL)
     register(visitor)
     visitor.follow("See what is open")
-    visitor.follow({"en": "Spring accelerator", "nb": "Vårens akselerator"}[walk.language])
+    visitor.follow({"en": "Spring accelerator", "nb": "Vårens akselerator"}[variant.language])
     visitor.press("Begin your application")
     fill_in(visitor)
     visitor.tick("What we wrote is true, and I may send it for the organisation")
@@ -27,14 +27,14 @@ def test_from_sign_up_to_a_sent_application(settled, make, visitor, walk):
     visitor.sees("Received")
     visitor.sees("APP-")
 
-    settled.expire_all()
-    settled.rollback()
-    [application] = settled.query(Application)
+    db_session.expire_all()
+    db_session.rollback()
+    [application] = db_session.query(Application)
     assert application.state is ApplicationState.SUBMITTED
-    receipts = settled.query(OutgoingMail).filter_by(recipient=EMAIL)
+    receipts = db_session.query(OutgoingMail).filter_by(recipient=EMAIL)
     assert any(application.reference in mail.text for mail in receipts)
     visitor.go("/desk")
-    visitor.sees({"en": "Spring accelerator", "nb": "Vårens akselerator"}[walk.language])
+    visitor.sees({"en": "Spring accelerator", "nb": "Vårens akselerator"}[variant.language])
 
 
 def register(visitor):

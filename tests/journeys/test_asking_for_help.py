@@ -9,15 +9,15 @@ FOUNDER, EXPERT = "kari@nordlys.example", "yuki@centre.example"
 NAMES = {"en": "Hours with an expert", "nb": "Timer med en ekspert"}
 
 
-@pytest.mark.walks(PHONE)
-def test_a_founder_gets_help_with_few_taps(settled, make, known, visitors, walk):
+@pytest.mark.variants(PHONE)
+def test_a_founder_gets_help_with_few_taps(db_session, make, credentials, visitors, variant):
     company = make.Organisation(display_name="Nordlys")
     make.MembershipPeriod(membership=make.Membership(organisation=company))
-    founder = make.colleague(company, "administrator", email=FOUNDER, **known)
-    person = make.Person(name="Yuki Tanabe", email=EXPERT, **known)
+    founder = make.colleague(company, "administrator", email=FOUNDER, **credentials)
+    person = make.Person(name="Yuki Tanabe", email=EXPERT, **credentials)
     expert = make.InitiativePerson(person=person, role=InitiativeRole.LEAD, listed=True)
     make.CatalogueItem(initiative=expert.initiative, about_en="Bring a problem.")
-    settled.commit()
+    db_session.commit()
     phone, centre = visitors(), visitors()
 
     phone.sign_in(founder.email)
@@ -25,8 +25,8 @@ def test_a_founder_gets_help_with_few_taps(settled, make, known, visitors, walk)
     phone.menu()
     with phone.page.expect_navigation():
         phone.tap(phone.page.locator("header nav").get_by_role("link", name=phone.t("Get help")))
-    phone.look()
-    phone.follow(NAMES[walk.language])
+    phone.check_page()
+    phone.follow(NAMES[variant.language])
     phone.fill("What do you need it for?", "Our captions turn names into vegetables.")
     phone.press("Ask for it")
     assert phone.taps == 4
@@ -50,11 +50,11 @@ def test_a_founder_gets_help_with_few_taps(settled, make, known, visitors, walk)
     centre.sees("What it did")
 
 
-def test_the_office_reads_what_came_of_its_own_offers(settled, make, known, visitor):
-    team = make.staff("programmes", email="team@cluster.example", **known)
+def test_the_office_reads_what_came_of_its_own_offers(db_session, make, credentials, visitor):
+    team = make.staff("programmes", email="team@cluster.example", **credentials)
     advice = make.CatalogueItem(initiative=None, about_en="Bring a draft.")
     make.HelpRequest(item=advice, state=HelpState.DELIVERED, rating=5)
-    settled.commit()
+    db_session.commit()
     visitor.sign_in(team.email)
     visitor.go("/initiatives")
     visitor.follow("What the office offers")

@@ -45,7 +45,7 @@ def kinds(make):
 
 
 @pytest.fixture
-def firms(make, kinds, year, known):
+def firms(make, kinds, year, credentials):
     """Three members whose year ends with the calendar's, and one that lapsed."""
     made = {}
     for number, name in enumerate(("Kystfilm", "Nordlys", "Havbris", "Gamleskip"), start=1):
@@ -59,14 +59,14 @@ def firms(make, kinds, year, known):
             membership=membership, tier=kinds["Silver"], from_on=first, to_on=after
         )
         made[name] = firm
-    make.colleague(made["Kystfilm"], "representative", name="Ida Berg", email=OWN, **known)
-    make.staff("membership", name="Tone Vik", email=STAFF, **known)
-    make.staff("membership", name="Per Dahl", email=SECOND, **known)
+    make.colleague(made["Kystfilm"], "representative", name="Ida Berg", email=OWN, **credentials)
+    make.staff("membership", name="Tone Vik", email=STAFF, **credentials)
+    make.staff("membership", name="Per Dahl", email=SECOND, **credentials)
     return made
 
 
-def test_a_year_of_membership(visitors, settled, firms, year, worker):
-    settled.commit()
+def test_a_year_of_membership(visitors, db_session, firms, year, worker):
+    db_session.commit()
     ida, tone, per = visitors(), visitors(), visitors()
     ida.sign_in(OWN)
     tone.sign_in(STAFF)
@@ -78,9 +78,9 @@ def test_a_year_of_membership(visitors, settled, firms, year, worker):
     take_up_again(tone)
     look_back(tone, year)
 
-    settled.rollback()
+    db_session.rollback()
     numbers = select(Membership.number).where(Membership.ends_on.is_(None))
-    assert settled.scalars(numbers.order_by(Membership.number)).all() == [1, 2, 4]
+    assert db_session.scalars(numbers.order_by(Membership.number)).all() == [1, 2, 4]
     last = (
         select(MembershipTier.code, MembershipPeriod.from_on)
         .join(MembershipPeriod, MembershipPeriod.tier_id == MembershipTier.id)
@@ -88,15 +88,15 @@ def test_a_year_of_membership(visitors, settled, firms, year, worker):
         .where(Membership.number == 1)
         .order_by(MembershipPeriod.from_on.desc())
     )
-    assert settled.execute(last).first() == ("gold", year[1])
-    settled.rollback()
+    assert db_session.execute(last).first() == ("gold", year[1])
+    db_session.rollback()
 
 
 def change_kind(ida, tone):
     """The member asks for Gold at once, and staff agree with one press."""
     ida.go("/organisations/kystfilm/membership")
     ida.follow("Renew or change the kind")
-    ida.page.get_by_label("Gold" if ida.walk.language == "en" else "Gull").check()
+    ida.page.get_by_label("Gold" if ida.variant.language == "en" else "Gull").check()
     ida.tick("As soon as it is agreed")
     ida.fill("What should we know about it?", "We grow.")
     ida.press("Send")
@@ -122,7 +122,7 @@ def renew_all(tone, worker, year):
     row = tone.page.locator("tr", has_text="Havbris")
     with tone.page.expect_navigation():
         row.get_by_role("button").click()
-    tone.look()
+    tone.check_page()
     tone.press("Renew %(num)s members", num=2)
     worker()
     tone.go(tone.page.url.removeprefix(tone.address))
@@ -161,8 +161,8 @@ def take_up_again(tone):
     tone.go("/organisations/gamleskip/membership")
     tone.sees("Lapsed")
     tone.follow("Renew")
-    silver = "Silver" if tone.walk.language == "en" else "Sølv"
-    tone.page.get_by_label(tone.labelled("Kind of membership")).select_option(label=silver)
+    silver = "Silver" if tone.variant.language == "en" else "Sølv"
+    tone.page.get_by_label(tone.label_pattern("Kind of membership")).select_option(label=silver)
     today = today_in_oslo()
     tone.fill("First day", f"{today:%Y-%m-%d}")
     tone.fill("First day after", f"{today + timedelta(days=365):%Y-%m-%d}")

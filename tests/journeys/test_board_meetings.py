@@ -12,17 +12,17 @@ SECRETARY, MEMBER = "kari@board.example", "per@board.example"
 
 
 @pytest.fixture
-def board(make, known):
+def board(make, credentials):
     """A board with a secretary who does not vote, and one member."""
     body = make.Body(slug="styret", name_en="The board", name_nb="Styret")
     for name, email, role in (("Kari Lie", SECRETARY, "secretary"), ("Per Dahl", MEMBER, "member")):
-        person = make.Person(name=name, email=email, **known)
+        person = make.Person(name=name, email=email, **credentials)
         make.BodySeat(body=body, person=person, role=SeatRole.of(role), votes=role == "member")
     return body
 
 
-def test_from_the_call_to_approved_minutes(settled, board, visitors, pass_time):
-    settled.commit()
+def test_from_the_call_to_approved_minutes(db_session, board, visitors, pass_time):
+    db_session.commit()
     kari = visitors()
     kari.sign_in(SECRETARY)
     kari.go("/boards/styret/meetings")
@@ -43,15 +43,15 @@ def test_from_the_call_to_approved_minutes(settled, board, visitors, pass_time):
     pass_time(timedelta(days=10))
     kari.sign_in(SECRETARY)
     kari.go("/boards/styret/meetings")
-    kari.take("main .rows a")
+    kari.follow_first("main .rows a")
     kari.follow("Say who came")
     kari.tick("Kari Lie")
     kari.tick("Per Dahl")
     kari.press("Save")
-    kari.take("main article a[href$='/minutes']")
+    kari.follow_first("main article a[href$='/minutes']")
     kari.fill("What was said?", "Everybody agreed.")
     kari.press("Save")
-    kari.take("main article a[href*='/resolve']")
+    kari.follow_first("main article a[href*='/resolve']")
     kari.tick("Adopted")
     kari.choose("Who sees to it?", "Per Dahl")
     kari.press("Write it down")
@@ -71,14 +71,14 @@ def test_from_the_call_to_approved_minutes(settled, board, visitors, pass_time):
     per.sees("Thank you. It is off your desk.")
 
 
-@pytest.mark.walks(PHONE)
-def test_a_member_prepares_on_a_phone(settled, make, board, visitors):
+@pytest.mark.variants(PHONE)
+def test_a_member_prepares_on_a_phone(db_session, make, board, visitors):
     meeting = make.BodyMeeting(body=board, title="Board meeting in May")
     make.AgendaItem(meeting=meeting, title="A loan", proposal="The board borrows a million.")
     make.AgendaItem(meeting=meeting, title="A lease", text="Of a hall that Per owns.")
     earlier = make.Resolution(body=board, title="A new roof")
     make.FollowUp(resolution=earlier, owner=make.Person(name="Eva Moe"))
-    settled.commit()
+    db_session.commit()
     per = visitors(script=False)
     per.sign_in(MEMBER)
     per.follow("Meeting: %(title)s", title="Board meeting in May")
@@ -86,7 +86,7 @@ def test_a_member_prepares_on_a_phone(settled, make, board, visitors):
     per.sees("A new roof")
     per.press("I am coming")
     per.sees("Thank you. You are expected.")
-    per.take("main article:last-of-type a[href$='/step-out']")
+    per.follow_first("main article:last-of-type a[href$='/step-out']")
     per.fill("Which interest is it?", "I own it.")
     per.press("Step out")
     per.sees("You stepped out of this item. You see neither its papers nor its minutes.")

@@ -9,12 +9,14 @@ from tests.journeys.visitor import PASSWORD
 OUTSIDE = "ola@abroad.example"
 
 
-def test_a_working_group(settled, make, known, visitors):
-    leader = make.staff("membership", email="turid@cluster.example", **known)
+def test_a_working_group(db_session, make, credentials, visitors):
+    leader = make.staff("membership", email="turid@cluster.example", **credentials)
     firm = make.Organisation(display_name="Nordlys")
     make.MembershipPeriod(membership=make.Membership(organisation=firm))
-    rival = make.colleague(firm, "member", name="Kari Nes", email="kari@nordlys.example", **known)
-    settled.commit()
+    rival = make.colleague(
+        firm, "member", name="Kari Nes", email="kari@nordlys.example", **credentials
+    )
+    db_session.commit()
     office, chair, member = visitors(), visitors(), visitors()
     office.sign_in(leader.email)
     make_group(office)
@@ -49,14 +51,14 @@ def test_a_working_group(settled, make, known, visitors):
     with member.page.expect_navigation():
         member.page.get_by_role("dialog").get_by_role("button", name=member.t("Leave")).click()
     member.sees("You have left. Thank you for your work.")
-    settled.rollback()
-    left = settled.scalars(select(BodySeat).where(BodySeat.person_id == rival.id)).one()
+    db_session.rollback()
+    left = db_session.scalars(select(BodySeat).where(BodySeat.person_id == rival.id)).one()
     assert left.ends_at is not None
 
 
 def make_group(office):
     office.go("/boards")
-    office.take("main a[href$=new]")
+    office.follow_first("main a[href$=new]")
     office.choose("Kind", office.t("Working group"))
     office.fill("Name in English", "Captions")
     office.choose("How do people get a seat?", office.t("Members may ask for a seat"))
@@ -65,9 +67,9 @@ def make_group(office):
 
 
 def appoint_chair(office):
-    office.take("main a[href$=appoint]")
+    office.follow_first("main a[href$=appoint]")
     office.fill("E-mail", OUTSIDE)
     office.fill("Name, if they are new here", "Ola Berg")
-    office.choose("Language, if they are new here", LANGUAGES[office.walk.language])
+    office.choose("Language, if they are new here", LANGUAGES[office.variant.language])
     office.choose("Role", office.t("Chair"))
     office.press("Give the seat")

@@ -14,9 +14,9 @@ UNFILLED = """() => new Set([...document.querySelectorAll("main :is(input, selec
 
 
 def test_a_registered_company_applies_on_eleven_pages_with_twenty_fields(
-    settled, make, visitors, walk
+    db_session, make, visitors, variant
 ):
-    cluster = settled.scalar(select(Cluster))
+    cluster = db_session.scalar(select(Cluster))
     cluster.demo = cluster.asks_registers = True
     call = make.Call()
     version = make.FormVersion(call=call)
@@ -27,7 +27,7 @@ def test_a_registered_company_applies_on_eleven_pages_with_twenty_fields(
                 form_version_id=version.id, section_id=section.id, position=number,
                 key=f"{position}-{number}", kind=QuestionKind.SHORT,
             )  # fmt: skip
-    settled.commit()
+    db_session.commit()
     visitor = visitors()
     opened, fields = [], []
     visitor.page.on("domcontentloaded", lambda page: opened.append(page.url))
@@ -58,7 +58,7 @@ def test_a_registered_company_applies_on_eleven_pages_with_twenty_fields(
 
     assert len(opened) <= PAGES, opened
     assert sum(fields) <= FIELDS, fields
-    settled.rollback()
-    application = settled.scalar(select(Application))
+    db_session.rollback()
+    application = db_session.scalar(select(Application))
     assert application.state is ApplicationState.SUBMITTED
     assert application.organisation.place == "Bergen"

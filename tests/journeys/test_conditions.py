@@ -8,17 +8,17 @@ EMAIL = "aud@fjordlys.example"
 
 
 @pytest.fixture
-def draft(settled, make, known):
+def draft(db_session, make, credentials):
     """Whether there are customers; if so how many, and if they are abroad, where."""
     organisation = make.Organisation(display_name="Fjordlys")
-    person = make.colleague(organisation, name="Aud Lie", email=EMAIL, **known)
+    person = make.colleague(organisation, name="Aud Lie", email=EMAIL, **credentials)
     call = make.Call()
     version = make.questions(call, "yesno", "multiple", "short")
-    [section] = settled.query(Section).filter_by(form_version_id=version.id)
+    [section] = db_session.query(Section).filter_by(form_version_id=version.id)
     for question, answer in zip(section.questions[1:], ("yesno:yes", "multiple:eu"), strict=True):
         question.condition_key, question.condition_code = answer.split(":")
     draft = make.Application(call=call, organisation=organisation, lead_id=person.id)
-    settled.commit()
+    db_session.commit()
     return f"/programmes/applications/{draft.id}/sections/1"
 
 
@@ -35,7 +35,7 @@ def test_what_an_answer_asks_for_comes_and_goes(draft, visitor):
     assert not town.is_visible()
     visitor.page.locator("[name=answer_multiple][value=eu]").check()
     town.fill("Kiel")
-    visitor.look()
+    visitor.check_page()
     visitor.page.locator("[name=answer_yesno][value=no]").check()
     assert not town.is_visible()
     visitor.page.locator("[name=answer_yesno][value=yes]").check()
@@ -51,16 +51,18 @@ SENT = {
 }  # fmt: skip
 
 
-def test_addresses_amounts_and_tables_are_fit_for_all(settled, make, known, visitor):
+def test_addresses_amounts_and_tables_are_fit_for_all(db_session, make, credentials, visitor):
     organisation = make.Organisation(display_name="Fjordlys")
-    person = make.colleague(organisation, name="Aud Lie", email=EMAIL, **known)
-    staff = make.staff("programmes", name="Petra Holm", email="petra@cluster.example", **known)
+    person = make.colleague(organisation, name="Aud Lie", email=EMAIL, **credentials)
+    staff = make.staff(
+        "programmes", name="Petra Holm", email="petra@cluster.example", **credentials
+    )
     call = make.Call(contact=staff)
     version = make.questions(call, *KINDS)
     draft = make.Application(call=call, organisation=organisation, lead_id=person.id)
     for key, value in SENT.items():
         make.Answer(application_id=draft.id, key=key, value=value)
-    settled.commit()
+    db_session.commit()
     visitor.sign_in(EMAIL)
     visitor.go(f"/programmes/applications/{draft.id}/sections/1")
     boxes = visitor.page.locator("[name=answer_rows]")

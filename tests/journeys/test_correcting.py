@@ -11,33 +11,33 @@ TEAM, FOUNDER = "ingrid@cluster.example", "kari@nordlys.example"
 
 
 @pytest.fixture
-def call(make, known):
-    contact = make.staff("programmes", name="Ingrid Vik", email=TEAM, **known)
+def call(make, credentials):
+    contact = make.staff("programmes", name="Ingrid Vik", email=TEAM, **credentials)
     return make.Call(title_en="Accelerator", title_nb="Akselerator", closed=True, contact=contact)
 
 
 @pytest.fixture
-def company(make, known):
+def company(make, credentials):
     company = make.Organisation(display_name="Nordlys")
-    make.colleague(company, "administrator", name="Kari Nes", email=FOUNDER, **known)
+    make.colleague(company, "administrator", name="Kari Nes", email=FOUNDER, **credentials)
     return company
 
 
-def test_staff_begin_for_who_has_more_time(settled, make, call, company, visitor):
+def test_staff_begin_for_who_has_more_time(db_session, make, call, company, visitor):
     make.questions(call)
     make.Organisation(display_name="Fjordlys")
-    settled.commit()
+    db_session.commit()
     visitor.sign_in(TEAM)
     begin = f"/programmes/manage/calls/{call.id}/begin"
     visitor.go(begin)
     visitor.sees("Give more time")
-    settled.add(
+    db_session.add(
         DeadlineExtension(
             call_id=call.id, organisation_id=company.id, until=clock.now() + timedelta(days=3),
             reason="They were ill.", granted_by_id=call.contact_id,
         )
     )  # fmt: skip
-    settled.commit()
+    db_session.commit()
     visitor.go(f"/programmes/manage/calls/{call.id}")
     visitor.follow("Begin for somebody")
     visitor.sees("See who has more time")
@@ -50,7 +50,7 @@ def test_staff_begin_for_who_has_more_time(settled, make, call, company, visitor
 
 
 def test_a_corrected_answer_asks_for_another_on_a_closed_page(
-    settled, make, call, company, visitor
+    db_session, make, call, company, visitor
 ):
     version = make.questions(call, "yesno")
     numbers = make.Section(form_version_id=version.id, title_en="Numbers", title_nb="Tall")
@@ -67,21 +67,21 @@ def test_a_corrected_answer_asks_for_another_on_a_closed_page(
     )  # fmt: skip
     for key, value in answers.items():
         make.Answer(application_id=application.id, key=key, value=value)
-    settled.add(
+    db_session.add(
         Reopening(
             application_id=application.id, sections=[str(version.sections[0].id)],
             request="Have you customers by now?", until=clock.now() + timedelta(days=3),
             opened_by_id=call.contact_id,
         )
     )  # fmt: skip
-    settled.commit()
+    db_session.commit()
     visitor.sign_in(FOUNDER)
     visitor.go(f"/programmes/applications/{application.id}")
     visitor.sees("Have you customers by now?")
-    visitor.take("main a[href$='/sections/1']")
+    visitor.follow_first("main a[href$='/sections/1']")
     visitor.page.locator("[name=answer_yesno][value=yes]").check()
     visitor.press("Save and check")
-    visitor.take("main a[href*='/sections/2']")
+    visitor.follow_first("main a[href*='/sections/2']")
     assert visitor.page.locator("[name=answer_town]").count() == 0
     visitor.page.locator("[name=answer_sold]").fill("Twelve")
     visitor.press("Save and check")
@@ -89,6 +89,6 @@ def test_a_corrected_answer_asks_for_another_on_a_closed_page(
     visitor.follow("Check and send")
     visitor.tick("What we wrote is true, and I may send it for the organisation")
     visitor.press("Send the correction")
-    settled.rollback()
-    sent = settled.query(ApplicationRevision).order_by(ApplicationRevision.number.desc()).first()
+    db_session.rollback()
+    sent = db_session.query(ApplicationRevision).order_by(ApplicationRevision.number.desc()).first()
     assert sent.answers == {"yesno": "yes", "town": "Bergen", "sold": "Twelve"}

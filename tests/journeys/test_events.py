@@ -16,12 +16,14 @@ TICKET = {"en": "Exhibitor", "nb": "Utstiller"}
 
 
 @pytest.fixture
-def people(settled, make, known):
+def people(db_session, make, credentials):
     """The event team, and two companies with somebody each."""
-    make.staff("events", name="Vera Moe", email=STAFF, **known)
+    make.staff("events", name="Vera Moe", email=STAFF, **credentials)
     for company, name, email in (("Fjordlys", "Aud Lie", FIRST), ("Havgap", "Even Moe", SECOND)):
-        make.colleague(make.Organisation(display_name=company), name=name, email=email, **known)
-    settled.commit()
+        make.colleague(
+            make.Organisation(display_name=company), name=name, email=email, **credentials
+        )
+    db_session.commit()
 
 
 def day(days: int) -> str:
@@ -63,7 +65,7 @@ def offer_tickets(vera: Visitor) -> None:
     vera.fill("Name in Norwegian", TICKET["nb"])
     vera.press("Save")
     vera.sees("Choose at least one. Add a quota first if there is none.")
-    vera.tick(QUOTA[vera.walk.language])
+    vera.tick(QUOTA[vera.variant.language])
     vera.press("Save")
     vera.follow("Preview")
     vera.sees("This is a draft. Only the event team sees it.")
@@ -75,7 +77,7 @@ def register(visitor: Visitor, email: str, name: str) -> None:
     """From the home to a registration, by way of signing in."""
     visitor.go("/")
     visitor.go("/events")
-    visitor.follow(TITLE[visitor.walk.language])
+    visitor.follow(TITLE[visitor.variant.language])
     visitor.follow("Sign in to register")
     visitor.sign_in(email)
     visitor.page.locator("[name=people-0-who]").select_option(label=name)
@@ -84,7 +86,7 @@ def register(visitor: Visitor, email: str, name: str) -> None:
 
 
 @pytest.mark.usefixtures("people")
-def test_a_place_that_becomes_free_goes_to_who_waits(settled, visitors):
+def test_a_place_that_becomes_free_goes_to_who_waits(db_session, visitors):
     vera, aud, even = visitors(), visitors(), visitors()
     draft(vera)
     offer_tickets(vera)
@@ -93,11 +95,11 @@ def test_a_place_that_becomes_free_goes_to_who_waits(settled, visitors):
     register(even, SECOND, "Even Moe")
     even.sees("On the waiting list")
     even.follow("Even Moe")
-    even.sees(QUOTA[even.walk.language])
+    even.sees(QUOTA[even.variant.language])
 
     vera.go("/desk")
     vera.go("/events/manage")
-    vera.follow(TITLE[vera.walk.language])
+    vera.follow(TITLE[vera.variant.language])
     vera.sees("%(held)s of %(places)s held", held=1, places=1)
     vera.follow("Delegates")
     vera.sees("Even Moe")
@@ -107,40 +109,40 @@ def test_a_place_that_becomes_free_goes_to_who_waits(settled, visitors):
     even.go(even.letter(SECOND))
     even.sees("Accept the place")
     even.go("/desk")
-    even.take("main a[href*='/events/delegates/']")
+    even.follow_first("main a[href*='/events/delegates/']")
     even.press("Accept the place")
     even.sees("Confirmed")
     with even.page.expect_download() as saved:
         even.page.locator("main a[href$='calendar.ics']").first.click()
-    [entry] = Calendar.from_ical(saved.value.path().read_bytes()).walk("VEVENT")
+    [entry] = Calendar.from_ical(saved.value.path().read_bytes()).variant("VEVENT")
     assert str(entry["STATUS"]) == "CONFIRMED"
     assert entry["DTSTART"].to_ical().endswith(b"Z")  # in UTC, which every calendar reads
     vera.go("/events/audit")
     vera.press("Count")
     vera.sees("Everything agrees: no place too many, none lost, nobody passed over.")
-    settled.rollback()
-    [event] = settled.query(Event)
+    db_session.rollback()
+    [event] = db_session.query(Event)
     assert [quota.held for quota in event.quotas] == [1]
-    states = {row.name: row.state for row in settled.query(Delegate)}
+    states = {row.name: row.state for row in db_session.query(Delegate)}
     assert states == {
         "Aud Lie": DelegateState.WITHDRAWN, "Even Moe": DelegateState.CONFIRMED,
     }  # fmt: skip
 
 
-def test_three_colleagues_are_registered_on_a_phone(settled, make, known, visitors):
+def test_three_colleagues_are_registered_on_a_phone(db_session, make, credentials, visitors):
     company = make.Organisation(display_name="Fjordlys")
-    make.colleague(company, name="Aud Lie", email=FIRST, **known)
+    make.colleague(company, name="Aud Lie", email=FIRST, **credentials)
     make.colleague(company, "member", name="Bo Ås", email="bo@fjordlys.example")
     fair = make.Event(title_en=TITLE["en"], title_nb=TITLE["nb"])
     named = {"name_en": TICKET["en"], "name_nb": TICKET["nb"]}
     priced = {"price_ore": 450_000, "vat_code": "standard", "needs_purchase_reference": True}
     make.ticket(fair, 2, **named, **priced)
-    settled.commit()
+    db_session.commit()
     aud = visitors()
     aud.page.set_viewport_size({"width": 360, "height": 740})
     aud.sign_in(FIRST)
     aud.go("/events")
-    aud.follow(TITLE[aud.walk.language])
+    aud.follow(TITLE[aud.variant.language])
     aud.follow("Register")
     rows = aud.page.locator("fieldset.person")
     rows.nth(0).locator("[name$=who]").select_option(label="Aud Lie")
@@ -156,23 +158,23 @@ def test_three_colleagues_are_registered_on_a_phone(settled, make, known, visito
     aud.sees("On the waiting list")
     aud.go("/events/registrations")
     aud.go("/events/calendar")
-    settled.rollback()
-    states = [row.state for row in settled.query(Delegate).order_by(Delegate.id)]
+    db_session.rollback()
+    states = [row.state for row in db_session.query(Delegate).order_by(Delegate.id)]
     assert states == [
         DelegateState.CONFIRMED, DelegateState.CONFIRMED, DelegateState.WAITLISTED,
     ]  # fmt: skip
-    [third] = settled.query(Delegate).filter_by(name="Cato Øy")
+    [third] = db_session.query(Delegate).filter_by(name="Cato Øy")
     assert third.email == "cato@fjordlys.example"
     assert third.registration.purchase_reference == "PO 4321"
 
 
-def test_a_stranger_comes_to_an_open_evening_and_withdraws(settled, make, visitors):
+def test_a_stranger_comes_to_an_open_evening_and_withdraws(db_session, make, visitors):
     evening = make.Event(title_en="Open evening", title_nb="Åpen kveld", open_to_all=True)
     make.ticket(evening, 1, **{"name_en": "Guest", "name_nb": "Gjest"})
-    settled.commit()
+    db_session.commit()
     anna, address = visitors(), "anna@example.org"
     anna.go("/events")
-    anna.follow("Open evening" if anna.walk.language == "en" else "Åpen kveld")
+    anna.follow("Open evening" if anna.variant.language == "en" else "Åpen kveld")
     anna.follow("Register yourself")
     anna.press("Register yourself")
     anna.sees("Write your name.")
@@ -184,7 +186,7 @@ def test_a_stranger_comes_to_an_open_evening_and_withdraws(settled, make, visito
     anna.sees("There is a place for you. It is yours once you press the button.")
     anna.press("Take the place")
     anna.sees("The place is booked.")
-    settled.rollback()
+    db_session.rollback()
     [quota] = evening.quotas
     assert quota.held == 1
     anna.go(anna.letter(address))
@@ -192,6 +194,6 @@ def test_a_stranger_comes_to_an_open_evening_and_withdraws(settled, make, visito
     anna.sees("A place that is held is free for others then, and you cannot take it back.")
     anna.press("Withdraw the registration")
     anna.sees("It was withdrawn, and holds no place.")
-    settled.rollback()
+    db_session.rollback()
     assert quota.held == 0
-    assert [row.state for row in settled.query(Delegate)] == [DelegateState.WITHDRAWN]
+    assert [row.state for row in db_session.query(Delegate)] == [DelegateState.WITHDRAWN]

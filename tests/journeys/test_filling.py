@@ -31,17 +31,19 @@ GOAL = {"en": "First lamp at sea", "nb": "Første lampe til havs"}
 
 
 @pytest.fixture
-def people(settled, make, known):
+def people(db_session, make, credentials):
     """A team of two, and two companies with somebody each."""
-    make.staff("programmes", name="Petra Holm", email=PETRA, **known)
-    make.staff("programmes", name="Nils Berg", email=NILS, **known)
+    make.staff("programmes", name="Petra Holm", email=PETRA, **credentials)
+    make.staff("programmes", name="Nils Berg", email=NILS, **credentials)
     for company, name, email in (("Fjordlys", "Aud Lie", FIRST), ("Havgap", "Even Moe", SECOND)):
-        make.colleague(make.Organisation(display_name=company), name=name, email=email, **known)
-    settled.commit()
+        make.colleague(
+            make.Organisation(display_name=company), name=name, email=email, **credentials
+        )
+    db_session.commit()
 
 
 @pytest.mark.usefixtures("people")
-def test_from_a_drafted_call_to_a_filled_cohort(settled, app, visitors, pass_time):
+def test_from_a_drafted_call_to_a_filled_cohort(db_session, app, visitors, pass_time):
     petra, now = visitors(), clock.now()
     petra.sign_in(PETRA)
     team.make_programme(petra)
@@ -57,10 +59,10 @@ def test_from_a_drafted_call_to_a_filled_cohort(settled, app, visitors, pass_tim
     accept(visitors)
     reach(petra, visitors)
 
-    settled.rollback()
-    [cohort] = settled.query(Cohort)
+    db_session.rollback()
+    [cohort] = db_session.query(Cohort)
     assert (cohort.held, cohort.capacity) == (1, 1)
-    assert [each.state for each in settled.query(Milestone)] == [MilestoneState.ACHIEVED]
+    assert [each.state for each in db_session.query(Milestone)] == [MilestoneState.ACHIEVED]
 
 
 def apply(app, email):
@@ -91,7 +93,7 @@ def decide(petra, visitors):
 
     waiting = visitors()
     waiting.sign_in(SECOND)
-    waiting.follow("Your application to “%(call)s”", call=TITLE[waiting.walk.language])
+    waiting.follow("Your application to “%(call)s”", call=TITLE[waiting.variant.language])
     waiting.sees("Being assessed")
     waiting.does_not_see("On the waiting list")
 
@@ -107,7 +109,7 @@ def accept(visitors):
     """The first company reads the agreement and signs it."""
     aud = visitors()
     aud.sign_in(FIRST)
-    aud.follow("Answer the offer of a place: “%(call)s”", call=TITLE[aud.walk.language])
+    aud.follow("Answer the offer of a place: “%(call)s”", call=TITLE[aud.variant.language])
     aud.follow("Accept")
     aud.press("Accept the place")
     aud.sees("Read the agreement and accept it, or decline the offer.")
@@ -125,7 +127,7 @@ def reach(petra, visitors):
     petra.follow("Companies")
     petra.follow("Fjordlys")
     petra.follow("Plan a milestone")
-    goal = GOAL[petra.walk.language]
+    goal = GOAL[petra.variant.language]
     petra.fill("What will you have reached?", goal)
     petra.fill("By which day?", f"{clock.now() + timedelta(days=20):%Y-%m-%d}")
     petra.press("Plan the milestone")
@@ -144,32 +146,34 @@ def reach(petra, visitors):
     petra.press("Send the answer")
     aud.page.reload()
     aud.sees("Achieved")
-    assert COHORT[aud.walk.language] in aud.page.content()
+    assert COHORT[aud.variant.language] in aud.page.content()
 
 
-def test_a_declined_place_goes_to_the_next(settled, make, known, visitors):
-    cohort = make.Cohort(capacity=1, held=1, manager=make.staff("programmes", email=PETRA, **known))
+def test_a_declined_place_goes_to_the_next(db_session, make, credentials, visitors):
+    cohort = make.Cohort(
+        capacity=1, held=1, manager=make.staff("programmes", email=PETRA, **credentials)
+    )
     call = make.Call(cohort=cohort, closed=True, title_en=TITLE["en"], title_nb=TITLE["nb"])
     sent = {"call": call, "sent": True}
     first, second = (make.Organisation(display_name=name) for name in ("Fjordlys", "Havgap"))
-    make.colleague(first, email=FIRST, **known)
-    make.colleague(second, email=SECOND, **known)
+    make.colleague(first, email=FIRST, **credentials)
+    make.colleague(second, email=SECOND, **credentials)
     offered = make.Application(organisation=first, state=ApplicationState.OFFERED, **sent)
     make.Offer(application=offered, cohort=cohort)
     waiting = {"state": ApplicationState.WAITLISTED, "waiting_rank": 1}
     make.Application(organisation=second, **waiting, **sent)
-    settled.commit()
+    db_session.commit()
 
     aud, petra, even = visitors(), visitors(), visitors()
     aud.sign_in(FIRST)
-    aud.follow("Answer the offer of a place: “%(call)s”", call=TITLE[aud.walk.language])
+    aud.follow("Answer the offer of a place: “%(call)s”", call=TITLE[aud.variant.language])
     aud.follow("Decline")
     aud.press("Decline the place")
     aud.sees("The offer is declined. Thank you for telling us.")
 
     petra.sign_in(PETRA)
     petra.follow("Offer the free place to the next")
-    petra.take("main a[href$='/promote']")
+    petra.follow_first("main a[href$='/promote']")
     petra.sees("%(applicant)s is the next on the waiting list.", applicant="Havgap")
     petra.press("Offer the place")
 
@@ -181,5 +185,5 @@ def test_a_declined_place_goes_to_the_next(settled, make, known, visitors):
     petra.page.reload()
     petra.sees("Nobody waits for a place.")
     petra.follow("Havgap")
-    settled.refresh(cohort)
+    db_session.refresh(cohort)
     assert (cohort.held, cohort.capacity) == (1, 1)

@@ -33,10 +33,10 @@ def worker(app):
     return work
 
 
-def test_a_messy_list_is_brought_in(settled, make, known, visitors, worker, monkeypatch):
+def test_a_messy_list_is_brought_in(db_session, make, credentials, visitors, worker, monkeypatch):
     monkeypatch.setattr(apply, "BATCH", 1)
-    make.staff("membership", name="Marit Lund", email=STAFF, **known)
-    settled.commit()
+    make.staff("membership", name="Marit Lund", email=STAFF, **credentials)
+    db_session.commit()
     visitor = visitors()
     visitor.sign_in(STAFF)
     visitor.go("/admin")
@@ -47,13 +47,13 @@ def test_a_messy_list_is_brought_in(settled, make, known, visitors, worker, monk
     visitor.sees("What would happen")
     visitor.sees("923609016")
     visitor.sees("Org.nr: 974760674")
-    assert settled.query(Organisation).count() == 0
-    settled.rollback()
+    assert db_session.query(Organisation).count() == 0
+    db_session.rollback()
     visitor.page.locator("main form[action$=confirm] button").click()
     visitor.sees("The list is being written")
     worker()
     visitor.sees("What became of the list")
-    visitor.look()
+    visitor.check_page()
 
     visitor.go("/admin/imports/new")
     upload(visitor, CORRECTED, worker)
@@ -64,14 +64,14 @@ def test_a_messy_list_is_brought_in(settled, make, known, visitors, worker, monk
     worker()
     visitor.sees("What became of the list")
 
-    numbers = {each.display_name: each.number for each in settled.query(Organisation)}
+    numbers = {each.display_name: each.number for each in db_session.query(Organisation)}
     assert numbers == {
         "Blåskjell Ørland": "923609016",
         "Sjøkart Ærfugl": "974760673",
         "Tide Pictures": "00445790",  # with the noughts that were lost
     }
-    assert settled.query(Affiliation).count() == 4
-    names = {person.name for person in settled.query(Person)}
+    assert db_session.query(Affiliation).count() == 4
+    names = {person.name for person in db_session.query(Person)}
     assert names == {"Marit Lund", "Åse Nærø", "Pål Høyem", "Ida Ås", "Ann Reed", "Uten Adresse"}
     visitor.go("/admin/imports")
 
@@ -89,4 +89,4 @@ def upload(visitor, text, worker):
     visitor.sees("The list is being checked")
     worker()
     visitor.sees("Row by row")
-    visitor.look()
+    visitor.check_page()

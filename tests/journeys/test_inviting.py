@@ -5,13 +5,13 @@ from portal.models import Affiliation, Answer
 OWNER, COLLEAGUE = "ragnhild@tind.example", "jonas@tind.example"
 
 
-def test_from_an_invitation_to_a_second_member(settled, make, known, visitors):
+def test_from_an_invitation_to_a_second_member(db_session, make, credentials, visitors):
     organisation = make.Organisation(display_name="Tind Sensor", slug="tind-sensor")
-    owner = make.colleague(organisation, name="Ragnhild Vik", email=OWNER, **known)
+    owner = make.colleague(organisation, name="Ragnhild Vik", email=OWNER, **credentials)
     call = make.Call(title_en="Spring accelerator", title_nb="Vårens akselerator")
     make.questions(call)
     draft = make.Application(call=call, organisation=organisation, lead=owner)
-    settled.commit()
+    db_session.commit()
     section = f"/programmes/applications/{draft.id}/sections/1"
 
     administrator, invited = visitors(), visitors()
@@ -34,9 +34,9 @@ def test_from_an_invitation_to_a_second_member(settled, make, known, visitors):
     administrator.go(section)
     assert "oxygen" in administrator.page.locator("[name=answer_long]").input_value()
 
-    settled.rollback()
-    assert settled.query(Affiliation).filter_by(organisation_id=organisation.id).count() == 2
-    authors = {a.key: a.edited_by.name for a in settled.query(Answer)}
+    db_session.rollback()
+    assert db_session.query(Affiliation).filter_by(organisation_id=organisation.id).count() == 2
+    authors = {a.key: a.edited_by.name for a in db_session.query(Answer)}
     assert authors == {"short": "Ragnhild Vik", "long": "Jonas Moe"}
 
 

@@ -6,12 +6,12 @@ import pytest
 
 from portal.members.accounts import issuers
 from tests.journeys.visitor import PASSWORD
-from tests.support.issuer import running
+from tests.support.issuer import run_issuer
 
 
 @pytest.fixture
 def issuer(app, monkeypatch):
-    with running() as issuer:
+    with run_issuer() as issuer:
         monkeypatch.setattr(issuers, "REMEMBERED", issuers.CachedMetadata())
         monkeypatch.setitem(app.config, "ISSUERS", {"local": issuer.setting})
         yield issuer
@@ -19,9 +19,9 @@ def issuer(app, monkeypatch):
 
 @pytest.mark.parametrize("script", [True, False])
 def test_whoever_confirms_on_the_way_arrives(
-    session, make, known, visitors, issuer, pass_time, script
+    session, make, credentials, visitors, issuer, pass_time, script
 ):
-    person = make.Person(email="kari@example.org", **known)
+    person = make.Person(email="kari@example.org", **credentials)
     session.commit()
     kari = visitors(script=script)
     kari.go("/sign-in")
@@ -33,4 +33,4 @@ def test_whoever_confirms_on_the_way_arrives(
     kari.fill("Your password", PASSWORD)
     kari.button("Confirm").click()
     kari.page.wait_for_url(f"{issuer.url}/authorize?**")
-    assert "/authorize" in issuer.asked
+    assert "/authorize" in issuer.requests

@@ -20,18 +20,20 @@ def gold(make):
     return tier
 
 
-def test_a_founder_applies_answers_a_question_and_is_a_member(visitors, known, make, session, gold):
+def test_a_founder_applies_answers_a_question_and_is_a_member(
+    visitors, credentials, make, session, gold
+):
     firm = make.Organisation(display_name="Kystfilm", confirmed_at=None)
     founder = make.colleague(
-        firm, "administrator", name="Ida Berg", email="ida@kystfilm.example", **known
+        firm, "administrator", name="Ida Berg", email="ida@kystfilm.example", **credentials
     )
-    staff = make.staff("membership", name="Tone Vik", email="tone@cluster.example", **known)
+    staff = make.staff("membership", name="Tone Vik", email="tone@cluster.example", **credentials)
     session.commit()
     ida, tone = visitors(), visitors()
 
     ida.sign_in(founder.email)
     ida.go("/join?size=micro")
-    ida.take("main .offer .btn-primary")
+    ida.follow_first("main .offer .btn-primary")
     ida.press("Begin")
     ida.fill("Why would you like to join?", "We film the coast.")
     ida.press("Save and look it over")

@@ -14,13 +14,13 @@ RINGED = """() => {
 }"""
 
 
-def test_signing_in_and_writing_need_no_mouse(settled, make, known, visitor):
+def test_signing_in_and_writing_need_no_mouse(db_session, make, credentials, visitor):
     organisation = make.Organisation(display_name="Lyng")
-    make.colleague(organisation, name="Tuva Eide", email=EMAIL, **known)
+    make.colleague(organisation, name="Tuva Eide", email=EMAIL, **credentials)
     call = make.Call()
     make.questions(call, "short", "single", "multiple")
     application = make.Application(call=call, organisation=organisation)
-    settled.commit()
+    db_session.commit()
 
     visitor.go("/sign-in")
     tab_to(visitor, "[name=email]")
@@ -44,12 +44,12 @@ def test_signing_in_and_writing_need_no_mouse(settled, make, known, visitor):
     assert "/send" in visitor.page.url
     visitor.sees("Heather, dried and sold")
 
-    settled.rollback()
-    answers = {answer.key: answer.value for answer in settled.query(Answer)}
+    db_session.rollback()
+    answers = {answer.key: answer.value for answer in db_session.query(Answer)}
     assert answers == {"short": "Heather, dried and sold", "single": "eu", "multiple": ["no"]}
 
 
-def test_the_first_key_leads_past_the_menu(settled, visitor):
+def test_the_first_key_leads_past_the_menu(db_session, visitor):
     visitor.go("/")
     visitor.page.keyboard.press("Tab")
     skip = visitor.page.get_by_role("link", name=visitor.t("Skip to the content"))
@@ -59,7 +59,7 @@ def test_the_first_key_leads_past_the_menu(settled, visitor):
     expect(visitor.page.locator("main")).to_be_focused()
 
 
-def test_what_is_wrong_is_where_the_reader_lands(settled, visitor):
+def test_what_is_wrong_is_where_the_reader_lands(db_session, visitor):
     visitor.go("/sign-up")
     visitor.press("Open an account")
     expect(visitor.page.get_by_role("alert")).to_be_focused()
@@ -69,16 +69,16 @@ def test_what_is_wrong_is_where_the_reader_lands(settled, visitor):
 
 
 @pytest.fixture
-def terms(settled, make, known):
+def terms(db_session, make, credentials):
     """The page on which the terms of a draft call stand, and somebody who may remove them."""
-    make.staff("programmes", name="Petra Holm", email=EMAIL, **known)
+    make.staff("programmes", name="Petra Holm", email=EMAIL, **credentials)
     call = make.Call(draft=True)
     make.Criterion(call_id=call.id, text_en="Younger than five years", text_nb="Under fem år")
-    settled.commit()
+    db_session.commit()
     return f"/programmes/manage/calls/{call.id}/criteria"
 
 
-def test_a_question_before_a_deed_is_answered_by_keys(settled, terms, visitor):
+def test_a_question_before_a_deed_is_answered_by_keys(db_session, terms, visitor):
     visitor.sign_in(EMAIL)
     visitor.go(terms)
     page, asked = visitor.page, visitor.page.get_by_role("dialog")
@@ -88,29 +88,29 @@ def test_a_question_before_a_deed_is_answered_by_keys(settled, terms, visitor):
     page.keyboard.press("Enter")
     visitor.says(asked, "Remove this term?")
     expect(asked.get_by_role("button", name=visitor.t("No, go back"))).to_be_focused()
-    visitor.look()
+    visitor.check_page()
     page.keyboard.press("Escape")
     expect(asked).to_have_count(0)
     expect(page.locator(remove)).to_be_focused()
-    assert terms_left(settled) == 1
+    assert terms_left(db_session) == 1
 
     page.keyboard.press("Enter")
     expect(asked.get_by_role("button", name=visitor.t("No, go back"))).to_be_focused()
     page.keyboard.press("Shift+Tab")
     expect(asked.get_by_role("button", name=visitor.t("Remove"))).to_be_focused()
     enter(visitor)
-    assert terms_left(settled) == 0
+    assert terms_left(db_session) == 0
 
 
-def test_without_script_a_page_of_its_own_asks_first(settled, terms, visitors):
+def test_without_script_a_page_of_its_own_asks_first(db_session, terms, visitors):
     visitor = visitors(script=False)
     visitor.sign_in(EMAIL)
     visitor.go(terms)
     visitor.press("Remove")
     visitor.sees("Remove this term?")
-    assert terms_left(settled) == 1
+    assert terms_left(db_session) == 1
     visitor.press("Remove")
-    assert terms_left(settled) == 0
+    assert terms_left(db_session) == 0
 
 
 def terms_left(session) -> int:
@@ -135,4 +135,4 @@ def enter(visitor):
     """Press Enter, which leads to another page."""
     with visitor.page.expect_navigation():
         visitor.page.keyboard.press("Enter")
-    visitor.look()
+    visitor.check_page()

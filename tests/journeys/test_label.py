@@ -12,7 +12,7 @@ from portal.models import Assessment, AssessmentPack, StoredFile
 from portal.platform import files, jobs
 from portal.web.authentication import ONLY_EVIDENCE
 from tests.factories.base import days
-from tests.journeys.visitor import PASSWORD, Walk
+from tests.journeys.visitor import PASSWORD, Variant
 
 EXPERTS = {"ana@assessors.example": "Ana Sousa", "ole@assessors.example": "Ole Vik"}
 #: What experts might try: other rooms, staff pages, somebody's data.
@@ -34,10 +34,10 @@ def questions(make):
 
 
 def test_the_office_gets_ready_and_experts_read(
-    app, settled, make, known, visitors, questions, pass_time, tmp_path
+    app, db_session, make, credentials, visitors, questions, pass_time, tmp_path
 ):
-    leader = make.staff("membership", email="maren@cluster.example", **known)
-    settled.commit()
+    leader = make.staff("membership", email="maren@cluster.example", **credentials)
+    db_session.commit()
     office = visitors()
     office.sign_in(leader.email)
     get_ready(office, tmp_path)
@@ -87,9 +87,11 @@ def test_the_office_gets_ready_and_experts_read(
     second.sees("There is nothing to read now")
 
 
-def test_an_assessment_is_given_up_and_a_new_one_begun(settled, make, known, visitor, questions):
-    leader = make.staff("membership", email="maren@cluster.example", **known)
-    settled.commit()
+def test_an_assessment_is_given_up_and_a_new_one_begun(
+    db_session, make, credentials, visitor, questions
+):
+    leader = make.staff("membership", email="maren@cluster.example", **credentials)
+    db_session.commit()
     visitor.sign_in(leader.email)
     visitor.go("/label/assessments/")
     visitor.press("Begin to get ready")
@@ -99,7 +101,7 @@ def test_an_assessment_is_given_up_and_a_new_one_begun(settled, make, known, vis
     visitor.fill("Why?", "We merge with our neighbours first.")
     visitor.press("Give it up")
     visitor.sees("Given up")
-    visitor.take("main .rows a")
+    visitor.follow_first("main .rows a")
     visitor.sees("We merge with our neighbours first.")
     visitor.go("/label/assessments/")
     visitor.press("Begin to get ready")
@@ -133,7 +135,7 @@ def invite(office, address, name):
     office.fill("E-mail", address)
     office.fill("Name, if they are new here", name)
     office.choose(
-        "Language, if they are new here", {"en": "English", "nb": "Norsk"}[office.walk.language]
+        "Language, if they are new here", {"en": "English", "nb": "Norsk"}[office.variant.language]
     )
     office.press("Send the invitation")
 
@@ -161,10 +163,10 @@ def try_everything_else(expert):
 
 
 def test_the_archive_opens_from_a_folder(
-    app, settled, make, known, visitor, questions, chrome, walk, tmp_path
+    app, db_session, make, credentials, visitor, questions, chrome, variant, tmp_path
 ):
-    leader = make.staff("membership", email="maren@cluster.example", **known)
-    settled.commit()
+    leader = make.staff("membership", email="maren@cluster.example", **credentials)
+    db_session.commit()
     visitor.sign_in(leader.email)
     get_ready(visitor, tmp_path)
     visitor.follow("Freeze the evidence")
@@ -172,27 +174,27 @@ def test_the_archive_opens_from_a_folder(
     with app.app_context():
         while jobs.run_one():
             pass
-        settled.rollback()
-        stored = settled.scalars(
+        db_session.rollback()
+        stored = db_session.scalars(
             select(StoredFile).join(Assessment, Assessment.pack_id == StoredFile.id)
         )
         archive = tmp_path / "evidence.zip"
         archive.write_bytes(files.read(stored.one()))
-    assert settled.scalars(select(AssessmentPack)).one()
+    assert db_session.scalars(select(AssessmentPack)).one()
     folder = tmp_path / "opened"
     ZipFile(archive).extractall(folder)
-    every_link_works(chrome, folder, walk)
+    every_link_works(chrome, folder, variant)
 
 
-def every_link_works(chrome, folder: Path, walk: Walk):
+def every_link_works(chrome, folder: Path, variant: Variant):
     """Open the index without a network, and from there every page and document."""
-    context = chrome.new_context(offline=True, viewport={"width": walk.width, "height": 800})
+    context = chrome.new_context(offline=True, viewport={"width": variant.width, "height": 800})
     page = context.new_page()
     asked = []
     page.on("request", lambda request: asked.append(request.url))
     page.goto((folder / "index.html").as_uri())
     assert page.locator("table").first.locator("tr").count() > 3
-    assert page.evaluate("document.documentElement.scrollWidth") <= walk.width
+    assert page.evaluate("document.documentElement.scrollWidth") <= variant.width
     links = page.eval_on_selector_all("a[href]", "all => all.map(each => each.href)")
     assert len(links) == 5  # three questions, a document, and the page in Norwegian
     for link in links:

@@ -5,25 +5,25 @@ from portal.models import CohortState, ParticipationState
 MANAGER, FOUNDER = "ingrid@cluster.example", "liv@brisk.example"
 
 
-def test_from_the_desk_to_a_session_for_the_whole_cohort(settled, make, known, visitors):
-    manager = make.staff("programmes", name="Ingrid Vik", email=MANAGER, **known)
+def test_from_the_desk_to_a_session_for_the_whole_cohort(db_session, make, credentials, visitors):
+    manager = make.staff("programmes", name="Ingrid Vik", email=MANAGER, **credentials)
     began = make.days(-100).date()
     cohort = make.Cohort(state=CohortState.RUNNING, manager=manager, starts_on=began, capacity=5)
     for name, email in (("Brisk", FOUNDER), ("Ravn", "ola@ravn.example")):
         firm = make.Organisation(display_name=name)
-        make.colleague(firm, "administrator", name=f"Head of {name}", email=email, **known)
+        make.colleague(firm, "administrator", name=f"Head of {name}", email=email, **credentials)
         place = {"state": ParticipationState.ACTIVE, "joined_on": began}
         make.Participation(cohort=cohort, organisation=firm, **place)
     make.ContactNote(organisation=firm)
     make.MilestoneTemplate(programme_id=cohort.programme_id, title="Ten talks", days_after=150)
-    settled.commit()
+    db_session.commit()
 
     staff = visitors()
     staff.sign_in(MANAGER)
     staff.go("/desk")
     staff.follow("Nothing is heard from %(company)s", company="Brisk")
     assert staff.page.locator("main tbody tr").count() == 1
-    staff.take("main tbody a[href*='/talks/new']")
+    staff.follow_first("main tbody a[href*='/talks/new']")
     staff.fill("What was it about?", "They sell in Spain now.")
     staff.press("Save")
     staff.sees("The talk with %(company)s is noted.", company="Brisk")

@@ -14,23 +14,23 @@ OUTSIDE = "ola@abroad.example"
 
 
 @pytest.fixture
-def founder(make, known):
+def founder(make, credentials):
     cohort = make.Cohort(state=CohortState.RUNNING, held=1, ends_on=days(100).date())
     company = make.Organisation(display_name="Nordlys")
     make.Participation(cohort=cohort, organisation=company, state=ParticipationState.ACTIVE)
-    return make.colleague(company, "administrator", email="kari@nordlys.example", **known)
+    return make.colleague(company, "administrator", email="kari@nordlys.example", **credentials)
 
 
-def test_a_mentors_week(settled, make, known, visitors, founder, pass_time):
-    leader = make.staff("programmes", email="ingrid@cluster.example", **known)
-    settled.commit()
+def test_a_mentors_week(db_session, make, credentials, visitors, founder, pass_time):
+    leader = make.staff("programmes", email="ingrid@cluster.example", **credentials)
+    db_session.commit()
     staff, mentor, company = visitors(), visitors(), visitors()
     staff.sign_in(leader.email)
     staff.go("/mentors/")
     staff.follow("Invite a mentor")
     staff.fill("E-mail", OUTSIDE)
     staff.fill("Name, if they are new here", "Ola Berg")
-    staff.choose("Language, if they are new here", LANGUAGES[staff.walk.language])
+    staff.choose("Language, if they are new here", LANGUAGES[staff.variant.language])
     staff.press("Send the invitation")
 
     say_yes(mentor)
@@ -39,7 +39,7 @@ def test_a_mentors_week(settled, make, known, visitors, founder, pass_time):
 
     company.sign_in(founder.email)
     company.go(company.letter(founder.email))
-    company.take("main a[href$=book]")
+    company.follow_first("main a[href$=book]")
     company.fill("What do you want to talk about?", "Prices abroad")
     company.press("Book this time")
 
@@ -57,8 +57,8 @@ def test_a_mentors_week(settled, make, known, visitors, founder, pass_time):
     company.sign_in(founder.email)
     company.press("Yes, we met")
     company.press("Make them milestones")
-    settled.rollback()
-    titles = settled.scalars(select(Milestone.title).order_by(Milestone.title)).all()
+    db_session.rollback()
+    titles = db_session.scalars(select(Milestone.title).order_by(Milestone.title)).all()
     assert titles == ["Call ten shops", "Write a price list"]
     mentor.go("/mentors/week")
     mentor.follow("Nordlys")
@@ -88,7 +88,7 @@ def open_hours(mentor):
 
 def choose_mentor(staff):
     staff.go("/mentors/")
-    staff.take("main a[href*=match]")
+    staff.follow_first("main a[href*=match]")
     staff.tick("Ola Berg")
     staff.fill("What shall they reach together?", "A customer abroad")
     staff.fill("How many hours in all?", "6")

@@ -16,13 +16,13 @@ STORY = "The jury liked **how quiet** it is.\n\n> Nobody noticed that we were th
 
 
 @pytest.fixture
-def people(settled, make, known):
+def people(db_session, make, credentials):
     """Somebody of a member, and an editor."""
     fjord = make.Organisation(display_name="Fjord Media", slug="fjord-media")
     make.MembershipPeriod(membership=make.Membership(organisation=fjord))
-    make.colleague(fjord, "member", name="Kari Nes", email=PROPOSER, **known)
-    make.staff("editor", name="Eline Vik", email=EDITOR, **known)
-    settled.commit()
+    make.colleague(fjord, "member", name="Kari Nes", email=PROPOSER, **credentials)
+    make.staff("editor", name="Eline Vik", email=EDITOR, **credentials)
+    db_session.commit()
 
 
 def picture() -> dict[str, object]:

@@ -11,18 +11,18 @@ LOGO = ROOT / "portal" / "static" / "pictures" / "touch.png"
 
 
 @pytest.mark.usefixtures("empty")
-def test_from_an_empty_portal_to_its_first_administrator(app, visitor, walk):
+def test_from_an_empty_portal_to_its_first_administrator(app, visitor, variant):
     with app.app_context():
         code = fresh_code(now=clock.now())
 
     visitor.go("/programmes")
     visitor.sees("This portal is new and empty")
     visitor.follow("Open the portal")
-    fill_in(visitor, walk.language)
+    fill_in(visitor, variant.language)
     visitor.fill("Code", "not-the-right-one")
     visitor.press("Open the portal")
     visitor.sees("Something needs another look")
-    assert visitor.page.get_by_label(visitor.labelled("Name of the cluster")).input_value()
+    assert visitor.page.get_by_label(visitor.label_pattern("Name of the cluster")).input_value()
     visitor.fill("Code", code)
     give_again(visitor)
     visitor.press("Open the portal")

@@ -15,10 +15,10 @@ DARK_ON_LIGHT = """() => {
 
 
 @pytest.fixture
-def sent(settled, make, known):
+def sent(db_session, make, credentials):
     """An application that was sent, and one of those who sent it."""
     organisation = make.Organisation(display_name="Sval")
-    frode = make.colleague(organisation, name="Frode Lie", email=EMAIL, **known)
+    frode = make.colleague(organisation, name="Frode Lie", email=EMAIL, **credentials)
     call = make.Call()
     version = make.questions(call)
     application = make.Application(call=call, organisation=organisation, sent=True)
@@ -28,7 +28,7 @@ def sent(settled, make, known):
         application_id=application.id, form_version_id=version.id, answers=answers,
         submitted_by_id=frode.id,
     )  # fmt: skip
-    settled.commit()
+    db_session.commit()
     return f"/programmes/applications/{application.id}"
 
 
@@ -43,14 +43,14 @@ def test_an_application_on_paper_is_its_text_alone(sent, visitor):
     assert visitor.page.locator("h1").is_visible()
     assert visitor.page.get_by_text("Cold stores without power").is_visible()
     assert visitor.page.evaluate(DARK_ON_LIGHT), "dark text on white, whatever the theme"
-    visitor.picture()
+    visitor.save_screenshot()
 
 
 @pytest.mark.parametrize("page", ["/applications/{id}", "/manage/applications/{id}"])
 def test_what_was_sent_is_printed_with_its_tables_and_nothing_to_press(
-    settled, make, known, visitor, page
+    db_session, make, credentials, visitor, page
 ):
-    staff = make.staff("programmes", email=EMAIL, **known)
+    staff = make.staff("programmes", email=EMAIL, **credentials)
     call = make.Call(contact=staff)
     make.Criterion(call_id=call.id)
     version = make.questions(call, "long", "rows", "amount")
@@ -60,7 +60,7 @@ def test_what_was_sent_is_printed_with_its_tables_and_nothing_to_press(
         application_id=application.id, form_version_id=version.id, submitted_by_id=staff.id,
         answers={"long": "Salt melts and keeps the fish. " * 60, "rows": rows, "amount": "1250000"},
     )  # fmt: skip
-    settled.commit()
+    db_session.commit()
     visitor.sign_in(EMAIL)
     visitor.go("/programmes" + page.format(id=application.id))
     visitor.page.emulate_media(media="print")
@@ -71,15 +71,15 @@ def test_what_was_sent_is_printed_with_its_tables_and_nothing_to_press(
     table = visitor.page.locator("main dd table")
     assert table.locator("th").first.is_visible()
     assert table.locator("tr").nth(1).bounding_box()["height"] < 50
-    visitor.picture()
+    visitor.save_screenshot()
 
 
-def test_a_story_on_paper_is_its_text_alone(make, settled, visitor):
+def test_a_story_on_paper_is_its_text_alone(make, db_session, visitor):
     make.story(
-        slug="ferry", title="A ferry", standfirst="It sails.", language=visitor.walk.language,
+        slug="ferry", title="A ferry", standfirst="It sails.", language=visitor.variant.language,
         body="It **sailed** at noon. See [the plan](https://sea.example/plan).",
     )  # fmt: skip
-    settled.commit()
+    db_session.commit()
     visitor.go("/news/ferry")
     visitor.page.emulate_media(media="print")
     furniture = visitor.page.locator(FURNITURE)
@@ -88,11 +88,11 @@ def test_a_story_on_paper_is_its_text_alone(make, settled, visitor):
     for words in ("A ferry", "It sails.", "sailed"):
         assert visitor.page.locator("main").get_by_text(words, exact=True).first.is_visible()
     assert visitor.page.evaluate(DARK_ON_LIGHT.replace("main dd", "main .prose p"))
-    visitor.picture()
+    visitor.save_screenshot()
 
 
 @pytest.mark.parametrize("path", ["/", "/programmes", "/sign-up", "/members"])
-def test_everybodys_pages_can_be_enlarged_to_twice_their_size(settled, visitor, path):
+def test_everybodys_pages_can_be_enlarged_to_twice_their_size(db_session, visitor, path):
     visitor.enlarge()
     visitor.go(path)
     assert visitor.page.locator("h1").is_visible()
@@ -104,4 +104,4 @@ def test_an_application_can_be_enlarged_to_twice_its_size(sent, visitor):
     visitor.go(sent)
     visitor.sees("Received")
     visitor.menu()
-    visitor.look()
+    visitor.check_page()

@@ -26,7 +26,7 @@ class Devices:
         self.chrome = visitor.context.new_cdp_session(visitor.page)
         self.chrome.send("WebAuthn.enable")
 
-    def take(self, device):
+    def follow_first(self, device):
         added = self.chrome.send("WebAuthn.addVirtualAuthenticator", {"options": device})
         return added["authenticatorId"]
 
@@ -63,7 +63,7 @@ def sign_in(visitor, email):
 
 def arrive(visitor, path):
     visitor.page.wait_for_url(f"**{path}")
-    visitor.look()
+    visitor.check_page()
 
 
 def add(visitor, name):
@@ -82,11 +82,11 @@ def sign_out(visitor):
     visitor.context.clear_cookies()
 
 
-def test_a_passkey_from_the_first_to_the_last(at_home, make, session, known):
-    person = make.Person(**known)
+def test_a_passkey_from_the_first_to_the_last(at_home, make, session, credentials):
+    person = make.Person(**credentials)
     session.commit()
     visitor, devices = at_home()
-    phone = devices.take(DEVICE)
+    phone = devices.follow_first(DEVICE)
     sign_in(visitor, person.email)
     add(visitor, "Phone")
     assert visitor.page.locator("main strong", has_text="Phone").count() == 1
@@ -96,7 +96,7 @@ def test_a_passkey_from_the_first_to_the_last(at_home, make, session, known):
 
     held = devices.held(phone)
     devices.put_away(phone)
-    key = devices.take(KEY_RING)
+    key = devices.follow_first(KEY_RING)
     add(visitor, "Key ring")
     sign_out(visitor)
     enter(visitor)
@@ -110,7 +110,7 @@ def test_a_passkey_from_the_first_to_the_last(at_home, make, session, known):
     assert visitor.page.locator("main strong", has_text="Phone").count() == 0
 
     devices.put_away(key)
-    phone = devices.take(DEVICE)
+    phone = devices.follow_first(DEVICE)
     devices.give(phone, held[0])
     sign_out(visitor)
     enter(visitor)
@@ -118,11 +118,11 @@ def test_a_passkey_from_the_first_to_the_last(at_home, make, session, known):
     assert "/desk" not in visitor.page.url
 
 
-def test_a_device_that_does_not_know_its_owner_opens_nothing(at_home, make, session, known):
-    person = make.Person(**known)
+def test_a_device_that_does_not_know_its_owner_opens_nothing(at_home, make, session, credentials):
+    person = make.Person(**credentials)
     session.commit()
     visitor, devices = at_home()
-    phone = devices.take(DEVICE)
+    phone = devices.follow_first(DEVICE)
     sign_in(visitor, person.email)
     add(visitor, "Phone")
     sign_out(visitor)
@@ -134,12 +134,12 @@ def test_a_device_that_does_not_know_its_owner_opens_nothing(at_home, make, sess
 
 
 def test_after_the_password_the_passkey_is_asked_and_before_grave_deeds_again(
-    app, at_home, make, session, known
+    app, at_home, make, session, credentials
 ):
-    boss, other = make.staff("administrator", **known), make.Person()
+    boss, other = make.staff("administrator", **credentials), make.Person()
     session.commit()
     visitor, devices = at_home()
-    devices.take(DEVICE)
+    devices.follow_first(DEVICE)
     sign_in(visitor, boss.email)
     add(visitor, "Phone")
     sign_out(visitor)
@@ -159,7 +159,7 @@ def test_after_the_password_the_passkey_is_asked_and_before_grave_deeds_again(
         db.session.commit()
     visitor.page.locator("main form button").first.click()
     visitor.page.get_by_role("heading", name=visitor.t("Confirm that it is you")).wait_for()
-    visitor.look()
+    visitor.check_page()
     visitor.page.get_by_role("button", name=visitor.t("Use a passkey")).click()
     arrive(visitor, f"/admin/people/{other.id}")
     with app.app_context():

@@ -10,7 +10,7 @@ LANGUAGES = {"en": "English", "nb": "Norsk"}
 
 
 @pytest.fixture
-def call(make, known):
+def call(make, credentials):
     """A closed call with three applications that were taken into assessment."""
     found = make.Call(closed=True, title_en="The lab", title_nb="Laben")
     make.Agreement(cohort_id=found.cohort.id)
@@ -27,18 +27,18 @@ def call(make, known):
     return found
 
 
-def test_from_a_planned_stage_to_published_decisions(settled, make, known, visitors, call):
-    leader = make.staff("programmes", name="Ingrid", email="ingrid@cluster.example", **known)
-    second = make.staff("programmes", name="Jon", email="jon@cluster.example", **known)
-    inside = make.Person(name="Ann Lie", email="ann@member.example", **known)
-    settled.commit()
+def test_from_a_planned_stage_to_published_decisions(db_session, make, credentials, visitors, call):
+    leader = make.staff("programmes", name="Ingrid", email="ingrid@cluster.example", **credentials)
+    second = make.staff("programmes", name="Jon", email="jon@cluster.example", **credentials)
+    inside = make.Person(name="Ann Lie", email="ann@member.example", **credentials)
+    db_session.commit()
     staff = visitors()
     staff.sign_in(leader.email)
     plan_stage(staff, call)
-    settled.rollback()
-    stage = settled.scalar(select(CallStage))
+    db_session.rollback()
+    stage = db_session.scalar(select(CallStage))
     ask_to_read(staff, stage, (inside.email, ""), (OUTSIDE, "Eva Lund"))
-    for application in settled.scalars(select(Application)):
+    for application in db_session.scalars(select(Application)):
         staff.go(f"/programmes/manage/applications/{application.id}")
         staff.press("Take into assessment")
 
@@ -53,15 +53,15 @@ def test_from_a_planned_stage_to_published_decisions(settled, make, known, visit
 
     staff.go(f"/programmes/manage/stages/{stage.id}/share")
     staff.press("Give it to them")
-    settled.rollback()
+    db_session.rollback()
     for reader in (ann, eva):
         for _number in range(3):
             read_one(reader)
-    settled.rollback()
-    assert {row.state for row in settled.scalars(select(Review))} == {ReviewState.SUBMITTED}
+    db_session.rollback()
+    assert {row.state for row in db_session.scalars(select(Review))} == {ReviewState.SUBMITTED}
     decide(staff, visitors, stage, second)
-    settled.rollback()
-    states = {row.state for row in settled.scalars(select(Application))}
+    db_session.rollback()
+    states = {row.state for row in db_session.scalars(select(Application))}
     assert states == {ApplicationState.UNSUCCESSFUL}
 
 
@@ -78,7 +78,7 @@ def plan_stage(staff, call):
 def ask_to_read(staff, stage, *people):
     staff.go(f"/programmes/manage/stages/{stage.id}/reviewers")
     staff.fill("E-mail addresses", "; ".join(f"{name} <{email}>" for email, name in people))
-    staff.choose("Language, if they are new here", LANGUAGES[staff.walk.language])
+    staff.choose("Language, if they are new here", LANGUAGES[staff.variant.language])
     staff.press("Send the invitations")
 
 

@@ -14,15 +14,15 @@ TITLE, THOUGHT = "What do we do until 2030?", "A quiet room for recordings."
 
 
 @pytest.fixture
-def people(settled, make, known):
+def people(db_session, make, credentials):
     """A member, somebody of the office, and a resolution of the board."""
     fjord = make.Organisation(display_name="Fjord Media")
     make.MembershipPeriod(membership=make.Membership(organisation=fjord))
-    make.colleague(fjord, "representative", name="Kari Nes", email=MEMBER, **known)
-    make.staff("membership", name="Olga Vik", email=OFFICE, **known)
+    make.colleague(fjord, "representative", name="Kari Nes", email=MEMBER, **credentials)
+    make.staff("membership", name="Olga Vik", email=OFFICE, **credentials)
     adopted = {"title": "The strategy until 2030", "decided_on": days(16).date()}
     make.Resolution(number="2026-9", **adopted)
-    settled.commit()
+    db_session.commit()
 
 
 def ask(olga: Visitor) -> None:
@@ -39,7 +39,7 @@ def ask(olga: Visitor) -> None:
         olga.follow("Add a question")
         olga.fill("Question in English", question)
         olga.fill("Question in Norwegian", question)
-        olga.page.get_by_label(olga.labelled("How it is answered")).select_option(index=kind)
+        olga.page.get_by_label(olga.label_pattern("How it is answered")).select_option(index=kind)
         olga.press("Save")
     olga.confirm("Publish")
     olga.sees("It is published. Whoever is asked gets a letter when it opens.")
@@ -113,8 +113,8 @@ def test_a_thought_becomes_a_part_of_the_strategy(people, visitors, pass_time):
     kari.go(kari.letter(MEMBER))
     kari.sign_in(MEMBER)
     kari.sees("Taken up")
-    kari.page.get_by_role("link", name=kari.labelled("Follow this thought")).click()
-    kari.look()
+    kari.page.get_by_role("link", name=kari.label_pattern("Follow this thought")).click()
+    kari.check_page()
     for said in (THOUGHT, "Fjord Media", "Rooms that we share", "2026-9"):
         kari.sees(said)
     kari.go("/strategy")

@@ -13,15 +13,15 @@ THEIRS = "Harbours pay us for forecasts of wind."
 
 
 @pytest.fixture
-def draft(settled, make, known):
+def draft(db_session, make, credentials):
     """A draft with two people who may write it."""
     organisation = make.Organisation(display_name="Brisk")
     for name, email in (("Liv Dahl", ONE), ("Omar Aziz", OTHER)):
-        make.colleague(organisation, "member", name=name, email=email, **known)
+        make.colleague(organisation, "member", name=name, email=email, **credentials)
     call = make.Call()
     make.questions(call, "short", "long", "multiple")
     application = make.Application(call=call, organisation=organisation)
-    settled.commit()
+    db_session.commit()
     return f"/programmes/applications/{application.id}/sections/1"
 
 
@@ -34,28 +34,28 @@ def both_at(section: str, one: Visitor, other: Visitor):
     yield one.page, other.page
 
 
-def test_two_browsers_that_save_by_themselves_keep_both_texts(settled, draft, visitors):
+def test_two_browsers_that_save_by_themselves_keep_both_texts(db_session, draft, visitors):
     one, other = visitors(), visitors()
     with both_at(draft, one, other) as (first, second):
         write(one, THEIRS)
         one.says(status(one), "Saved a moment ago.")
         write(other, MINE)
         other.says(status(other), "Somebody else changed this answer. Choose which text to keep.")
-        other.look()
+        other.check_page()
         asked = second.locator(".theirs")
         other.says(asked, THEIRS)
         other.says(asked, MINE)
-        assert kept(settled) == THEIRS
+        assert kept(db_session) == THEIRS
         other.button("Keep both, one after the other").click()
         other.says(status(other), "Saved a moment ago.")
-        assert kept(settled) == f"{THEIRS}\n\n{MINE}"
+        assert kept(db_session) == f"{THEIRS}\n\n{MINE}"
         other.says(second.locator("#answer_long-count"), "13")
         other.press("Save and go on")
         first.reload()
         assert first.locator("[name=answer_long]").input_value() == f"{THEIRS}\n\n{MINE}"
 
 
-def test_who_does_not_choose_and_goes_on_is_asked_again(settled, draft, visitors):
+def test_who_does_not_choose_and_goes_on_is_asked_again(db_session, draft, visitors):
     one, other = visitors(), visitors()
     with both_at(draft, one, other) as (_, second):
         write(one, THEIRS)
@@ -66,10 +66,10 @@ def test_who_does_not_choose_and_goes_on_is_asked_again(settled, draft, visitors
         other.sees("Somebody else saved this while you were writing")
         other.sees(THEIRS)
         assert second.locator("[name=answer_long]").input_value() == MINE
-        assert kept(settled) == THEIRS
+        assert kept(db_session) == THEIRS
 
 
-def test_a_browser_without_script_is_shown_both_texts(settled, draft, visitors):
+def test_a_browser_without_script_is_shown_both_texts(db_session, draft, visitors):
     one, other = visitors(), visitors(script=False)
     with both_at(draft, one, other) as (_, second):
         write(one, THEIRS)
@@ -80,15 +80,15 @@ def test_a_browser_without_script_is_shown_both_texts(settled, draft, visitors):
         other.sees("Somebody else saved this while you were writing")
         other.sees(THEIRS)
         assert second.locator("[name=answer_long]").input_value() == MINE
-        assert kept(settled) == THEIRS
+        assert kept(db_session) == THEIRS
         second.locator("[name=answer_long]").fill(f"{THEIRS} {MINE}")
         other.press("Save and go on")
         assert "/send" in second.url
-        assert kept(settled) == f"{THEIRS} {MINE}"
-        assert kept(settled, "short") == "Wind"
+        assert kept(db_session) == f"{THEIRS} {MINE}"
+        assert kept(db_session, "short") == "Wind"
 
 
-def test_a_browser_with_script_is_shown_what_one_without_sent(settled, draft, visitors):
+def test_a_browser_with_script_is_shown_what_one_without_sent(db_session, draft, visitors):
     one, other = visitors(), visitors(script=False)
     with both_at(draft, one, other) as (first, second):
         second.locator("[name=answer_long]").fill(MINE)
@@ -99,8 +99,8 @@ def test_a_browser_with_script_is_shown_what_one_without_sent(settled, draft, vi
         one.button("Keep theirs").click()
         one.says(status(one), "Saved a moment ago.")
         assert first.locator("[name=answer_long]").input_value() == MINE
-        assert kept(settled) == MINE
-        assert kept(settled, "multiple") == ["no"]
+        assert kept(db_session) == MINE
+        assert kept(db_session, "multiple") == ["no"]
 
 
 def write(visitor, text):

@@ -7,17 +7,19 @@ from tests.journeys.team import approve, prepare
 FOUNDER, LEADER, SECOND = "liv@brisk.example", "ingrid@cluster.example", "jon@cluster.example"
 
 
-def test_a_correction_a_question_and_a_useful_no(settled, make, known, visitors, pass_time, walk):
+def test_a_correction_a_question_and_a_useful_no(
+    db_session, make, credentials, visitors, pass_time, variant
+):
     firm = make.Organisation(display_name="Brisk")
-    make.colleague(firm, "administrator", name="Liv Dahl", email=FOUNDER, **known)
+    make.colleague(firm, "administrator", name="Liv Dahl", email=FOUNDER, **credentials)
     for name, email in (("Ingrid", LEADER), ("Jon", SECOND)):
-        make.staff("programmes", name=name, email=email, **known)
+        make.staff("programmes", name=name, email=email, **credentials)
     call, later = make.Call(), make.Call(title_en="Next year", title_nb="Neste år")
     later.closes_at = make.days(300)
     make.questions(call, "short")
     make.Criterion(call_id=call.id)
     make.Agreement(cohort_id=call.cohort.id)
-    settled.commit()
+    db_session.commit()
 
     founder = visitors()
     founder.sign_in(FOUNDER)
@@ -45,7 +47,7 @@ def test_a_correction_a_question_and_a_useful_no(settled, make, known, visitors,
     staff.sign_in(SECOND)
     staff.go(f"/programmes/manage/calls/{call.id}/approve")
     approve(staff, "Brisk")
-    staff.take("main .buttons a.btn-primary")
+    staff.follow_first("main .buttons a.btn-primary")
     with staff.page.expect_navigation():
         staff.page.locator("main form button.btn-primary").last.click()
 
@@ -55,8 +57,8 @@ def test_a_correction_a_question_and_a_useful_no(settled, make, known, visitors,
         "en": "Your answers come along when you apply again",
         "nb": "Svarene følger med når dere søker igjen",
     }
-    founder.sees(kept[walk.language])
-    founder.sees({"en": "Next year", "nb": "Neste år"}[walk.language])
+    founder.sees(kept[variant.language])
+    founder.sees({"en": "Next year", "nb": "Neste år"}[variant.language])
 
 
 def write(founder, page, text, button):

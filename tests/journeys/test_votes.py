@@ -15,18 +15,18 @@ ADA, BO = "ada@strime.example", "bo@strime.example"
 
 
 @pytest.fixture
-def people(make, known):
+def people(make, credentials):
     """An assembly, a member with two people who may bind it, and two of the office."""
     make.Body(kind=BodyKind.ASSEMBLY, slug="assembly")
     strime = make.voting_member(display_name="Strime", slug="strime")
-    make.colleague(strime, "administrator", name="Ada Lie", email=ADA, **known)
-    make.colleague(strime, "representative", name="Bo Moe", email=BO, **known)
-    make.staff("membership", name="Tone Vik", email=OFFICE, **known)
-    make.staff("membership", name="Per Dahl", email=SECOND, **known)
+    make.colleague(strime, "administrator", name="Ada Lie", email=ADA, **credentials)
+    make.colleague(strime, "representative", name="Bo Moe", email=BO, **credentials)
+    make.staff("membership", name="Tone Vik", email=OFFICE, **credentials)
+    make.staff("membership", name="Per Dahl", email=SECOND, **credentials)
 
 
-def test_the_members_decide(visitors, settled, people):
-    settled.commit()
+def test_the_members_decide(visitors, db_session, people):
+    db_session.commit()
     tone, ada, bo, per = (visitors() for _ in range(4))
     tone.sign_in(OFFICE)
     announce(tone)
@@ -36,9 +36,9 @@ def test_the_members_decide(visitors, settled, people):
     tone.go(tone.page.url.removeprefix(tone.address))
     tone.sees("%(used)s of %(total)s vote cast", used=1, total=1)
     tone.does_not_see("Result")
-    ballot = settled.scalars(select(Ballot)).one()
+    ballot = db_session.scalars(select(Ballot)).one()
     ballot.opens_at, ballot.closes_at = (clock.now() - timedelta(hours=h) for h in (3, 1))
-    settled.commit()
+    db_session.commit()
     per.sign_in(SECOND)
     for person in (tone, per):
         person.go(f"/votes/{ballot.id}")
@@ -47,9 +47,9 @@ def test_the_members_decide(visitors, settled, people):
     bo.go(f"/votes/{ballot.id}")
     bo.follow("Protocol")
     bo.says(bo.page.locator("main tbody"), "In favour")
-    settled.rollback()
-    assert settled.scalars(select(Resolution.title)).all() == ["Higher fee"]
-    settled.rollback()
+    db_session.rollback()
+    assert db_session.scalars(select(Resolution.title)).all() == ["Higher fee"]
+    db_session.rollback()
 
 
 def announce(tone):
@@ -74,8 +74,8 @@ def both_vote(ada, bo):
     """Both have the page open; the first vote counts, and the second reads whose it was."""
     for person in (ada, bo):
         person.go("/desk")
-        person.take("main a:has-text('Higher fee')")
-        person.take("main a.btn-primary")
+        person.follow_first("main a:has-text('Higher fee')")
+        person.follow_first("main a.btn-primary")
     ada.tick("In favour")
     ada.press("Cast the vote")
     ada.sees("Your vote is cast. Thank you.")

@@ -5,14 +5,14 @@ from portal.models import ApplicationMessage
 TEAM, FOUNDER = "ingrid@cluster.example", "kari@nordlys.example"
 
 
-def test_a_question_and_its_answer(settled, make, known, visitors):
+def test_a_question_and_its_answer(db_session, make, credentials, visitors):
     organisation = make.Organisation(display_name="Nordlys")
-    lead = make.colleague(organisation, name="Kari Nes", email=FOUNDER, **known)
-    contact = make.staff("programmes", name="Ingrid Vik", email=TEAM, **known)
+    lead = make.colleague(organisation, name="Kari Nes", email=FOUNDER, **credentials)
+    contact = make.staff("programmes", name="Ingrid Vik", email=TEAM, **credentials)
     call = make.Call(title_en="Accelerator", title_nb="Akselerator", contact=contact)
     make.questions(call)
     draft = make.Application(call=call, organisation=organisation, lead_id=lead.id)
-    settled.commit()
+    db_session.commit()
 
     applicant, staff = visitors(), visitors()
     applicant.sign_in(FOUNDER)
@@ -36,8 +36,8 @@ def test_a_question_and_its_answer(settled, make, known, visitors):
     applicant.sees("This waits for your answer.")
     applicant.does_not_see("They are good at films.")
     write(applicant, "Three minutes.", opened=True)
-    settled.rollback()
-    assert settled.query(ApplicationMessage).count() == 4
+    db_session.rollback()
+    assert db_session.query(ApplicationMessage).count() == 4
 
 
 def write(visitor, text, *, opened=False):

@@ -35,9 +35,9 @@ class Taps:
         self.visitor.press(label)
 
 
-@pytest.mark.walks(PHONE)
+@pytest.mark.variants(PHONE)
 def test_unchanged_figures_are_two_taps_after_the_letter(
-    app, settled, make, visitors, pass_time, walk
+    app, db_session, make, visitors, pass_time, variant
 ):
     today = days(0).date()
     cohort = make.Cohort(starts_on=today, ends_on=today + timedelta(days=90))
@@ -48,11 +48,11 @@ def test_unchanged_figures_are_two_taps_after_the_letter(
         )  # fmt: skip
         make.PlannedFigure(programme=cohort.programme, figure=figure)
     company = make.Organisation(display_name="Nordlys")
-    founder = make.colleague(company, "administrator", email=FOUNDER, language=walk.language)
+    founder = make.colleague(company, "administrator", email=FOUNDER, language=variant.language)
     place = make.Participation(
         cohort=cohort, organisation=company, joined_on=today, responsible=founder
     )
-    settled.commit()
+    db_session.commit()
     phone = visitors(script=False)
 
     def ask() -> None:
@@ -63,14 +63,14 @@ def test_unchanged_figures_are_two_taps_after_the_letter(
     ask()
     values = ("3", "1,2 mill", "0", "500 000", "1")
     for (_key, english, norwegian, *_), typed in zip(FIGURES, values, strict=True):
-        phone.fill(norwegian if walk.language == "nb" else english, typed)
+        phone.fill(norwegian if variant.language == "nb" else english, typed)
     phone.press("Send the figures")
     phone.sees("Thank you. Your figures are in.")
 
     pass_time(timedelta(days=91))
-    settled.rollback()
+    db_session.rollback()
     place.state, place.left_on = ParticipationState.GRADUATED, days(0).date()
-    settled.commit()
+    db_session.commit()
     for _time in ("at the end", "a year after"):
         ask()
         taps = Taps(phone)

@@ -1,4 +1,4 @@
-"""Somebody before a browser who reads every page with axe's eyes."""
+"""A user in a real browser; every page they reach is checked with axe."""
 
 import os
 import re
@@ -14,11 +14,11 @@ from sqlalchemy import select
 
 from portal.extensions import db
 from portal.models import OutgoingMail
-from tests.journeys.reader import find_faults
+from tests.journeys.accessibility import find_violations
 
 ROOT = Path(__file__).parents[2]
 CATALOGUE = ROOT / "translations" / "nb" / "LC_MESSAGES" / "messages.po"
-PATIENCE = 30_000  # milliseconds
+TIMEOUT = 30_000  # milliseconds
 LINK = re.compile(r"http://127\.0\.0\.1:\d+(/\S+)")
 PASSWORD = "a quiet harbour at 5"
 #: How wide a page is, and what makes it another page: its address without keys, and the kinds of
@@ -32,8 +32,8 @@ PICTURES = os.environ.get("JOURNEY_PICTURES")
 
 
 @dataclass(frozen=True)
-class Walk:
-    """How a journey is made: in which language, how wide, in which theme."""
+class Variant:
+    """The language, width and theme in which a journey runs."""
 
     language: str
     width: int
@@ -43,11 +43,11 @@ class Walk:
         return f"{self.language}-{self.width}-{self.theme}"
 
 
-DESK = Walk(language="en", width=1280, theme="light")
-PHONE = Walk(language="nb", width=320, theme="dark")
+DESK = Variant(language="en", width=1280, theme="light")
+PHONE = Variant(language="nb", width=320, theme="dark")
 
-#: The pages that axe has read in each walk; it reads each of them once.
-READ: defaultdict[Walk, set[str]] = defaultdict(set)
+#: The pages that axe has checked in each variant; it checks each of them once.
+CHECKED_PAGES: defaultdict[Variant, set[str]] = defaultdict(set)
 
 
 @cache
@@ -64,58 +64,58 @@ def read_catalogue() -> dict[str, str]:
 
 
 class Visitor:
-    """Opens pages, reads labels, presses buttons; every page it reaches must be fit for all."""
+    """Opens pages, fills in fields and presses buttons; checks every page for accessibility."""
 
     def __init__(
-        self, chrome: Browser, address: str, *, walk: Walk, app: Flask, script: bool
+        self, chrome: Browser, address: str, *, variant: Variant, app: Flask, script: bool
     ) -> None:
-        self.walk, self.address, self.app = walk, address, app
+        self.variant, self.address, self.app = variant, address, app
         self.context = chrome.new_context(
-            viewport={"width": walk.width, "height": 800},
-            locale={"en": "en-GB", "nb": "nb-NO"}[walk.language],
+            viewport={"width": variant.width, "height": 800},
+            locale={"en": "en-GB", "nb": "nb-NO"}[variant.language],
             timezone_id="Europe/Oslo",
-            color_scheme=walk.theme,
+            color_scheme=variant.theme,
             java_script_enabled=script,
         )
-        self.context.set_default_timeout(PATIENCE)
+        self.context.set_default_timeout(TIMEOUT)
         self.page: Page = self.context.new_page()
         self.script = script
         self.problems: list[str] = []
         self.taps = 0  # on links and buttons, those in letters among them
         self.page.on("pageerror", lambda error: self.problems.append(str(error)))
-        self.page.on("console", self.listen)
-        self.words = read_catalogue() if walk.language == "nb" else {}
+        self.page.on("console", self.record_console)
+        self.words = read_catalogue() if variant.language == "nb" else {}
 
-    def listen(self, message) -> None:
-        """Note what the browser complains of, but for answers that the story asks for."""
+    def record_console(self, message) -> None:
+        """Record the console's errors and warnings, except for expected 4xx responses."""
         if message.type in {"error", "warning"} and "status of 4" not in message.text:
             self.problems.append(message.text)
 
     def t(self, text: str, **gaps: object) -> str:
-        """Say a text of the portal in the language of this walk."""
+        """Translate a text of the portal into the language of this variant."""
         said = self.words.get(text) or text if self.words else text
         return said % gaps if gaps else said.replace("%%", "%")
 
     def go(self, path: str) -> None:
         """Open a page."""
         self.page.goto(self.address + path)
-        self.look()
+        self.check_page()
 
-    def look(self) -> None:
-        """Mind that the page is fit for all: no overflow, nothing that axe finds."""
+    def check_page(self) -> None:
+        """Fail on horizontal overflow, violations that axe finds, or errors in the console."""
         self.page.wait_for_load_state()  # a click ends before the next page has its first element
         width, outline = self.page.evaluate(OUTLINE)
         assert width <= self.page.viewport_size["width"], f"{self.page.url} is {width} px wide"
-        if self.script and outline not in READ[self.walk]:  # axe itself needs script
-            READ[self.walk].add(outline)
-            self.picture()
-            self.squeeze()
-            faults = find_faults(self.page, self.walk.theme)
+        if self.script and outline not in CHECKED_PAGES[self.variant]:  # axe itself needs script
+            CHECKED_PAGES[self.variant].add(outline)
+            self.save_screenshot()
+            self.check_phone_width()
+            faults = find_violations(self.page, self.variant.theme)
             assert faults == [], f"{self.page.url}: {faults}"
         assert self.problems == [], self.problems
 
-    def squeeze(self) -> None:
-        """Mind that a page that is read at a desk fits on a phone, too."""
+    def check_phone_width(self) -> None:
+        """Fail if a page opened at desktop width overflows on a phone."""
         usual = self.page.viewport_size
         if usual["width"] > PHONE.width:
             self.page.set_viewport_size({"width": PHONE.width, "height": usual["height"]})
@@ -123,17 +123,17 @@ class Visitor:
             assert width <= PHONE.width, f"{self.page.url} is {width} px wide on a phone"
             self.page.set_viewport_size(usual)
 
-    def picture(self) -> None:
-        """Keep a picture of the page where somebody wants to look at it."""
+    def save_screenshot(self) -> None:
+        """Save a screenshot if JOURNEY_PICTURES names a folder."""
         if PICTURES:
             name = re.sub(r"\W+", "-", self.heading()).strip("-")
-            number = len(READ[self.walk])
-            place = Path(PICTURES) / f"{self.walk}" / f"{number:03}-{name}.png"
+            number = len(CHECKED_PAGES[self.variant])
+            place = Path(PICTURES) / f"{self.variant}" / f"{number:03}-{name}.png"
             self.page.screenshot(path=place, full_page=True)
 
     def enlarge(self) -> None:
         """Zoom in to 200 %: to a page, that is a window half as wide and half as high."""
-        width = max(self.walk.width // 2, 320)  # what is narrower need not be enlarged
+        width = max(self.variant.width // 2, 320)  # what is narrower need not be enlarged
         self.page.set_viewport_size({"width": width, "height": 400})
 
     def menu(self) -> None:
@@ -154,54 +154,54 @@ class Visitor:
         """Press a button that leads to another page."""
         with self.page.expect_navigation():
             self.tap(self.button(label, **gaps).first)
-        self.look()
+        self.check_page()
 
     def confirm(self, label: str) -> None:
         """Press a button that asks once more, and say yes."""
         self.button(label).first.click()
         with self.page.expect_navigation():
             self.page.get_by_role("dialog").get_by_role("button", name=self.t(label)).click()
-        self.look()
+        self.check_page()
 
     def follow(self, label: str, **gaps: object) -> None:
         """Follow a link."""
         link = self.page.locator("main").get_by_role("link", name=self.t(label, **gaps), exact=True)
         with self.page.expect_navigation():
             self.tap(link.first)
-        self.look()
+        self.check_page()
 
-    def take(self, place: str) -> None:
-        """Follow the first link that stands in a place."""
+    def follow_first(self, place: str) -> None:
+        """Follow the first link that matches a CSS selector."""
         with self.page.expect_navigation():
             self.page.locator(place).first.click()
-        self.look()
+        self.check_page()
 
     def fill(self, label: str, text: str) -> None:
         """Fill in the field with this label."""
-        self.page.get_by_label(self.labelled(label)).first.fill(text)
+        self.page.get_by_label(self.label_pattern(label)).first.fill(text)
 
     def choose(self, label: str, option: str) -> None:
         """Choose from a list by what it says."""
-        self.page.get_by_label(self.labelled(label)).first.select_option(label=self.t(option))
+        self.page.get_by_label(self.label_pattern(label)).first.select_option(label=self.t(option))
 
     def tick(self, label: str) -> None:
         """Tick a box or a choice."""
-        self.page.get_by_label(self.labelled(label)).first.check()
+        self.page.get_by_label(self.label_pattern(label)).first.check()
 
-    def labelled(self, label: str) -> re.Pattern[str]:
+    def label_pattern(self, label: str) -> re.Pattern[str]:
         """Return what finds a label, which may end in a mark that the answer is optional."""
         return re.compile("^" + re.escape(self.t(label)))
 
     def sees(self, text: str, **gaps: object) -> None:
-        """Insist that the page says this."""
-        expect(self.page.locator("body")).to_contain_text(self.t(text, **gaps), timeout=PATIENCE)
+        """Assert that the page says this."""
+        expect(self.page.locator("body")).to_contain_text(self.t(text, **gaps), timeout=TIMEOUT)
 
     def says(self, part: Locator, text: str, **gaps: object) -> None:
-        """Insist that a part of the page says this, now or in a moment."""
-        expect(part).to_contain_text(self.t(text, **gaps), timeout=PATIENCE)
+        """Assert that a part of the page says this, now or in a moment."""
+        expect(part).to_contain_text(self.t(text, **gaps), timeout=TIMEOUT)
 
     def does_not_see(self, text: str) -> None:
-        """Insist that the page does not say this."""
+        """Assert that the page does not say this."""
         expect(self.page.locator("body")).not_to_contain_text(self.t(text))
 
     def heading(self) -> str:

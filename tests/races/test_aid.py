@@ -25,7 +25,7 @@ from portal.models import (
 from portal.platform.database import begin, transaction
 from portal.programmes.service import offers as offer_service
 from portal.programmes.service import support
-from tests.races.rushing import Rush, acting
+from tests.races.concurrency import Race, load_actor
 
 pytestmark = pytest.mark.both_databases
 
@@ -52,22 +52,22 @@ def sign(model: type[Offer | Participation], id: UUID, person_id: UUID) -> str:
     signs = offer_service.sign if model is Offer else support.sign
     with transaction():
         place = db.session.get_one(model, id)
-        signed = signs(place, name="Kari Nes", actor=acting(person_id), now=clock.now())
+        signed = signs(place, name="Kari Nes", actor=load_actor(person_id), now=clock.now())
     return "signed" if signed else "waits"
 
 
 def with_care(_everybody: Barrier) -> None:
     """Let the portal do as it does, but hesitate after it counted."""
 
-    def hesitate(*given, **more):
+    def pause_first(*given, **more):
         found = room(*given, **more)
         sleep(0.05)
         return found
 
-    queries.room = hesitate
+    queries.room = pause_first
 
 
-def look_then_leap(everybody: Barrier) -> None:
+def without_lock(everybody: Barrier) -> None:
     """Take the lock away: count in one transaction, and hold in another."""
     ledger.lock_scheme = lambda _scheme: None
 
@@ -117,14 +117,14 @@ def offers(make, session):
 
 
 def test_the_last_room_is_offered_once(app, session, tmp_path, offers):
-    fared = Rush(app, session, tmp_path)(offers, with_care)
-    assert fared.count("done") == 1, fared
+    outcomes = Race(app, session, tmp_path)(offers, with_care)
+    assert outcomes.count("done") == 1, outcomes
     assert session.scalar(select(func.sum(AidHold.cents))) == EACH
 
 
 @pytest.mark.on_postgresql
 def test_without_the_lock_more_would_be_offered_than_there_is(app, session, tmp_path, offers):
-    Rush(app, session, tmp_path)(offers, look_then_leap)
+    Race(app, session, tmp_path)(offers, without_lock)
     assert session.scalar(select(func.sum(AidHold.cents))) > EACH
 
 
@@ -140,7 +140,7 @@ def signatures(make, session):
         ExchangeRate(currency="EUR", quoted_on=now.date(), millionths=10_000_000, asked_at=now)
     )
     brings = [{"kind": "desk", "quantity": 10, "worth": EACH, "price": 0, "scheme": scheme.key}]
-    deeds = []
+    actions = []
     for model in (Offer, Participation) * 2:
         company, cohort = make.Organisation(), make.Cohort(held=1)
         make.AidHistory(organisation_id=company.id)
@@ -157,16 +157,16 @@ def signatures(make, session):
         session.add(
             AidHold(organisation_id=company.id, scheme_id=scheme.id, cents=60_000_00, **about)
         )
-        deeds.append((sign, model, place.id, make.colleague(company, "administrator").id))
-    return deeds
+        actions.append((sign, model, place.id, make.colleague(company, "administrator").id))
+    return actions
 
 
 GRANTED = select(func.sum(AidEntry.cents)).where(AidEntry.kind == AidKind.GRANTED)
 
 
 def test_the_last_room_is_signed_for_once_and_the_others_wait(app, session, tmp_path, signatures):
-    fared = Rush(app, session, tmp_path)(signatures, with_care)
-    assert fared == ["signed", "waits", "waits", "waits"]
+    outcomes = Race(app, session, tmp_path)(signatures, with_care)
+    assert outcomes == ["signed", "waits", "waits", "waits"]
     assert session.scalar(GRANTED) == EACH
     assert session.scalar(select(func.count(AidHold.id))) == 3
 
@@ -175,5 +175,5 @@ def test_the_last_room_is_signed_for_once_and_the_others_wait(app, session, tmp_
 def test_without_the_lock_more_would_be_signed_for_than_there_is(
     app, session, tmp_path, signatures
 ):
-    fared = Rush(app, session, tmp_path)(signatures, count_together)
-    assert session.scalar(GRANTED) > 300_000_00, fared
+    outcomes = Race(app, session, tmp_path)(signatures, count_together)
+    assert session.scalar(GRANTED) > 300_000_00, outcomes

@@ -15,7 +15,7 @@ from portal.members.memberships.service import benefits as benefits_service
 from portal.members.memberships.service import memberships
 from portal.models import Benefit, BenefitUse, Membership, MembershipTier, Organisation
 from portal.platform.database import begin, transaction
-from tests.races.rushing import Rush, acting
+from tests.races.concurrency import Race, load_actor
 
 pytestmark = pytest.mark.both_databases
 
@@ -32,7 +32,7 @@ def use_one(membership_id: UUID, benefit_id: UUID, staff_id: UUID) -> None:
             db.session.get_one(Membership, membership_id),
             db.session.get_one(Benefit, benefit_id),
             benefits_service.Use(used_on=clock.now().date(), quantity=1),
-            actor=acting(staff_id),
+            actor=load_actor(staff_id),
             now=clock.now(),
         )
 
@@ -40,15 +40,15 @@ def use_one(membership_id: UUID, benefit_id: UUID, staff_id: UUID) -> None:
 def with_care(_everybody: Barrier) -> None:
     """Let the portal do as it does, but hesitate after it counted."""
 
-    def hesitate(*given, **more):
+    def pause_first(*given, **more):
         found = used(*given, **more)
         sleep(0.05)
         return found
 
-    benefits_queries.used_quantity = hesitate
+    benefits_queries.used_quantity = pause_first
 
 
-def look_then_leap(everybody: Barrier) -> None:
+def without_lock(everybody: Barrier) -> None:
     """Take the lock away: count in one transaction, and act on it in another."""
     memberships.lock_membership = lambda _membership, *, now: None
 
@@ -70,14 +70,14 @@ def join(organisation_id: UUID, tier_id: UUID, staff_id: UUID) -> None:
             db.session.get_one(MembershipTier, tier_id),
             from_on=date(TODAY.year, 1, 1),
             to_on=date(TODAY.year + 1, 1, 1),
-            actor=acting(staff_id),
+            actor=load_actor(staff_id),
             now=clock.now(),
         )
 
 
 @pytest.fixture
-def rush(app, session, tmp_path):
-    return Rush(app, session, tmp_path)
+def race(app, session, tmp_path):
+    return Race(app, session, tmp_path)
 
 
 @pytest.fixture
@@ -89,7 +89,7 @@ def last_two(make):
     return row, make.Benefit(tier=tier, quantity=LEFT), make.staff("membership")
 
 
-def deeds(last_two):
+def actions(last_two):
     row, benefit, staff = last_two
     return [(use_one, row.id, benefit.id, staff.id)] * PEOPLE
 
@@ -99,23 +99,23 @@ def counted(session, benefit):
     return session.scalar(mine)
 
 
-def test_the_last_of_a_benefit_is_used_once(rush, session, last_two):
-    fared = rush(deeds(last_two), with_care)
-    assert fared.count("done") == LEFT, fared
+def test_the_last_of_a_benefit_is_used_once(race, session, last_two):
+    outcomes = race(actions(last_two), with_care)
+    assert outcomes.count("done") == LEFT, outcomes
     assert counted(session, last_two[1]) == LEFT
 
 
 @pytest.mark.on_postgresql
-def test_without_the_lock_more_would_be_used_than_there_is(rush, session, last_two):
-    rush(deeds(last_two), look_then_leap)
+def test_without_the_lock_more_would_be_used_than_there_is(race, session, last_two):
+    race(actions(last_two), without_lock)
     assert counted(session, last_two[1]) > LEFT
 
 
-def test_numbers_are_given_without_gaps_and_each_once(rush, session, make):
+def test_numbers_are_given_without_gaps_and_each_once(race, session, make):
     tier, staff = make.MembershipTier(), make.staff("membership")
     companies = [make.Organisation() for _ in range(PEOPLE)]
     twice = [*companies, companies[0]]  # and one of them by two at once
-    fared = rush([(join, each.id, tier.id, staff.id) for each in twice])
-    assert fared.count("done") == PEOPLE, fared
+    outcomes = race([(join, each.id, tier.id, staff.id) for each in twice])
+    assert outcomes.count("done") == PEOPLE, outcomes
     numbers = session.scalars(select(Membership.number).order_by(Membership.number)).all()
     assert numbers == list(range(1, PEOPLE + 1))

@@ -28,7 +28,7 @@ from portal.models import (
 )
 from portal.platform import tokens
 from portal.platform.database import begin, transaction
-from tests.races.rushing import Rush
+from tests.races.concurrency import Race
 
 pytestmark = pytest.mark.both_databases
 
@@ -62,18 +62,18 @@ def with_a_pause(_everybody: Barrier) -> None:
     """Let the portal do as it does, but hesitate before it uses up what was shown."""
 
     def hesitating(deed):
-        def hesitate(*given, **more):
+        def pause_first(*given, **more):
             sleep(PAUSE)
             return deed(*given, **more)
 
-        return hesitate
+        return pause_first
 
     for kind in (FactorKind.APP, FactorKind.RECOVERY):
         factor_proofs.CONSUMERS[kind] = hesitating(factor_proofs.CONSUMERS[kind])
     sign_in_links_service.consume_link = hesitating(sign_in_links_service.consume_link)
 
 
-def look_then_leap(everybody: Barrier) -> None:
+def without_lock(everybody: Barrier) -> None:
     """Take away the guard: see that it is unused, and use it up when all have seen so.
 
     They come in one after another, so that nothing but the guard could keep them apart.
@@ -105,8 +105,8 @@ def look_then_leap(everybody: Barrier) -> None:
 
 
 @pytest.fixture
-def rush(app, session, tmp_path):
-    return Rush(app, session, tmp_path)
+def race(app, session, tmp_path):
+    return Race(app, session, tmp_path)
 
 
 @pytest.fixture
@@ -158,16 +158,16 @@ def whole(session):
 @pytest.mark.parametrize(
     ("what", "told"), [("code_of_app", USED), ("code_on_paper", USED), ("link", LINK_USED)]
 )
-def test_of_many_at_once_one_gets_in(session, rush, request, what, told):
-    fared = rush(request.getfixturevalue(what), with_a_pause)
-    assert fared[0] == "in"
-    assert [each.startswith(told) for each in fared[1:]] == [True] * (MANY - 1), fared
+def test_of_many_at_once_one_gets_in(session, race, request, what, told):
+    outcomes = race(request.getfixturevalue(what), with_a_pause)
+    assert outcomes[0] == "in"
+    assert [each.startswith(told) for each in outcomes[1:]] == [True] * (MANY - 1), outcomes
     assert whole(session) == 1
 
 
 @pytest.mark.on_postgresql
 @pytest.mark.parametrize("what", ["code_of_app", "code_on_paper", "link"])
-def test_without_the_guard_all_of_them_would(session, rush, request, what):
+def test_without_the_guard_all_of_them_would(session, race, request, what):
     """Shows that the test above can fail: these browsers do come at the same moment."""
-    assert rush(request.getfixturevalue(what), look_then_leap) == ["in"] * MANY
+    assert race(request.getfixturevalue(what), without_lock) == ["in"] * MANY
     assert whole(session) == MANY

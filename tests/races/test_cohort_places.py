@@ -26,7 +26,7 @@ from portal.programmes.queries.applications import application_with_call
 from portal.programmes.queries.cohorts import miscounts
 from portal.programmes.service import offers
 from tests.support.browser import Browser
-from tests.support.databases import patient_portal
+from tests.support.databases import create_race_app
 from tests.support.processes import PROCESSES
 
 pytestmark = pytest.mark.both_databases
@@ -39,14 +39,14 @@ take, promote = places.take, offers.promote
 def with_care(_everybody: Barrier) -> None:
     """Let the portal do as it does, but hesitate, so that the others come as close as they can."""
 
-    def hesitate(cohort_id: UUID) -> None:
+    def pause_first(cohort_id: UUID) -> None:
         sleep(0.05)
         take(cohort_id)
 
-    places.take = hesitate
+    places.take = pause_first
 
 
-def look_then_leap(everybody: Barrier) -> None:
+def without_lock(everybody: Barrier) -> None:
     """Let the portal look in one transaction and act on it in another, when all have looked."""
 
     def careless(application, *, reason, actor, now):
@@ -68,11 +68,11 @@ def as_they_come(_everybody: Barrier) -> None:
     """Change nothing."""
 
 
-def press(url: str, folder: str, visit: tuple, manner, everybody: Barrier, told) -> None:
+def press(url: str, folder: str, visit: tuple, patch, everybody: Barrier, told) -> None:
     """Be one person in a process of one's own: open the page's address when all the others do."""
     person, endpoint, answers, id = visit
-    manner(everybody)
-    app = patient_portal(url, folder)
+    patch(everybody)
+    app = create_race_app(url, folder)
     browser = Browser(app)
     browser.sign_in(Thing(id=person))
     everybody.wait(60)
@@ -82,26 +82,26 @@ def press(url: str, folder: str, visit: tuple, manner, everybody: Barrier, told)
 
 
 @pytest.fixture
-def rush(app, session, tmp_path):
+def race(app, session, tmp_path):
     """Let several people open a page at once, each as they are told; return how they fared."""
 
-    def run(visits: list[tuple], manner) -> list[str]:
+    def run(visits: list[tuple], patch) -> list[str]:
         session.commit()
         url = app.config["SQLALCHEMY_DATABASE_URI"]
         everybody, told = PROCESSES.Barrier(len(visits)), PROCESSES.Queue()
-        rushing = [
+        processes = [
             PROCESSES.Process(
-                target=press, args=(url, str(tmp_path), visit, manner, everybody, told)
+                target=press, args=(url, str(tmp_path), visit, patch, everybody, told)
             )
             for visit in visits
         ]
-        for process in rushing:
+        for process in processes:
             process.start()
-        fared = sorted(told.get(timeout=40) for _process in rushing)
-        for process in rushing:
+        outcomes = sorted(told.get(timeout=40) for _process in processes)
+        for process in processes:
             process.join(30)
         session.commit()  # and what they did is read afresh
-        return fared
+        return outcomes
 
     return run
 
@@ -142,24 +142,24 @@ def counted(session, app):
     return session.scalar(select(Cohort.held)), session.scalar(open_ones), bool(wrong)
 
 
-def test_the_last_places_are_offered_once_and_the_others_hear_why(app, session, promotions, rush):
-    fared = rush(promotions, with_care)
-    assert fared == ["done"] * FREE + ["refused"] * (APPLICANTS - FREE)
+def test_the_last_places_are_offered_once_and_the_others_hear_why(app, session, promotions, race):
+    outcomes = race(promotions, with_care)
+    assert outcomes == ["done"] * FREE + ["refused"] * (APPLICANTS - FREE)
     assert counted(session, app) == (FREE, FREE, False)
     assert session.scalar(select(func.count(OutgoingMail.id))) == FREE
 
 
 @pytest.mark.on_postgresql
-def test_the_same_rush_oversells_without_care(app, session, promotions, rush):
+def test_the_same_rush_oversells_without_care(app, session, promotions, race):
     """Shows that the test above can fail: these people do get in one another's way."""
-    fared = rush(promotions, look_then_leap)
+    outcomes = race(promotions, without_lock)
     held, offered, wrong = counted(session, app)
-    assert fared == ["done"] * APPLICANTS
+    assert outcomes == ["done"] * APPLICANTS
     assert offered == APPLICANTS > FREE >= held
     assert wrong
 
 
-def test_of_colleagues_who_accept_at_once_one_signs(session, make, call, agreement, rush):
+def test_of_colleagues_who_accept_at_once_one_signs(session, make, call, agreement, race):
     company = make.Organisation()
     application = make.Application(
         call=call, organisation=company, sent=True, state=ApplicationState.OFFERED
@@ -172,13 +172,13 @@ def test_of_colleagues_who_accept_at_once_one_signs(session, make, call, agreeme
          application.id)
         for _number in range(4)
     ]  # fmt: skip
-    assert rush(visits, as_they_come) == ["done"] + ["refused"] * 3
+    assert race(visits, as_they_come) == ["done"] + ["refused"] * 3
     assert session.scalar(select(func.count(Participation.id))) == 1
     assert session.scalar(select(Cohort.held)) == 1
 
 
 def test_nobody_accepts_into_a_cohort_that_ends_at_the_same_moment(
-    app, session, make, call, agreement, rush
+    app, session, make, call, agreement, race
 ):
     company = make.Organisation()
     application = make.Application(
@@ -196,7 +196,7 @@ def test_nobody_accepts_into_a_cohort_that_ends_at_the_same_moment(
          application.id),
         (make.staff("programmes").id, "programmes.end_cohort", ending, to_end),
     ]  # fmt: skip
-    assert rush(visits, as_they_come) == ["done", "refused"]
+    assert race(visits, as_they_come) == ["done", "refused"]
     joined = session.scalar(select(func.count(Participation.id)))
     state = session.scalar(select(Cohort.state))
     assert (joined, state) in {(1, CohortState.RUNNING), (0, CohortState.COMPLETED)}

@@ -13,7 +13,7 @@ from portal.governance.strategy.service import responses
 from portal.governance.strategy.service.responses import ResponseData
 from portal.models import Consultation, ConsultationAnswer, ConsultationResponse
 from portal.platform.database import transaction
-from tests.races.rushing import Rush, acting, as_it_is
+from tests.races.concurrency import Race, load_actor, no_patch
 
 pytestmark = pytest.mark.both_databases
 
@@ -25,7 +25,7 @@ def answer(voice: UUID, question: UUID, who: UUID) -> str:
     with transaction():
         response = db.session.get_one(ConsultationResponse, voice)
         given = ResponseData(answers={question: f"By {who}"})
-        responses.answer(response, given, version=1, actor=acting(who), now=clock.now())
+        responses.answer(response, given, version=1, actor=load_actor(who), now=clock.now())
     return "done"
 
 
@@ -41,11 +41,11 @@ def with_a_pause(_everybody: Barrier) -> None:
     """Let the portal do as it does, but hesitate once a voice was locked."""
     locked = responses.lock_response
 
-    def hesitate(response: ConsultationResponse) -> None:
+    def pause_first(response: ConsultationResponse) -> None:
         locked(response)
         sleep(PAUSE)
 
-    responses.lock_response = hesitate
+    responses.lock_response = pause_first
 
 
 def without_a_look(_everybody: Barrier) -> None:
@@ -54,8 +54,8 @@ def without_a_look(_everybody: Barrier) -> None:
 
 
 @pytest.fixture
-def rush(app, session, tmp_path):
-    return Rush(app, session, tmp_path)
+def race(app, session, tmp_path):
+    return Race(app, session, tmp_path)
 
 
 @pytest.fixture
@@ -64,7 +64,7 @@ def voice(make):
 
 
 @pytest.fixture
-def deeds(make, voice):
+def actions(make, voice):
     """What colleagues do at once."""
     question = make.ConsultationQuestion(consultation=voice.consultation)
     people = [make.colleague(voice.organisation, "member").id for _number in range(MANY)]
@@ -72,26 +72,26 @@ def deeds(make, voice):
 
 
 def test_of_colleagues_who_answer_at_once_one_is_heard_and_the_others_are_told(
-    session, rush, deeds
+    session, race, actions
 ):
-    fared = rush(deeds, with_a_pause)
-    assert fared[0] == "done"
-    assert [each.startswith("refused: Somebody else has changed this") for each in fared[1:]] == [
-        True
-    ] * (MANY - 1)
+    outcomes = race(actions, with_a_pause)
+    assert outcomes[0] == "done"
+    assert [
+        each.startswith("refused: Somebody else has changed this") for each in outcomes[1:]
+    ] == [True] * (MANY - 1)
     assert session.scalar(select(func.count(ConsultationAnswer.id))) == 1
 
 
 @pytest.mark.on_postgresql
-def test_without_a_look_they_write_over_one_another(session, rush, deeds):
+def test_without_a_look_they_write_over_one_another(session, race, actions):
     """Shows that the test above can fail: nobody would hear that a colleague was first."""
-    assert rush(deeds, without_a_look) == ["done"] * MANY
+    assert race(actions, without_a_look) == ["done"] * MANY
     assert session.scalar(select(func.count(ConsultationAnswer.id))) == 1
 
 
-def test_whoever_asks_at_once_gives_each_organisation_one_voice(session, make, rush):
+def test_whoever_asks_at_once_gives_each_organisation_one_voice(session, make, race):
     member = make.Organisation()
     make.MembershipPeriod(membership=make.Membership(organisation=member))
     asked = make.Consultation()
-    assert rush([(ask, asked.id)] * MANY, as_it_is) == ["done"] * MANY
+    assert race([(ask, asked.id)] * MANY, no_patch) == ["done"] * MANY
     assert session.scalars(select(ConsultationResponse.organisation_id)).all() == [member.id]

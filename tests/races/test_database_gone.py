@@ -21,7 +21,7 @@ from portal.web.access import everyone
 from portal.web.error_pages import UNSURE
 from tests import factories
 from tests.support import postgres
-from tests.support.databases import build, settings
+from tests.support.databases import create_tables, settings
 
 PEOPLE = 4
 
@@ -50,7 +50,7 @@ def mortal():
 def portal(mortal, tmp_path):
     app = create_app(settings(mortal.url, tmp_path, log_level="critical"))
     app.add_url_rule("/write", "write", csrf.exempt(write_letter), methods=["POST"])
-    build(app)
+    create_tables(app)
     with app.app_context(), transaction(), factories.filling(db.session):
         factories.set_up()
     yield app

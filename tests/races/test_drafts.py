@@ -13,7 +13,7 @@ from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 from portal.programmes.service import answers, applications
 from portal.programmes.service.answers import AnswerInput, AnswersClash
-from tests.support.databases import patient_portal
+from tests.support.databases import create_race_app
 from tests.support.processes import PROCESSES
 
 pytestmark = pytest.mark.both_databases
@@ -41,7 +41,7 @@ def actor(who: Person):
 
 def press(url: str, folder: str, deed, name: str, together: Barrier, results) -> None:
     """Be a process that looks at the same moment as the others, and then acts."""
-    app = patient_portal(url, folder)
+    app = create_race_app(url, folder)
     with app.app_context():
         db.session.execute(select(1))
         db.session.rollback()
@@ -72,11 +72,11 @@ def together(app, session, tmp_path):
         ]
         for worker in workers:
             worker.start()
-        fared = sorted(results.get(timeout=60) for _worker in workers)
+        outcomes = sorted(results.get(timeout=60) for _worker in workers)
         for worker in workers:
             worker.join(30)
         session.commit()  # and what they did is read afresh
-        return fared
+        return outcomes
 
     return run
 
@@ -100,16 +100,16 @@ def draft(make, call, people, session):
 
 
 def test_of_colleagues_who_begin_at_once_one_makes_the_draft(session, people, together):
-    fared = together(begin, people)
-    assert fared == ["Refused"] * (MANY - 1) + ["done"]
+    outcomes = together(begin, people)
+    assert outcomes == ["Refused"] * (MANY - 1) + ["done"]
     assert session.scalar(select(func.count(Application.id))) == 1
 
 
 def test_of_colleagues_who_answer_at_once_the_others_are_shown_the_first(
     session, people, draft, together
 ):
-    fared = together(save, people)
-    assert fared == ["AnswersClash"] * (MANY - 1) + ["done"]
+    outcomes = together(save, people)
+    assert outcomes == ["AnswersClash"] * (MANY - 1) + ["done"]
     assert session.scalar(select(func.count(Answer.id))) == 1
 
 
@@ -117,7 +117,7 @@ def test_of_colleagues_who_send_at_once_one_gets_the_reference(
     session, make, people, draft, together
 ):
     make.Answer(application_id=draft.id, key="short")
-    fared = together(send, people)
-    assert fared == ["Refused"] * (MANY - 1) + ["done"]
+    outcomes = together(send, people)
+    assert outcomes == ["Refused"] * (MANY - 1) + ["done"]
     assert session.scalar(select(func.count(ApplicationRevision.id))) == 1
     assert draft.reference.endswith("-0001")

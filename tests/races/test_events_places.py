@@ -33,8 +33,15 @@ from portal.models import (
 )
 from portal.platform import mail
 from portal.platform.database import transaction
-from tests.races.rushing import Rush, acting, as_it_is, die, look_then_leap, with_a_pause
-from tests.support.places import Deeds
+from tests.races.concurrency import (
+    Race,
+    kill_process,
+    load_actor,
+    no_patch,
+    with_a_pause,
+    without_lock,
+)
+from tests.support.places import EventActions
 
 pytestmark = pytest.mark.both_databases
 
@@ -45,7 +52,7 @@ def register(ticket_id: UUID, who: UUID, token: str, tries: int = 1) -> str:
     """Register people one after the other, each in a transaction of its own."""
     for number in range(tries):
         with transaction():
-            actor = acting(who)
+            actor = load_actor(who)
             event = db.session.scalar(select(Event))
             name = f"{token} {number}"
             email = f"{token}-{number}@example.org"
@@ -72,7 +79,7 @@ def move(deed: str, id: UUID, who: UUID, given: tuple = (), more: dict | None = 
     with transaction():
         row = db.session.get(Delegate, id) or db.session.get(Quota, id)
         room = {"offer_place": waiting_list, "resize_quota": tickets}.get(deed, delegates)
-        getattr(room, deed)(row, *given, actor=acting(who), **more)
+        getattr(room, deed)(row, *given, actor=load_actor(who), **more)
     return f"{deed} done"
 
 
@@ -85,18 +92,18 @@ def expire(id: UUID, now: datetime) -> str:
 def cancel_event(who: UUID) -> str:
     with transaction():
         event = db.session.scalar(select(Event))
-        service.cancel_event(event, reason="Storm", actor=acting(who), now=clock.now())
+        service.cancel_event(event, reason="Storm", actor=load_actor(who), now=clock.now())
     return "cancelled"
 
 
 @pytest.fixture
-def rush(app, session, tmp_path):
-    return Rush(app, session, tmp_path)
+def race(app, session, tmp_path):
+    return Race(app, session, tmp_path)
 
 
 @pytest.fixture
-def deeds(app, session):
-    return Deeds(app, session)
+def actions(app, session):
+    return EventActions(app, session)
 
 
 @pytest.fixture
@@ -134,44 +141,46 @@ def bookings(make, ticket, tries=TRIES):
 
 
 def test_of_many_who_register_as_many_as_there_are_places_are_confirmed(
-    make, session, event, rush, deeds
+    make, session, event, race, actions
 ):
     ticket = make.ticket(event, PLACES)
-    assert rush(bookings(make, ticket)) == ["done"] * MANY
+    assert race(bookings(make, ticket)) == ["done"] * MANY
     assert count(session, DelegateState.CONFIRMED) == PLACES
     assert count(session, DelegateState.WAITLISTED) == MANY * TRIES - PLACES
     assert held(session) == [PLACES]
-    assert deeds.findings() == []
+    assert actions.findings() == []
     assert session.scalar(select(func.count(OutgoingMail.id))) == 2 * MANY * TRIES
 
 
 def test_the_last_place_goes_to_one_of_those_who_open_their_links(
-    make, session, event, rush, deeds
+    make, session, event, race, actions
 ):
     event.open_to_all = True
     ticket = make.ticket(event, 1)
     asked = [make.UnconfirmedRegistration(ticket=ticket) for _number in range(MANY // 2)]
     again = asked[0]  # who presses the button several times
-    fared = rush([(confirm, each.id) for each in [*asked, again, again]], with_a_pause)
-    assert set(fared) == {"confirmed"}
+    outcomes = race([(confirm, each.id) for each in [*asked, again, again]], with_a_pause)
+    assert set(outcomes) == {"confirmed"}
     assert count(session, DelegateState.CONFIRMED) == 1
     assert count(session, DelegateState.WAITLISTED) == MANY // 2 - 1
     assert held(session) == [1]
-    assert deeds.findings() == []
+    assert actions.findings() == []
 
 
 @pytest.mark.on_postgresql
-def test_the_same_rush_oversells_without_the_lock_and_the_guard(make, session, event, rush, deeds):
+def test_the_same_rush_oversells_without_the_lock_and_the_guard(
+    make, session, event, race, actions
+):
     """Shows that the test above can fail: these people do get in one another's way."""
     ticket = make.ticket(event, 2)
-    assert rush(bookings(make, ticket, tries=1), look_then_leap) == ["done"] * MANY
+    assert race(bookings(make, ticket, tries=1), without_lock) == ["done"] * MANY
     assert count(session, DelegateState.CONFIRMED) == MANY
     assert held(session)[0] <= 2
-    assert 2 in {number for number, _about in deeds.findings()}
+    assert 2 in {number for number, _about in actions.findings()}
 
 
 def test_the_last_place_by_every_way_there_is_at_once(
-    make, session, event, boss, staff, rush, deeds
+    make, session, event, boss, staff, race, actions
 ):
     """One place is free: to register, be approved, be offered, change ticket; and resize."""
     event.promotion_paused = True
@@ -182,7 +191,7 @@ def test_the_last_place_by_every_way_there_is_at_once(
     waits = make.delegate(ticket, "waitlisted")
     changes = make.delegate(other)
     quota = ticket.quotas[0]
-    fared = rush([
+    outcomes = race([
         (register, ticket.id, boss.id, "new"),
         (move, "approve", asks.id, staff.id),
         (move, "offer_place", waits.id, staff.id),
@@ -192,35 +201,35 @@ def test_the_last_place_by_every_way_there_is_at_once(
         (move, "resize_quota", quota.id, staff.id, (1,)),
         (move, "resize_quota", quota.id, staff.id, (2,)),
     ])  # fmt: skip
-    assert [told for told in fared if told.startswith("failed")] == []
-    assert "substitute done" in fared
+    assert [told for told in outcomes if told.startswith("failed")] == []
+    assert "substitute done" in outcomes
     session.refresh(quota)
     assert quota.held <= quota.size <= 2
-    assert deeds.findings() == []
+    assert actions.findings() == []
 
 
 def test_one_free_place_goes_to_one_of_those_who_register_are_approved_or_change(
-    make, session, event, staff, rush, deeds
+    make, session, event, staff, race, actions
 ):
     """Nobody waits yet: each of them finds the place free, and one gets it."""
     ticket, other = make.ticket(event, 1), make.ticket(event, 5)
     asking = [make.delegate(ticket, "requested") for _number in range(2)]
     changing = [make.delegate(other) for _number in range(2)]
-    fared = rush(
+    outcomes = race(
         bookings(make, ticket, tries=1)[:4]
         + [(move, "approve", each.id, staff.id) for each in asking]
         + [(move, "change_ticket", each.id, staff.id, (ticket.id,)) for each in changing]
     )
-    assert [told for told in fared if told.startswith("failed")] == []
+    assert [told for told in outcomes if told.startswith("failed")] == []
     of_ticket = select(func.count(Delegate.id)).where(Delegate.ticket_id == ticket.id)
     assert session.scalar(of_ticket.where(Delegate.state == DelegateState.CONFIRMED)) == 1
     assert count(session, DelegateState.WAITLISTED) in {5, 6}  # 6, if somebody changed in time
     assert sorted(held(session)) in ([1, 1], [1, 2])
-    assert deeds.findings() == []
+    assert actions.findings() == []
 
 
 def test_quotas_that_overlap_in_opposite_order_lock_nobody_up(
-    make, session, event, boss, staff, rush, deeds
+    make, session, event, boss, staff, race, actions
 ):
     first, second = make.Quota(event=event, size=4), make.Quota(event=event, size=4)
     one = make.TicketType(event=event, quotas=[first])
@@ -231,49 +240,51 @@ def test_quotas_that_overlap_in_opposite_order_lock_nobody_up(
     swaps = [(move, "change_ticket", each.id, staff.id, (two.id,)) for each in ones]
     swaps += [(move, "change_ticket", each.id, staff.id, (one.id,)) for each in twos]
     more = [(register, both.id, boss.id, f"both{number}", 3) for number in range(3)]
-    fared = rush(swaps + more)
-    assert [told for told in fared if told.startswith("failed")] == []
+    outcomes = race(swaps + more)
+    assert [told for told in outcomes if told.startswith("failed")] == []
     assert max(held(session)) <= 4
-    assert deeds.findings() == []
+    assert actions.findings() == []
 
 
-def test_those_who_leave_and_those_who_come_at_once(make, session, event, staff, rush, deeds):
+def test_those_who_leave_and_those_who_come_at_once(make, session, event, staff, race, actions):
     ticket = make.ticket(event, 4)
     leaving = [make.delegate(ticket) for _number in range(4)]
     coming = [
         (register, ticket.id, make.colleague(make.Organisation()).id, f"come{n}") for n in range(4)
     ]
-    fared = rush(coming + [(move, "withdraw", each.id, staff.id) for each in leaving])
-    assert fared == ["done"] * 4 + ["withdraw done"] * 4
+    outcomes = race(coming + [(move, "withdraw", each.id, staff.id) for each in leaving])
+    assert outcomes == ["done"] * 4 + ["withdraw done"] * 4
     assert held(session) == [4]
     assert count(session, DelegateState.CONFIRMED, DelegateState.OFFERED) == 4
-    assert deeds.findings() == []
+    assert actions.findings() == []
 
 
-def test_the_same_person_withdrawn_by_several_leaves_once(make, session, event, staff, rush, deeds):
+def test_the_same_person_withdrawn_by_several_leaves_once(
+    make, session, event, staff, race, actions
+):
     ticket = make.ticket(event, 4)
     ola = make.delegate(ticket)
     make.delegate(ticket)
-    fared = rush([(move, "withdraw", ola.id, staff.id) for _number in range(4)])
-    assert [told.partition(":")[0] for told in fared] == ["refused"] * 3 + ["withdraw done"]
+    outcomes = race([(move, "withdraw", ola.id, staff.id) for _number in range(4)])
+    assert [told.partition(":")[0] for told in outcomes] == ["refused"] * 3 + ["withdraw done"]
     assert held(session) == [1]
-    assert deeds.findings() == []
+    assert actions.findings() == []
 
 
 def test_nobody_stays_registered_for_an_event_that_is_cancelled_meanwhile(
-    make, session, event, staff, rush, deeds
+    make, session, event, staff, race, actions
 ):
     ticket = make.ticket(event, 3)
-    fared = rush([*bookings(make, ticket, tries=1), (cancel_event, staff.id)])
-    assert "cancelled" in fared
-    assert [told for told in fared if told.startswith("failed")] == []
+    outcomes = race([*bookings(make, ticket, tries=1), (cancel_event, staff.id)])
+    assert "cancelled" in outcomes
+    assert [told for told in outcomes if told.startswith("failed")] == []
     assert count(session, *ACTIVE_STATES) == 0
     assert held(session) == [0]
-    assert deeds.findings() == []
+    assert actions.findings() == []
 
 
 def test_an_offer_is_accepted_or_it_expires_and_never_both(
-    make, session, event, staff, rush, deeds
+    make, session, event, staff, race, actions
 ):
     """The next in line gets the place only if it expired."""
     ticket = make.ticket(event, 1)
@@ -281,30 +292,32 @@ def test_an_offer_is_accepted_or_it_expires_and_never_both(
     following = make.delegate(ticket, "waitlisted")
     ends = offered.offer_expires_at
     last = {"now": ends - timedelta(microseconds=1)}
-    fared = rush(
+    outcomes = race(
         [(move, "accept", offered.id, staff.id, (), last)] * 3 + [(expire, offered.id, ends)] * 3
     )
     session.refresh(offered)
     session.refresh(following)
-    assert [told.partition(":")[0] for told in fared].count("refused") == 5
+    assert [told.partition(":")[0] for told in outcomes].count("refused") == 5
     ended = (offered.state.value, following.state.value)
     assert ended in {("confirmed", "waitlisted"), ("expired", "offered")}
     assert held(session) == [1]
-    assert deeds.findings() == []
+    assert actions.findings() == []
 
 
-def test_one_form_sent_from_many_processes_registers_once(make, session, event, boss, rush, deeds):
+def test_one_form_sent_from_many_processes_registers_once(
+    make, session, event, boss, race, actions
+):
     ticket = make.ticket(event, 5)
-    assert rush([(register, ticket.id, boss.id, "once")] * MANY) == ["done"] * MANY
+    assert race([(register, ticket.id, boss.id, "once")] * MANY) == ["done"] * MANY
     assert session.scalar(select(func.count(Registration.id))) == 1
     assert count(session, *ACTIVE_STATES) == 1
     assert held(session) == [1]
     assert session.scalar(select(func.count(OutgoingMail.id))) == 2
-    assert deeds.findings() == []
+    assert actions.findings() == []
 
 
 def dies_before_it_is_kept(_everybody: Barrier) -> None:
-    mail.queue = die
+    mail.queue = kill_process
 
 
 def dies_with_the_place_in_hand(_everybody: Barrier) -> None:
@@ -313,36 +326,36 @@ def dies_with_the_place_in_hand(_everybody: Barrier) -> None:
     def take_and_die(quotas: list[Quota]) -> None:
         take(quotas)
         db.session.flush()
-        die()
+        kill_process()
 
     capacity.take_places = take_and_die
 
 
-@pytest.mark.parametrize("manner", [dies_before_it_is_kept, dies_with_the_place_in_hand])
+@pytest.mark.parametrize("patch", [dies_before_it_is_kept, dies_with_the_place_in_hand])
 def test_who_is_killed_in_the_midst_of_it_leaves_the_place_free(
-    make, session, event, boss, rush, deeds, manner
+    make, session, event, boss, race, actions, patch
 ):
     ticket = make.ticket(event, 1)
-    ended = rush.dying(register, ticket.id, boss.id, "killed", manner=manner)
+    ended = race.run_and_kill(register, ticket.id, boss.id, "killed", patch=patch)
     assert ended == -signal.SIGKILL
     assert held(session) == [0]
-    assert deeds.findings() == []
-    assert rush([(register, ticket.id, boss.id, "alive")], as_it_is) == ["done"]
+    assert actions.findings() == []
+    assert race([(register, ticket.id, boss.id, "alive")], no_patch) == ["done"]
     assert count(session, DelegateState.CONFIRMED) == 1
 
 
 def test_who_is_killed_while_leaving_stays_and_nobody_was_offered_the_place(
-    make, session, event, staff, rush, deeds
+    make, session, event, staff, race, actions
 ):
     ticket = make.ticket(event, 1)
     ola = make.delegate(ticket)
     waits = make.delegate(ticket, "waitlisted")
     assert (
-        rush.dying(move, "withdraw", ola.id, staff.id, manner=dies_with_the_place_in_hand)
+        race.run_and_kill(move, "withdraw", ola.id, staff.id, patch=dies_with_the_place_in_hand)
         == -signal.SIGKILL
     )
-    assert deeds.states(ola, waits) == ["confirmed", "waitlisted"]
-    assert deeds.findings() == []
-    assert rush([(move, "withdraw", ola.id, staff.id)], with_a_pause) == ["withdraw done"]
-    assert deeds.states(ola, waits) == ["withdrawn", "offered"]
-    assert deeds.findings() == []
+    assert actions.states(ola, waits) == ["confirmed", "waitlisted"]
+    assert actions.findings() == []
+    assert race([(move, "withdraw", ola.id, staff.id)], with_a_pause) == ["withdraw done"]
+    assert actions.states(ola, waits) == ["withdrawn", "offered"]
+    assert actions.findings() == []

@@ -13,7 +13,7 @@ from portal.initiatives.queries import catalogue as queries
 from portal.initiatives.service import requests
 from portal.models import HelpRequest
 from portal.platform.database import begin, transaction
-from tests.races.rushing import Rush, acting
+from tests.races.concurrency import Race, load_actor
 
 pytestmark = pytest.mark.both_databases
 
@@ -26,21 +26,21 @@ def agree(asked_id: UUID, person_id: UUID) -> None:
     """Say yes to a company, as the page does."""
     with transaction():
         asked = db.session.get_one(HelpRequest, asked_id)
-        requests.agree(asked, HOURS, actor=acting(person_id), now=clock.now())
+        requests.agree(asked, HOURS, actor=load_actor(person_id), now=clock.now())
 
 
 def with_care(_everybody: Barrier) -> None:
     """Let the portal do as it does, but hesitate after it counted."""
 
-    def hesitate(*given, **more):
+    def pause_first(*given, **more):
         found = promised(*given, **more)
         sleep(0.05)
         return found
 
-    queries.count_promised = hesitate
+    queries.count_promised = pause_first
 
 
-def look_then_leap(everybody: Barrier) -> None:
+def without_lock(everybody: Barrier) -> None:
     """Take the lock away: count in one transaction, and promise in another."""
     requests.lock = lambda _row: None
 
@@ -68,13 +68,13 @@ def agreed(session) -> int:
 
 
 def test_no_more_hours_are_promised_than_there_are(app, session, tmp_path, answers):
-    fared = Rush(app, session, tmp_path)(answers, with_care)
-    assert fared.count("done") == LEFT // HOURS, fared
-    assert all(each == "done" or "left this year" in each for each in fared), fared
+    outcomes = Race(app, session, tmp_path)(answers, with_care)
+    assert outcomes.count("done") == LEFT // HOURS, outcomes
+    assert all(each == "done" or "left this year" in each for each in outcomes), outcomes
     assert agreed(session) == LEFT // HOURS * HOURS
 
 
 @pytest.mark.on_postgresql
 def test_without_the_lock_more_would_be_promised(app, session, tmp_path, answers):
-    Rush(app, session, tmp_path)(answers, look_then_leap)
+    Race(app, session, tmp_path)(answers, without_lock)
     assert agreed(session) > LEFT

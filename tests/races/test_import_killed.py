@@ -16,7 +16,7 @@ from portal.models import AuditEvent, MemberImport, Organisation, Person
 from portal.platform import jobs
 from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
-from tests.support.databases import patient_portal
+from tests.support.databases import create_race_app
 from tests.support.processes import PROCESSES
 
 pytestmark = pytest.mark.both_databases
@@ -59,7 +59,7 @@ def after_the_lease(monkey):
 
 
 def be_a_worker(url, folder, dies):
-    app = patient_portal(url, folder)
+    app = create_race_app(url, folder)
     apply.BATCH = 5
     dies(lambda place, name, value: setattr(place, name, value))
     with app.app_context():

@@ -13,7 +13,7 @@ from portal.models import Application, InterviewTime
 from portal.platform.database import begin, transaction
 from portal.programmes.queries import interviews as queries
 from portal.programmes.service import interviews
-from tests.races.rushing import Rush, acting, as_it_is
+from tests.races.concurrency import Race, load_actor, no_patch
 
 pytestmark = pytest.mark.both_databases
 
@@ -24,10 +24,10 @@ def take(application_id: UUID, time_id: UUID, person_id: UUID) -> None:
     """Choose a time, as the page does."""
     with transaction():
         application = db.session.get_one(Application, application_id)
-        interviews.take_time(application, time_id, actor=acting(person_id), now=clock.now())
+        interviews.take_time(application, time_id, actor=load_actor(person_id), now=clock.now())
 
 
-def look_then_leap(everybody: Barrier) -> None:
+def without_lock(everybody: Barrier) -> None:
     """Take away the lock: look in one transaction and act on it in another."""
 
     def look(id: UUID, *, stage_id: UUID) -> InterviewTime:
@@ -46,8 +46,8 @@ def look_then_leap(everybody: Barrier) -> None:
 
 
 @pytest.fixture
-def rush(app, session, tmp_path):
-    return Rush(app, session, tmp_path)
+def race(app, session, tmp_path):
+    return Race(app, session, tmp_path)
 
 
 @pytest.fixture
@@ -69,14 +69,14 @@ def holders(session):
     return session.scalars(select(InterviewTime.application_id)).all()
 
 
-def test_one_of_many_gets_the_time(session, rush, choices):
-    fared = rush(choices, as_it_is)
-    assert (fared.count("done"), len(fared)) == (1, APPLICANTS)
-    assert all(each == "done" or "Somebody else" in each for each in fared), fared
+def test_one_of_many_gets_the_time(session, race, choices):
+    outcomes = race(choices, no_patch)
+    assert (outcomes.count("done"), len(outcomes)) == (1, APPLICANTS)
+    assert all(each == "done" or "Somebody else" in each for each in outcomes), outcomes
     assert holders(session) != [None]
 
 
 @pytest.mark.on_postgresql
-def test_without_the_lock_nobody_is_told_that_it_is_gone(rush, choices):
-    fared = rush(choices, look_then_leap)
-    assert not any("Somebody else" in each for each in fared), fared
+def test_without_the_lock_nobody_is_told_that_it_is_gone(race, choices):
+    outcomes = race(choices, without_lock)
+    assert not any("Somebody else" in each for each in outcomes), outcomes

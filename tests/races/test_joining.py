@@ -31,7 +31,7 @@ from portal.models import (
 )
 from portal.platform.database import begin, transaction
 from tests.factories.members import today
-from tests.races.rushing import Rush, acting, as_it_is
+from tests.races.concurrency import Race, load_actor, no_patch
 
 pytestmark = pytest.mark.both_databases
 
@@ -42,7 +42,7 @@ def approve(id: UUID, who: UUID) -> str:
     """Approve an application as one of the staff."""
     with transaction():
         row = db.session.get(MembershipApplication, id)
-        done = application_review.approve(row, today(), actor=acting(who), now=clock.now())
+        done = application_review.approve(row, today(), actor=load_actor(who), now=clock.now())
     return "member" if done else "first"
 
 
@@ -53,7 +53,7 @@ def apply(organisation: UUID, tier: UUID, who: UUID) -> str:
             db.session.get(Organisation, organisation),
             db.session.get(MembershipTier, tier),
         )
-        row = applications.begin(firm, kind, actor=acting(who), now=clock.now())
+        row = applications.begin(firm, kind, actor=load_actor(who), now=clock.now())
         return str(row.id)
 
 
@@ -64,7 +64,7 @@ def price(tier: UUID, who: UUID) -> str:
     )
     with transaction():
         kind = db.session.get(MembershipTier, tier)
-        prices.add_price(kind, terms, actor=acting(who), now=clock.now())
+        prices.add_price(kind, terms, actor=load_actor(who), now=clock.now())
     return "done"
 
 
@@ -86,21 +86,21 @@ def start(organisations: tuple[UUID, ...], tier: UUID, who: UUID) -> str:
 def begun(id: UUID, tier: UUID, who: UUID) -> None:
     firm, kind = db.session.get(Organisation, id), db.session.get(MembershipTier, tier)
     given = {"from_on": date(2026, 1, 1), "to_on": date(2027, 1, 1)}
-    memberships.start_membership(firm, kind, **given, actor=acting(who), now=clock.now())
+    memberships.start_membership(firm, kind, **given, actor=load_actor(who), now=clock.now())
 
 
 def with_a_pause(_everybody: Barrier) -> None:
     """Let the portal do as it does, but hesitate once an application was read."""
     locked = application_review.lock_application
 
-    def hesitate(row: MembershipApplication) -> None:
+    def pause_first(row: MembershipApplication) -> None:
         sleep(PAUSE)
         locked(row)
 
-    application_review.lock_application = hesitate
+    application_review.lock_application = pause_first
 
 
-def look_then_leap(everybody: Barrier) -> None:
+def without_lock(everybody: Barrier) -> None:
     """Take away the lock: look in one transaction, and act on it in another."""
 
     def careless(row: MembershipApplication) -> None:
@@ -130,8 +130,8 @@ def counting_by_looking(everybody: Barrier) -> None:
 
 
 @pytest.fixture
-def rush(app, session, tmp_path):
-    return Rush(app, session, tmp_path)
+def race(app, session, tmp_path):
+    return Race(app, session, tmp_path)
 
 
 @pytest.fixture
@@ -151,50 +151,50 @@ def members(session):
 
 
 def test_of_staff_who_approve_at_once_one_makes_the_member_and_the_others_find_it_done(
-    session, sent, staff, rush
+    session, sent, staff, race
 ):
-    assert rush([(approve, sent.id, who) for who in staff], with_a_pause) == ["member"] * 3
+    assert race([(approve, sent.id, who) for who in staff], with_a_pause) == ["member"] * 3
     assert members(session) == [1]
     assert session.scalars(select(MembershipApplication.state)).all() == [JoiningState.APPROVED]
     assert session.scalar(select(func.count(OutgoingMail.id))) == 1
 
 
 @pytest.mark.on_postgresql
-def test_without_the_lock_they_run_into_one_another(session, sent, staff, rush):
+def test_without_the_lock_they_run_into_one_another(session, sent, staff, race):
     """Shows that the test above can fail: these people do get in one another's way."""
-    fared = rush([(approve, sent.id, who) for who in staff[:2]], look_then_leap)
-    assert fared[0].startswith("failed")
+    outcomes = race([(approve, sent.id, who) for who in staff[:2]], without_lock)
+    assert outcomes[0].startswith("failed")
     assert members(session) == [1]  # which the database itself sees to
 
 
-def test_where_two_have_to_approve_two_who_do_at_once_are_two(session, sent, staff, rush):
+def test_where_two_have_to_approve_two_who_do_at_once_are_two(session, sent, staff, race):
     sent.tier.two_approve = True
-    fared = rush([(approve, sent.id, who) for who in staff[:2]], with_a_pause)
-    assert fared == ["first", "member"]
+    outcomes = race([(approve, sent.id, who) for who in staff[:2]], with_a_pause)
+    assert outcomes == ["first", "member"]
     assert members(session) == [1]
 
 
-def test_one_person_who_presses_twice_at_once_is_still_one(session, sent, staff, rush):
+def test_one_person_who_presses_twice_at_once_is_still_one(session, sent, staff, race):
     sent.tier.two_approve = True
-    fared = rush([(approve, sent.id, staff[0])] * 2, with_a_pause)
-    assert fared[0] == "first"
-    assert fared[1].startswith("refused: You have approved this already.")
+    outcomes = race([(approve, sent.id, staff[0])] * 2, with_a_pause)
+    assert outcomes[0] == "first"
+    assert outcomes[1].startswith("refused: You have approved this already.")
     assert members(session) == []
 
 
-def test_colleagues_who_apply_at_once_write_one_application(session, make, rush):
+def test_colleagues_who_apply_at_once_write_one_application(session, make, race):
     firm, tier = make.Organisation(), make.MembershipTier()
     people = [make.colleague(firm, "representative").id for _number in range(3)]
-    fared = rush([(apply, firm.id, tier.id, who) for who in people], as_it_is)
+    outcomes = race([(apply, firm.id, tier.id, who) for who in people], no_patch)
     [row] = session.scalars(select(MembershipApplication))
-    assert fared == [str(row.id)] * 3
+    assert outcomes == [str(row.id)] * 3
 
 
-def test_of_prices_for_the_same_days_one_is_kept(session, make, staff, rush):
+def test_of_prices_for_the_same_days_one_is_kept(session, make, staff, race):
     tier = make.MembershipTier()
-    fared = rush([(price, tier.id, who) for who in staff], as_it_is)
-    assert fared[0] == "done"
-    assert [each.startswith("refused: There is a price") for each in fared[1:]] == [True] * 2
+    outcomes = race([(price, tier.id, who) for who in staff], no_patch)
+    assert outcomes[0] == "done"
+    assert [each.startswith("refused: There is a price") for each in outcomes[1:]] == [True] * 2
     assert session.scalar(select(func.count(TierPrice.id))) == 1
 
 
@@ -208,14 +208,14 @@ def newcomers(make, staff):
     ]
 
 
-def test_members_are_numbered_without_a_gap_whoever_thinks_better_of_it(session, newcomers, rush):
-    assert rush(newcomers, as_it_is) == ["done"] * MANY
+def test_members_are_numbered_without_a_gap_whoever_thinks_better_of_it(session, newcomers, race):
+    assert race(newcomers, no_patch) == ["done"] * MANY
     assert members(session) == list(range(1, MANY * TRIES + 1))
 
 
 @pytest.mark.on_postgresql
-def test_numbers_found_by_looking_are_given_twice(session, newcomers, rush):
+def test_numbers_found_by_looking_are_given_twice(session, newcomers, race):
     """Shows that the test above can fail: they do ask for numbers at the same time."""
     alone = [(deed, firms[:1], tier, who) for deed, firms, tier, who in newcomers]
-    fared = rush(alone, counting_by_looking)
-    assert any(each.startswith("failed") for each in fared)
+    outcomes = race(alone, counting_by_looking)
+    assert any(each.startswith("failed") for each in outcomes)

@@ -14,7 +14,7 @@ from portal.platform.database import begin, transaction
 from portal.programmes.service import mentor_sessions, mentorings
 from portal.programmes.service.mentorings import Terms
 from tests.factories.base import days
-from tests.races.rushing import Rush, acting, as_it_is
+from tests.races.concurrency import Race, load_actor, no_patch
 
 pytestmark = pytest.mark.both_databases
 
@@ -25,7 +25,7 @@ def book(session_id: UUID, participation_id: UUID, person_id: UUID) -> None:
     """Book an hour, as the page does."""
     with transaction():
         session = db.session.get_one(MentorSession, session_id)
-        given = {"topic": "Prices", "actor": acting(person_id), "now": clock.now()}
+        given = {"topic": "Prices", "actor": load_actor(person_id), "now": clock.now()}
         mentor_sessions.book(session, participation_id, **given)
 
 
@@ -34,7 +34,7 @@ def agree(participation_id: UUID, mentor_id: UUID, person_id: UUID) -> None:
     with transaction():
         place = db.session.get_one(Participation, participation_id)
         terms = Terms(goal="A customer", hours=6)
-        mentorings.agree(place, mentor_id, terms, actor=acting(person_id), now=clock.now())
+        mentorings.agree(place, mentor_id, terms, actor=load_actor(person_id), now=clock.now())
 
 
 def book_without_lock(everybody: Barrier) -> None:
@@ -68,8 +68,8 @@ def agree_without_lock(everybody: Barrier) -> None:
 
 
 @pytest.fixture
-def rush(app, session, tmp_path):
-    return Rush(app, session, tmp_path)
+def race(app, session, tmp_path):
+    return Race(app, session, tmp_path)
 
 
 @pytest.fixture
@@ -94,37 +94,37 @@ def promises(make, places):
     return [(agree, place.id, mentor.id, staff.id) for place, _person in places]
 
 
-def test_one_company_of_many_gets_the_hour(session, rush, bookings):
-    fared = rush(bookings, as_it_is)
-    assert fared.count("done") == 1, fared
-    assert all(each == "done" or "not free any more" in each for each in fared), fared
+def test_one_company_of_many_gets_the_hour(session, race, bookings):
+    outcomes = race(bookings, no_patch)
+    assert outcomes.count("done") == 1, outcomes
+    assert all(each == "done" or "not free any more" in each for each in outcomes), outcomes
     assert session.scalar(select(MentorSession.state)) is SessionState.BOOKED
 
 
 @pytest.mark.on_postgresql
-def test_without_the_lock_no_company_is_told_that_the_hour_is_gone(rush, bookings):
-    fared = rush(bookings, book_without_lock)
-    assert not any("not free any more" in each for each in fared), fared
+def test_without_the_lock_no_company_is_told_that_the_hour_is_gone(race, bookings):
+    outcomes = race(bookings, book_without_lock)
+    assert not any("not free any more" in each for each in outcomes), outcomes
 
 
-def test_a_mentors_last_hours_are_promised_once(session, rush, promises):
-    fared = rush(promises, as_it_is)
-    assert fared.count("done") == 1, fared
-    assert all(each == "done" or "hours free until" in each for each in fared), fared
+def test_a_mentors_last_hours_are_promised_once(session, race, promises):
+    outcomes = race(promises, no_patch)
+    assert outcomes.count("done") == 1, outcomes
+    assert all(each == "done" or "hours free until" in each for each in outcomes), outcomes
     assert session.scalar(select(func.sum(Mentoring.hours))) == 6
 
 
 @pytest.mark.on_postgresql
-def test_without_the_lock_they_are_promised_to_everybody(session, rush, promises):
-    assert rush(promises, agree_without_lock) == ["done"] * COMPANIES
+def test_without_the_lock_they_are_promised_to_everybody(session, race, promises):
+    assert race(promises, agree_without_lock) == ["done"] * COMPANIES
     assert session.scalar(select(func.sum(Mentoring.hours))) == 6 * COMPANIES
 
 
-def test_two_of_one_company_book_one_hour_of_two_at_the_same_time(make, session, rush, places):
+def test_two_of_one_company_book_one_hour_of_two_at_the_same_time(make, session, race, places):
     place, first = places[0]
     second, starts_at = make.colleague(place.organisation, "member"), days(3)
     hours = [make.MentorSession(starts_at=starts_at) for _number in range(2)]
-    fared = rush([(book, hour.id, place.id, who.id)
-                  for hour, who in zip(hours, (first, second), strict=True)], as_it_is)  # fmt: skip
-    assert fared.count("done") == 1, fared
-    assert any("another time with a mentor" in each for each in fared), fared
+    outcomes = race([(book, hour.id, place.id, who.id)
+                  for hour, who in zip(hours, (first, second), strict=True)], no_patch)  # fmt: skip
+    assert outcomes.count("done") == 1, outcomes
+    assert any("another time with a mentor" in each for each in outcomes), outcomes

@@ -13,7 +13,7 @@ from portal.members.merges import service
 from portal.members.organisations.service import affiliations
 from portal.models import Affiliation, AffiliationRole, MergeRecord, Organisation, Person
 from portal.platform.database import begin, separate_transaction, transaction
-from tests.races.rushing import Rush, acting, as_it_is
+from tests.races.concurrency import Race, load_actor, no_patch
 
 pytestmark = pytest.mark.both_databases
 
@@ -24,7 +24,7 @@ def approve(who: UUID) -> str:
     """Agree that the two are one."""
     with transaction():
         row = db.session.scalar(select(MergeRecord))
-        service.approve(row, actor=acting(who), now=clock.now())
+        service.approve(row, actor=load_actor(who), now=clock.now())
     return "merged"
 
 
@@ -32,7 +32,11 @@ def give(who: UUID, person: UUID, organisation: UUID) -> str:
     """Give the account that goes a role."""
     with transaction():
         somebody, firm = db.session.get(Person, person), db.session.get(Organisation, organisation)
-        given = {"role": AffiliationRole.ADMINISTRATOR, "actor": acting(who), "now": clock.now()}
+        given = {
+            "role": AffiliationRole.ADMINISTRATOR,
+            "actor": load_actor(who),
+            "now": clock.now(),
+        }
         affiliations.affiliate(somebody, firm, **given)
     return "given"
 
@@ -64,8 +68,8 @@ def looked_too_early(everybody: Barrier) -> None:
 
 
 @pytest.fixture
-def rush(app, session, tmp_path):
-    return Rush(app, session, tmp_path)
+def race(app, session, tmp_path):
+    return Race(app, session, tmp_path)
 
 
 @pytest.fixture
@@ -91,23 +95,25 @@ def in_force(session):
 
 @pytest.mark.parametrize("shared", [True, False])
 def test_it_is_merged_once_and_a_role_that_comes_meanwhile_moves_to_nobody(
-    session, make, two, rush, shared
+    session, make, two, race, shared
 ):
     firm, kept, lost, staff = two
     if shared:
         person, role = session.get(Person, lost), AffiliationRole.REPRESENTATIVE
         make.Affiliation(person=person, organisation=firm, role=role)
-    deeds = [(approve, staff[0]), (approve, staff[1]), (give, staff[2], lost, firm.id)]
-    fared = rush(deeds, as_it_is)
-    assert fared.count("merged") == 1, fared
-    assert all(each in ("merged", "given") or each.startswith("refused: ") for each in fared), fared
+    actions = [(approve, staff[0]), (approve, staff[1]), (give, staff[2], lost, firm.id)]
+    outcomes = race(actions, no_patch)
+    assert outcomes.count("merged") == 1, outcomes
+    assert all(each in ("merged", "given") or each.startswith("refused: ") for each in outcomes), (
+        outcomes
+    )
     assert in_force(session) == {(kept, AffiliationRole.MEMBER)}
 
 
 @pytest.mark.on_postgresql
-def test_without_the_lock_a_role_is_given_to_an_account_that_is_no_more(session, two, rush):
+def test_without_the_lock_a_role_is_given_to_an_account_that_is_no_more(session, two, race):
     """Shows that the test above can fail: the role does come while the two are merged."""
     firm, kept, lost, staff = two
-    fared = rush([(approve, staff[0]), (give, staff[1], lost, firm.id)], looked_too_early)
-    assert fared == ["given", "merged"]
+    outcomes = race([(approve, staff[0]), (give, staff[1], lost, firm.id)], looked_too_early)
+    assert outcomes == ["given", "merged"]
     assert (lost, AffiliationRole.ADMINISTRATOR) in in_force(session)

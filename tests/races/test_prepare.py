@@ -13,7 +13,7 @@ from portal import create_app
 from portal.cli import schema
 from portal.extensions import db
 from portal.models import Base
-from tests.races.rushing import Rush, as_it_is
+from tests.races.concurrency import Race, no_patch
 from tests.support.databases import settings, temporary_database
 
 MACHINES = 3
@@ -34,15 +34,15 @@ def without_the_lock(_everybody: object) -> None:
     schema.one_at_a_time = nullcontext
 
 
-def prepared(app: Flask, folder: Path, manner) -> list[str]:
+def prepared(app: Flask, folder: Path, patch) -> list[str]:
     """Bring the tables up to date on several machines at once; return how they fared."""
     with app.app_context(), Session(db.engine) as session:
-        return Rush(app, session, folder)([(schema.bring_up_to_date,)] * MACHINES, manner)
+        return Race(app, session, folder)([(schema.bring_up_to_date,)] * MACHINES, patch)
 
 
 @pytest.mark.both_databases
 def test_one_makes_the_tables_and_the_others_find_them(bare, tmp_path):
-    assert prepared(bare, tmp_path, as_it_is) == ["done"] * MACHINES
+    assert prepared(bare, tmp_path, no_patch) == ["done"] * MACHINES
     with bare.app_context():
         assert set(inspect(db.engine).get_table_names()) >= set(Base.metadata.tables)
 

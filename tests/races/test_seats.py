@@ -13,7 +13,7 @@ from portal.members.organisations.queries import seats as seats_queries
 from portal.members.organisations.service import affiliations, invitations
 from portal.models import Affiliation, Invitation, Organisation
 from portal.platform.database import begin, transaction
-from tests.races.rushing import Rush, acting
+from tests.races.concurrency import Race, load_actor
 
 pytestmark = pytest.mark.both_databases
 
@@ -26,21 +26,21 @@ def accept(invitation_id: UUID, guest_id: UUID) -> None:
     """Accept an invitation."""
     with transaction():
         row = db.session.get_one(Invitation, invitation_id)
-        invitations.accept_invitation(row, actor=acting(guest_id), now=clock.now())
+        invitations.accept_invitation(row, actor=load_actor(guest_id), now=clock.now())
 
 
 def with_care(_everybody: Barrier) -> None:
     """Let the portal do as it does, but hesitate after it counted."""
 
-    def hesitate(*given, **more):
+    def pause_first(*given, **more):
         found = seats(*given, **more)
         sleep(0.05)
         return found
 
-    seats_queries.seats = hesitate
+    seats_queries.seats = pause_first
 
 
-def look_then_leap(everybody: Barrier) -> None:
+def without_lock(everybody: Barrier) -> None:
     """Take the lock away: count in one transaction, and act on it in another."""
     affiliations.lock = lambda _organisation_id: None
 
@@ -55,8 +55,8 @@ def look_then_leap(everybody: Barrier) -> None:
 
 
 @pytest.fixture
-def rush(app, session, tmp_path):
-    return Rush(app, session, tmp_path)
+def race(app, session, tmp_path):
+    return Race(app, session, tmp_path)
 
 
 @pytest.fixture
@@ -65,12 +65,12 @@ def invited(make):
     firm, tier = make.Organisation(), make.MembershipTier(seats=SEATS)
     make.MembershipPeriod(membership=make.Membership(organisation=firm), tier=tier)
     boss = make.colleague(firm)
-    deeds = []
+    actions = []
     for _ in range(PEOPLE):
         guest = make.Person()
         row = make.Invitation(organisation=firm, email=guest.email, invited_by=boss)
-        deeds.append((accept, row.id, guest.id))
-    return firm, deeds
+        actions.append((accept, row.id, guest.id))
+    return firm, actions
 
 
 def belong(session, firm: Organisation) -> int:
@@ -80,15 +80,15 @@ def belong(session, firm: Organisation) -> int:
     return session.scalar(rows)
 
 
-def test_the_last_place_is_taken_once(rush, session, invited):
-    firm, deeds = invited
-    fared = rush(deeds, with_care)
-    assert fared.count("done") == SEATS - 1, fared
+def test_the_last_place_is_taken_once(race, session, invited):
+    firm, actions = invited
+    outcomes = race(actions, with_care)
+    assert outcomes.count("done") == SEATS - 1, outcomes
     assert belong(session, firm) == SEATS
 
 
 @pytest.mark.on_postgresql
-def test_without_the_lock_more_would_join_than_there_are_places(rush, session, invited):
-    firm, deeds = invited
-    rush(deeds, look_then_leap)
+def test_without_the_lock_more_would_join_than_there_are_places(race, session, invited):
+    firm, actions = invited
+    race(actions, without_lock)
     assert belong(session, firm) > SEATS

@@ -21,7 +21,7 @@ from portal.platform.database import transaction
 from portal.programmes.queries.applications import any_application
 from portal.programmes.service import applications, calls, extensions
 from tests.factories.base import days
-from tests.races.rushing import Rush, acting
+from tests.races.concurrency import Race, load_actor
 
 pytestmark = pytest.mark.both_databases
 
@@ -32,12 +32,14 @@ def begin(who: UUID) -> None:
     with transaction():
         call = db.session.scalar(select(Call))
         organisation = db.session.scalar(select(Organisation))
-        applications.begin(call, organisation, actor=acting(who), now=clock.now())
+        applications.begin(call, organisation, actor=load_actor(who), now=clock.now())
 
 
 def unpublish(who: UUID) -> None:
     with transaction():
-        calls.unpublish_call(db.session.scalar(select(Call)), actor=acting(who), now=clock.now())
+        calls.unpublish_call(
+            db.session.scalar(select(Call)), actor=load_actor(who), now=clock.now()
+        )
 
 
 def submit(who: UUID, id: UUID) -> None:
@@ -45,24 +47,24 @@ def submit(who: UUID, id: UUID) -> None:
     with transaction():
         application = any_application(id)
         sleep(MOMENT / 2)
-        applications.submit(application, actor=acting(who), now=clock.now())
+        applications.submit(application, actor=load_actor(who), now=clock.now())
 
 
 def take_back(who: UUID, id: UUID) -> None:
     with transaction():
         extension = db.session.get_one(DeadlineExtension, id)
-        extensions.take_back(extension, actor=acting(who), now=clock.now())
+        extensions.take_back(extension, actor=load_actor(who), now=clock.now())
 
 
 def hesitating(module, name: str) -> None:
     """Let a deed take its time before one of its steps."""
     step = getattr(module, name)
 
-    def hesitate(*given, **more):
+    def pause_first(*given, **more):
         sleep(MOMENT)
         return step(*given, **more)
 
-    setattr(module, name, hesitate)
+    setattr(module, name, pause_first)
 
 
 def slow_to_begin(_everybody: Barrier) -> None:
@@ -75,8 +77,8 @@ def slow_to_take_back(_everybody: Barrier) -> None:
 
 
 @pytest.fixture
-def rush(app, session, tmp_path):
-    return Rush(app, session, tmp_path)
+def race(app, session, tmp_path):
+    return Race(app, session, tmp_path)
 
 
 @pytest.fixture
@@ -84,17 +86,17 @@ def founder(make):
     return make.colleague(make.Organisation(), "administrator")
 
 
-@pytest.mark.parametrize("manner", [slow_to_begin, slow_to_take_back])
-def test_no_application_is_begun_to_a_draft(session, rush, make, founder, manner):
+@pytest.mark.parametrize("patch", [slow_to_begin, slow_to_take_back])
+def test_no_application_is_begun_to_a_draft(session, race, make, founder, patch):
     call = make.Call()
     make.questions(call, "short")
-    fared = rush([(begin, founder.id), (unpublish, make.staff("programmes").id)], manner)
-    assert [each.partition(":")[0] for each in fared] == ["done", "refused"], fared
+    outcomes = race([(begin, founder.id), (unpublish, make.staff("programmes").id)], patch)
+    assert [each.partition(":")[0] for each in outcomes] == ["done", "refused"], outcomes
     begun = session.scalar(select(func.count(Application.id)))
     assert (call.state is CallState.DRAFT) == (begun == 0)
 
 
-def test_nothing_is_sent_in_time_that_was_taken_back(session, rush, make, founder):
+def test_nothing_is_sent_in_time_that_was_taken_back(session, race, make, founder):
     team, company = make.staff("programmes"), session.scalar(select(Organisation))
     call = make.Call(closed=True)
     make.questions(call, "short")
@@ -106,8 +108,8 @@ def test_nothing_is_sent_in_time_that_was_taken_back(session, rush, make, founde
     )  # fmt: skip
     session.add(extension)
     session.flush()
-    deeds = [(submit, founder.id, draft.id), (take_back, team.id, extension.id)]
-    fared = rush(deeds, slow_to_take_back)
-    assert [each.partition(":")[0] for each in fared] == ["done", "refused"], fared
+    actions = [(submit, founder.id, draft.id), (take_back, team.id, extension.id)]
+    outcomes = race(actions, slow_to_take_back)
+    assert [each.partition(":")[0] for each in outcomes] == ["done", "refused"], outcomes
     sent = draft.state is ApplicationState.SUBMITTED
     assert (extension.until > call.closes_at) == sent

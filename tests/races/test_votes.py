@@ -14,7 +14,7 @@ from portal.governance.votes.queries import electorate
 from portal.governance.votes.service import votes as service
 from portal.models import BallotEntitlement, BallotVote
 from portal.platform.database import begin, transaction
-from tests.races.rushing import Rush, acting
+from tests.races.concurrency import Race, load_actor
 
 pytestmark = pytest.mark.both_databases
 
@@ -24,7 +24,7 @@ lock = service.lock_entitlement
 def vote(ballot_id: UUID, person_id: UUID, option_id: UUID) -> str:
     """Vote for Strime; tell whether that vote is the one that counts."""
     with transaction():
-        actor = acting(person_id)
+        actor = load_actor(person_id)
         right = electorate.right(ballot_id, "strime", actor=actor)
         counts = service.cast(right, [option_id], actor=actor, now=clock.now())
     return "counts" if counts else "too late"
@@ -33,15 +33,15 @@ def vote(ballot_id: UUID, person_id: UUID, option_id: UUID) -> str:
 def with_a_pause(_everybody: Barrier) -> None:
     """Let the portal do as it does, but hesitate after it looked whether somebody voted."""
 
-    def hesitate(*given: UUID) -> BallotEntitlement | None:
+    def pause_first(*given: UUID) -> BallotEntitlement | None:
         found = lock(*given)
         sleep(0.05)
         return found
 
-    service.lock_entitlement = hesitate
+    service.lock_entitlement = pause_first
 
 
-def look_then_leap(everybody: Barrier) -> None:
+def without_lock(everybody: Barrier) -> None:
     """Take the lock away: look in one transaction, and act on it in another."""
 
     def look(*given: UUID) -> BallotEntitlement | None:
@@ -56,12 +56,12 @@ def look_then_leap(everybody: Barrier) -> None:
 
 
 @pytest.fixture
-def rush(app, session, tmp_path):
-    return Rush(app, session, tmp_path)
+def race(app, session, tmp_path):
+    return Race(app, session, tmp_path)
 
 
 @pytest.fixture
-def deeds(make):
+def actions(make):
     """Let six who may bind a member with two votes choose differently, before anybody opened it."""
     make.MembershipTerms(votes_counted="by_tier")
     strime = make.voting_member(votes=2, slug="strime")
@@ -72,17 +72,17 @@ def deeds(make):
     ]
 
 
-def test_one_vote_of_weight_two_is_kept(rush, session, deeds):
-    fared = rush(deeds, with_a_pause)
-    assert fared == ["counts", *["too late"] * 5]
+def test_one_vote_of_weight_two_is_kept(race, session, actions):
+    outcomes = race(actions, with_a_pause)
+    assert outcomes == ["counts", *["too late"] * 5]
     assert session.scalars(select(BallotVote.weight)).all() == [2]
     assert session.scalar(select(func.count(BallotEntitlement.voted_at))) == 1
 
 
 @pytest.mark.on_postgresql
-def test_without_the_lock_several_would_count(app, rush, session, deeds):
+def test_without_the_lock_several_would_count(app, race, session, actions):
     session.commit()
     with app.app_context():
         open_and_close()
-    assert rush(deeds, look_then_leap).count("counts") > 1
+    assert race(actions, without_lock).count("counts") > 1
     assert session.scalar(select(func.sum(BallotVote.weight))) > 2

@@ -20,7 +20,7 @@ from portal.extensions import db
 from portal.models import Job, MailState, OutgoingMail
 from portal.platform import jobs, mail
 from portal.platform.database import transaction
-from tests.support.databases import patient_portal
+from tests.support.databases import create_race_app
 from tests.support.ports import free_port
 from tests.support.processes import PROCESSES
 
@@ -61,7 +61,7 @@ def after_the_lease(monkey):
 
 def be_a_worker(url, smtp, folder, dies):
     """Be a worker process that dies where it is told, or that drains what is left."""
-    app = patient_portal(url, folder, mail_url=smtp)
+    app = create_race_app(url, folder, mail_url=smtp)
     dies(lambda place, name, value: setattr(place, name, value))
     with app.app_context():
         jobs.drain()

@@ -1,4 +1,4 @@
-"""A device that holds passkeys, in a few lines: it makes them, signs with them, and may be odd."""
+"""A software WebAuthn authenticator: it creates a passkey and signs with it."""
 
 import json
 from base64 import urlsafe_b64decode, urlsafe_b64encode
@@ -10,7 +10,7 @@ import cbor2
 from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import ec
 
-PRESENT, VERIFIED, MADE = 0x01, 0x04, 0x40
+PRESENT, VERIFIED, ATTESTED = 0x01, 0x04, 0x40
 
 
 def text(raw: bytes) -> str:
@@ -35,44 +35,44 @@ class Device:
         self.owner = b""
 
     def make(self, options: dict[str, Any]) -> str:
-        """Answer to being asked for a new passkey."""
+        """Return the response to a registration request."""
         self.owner = raw(options["user"]["id"])
         numbers = self.key.public_key().public_numbers()
         key = {1: 2, 3: -7, -1: 1, -2: numbers.x.to_bytes(32), -3: numbers.y.to_bytes(32)}
-        held = bytes(16) + len(self.id).to_bytes(2) + self.id + cbor2.dumps(key)
-        proof = {"fmt": "none", "attStmt": {}, "authData": self.about(MADE) + held}
-        told = {
+        credential = bytes(16) + len(self.id).to_bytes(2) + self.id + cbor2.dumps(key)
+        proof = {"fmt": "none", "attStmt": {}, "authData": self.auth_data(ATTESTED) + credential}
+        fields = {
             "clientDataJSON": text(self.client("webauthn.create", options["challenge"])),
             "attestationObject": text(cbor2.dumps(proof)),
             "transports": ["internal"],
         }
-        return self.answer(told)
+        return self.answer(fields)
 
     def sign(self, options: dict[str, Any]) -> str:
-        """Answer to being asked to sign."""
+        """Return the response to an authentication request."""
         if self.counts:
             self.count += 1
-        client, about = self.client("webauthn.get", options["challenge"]), self.about(0)
-        signature = self.key.sign(about + sha256(client).digest(), ec.ECDSA(hashes.SHA256()))
-        told = {
+        client, auth_data = self.client("webauthn.get", options["challenge"]), self.auth_data(0)
+        signature = self.key.sign(auth_data + sha256(client).digest(), ec.ECDSA(hashes.SHA256()))
+        fields = {
             "clientDataJSON": text(client),
-            "authenticatorData": text(about),
+            "authenticatorData": text(auth_data),
             "signature": text(signature),
             "userHandle": text(self.owner),
         }
-        return self.answer(told)
+        return self.answer(fields)
 
     def client(self, kind: str, challenge: str) -> bytes:
-        told = {"type": kind, "challenge": challenge, "origin": self.origin, "crossOrigin": False}
-        return json.dumps(told).encode()
+        fields = {"type": kind, "challenge": challenge, "origin": self.origin, "crossOrigin": False}
+        return json.dumps(fields).encode()
 
-    def about(self, more: int) -> bytes:
+    def auth_data(self, more: int) -> bytes:
         flags = PRESENT | (VERIFIED if self.verifies else 0) | more
         return sha256(self.host.encode()).digest() + bytes([flags]) + self.count.to_bytes(4)
 
-    def answer(self, told: dict[str, Any]) -> str:
+    def answer(self, fields: dict[str, Any]) -> str:
         name = text(self.id)
         return json.dumps(
-            {"id": name, "rawId": name, "type": "public-key", "response": told,
+            {"id": name, "rawId": name, "type": "public-key", "response": fields,
              "clientExtensionResults": {}}
         )  # fmt: skip

@@ -1,4 +1,4 @@
-"""A test client that also minds the portal's manners."""
+"""A test client that checks the HTML of every page it opens."""
 
 import re
 from collections import defaultdict
@@ -44,7 +44,7 @@ class Browser:
 
     def sign_in(self, person: Person, *, now: datetime | None = None) -> None:
         id = person.id
-        self._settle()
+        self._commit()
         with self.app.test_request_context(), transaction():
             somebody = db.session.get(Person, id)
             token = open_session(
@@ -76,21 +76,23 @@ class Browser:
         What is already in the form is sent along, as a browser does; `answers` go over it.
         """
         self.get(endpoint, **values)
-        found = self.read().cssselect(form)
-        assert found, f"{endpoint} has no form {form}"
-        action = found[0].get("action") or self.address(endpoint, **values)
-        return self.open("POST", action, expect=expect, data=confirmed(found[0]) | (answers or {}))
+        forms = self.read().cssselect(form)
+        assert forms, f"{endpoint} has no form {form}"
+        action = forms[0].get("action") or self.address(endpoint, **values)
+        return self.open(
+            "POST", action, expect=expect, data=data_to_submit(forms[0]) | (answers or {})
+        )
 
     def press(self, endpoint: str, label: str, *, expect: Expected = 302, **values: object):
         """Open the page and press the button with this text, and say yes where it asks first."""
         self.get(endpoint, **values)
         page = self.read()
-        found = page.cssselect("form button, button[form]")
-        buttons = [b for b in found if label in " ".join(" ".join(b.itertext()).split())]
+        candidates = page.cssselect("form button, button[form]")
+        buttons = [b for b in candidates if label in " ".join(" ".join(b.itertext()).split())]
         assert buttons, f"{endpoint} has no button “{label}”"
         owner = buttons[0].get("form")
         form = page.get_element_by_id(owner) if owner else next(buttons[0].iterancestors("form"))
-        answers = confirmed(form)
+        answers = data_to_submit(form)
         if buttons[0].get("name"):
             answers[buttons[0].get("name")] = buttons[0].get("value", "")
         action = form.get("action") or self.address(endpoint, **values)
@@ -105,14 +107,14 @@ class Browser:
 
     def token(self) -> str:
         """Return a valid token of this browser's session."""
-        with self.client.session_transaction() as kept:
-            values = dict(kept)
+        with self.client.session_transaction() as stored:
+            values = dict(stored)
         with self.app.test_request_context():
             cookie.update(values)
             token = generate_csrf()
             raw = cookie["csrf_token"]
-        with self.client.session_transaction() as kept:
-            kept["csrf_token"] = raw
+        with self.client.session_transaction() as stored:
+            stored["csrf_token"] = raw
         return token
 
     def address(self, endpoint: str, **values: object) -> str:
@@ -122,7 +124,7 @@ class Browser:
     def open(
         self, method: str, url: str, *, expect: Expected = 200, data: Any = None, **more: Any
     ) -> BeautifulSoup:
-        self._settle()
+        self._commit()
         headers = {"Accept-Language": self.language} | more.pop("headers", {})
         self.response = self.client.open(url, method=method, data=data, headers=headers, **more)
         if self.session:
@@ -137,48 +139,48 @@ class Browser:
         if is_page and not 300 <= response.status_code < 400:
             check_page(response.text, self.language)
         read = UNBROKEN.sub(r"\1 ", response.text) if is_page else response.data
-        # To read it takes as long as to make it, and many a page is only visited.
+        # Parsed lazily: that takes as long as rendering, and many tests never read the page.
         return LocalProxy(cache(lambda: BeautifulSoup(read, "html.parser")))
 
     def read(self) -> HtmlElement:
-        """Return the page that was opened last, as what reads forms quickly sees it."""
+        """Return the last page parsed with lxml, which is faster for forms."""
         return document_fromstring(self.response.text)
 
-    def _settle(self) -> None:
+    def _commit(self) -> None:
         if self.session:
-            self.session.commit()  # what the test set up is on record before anyone visits
+            self.session.commit()  # so that the request sees what the test set up
 
 
 def status_of(response: Any) -> int:
     """Return how a visit ended: a page that has people sign in, and come back to it, is a 401."""
-    asked, led = response.request, urlsplit(response.location or "")
+    request, target = response.request, urlsplit(response.location or "")
     ways_in = {"/sign-in", "/sign-in/second"}
-    if asked.method in {"GET", "HEAD"} and response.status_code == 302 and led.path in ways_in:
-        [wanted] = parse_qs(led.query).get("next", [""])
-        if unquote(wanted.partition("?")[0]) == asked.path:
+    if request.method in {"GET", "HEAD"} and response.status_code == 302 and target.path in ways_in:
+        [next_url] = parse_qs(target.query).get("next", [""])
+        if unquote(next_url.partition("?")[0]) == request.path:
             return 401
     return response.status_code
 
 
-def confirmed(form: Tag | FormElement) -> dict[str, Any]:
-    """Return what a browser would send whose script has asked first, where something is asked."""
+def data_to_submit(form: Tag | FormElement) -> dict[str, Any]:
+    """Return what a browser sends of a form after its script showed the confirmation dialog."""
     return {name: text for name, text in filled_in(form).items() if not name.startswith("ask_")}
 
 
 def filled_in(form: Tag | FormElement) -> dict[str, Any]:
     """Return what a browser would send of a form as it stands."""
     form = fragment_fromstring(str(form)) if isinstance(form, Tag) else form
-    sent: defaultdict[str, list[str]] = defaultdict(list)
+    fields: defaultdict[str, list[str]] = defaultdict(list)
     for box in form.inputs:
         kind = box.get("type")
         if not box.name or "disabled" in box.attrib or kind in {"submit", "file", "button"}:
             continue
         if box.tag == "select":
-            sent[box.name] += box.value if box.multiple else [box.value or ""]
+            fields[box.name] += box.value if box.multiple else [box.value or ""]
         elif box.tag == "textarea":
-            sent[box.name].append(box.value.removeprefix("\n"))
+            fields[box.name].append(box.value.removeprefix("\n"))
         elif kind not in {"checkbox", "radio"}:
-            sent[box.name].append(box.get("value", ""))
+            fields[box.name].append(box.get("value", ""))
         elif box.checked:
-            sent[box.name].append(box.get("value", "on"))
-    return {name: values[0] if len(values) == 1 else values for name, values in sent.items()}
+            fields[box.name].append(box.get("value", "on"))
+    return {name: values[0] if len(values) == 1 else values for name, values in fields.items()}

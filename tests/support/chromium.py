@@ -18,7 +18,7 @@ ADVICE = (
 )
 #: Pages come quicker when each is drawn in one piece, in the frame of the page before it. The other
 #: two features are Playwright's own: a browser heeds only the last list that it is given.
-QUICK = (
+SPEED_FLAGS = (
     "--default-tile-width=2048",
     "--default-tile-height=2048",
     "--enable-features=RenderDocument:level/crashed-frame,CDPScreenshotNewSurface,"
@@ -28,17 +28,17 @@ QUICK = (
 
 def find() -> Path | None:
     """Return the Chromium that was named, or one that is on the path."""
-    named = os.environ.get("PORTAL_CHROMIUM")
-    if named:
-        return Path(named) if os.access(named, os.X_OK) else None
-    found = (shutil.which(name) for name in NAMES)
-    return next((Path(place) for place in found if place), None)
+    configured = os.environ.get("PORTAL_CHROMIUM")
+    if configured:
+        return Path(configured) if os.access(configured, os.X_OK) else None
+    paths = (shutil.which(name) for name in NAMES)
+    return next((Path(place) for place in paths if place), None)
 
 
 def arguments() -> list[str]:
-    """Return how to start it: quick, quiet, without calling home, and as root where we are root."""
+    """Return its flags: fast, no background traffic, and no sandbox when run as root."""
     quiet = [
-        *QUICK,
+        *SPEED_FLAGS,
         "--disable-background-networking",
         "--disable-component-update",
         "--disable-dev-shm-usage",

@@ -1,4 +1,4 @@
-"""Databases to play in: made once for each kind and each worker, and emptied after every test."""
+"""Test databases: created once for each kind and each worker, and emptied after every test."""
 
 import shutil
 from collections.abc import Iterator
@@ -18,14 +18,14 @@ from portal.extensions import db
 from portal.models import Base
 from portal.platform import database, sqlite
 from portal.site.jobs import update_statistics
-from tests.support.compiled import TEMPLATES, KnownRule
+from tests.support.compile_caches import TEMPLATES, CachedRule
 
-Flask.url_rule_class = KnownRule
+Flask.url_rule_class = CachedRule
 
 
 def settings(url: str, folder: Path, **more: object) -> Settings:
     """Return settings as tests need them: a secret, cheap hashing, files in their own folder."""
-    given = {
+    defaults = {
         "secret_key": "for tests alone, and long enough",
         "instance": folder,
         "database_url": url,
@@ -33,11 +33,11 @@ def settings(url: str, folder: Path, **more: object) -> Settings:
         "cheap_hashing": True,
         "log_level": "error",
     }
-    return Settings(**(given | more))
+    return Settings(**(defaults | more))
 
 
-def patient_portal(url: str, folder: str, **more: object) -> Flask:
-    """Return the portal of a process that races others: a slow machine makes nobody give up."""
+def create_race_app(url: str, folder: str, **more: object) -> Flask:
+    """Return an app with long database timeouts, so that races also pass on a slow machine."""
     sqlite.PATIENCE = 60.0
     database.POSTGRESQL_SETTINGS |= dict.fromkeys(
         ("lock_timeout", "statement_timeout", "idle_in_transaction_session_timeout"), 60_000
@@ -45,42 +45,39 @@ def patient_portal(url: str, folder: str, **more: object) -> Flask:
     return create_app(settings(url, Path(folder), **more))
 
 
-def build(app: Flask) -> None:
+def create_tables(app: Flask) -> None:
     """Make every table."""
     with app.app_context():
         Base.metadata.create_all(db.engine)
         db.engine.dispose()
 
 
-def hurry(app: Flask) -> None:
-    """Let nobody wait for a disk, nor twice for a template or a statement to be compiled.
-
-    What is tried here need not outlive the machine.
-    """
+def speed_up(app: Flask) -> None:
+    """Cache compiled templates and statements, and let SQLite skip fsync."""
     app.jinja_env.bytecode_cache = TEMPLATES
     with app.app_context():
         db.engine.update_execution_options(compiled_cache={})
         if db.engine.dialect.name == "sqlite":
-            event.listen(db.engine, "connect", dare)
+            event.listen(db.engine, "connect", disable_fsync)
 
 
 def refresh_statistics(app: Flask) -> None:
-    """Let the database count its tables, which ours does daily and PostgreSQL by itself."""
+    """Update the planner's statistics, as the daily job and PostgreSQL's autovacuum would."""
     with app.app_context():
         update_statistics()
         if db.engine.dialect.name == "postgresql":
             with db.engine.connect() as connection:
-                settling = connection.execution_options(isolation_level="AUTOCOMMIT")
-                settling.execute(text("VACUUM ANALYZE"))
+                autocommit = connection.execution_options(isolation_level="AUTOCOMMIT")
+                autocommit.execute(text("VACUUM ANALYZE"))
 
 
-def dare(connection: SQLite, _entry: ConnectionPoolEntry) -> None:
+def disable_fsync(connection: SQLite, _entry: ConnectionPoolEntry) -> None:
     connection.execute("PRAGMA synchronous = OFF")
 
 
 @contextmanager
 def temporary_database(server: str | None, folder: Path, like: str | None = None) -> Iterator[str]:
-    """Lend a database, empty or like another: a file, or one on the server; take it back after."""
+    """Yield the URL of a new database, empty or a copy of `like`; drop it afterwards."""
     if server is None:
         file = folder / f"{uuid4().hex}.db"
         if like:
@@ -102,10 +99,10 @@ def temporary_database(server: str | None, folder: Path, like: str | None = None
 
 @contextmanager
 def migrated_database(server: str | None, folder: Path) -> Iterator[str]:
-    """Lend a database as a new portal has it, for others to be made like it."""
+    """Yield the URL of a migrated database, as a template for others."""
     with temporary_database(server, folder) as url:
         app = create_app(settings(url, folder))
-        hurry(app)
+        speed_up(app)
         with app.app_context():
             schema.bring_up_to_date()
             db.engine.dispose()
@@ -113,17 +110,17 @@ def migrated_database(server: str | None, folder: Path) -> Iterator[str]:
 
 
 class Database:
-    """A portal on a database of its own that can be put back to how it began."""
+    """An app with a database of its own that can be reset."""
 
     def __init__(self, url: str, folder: Path) -> None:
         self.app = create_app(settings(url, folder))
-        hurry(self.app)
-        build(self.app)
+        speed_up(self.app)
+        create_tables(self.app)
         self.file = Path(url.removeprefix("sqlite:///")) if url.startswith("sqlite") else None
         if self.file:
-            self.seal(self.file)
+            self.save_empty_copy(self.file)
 
-    def seal(self, file: Path) -> None:
+    def save_empty_copy(self, file: Path) -> None:
         """Keep a copy of the empty database."""
         with self.app.app_context(), db.engine.connect() as connection:
             connection.exec_driver_sql("PRAGMA wal_checkpoint(TRUNCATE)")
@@ -131,7 +128,7 @@ class Database:
         shutil.copyfile(file, file.with_suffix(".empty"))
 
     def close(self) -> None:
-        """Let every connection go."""
+        """Close every connection."""
         with self.app.app_context():
             db.engine.dispose()
 
@@ -145,33 +142,32 @@ class Database:
             return
         with self.app.app_context(), db.engine.begin() as connection:
             connection.execute(text("SET LOCAL lock_timeout = '10s'"))
-            empty(connection)
+            delete_all_rows(connection)
 
 
 #: A line for each table that has rows.
-FILLED = " UNION ALL ".join(
+TABLES_WITH_ROWS = " UNION ALL ".join(
     f"SELECT '{table.name}' WHERE EXISTS (SELECT FROM \"{table.name}\")"  # noqa: S608 - our names
     for table in Base.metadata.sorted_tables
 )
-COUNTED = (
+RESET_SEQUENCES = (
     "SELECT setval(format('%I.%I', schemaname, sequencename)::regclass, 1, false)"
     " FROM pg_sequences WHERE last_value IS NOT NULL"
 )
-OWNER = "SELECT rolsuper FROM pg_roles WHERE rolname = current_user"
+IS_SUPERUSER = "SELECT rolsuper FROM pg_roles WHERE rolname = current_user"
 
 
-def empty(connection: Connection) -> None:
-    """Take every row out of a PostgreSQL, and let its sequences begin again.
+def delete_all_rows(connection: Connection) -> None:
+    """Empty a PostgreSQL database and reset its sequences.
 
-    Row by row and with no trigger asked, as only the owner of the server may: emptying a hundred
-    tables as wholes takes longer than most tests do.
+    A superuser deletes with triggers off: truncating a hundred tables takes longer than most tests.
     """
-    filled = connection.execute(text(FILLED)).scalars().all()
-    if not connection.execute(text(OWNER)).scalar_one():
+    tables = connection.execute(text(TABLES_WITH_ROWS)).scalars().all()
+    if not connection.execute(text(IS_SUPERUSER)).scalar_one():
         names = ", ".join(f'"{table.name}"' for table in Base.metadata.sorted_tables)
         connection.execute(text(f"TRUNCATE {names} RESTART IDENTITY CASCADE"))
         return
     connection.execute(text("SET LOCAL session_replication_role = replica"))
-    for name in filled:
+    for name in tables:
         connection.execute(text(f'DELETE FROM "{name}"'))  # noqa: S608 - a name of ours
-    connection.execute(text(COUNTED))
+    connection.execute(text(RESET_SEQUENCES))

@@ -1,4 +1,4 @@
-"""The invented cluster on one day: loaded once, looked at by many tests, and lent as a copy."""
+"""The demo on a fixed day: loaded once, shared by tests that read, copied for those that write."""
 
 import shutil
 from collections.abc import Iterator
@@ -25,8 +25,8 @@ class DemoPortal:
     folder: Path
 
     @contextmanager
-    def copied(self, server: str | None, folder: Path) -> Iterator[Database]:
-        """Lend a copy, with its files, to whoever changes it."""
+    def copy(self, server: str | None, folder: Path) -> Iterator[Database]:
+        """Yield a copy, with its files, for a test that changes it."""
         self.database.close()
         own = folder / "invented"
         shutil.copytree(self.folder, own, ignore=shutil.ignore_patterns("*.db*", "*.empty"))
@@ -38,7 +38,7 @@ class DemoPortal:
 
 @contextmanager
 def load(server: str | None, folder: Path) -> Iterator[DemoPortal]:
-    """Lend a portal with the demo in it."""
+    """Yield a portal with the demo in it."""
     with temporary_database(server, folder) as url:
         database = Database(url, folder)
         with database.app.app_context():

@@ -1,4 +1,4 @@
-"""What the stories of drafts share."""
+"""What the tests of drafts share."""
 
 from sqlalchemy import select
 
@@ -7,7 +7,7 @@ from portal.models import Answer
 JSON = {"Accept": "application/json"}
 
 
-def kept(session) -> dict[str, object]:
+def saved_answers(session) -> dict[str, object]:
     return {answer.key: answer.value for answer in session.scalars(select(Answer))}
 
 

@@ -1,4 +1,4 @@
-"""A store that speaks as much S3 as the portal needs, and can be out of order in several ways."""
+"""A fake S3 server with what the portal needs, and several ways to fail."""
 
 import re
 from collections.abc import Iterator
@@ -16,18 +16,18 @@ KEYS = {
 
 
 class Bucket(ThreadingHTTPServer):
-    """Keeps what is put there, and answers as `manner` says: `well`, or as one of the others."""
+    """Stores objects; `mode` is `well`, or how it fails: `silent`, `cut`, `failing`, `empty`."""
 
     daemon_threads = True
 
     def __init__(self) -> None:
         super().__init__(("127.0.0.1", 0), Handler)
         self.objects: dict[str, bytes] = {}
-        self.manner, self.asked, self.over = "well", 0, Event()
+        self.mode, self.request_count, self.over = "well", 0, Event()
         self.address = f"http://127.0.0.1:{self.server_port}"
 
-    def handle_error(self, *_given: Any) -> None:
-        """Whoever asked may have gone."""
+    def handle_error(self, *_args: Any) -> None:
+        """Ignore clients that disconnect."""
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -47,24 +47,24 @@ class Handler(BaseHTTPRequestHandler):
 
     def do_POST(self) -> None:
         """Delete several at once, which is how the portal deletes one."""
-        named = self.rfile.read(int(self.headers["Content-Length"])).decode()
+        body = self.rfile.read(int(self.headers["Content-Length"])).decode()
         if self.is_well():
-            for key in re.findall("<Key>(.*?)</Key>", named):
+            for key in re.findall("<Key>(.*?)</Key>", body):
                 self.server.objects.pop(f"{self.path.partition('?')[0]}/{key}", None)
             self.answer(200, b"<DeleteResult></DeleteResult>")
 
     def is_well(self) -> bool:
-        self.server.asked += 1
-        if self.server.manner == "silent":
+        self.server.request_count += 1
+        if self.server.mode == "silent":
             self.server.over.wait(60)
-        elif self.server.manner == "cut":
+        elif self.server.mode == "cut":
             self.send_response(200)
             self.send_header("Content-Length", "1000")
             self.end_headers()
             self.wfile.write(b"half of")
-        elif self.server.manner == "failing":
+        elif self.server.mode == "failing":
             self.answer(500)
-        elif self.server.manner == "empty":
+        elif self.server.mode == "empty":
             pass
         else:
             return True
@@ -79,13 +79,13 @@ class Handler(BaseHTTPRequestHandler):
         self.end_headers()
         self.wfile.write(content)
 
-    def log_message(self, *_given: Any) -> None:
+    def log_message(self, *_args: Any) -> None:
         """Say nothing."""
 
 
 @contextmanager
 def bucket() -> Iterator[Bucket]:
-    """Lend a store on loopback."""
+    """Run the server on loopback."""
     with Bucket() as server:
         Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
         yield server

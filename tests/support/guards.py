@@ -1,4 +1,4 @@
-"""Whom the guard of a page lets in: its policy is asked about its subject, and no page drawn."""
+"""Calling the access guard of a view without rendering its page."""
 
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
@@ -20,7 +20,7 @@ REFUSALS: Mapping[type[Exception], int] = {
 
 
 class Guard(NamedTuple):
-    """What decides who comes in. Where all of it is the same, so is the answer."""
+    """What decides access to a view. Equal guards give equal answers."""
 
     guard: Any
     finder: Any
@@ -29,14 +29,14 @@ class Guard(NamedTuple):
 
 
 def find_guard(app: Flask, path: str, method: str = "GET") -> tuple[Guard, Callable[[], object]]:
-    """Return the guard of an address, and what tries it as whoever is asking."""
+    """Return the guard of a path, and a function that runs it for the current user."""
     path = unquote(path.partition("?")[0])
     endpoint, values = app.url_map.bind("localhost").match(path, method)
     view = app.view_functions[endpoint]
-    # A guard keeps to itself how it looks for its subject.
+    # How a guard finds its subject is only in its closure.
     enter = getclosurevars(view).nonlocals.get("enter", lambda: None)
-    kept = getclosurevars(enter).nonlocals
-    guard = Guard(guard_of(view), kept.get("on"), kept.get("public", False), repr(values))
+    closure = getclosurevars(enter).nonlocals
+    guard = Guard(guard_of(view), closure.get("on"), closure.get("public", False), repr(values))
     return guard, lambda: enter(**values)
 
 
@@ -50,7 +50,7 @@ def refusal(enter: Callable[[], object]) -> int | None:
 
 
 @contextmanager
-def asking(app: Flask, cookie: str) -> Iterator[None]:
+def request_as(app: Flask, cookie: str) -> Iterator[None]:
     """Make requests as whoever has this cookie."""
     with app.test_request_context(headers={"Cookie": f"portal={cookie}"}):
         app.preprocess_request()

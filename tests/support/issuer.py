@@ -1,4 +1,4 @@
-"""A small issuer of OpenID Connect on this machine, which can also be told to lie."""
+"""A fake OpenID Connect provider on loopback, which can also send invalid answers."""
 
 import hmac
 import json
@@ -26,11 +26,11 @@ CLIENT = "portal"
 
 
 class Issuer:
-    """Signs people in without asking them, as whom `person` says.
+    """Signs in whoever `person` describes, without asking.
 
-    `lie` changes the claims of the next token, `sign` how it is signed; `down` answers nothing.
-    `header` comes on top of that of tokens, and `more_keys` beside its own. `manner` says by path
-    how it answers badly: "slowly", "drips", "half", "nothing", "hangs up", or with another text.
+    `alter_claims` changes the next token and `sign` how it is signed; `down` answers 503.
+    `header` is added to that of tokens, and `more_keys` to its keys. `faults` says by path how it
+    answers badly: "slowly", "in pieces", "half", "nothing", "hangs up", or with another text.
     """
 
     def __init__(self) -> None:
@@ -38,19 +38,19 @@ class Issuer:
         self.another = RSAKey.generate_key(2048, parameters={"kid": "one"})
         self.url = ""
         self.codes: dict[str, dict[str, str]] = {}
-        self.forget()
+        self.reset()
 
-    def forget(self) -> None:
-        """Be honest again."""
+    def reset(self) -> None:
+        """Go back to valid answers."""
         self.person: dict[str, Any] = {
             "sub": "subject-1", "email": "kari@firma.example", "email_verified": True,
             "name": "Kari Nes",
         }  # fmt: skip
-        self.lie: Callable[[dict[str, Any]], dict[str, Any]] = lambda claims: claims
-        self.sign: Callable[[dict[str, Any]], str] = self.signed
+        self.alter_claims: Callable[[dict[str, Any]], dict[str, Any]] = lambda claims: claims
+        self.sign: Callable[[dict[str, Any]], str] = self.sign_normally
         self.down = False
-        self.asked: list[str] = []
-        self.manner: dict[str, str] = {}
+        self.requests: list[str] = []
+        self.faults: dict[str, str] = {}
         self.header: dict[str, Any] = {}
         self.more_keys: list[dict[str, Any]] = []
         self.known_as = ""
@@ -63,7 +63,7 @@ class Issuer:
             key="local", name="Local ID", url=self.url, client_id=CLIENT, client_secret=SECRET
         )
 
-    def signed(self, claims: dict[str, Any]) -> str:
+    def sign_normally(self, claims: dict[str, Any]) -> str:
         registry = JWSRegistry(strict_check_header=False)
         registry.max_header_length = 10_000
         header = {"alg": "RS256", "kid": "one"} | self.header
@@ -79,8 +79,8 @@ class Issuer:
     def signed_with_the_public_key(self, claims: dict[str, Any]) -> str:
         """Take the public key for a shared secret, as careless libraries let one."""
         head, body = (in_base64(json.dumps(part).encode()) for part in ({"alg": "HS256"}, claims))
-        made = hmac.new(self.key.as_pem(private=False), f"{head}.{body}".encode(), sha256)
-        return f"{head}.{body}.{in_base64(made.digest())}"
+        digest = hmac.new(self.key.as_pem(private=False), f"{head}.{body}".encode(), sha256)
+        return f"{head}.{body}.{in_base64(digest.digest())}"
 
     def document(self) -> dict[str, Any]:
         return {
@@ -90,8 +90,8 @@ class Issuer:
             "jwks_uri": f"{self.url}/keys",
         }
 
-    def told(self, path: str) -> dict[str, Any]:
-        """Answer what anybody may ask."""
+    def public_document(self, path: str) -> dict[str, Any]:
+        """Return the discovery document or the key set."""
         if path.endswith("/.well-known/openid-configuration"):
             return self.document()
         return {"keys": [*self.more_keys, self.key.as_dict(private=False) | self.of_key]}
@@ -108,19 +108,19 @@ class Issuer:
         return f"{question['redirect_uri']}?{sent}"
 
     def token(self, answers: dict[str, str]) -> dict[str, Any] | None:
-        """Exchange a code, once, for who showed that they began."""
+        """Exchange a code for tokens, once, if the PKCE verifier matches."""
         question = self.codes.pop(answers.get("code", ""), None)
         if question is None or answers["redirect_uri"] != question["redirect_uri"]:
             return None
-        made = in_base64(sha256(answers["code_verifier"].encode()).digest())
-        if made != question["code_challenge"]:
+        digest = in_base64(sha256(answers["code_verifier"].encode()).digest())
+        if digest != question["code_challenge"]:
             return None
         now = int(time.time())
         claims = {
             "iss": self.url, "aud": CLIENT, "iat": now, "exp": now + 300,
             "nonce": question["nonce"], **self.person,
         }  # fmt: skip
-        token = self.sign(self.lie(claims))
+        token = self.sign(self.alter_claims(claims))
         return {"access_token": "x", "token_type": "Bearer", "id_token": token}
 
 
@@ -128,8 +128,8 @@ def in_base64(content: bytes) -> str:
     return urlsafe_b64encode(content).rstrip(b"=").decode()
 
 
-def drip(line: BufferedIOBase, content: bytes) -> None:
-    """Send a little at a time, soon enough for whoever waits for the next piece alone."""
+def write_slowly(line: BufferedIOBase, content: bytes) -> None:
+    """Write in small pieces, so that no single read times out."""
     size = len(content) // 40 + 1
     with suppress(OSError):  # nobody may be there any more
         for at in range(0, len(content), size):
@@ -143,31 +143,31 @@ def handler(issuer: Issuer) -> type[BaseHTTPRequestHandler]:
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             path = urlsplit(self.path)
-            issuer.asked.append(path.path)
-            self.answer(issuer.told(path.path))
+            issuer.requests.append(path.path)
+            self.answer(issuer.public_document(path.path))
 
         def do_POST(self) -> None:
             sent = self.rfile.read(int(self.headers["Content-Length"])).decode()
-            issuer.asked.append(self.path)
-            found = issuer.token({name: value[0] for name, value in parse_qs(sent).items()})
-            self.answer(found or {"error": "invalid_grant"})
+            issuer.requests.append(self.path)
+            tokens = issuer.token({name: value[0] for name, value in parse_qs(sent).items()})
+            self.answer(tokens or {"error": "invalid_grant"})
 
         def answer(self, body: dict[str, Any]) -> None:
-            manner, content = issuer.manner.get(urlsplit(self.path).path), json.dumps(body).encode()
-            if manner == "slowly":
+            fault, content = issuer.faults.get(urlsplit(self.path).path), json.dumps(body).encode()
+            if fault == "slowly":
                 time.sleep(1)
-            elif manner == "hangs up":
+            elif fault == "hangs up":
                 self.close_connection = True
                 return
-            elif manner is not None and manner not in {"half", "drips"}:
-                content = b"" if manner == "nothing" else manner.encode()
+            elif fault is not None and fault not in {"half", "in pieces"}:
+                content = b"" if fault == "nothing" else fault.encode()
             self.send_response(503 if issuer.down else 400 if "error" in body else 200)
             self.send_header("Content-Type", "application/json")
             self.send_header("Content-Length", str(len(content)))
             self.end_headers()
-            write = partial(drip, self.wfile) if manner == "drips" else self.wfile.write
-            write(content[: len(content) // 2] if manner == "half" else content)
-            self.close_connection = self.close_connection or manner == "half"
+            write = partial(write_slowly, self.wfile) if fault == "in pieces" else self.wfile.write
+            write(content[: len(content) // 2] if fault == "half" else content)
+            self.close_connection = self.close_connection or fault == "half"
 
         def log_message(self, *_args: object) -> None:
             pass
@@ -176,7 +176,7 @@ def handler(issuer: Issuer) -> type[BaseHTTPRequestHandler]:
 
 
 @contextmanager
-def running() -> Iterator[Issuer]:
+def run_issuer() -> Iterator[Issuer]:
     """Run an issuer on a port of its own."""
     issuer = Issuer()
     server = ThreadingHTTPServer(("127.0.0.1", 0), handler(issuer))

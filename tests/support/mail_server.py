@@ -77,10 +77,10 @@ class Conversation(StreamRequestHandler):
         """Say what there is to say at a step; tell whether to go on."""
         self.server.steps[step] += 1
         time.sleep(self.server.waits.get(step, 0))
-        said = self.server.says.get(step, ANSWERS.get(step, "502 What?"))
-        if said is HANGS_UP:
+        reply = self.server.says.get(step, ANSWERS.get(step, "502 What?"))
+        if reply is HANGS_UP:
             return False
-        self.wfile.write(f"{said}\r\n".encode())
+        self.wfile.write(f"{reply}\r\n".encode())
         return True
 
 

@@ -1,4 +1,4 @@
-"""The words by which rows are found that are written past the session."""
+"""Rows of the name index for rows that are inserted without the session."""
 
 from collections.abc import Iterator, Mapping
 from typing import Any

@@ -1,7 +1,7 @@
-"""In which order a suite runs that several processes share.
+"""The order of tests under xdist.
 
-Each begins with a part of the list, and whoever is done first takes over the end of another's. So
-what takes long comes first, and last what needs no portal: to make one anew would take long, too.
+Each worker begins with a part of the list, and one that is done takes over the end of another's.
+So slow tests come first, and last those that need no app, which is slow to create.
 """
 
 from pathlib import Path

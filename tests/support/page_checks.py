@@ -7,7 +7,7 @@ import html5lib
 from lxml.html import HtmlElement, document_fromstring, tostring
 
 #: Shapes of pages that were read without a mistake in this process.
-FLAWLESS: set[tuple[str, ...]] = set()
+VALID_SHAPES: set[tuple[str, ...]] = set()
 VALUE = re.compile(r'="[^"&]*"')
 TAG = re.compile(r"(<[^>]*>)")
 #: Characters that no page may hold.
@@ -38,15 +38,15 @@ def parse_strictly(html: str) -> None:
     """Fail on a page that a strict parser finds fault with; of one shape, one page is parsed."""
     html = OPTIONS.sub(r"\1", html)
     shape = tuple(shape_of(html))
-    if shape not in FLAWLESS:
+    if shape not in VALID_SHAPES:
         parser = html5lib.HTMLParser(strict=False)
         parser.parse(html)
         assert not parser.errors, parser.errors
-        FLAWLESS.add(shape)
+        VALID_SHAPES.add(shape)
 
 
 def shape_of(html: str) -> Iterator[str]:
-    """Yield all of a page that mistakes are made of: its tags, and what is odd in its texts."""
+    """Yield what can cause a parse error: the tags, and references and odd characters in text."""
     for place, part in enumerate(TAG.split(VALUE.sub("=", html))):
         if place % 2:
             yield part

@@ -13,18 +13,18 @@ DATABASES = ("sqlite", "postgresql")
 LEFT_OUT = pytest.StashKey[int]()
 
 
-def chosen() -> list[str]:
+def excluded_parts() -> list[str]:
     """Return the names of the parts that are left out. Raises UsageError for a name of none."""
     names = [name.strip() for name in os.environ.get("WITHOUT", "").split(",") if name.strip()]
     folders = (path.name for path in FOLDER.iterdir() if path.is_dir())
-    known = [
+    parts = [
         *sorted(name for name in folders if name not in ("support", "__pycache__")),
         *DATABASES,
     ]
-    unknown = [name for name in names if name not in known]
+    unknown = [name for name in names if name not in parts]
     if unknown:
         raise pytest.UsageError(
-            f"WITHOUT names “{unknown[0]}”, which is no part: {', '.join(known)} are."
+            f"WITHOUT names “{unknown[0]}”, which is no part: {', '.join(parts)} are."
         )
     return names
 
@@ -39,12 +39,12 @@ def is_left_out(item: pytest.Item, names: list[str]) -> bool:
 
 def pytest_configure() -> None:
     """Refuse a wrong name before anything runs."""
-    chosen()
+    excluded_parts()
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Take out what was named."""
-    names = chosen()
+    names = excluded_parts()
     left_out = [item for item in items if is_left_out(item, names)]
     if left_out:
         items[:] = [item for item in items if item not in set(left_out)]
@@ -52,7 +52,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    """Say what a green run has not shown."""
-    names = chosen()
+    """Report the parts that were left out."""
+    names = excluded_parts()
     if names:
         terminalreporter.write_sep("=", f"LEFT OUT BY NAME: {', '.join(names)}", yellow=True)

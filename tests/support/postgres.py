@@ -50,10 +50,10 @@ shutil.rmtree(sys.argv[2], ignore_errors=True)
 
 @contextmanager
 def server() -> Iterator[str]:
-    """Start a server and lend the address of its first database; end it and leave nothing."""
-    given = os.environ.get("PORTAL_TEST_POSTGRES_URL")
-    if given:
-        yield given
+    """Start a server and yield the URL of its first database; remove it afterwards."""
+    url = os.environ.get("PORTAL_TEST_POSTGRES_URL")
+    if url:
+        yield url
         return
     with own_server() as server:
         yield server.url
@@ -61,10 +61,10 @@ def server() -> Iterator[str]:
 
 @contextmanager
 def own_server(**switches: str) -> Iterator["Server"]:
-    """Lend a server that its test alone uses, and may end and start again."""
+    """Yield a server for one test alone, which may stop and restart it."""
     home = Path(tempfile.mkdtemp(prefix="portal-postgres-"))
     try:
-        place = _Place.choose(home)
+        place = _Installation.choose(home)
         place.run("initdb", *_initdb_options(home / "data"))
         server = Server(place, SWITCHES | switches)
         try:
@@ -78,9 +78,9 @@ def own_server(**switches: str) -> Iterator["Server"]:
 
 def find_binaries() -> Path | None:
     """Return the folder of programs: as named, on the PATH, or where Debian puts them."""
-    named = os.environ.get("PORTAL_TEST_POSTGRES_BIN")
-    if named:
-        return Path(named)
+    configured = os.environ.get("PORTAL_TEST_POSTGRES_BIN")
+    if configured:
+        return Path(configured)
     candidates = sorted(Path("/usr/lib/postgresql").glob("*/bin"), key=_major, reverse=True)
     if on_path := shutil.which("postgres"):
         candidates.insert(0, Path(on_path).resolve().parent)
@@ -88,7 +88,7 @@ def find_binaries() -> Path | None:
 
 
 @dataclass(frozen=True, kw_only=True)
-class _Place:
+class _Installation:
     """The programs, where they may write, and as whom they run."""
 
     home: Path
@@ -96,7 +96,7 @@ class _Place:
     identity: dict[str, Any] = field(default_factory=dict)
 
     @classmethod
-    def choose(cls, home: Path) -> "_Place":
+    def choose(cls, home: Path) -> "_Installation":
         binaries = find_binaries()
         if binaries is None:
             raise RuntimeError(ADVICE)
@@ -108,12 +108,12 @@ class _Place:
         return cls(home=home, binaries=binaries, identity=identity)
 
     def options(self) -> dict[str, Any]:
-        kept = {
+        environ = {
             name: value
             for name, value in os.environ.items()
             if not name.startswith(("PG", "LC_", "LANG"))
         }
-        return {"cwd": self.home, "env": {**kept, "LC_ALL": "C.UTF-8"}, **self.identity}
+        return {"cwd": self.home, "env": {**environ, "LC_ALL": "C.UTF-8"}, **self.identity}
 
     def run(self, program: str, *arguments: str) -> None:
         line = [str(self.binaries / program), *arguments]
@@ -125,7 +125,7 @@ class _Place:
 class Server:
     """A server that ends when it is told to, and starts again at the same address."""
 
-    def __init__(self, place: _Place, switches: Mapping[str, str]) -> None:
+    def __init__(self, place: _Installation, switches: Mapping[str, str]) -> None:
         self.place, self.port = place, _free_port()
         self.switches = [part for each in switches.items() for part in ("-c", "=".join(each))]
         self.url = f"postgresql+psycopg://portal@127.0.0.1:{self.port}/postgres"
@@ -151,7 +151,7 @@ class Server:
         self._end(signal.SIGINT)
 
     def crash(self) -> None:
-        """End it as a power cut would, with everything that it was at."""
+        """Stop it without a shutdown checkpoint, as in a crash."""
         self._end(signal.SIGQUIT)
 
     def _end(self, number: int) -> None:
@@ -161,7 +161,7 @@ class Server:
         self.process.wait(15)
 
 
-def _wait(process: "subprocess.Popen[bytes]", place: _Place, *, port: int) -> None:
+def _wait(process: "subprocess.Popen[bytes]", place: _Installation, *, port: int) -> None:
     question = [place.binaries / "pg_isready", "-q", "-h", "127.0.0.1", "-p", str(port)]
     until = time.monotonic() + 30
     while process.poll() is None and time.monotonic() < until:

@@ -3,4 +3,4 @@
 from multiprocessing import get_context
 
 PROCESSES = get_context("forkserver")
-PROCESSES.set_forkserver_preload(["tests.support.preloaded"])
+PROCESSES.set_forkserver_preload(["tests.support.preload"])

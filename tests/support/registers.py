@@ -1,4 +1,4 @@
-"""The open registers on this machine: they answer what a test puts there, or misbehave."""
+"""Fake open registers on loopback: they answer what a test sets, or fail."""
 
 import json
 import threading
@@ -16,9 +16,9 @@ from portal.registers import client
 
 @dataclass
 class Answers:
-    """What is answered at which address, and what was asked.
+    """The responses by path, and the requests received.
 
-    A body may be a function of the question. `statuses` are those of single addresses.
+    A body may be a function of the query. `statuses` are those of single paths.
     """
 
     address: str = ""
@@ -27,19 +27,19 @@ class Answers:
     statuses: dict[str, int] = field(default_factory=dict)
     headers: dict[str, str] = field(default_factory=dict)
     wait: float = 0.0
-    drip: float = 0.0
-    asked: list[tuple[str, dict[str, str]]] = field(default_factory=list)
+    byte_delay: float = 0.0
+    requests: list[tuple[str, dict[str, str]]] = field(default_factory=list)
 
-    def settings(self, given: Settings) -> Settings:
+    def settings(self, base: Settings) -> Settings:
         """Return settings by which a portal asks here, and nowhere else."""
         here = self.address
-        return replace(given, companies_url=here, accounts_url=here, rates_url=here)
+        return replace(base, companies_url=here, accounts_url=here, rates_url=here)
 
     def paths(self) -> list[str]:
         """Return the addresses that were asked for since the last time."""
-        asked = [path for path, _question in self.asked]
-        self.asked.clear()
-        return asked
+        requested = [path for path, _question in self.requests]
+        self.requests.clear()
+        return requested
 
     def register(self, seconds: float = 5.0) -> client.Register:
         return client.Register(address=self.address, seconds=seconds)
@@ -54,23 +54,23 @@ def registers() -> Iterator[Answers]:
         def do_GET(self) -> None:
             parts = urlsplit(self.path)
             question = dict(parse_qsl(parts.query))
-            answers.asked.append((parts.path, question))
+            answers.requests.append((parts.path, question))
             time.sleep(answers.wait)
-            found = answers.bodies.get(parts.path)
-            found = found(question) if callable(found) else found
+            content = answers.bodies.get(parts.path)
+            content = content(question) if callable(content) else content
             status = answers.statuses.get(parts.path, answers.status)
-            status = 404 if found is None and status == 200 else status
-            body = found if isinstance(found, bytes) else json.dumps(found).encode()
+            status = 404 if content is None and status == 200 else status
+            body = content if isinstance(content, bytes) else json.dumps(content).encode()
             self.send_response(status)
             for name, value in answers.headers.items():
                 self.send_header(name, value)
             self.send_header("Content-Length", str(len(body)))
             self.end_headers()
-            for byte in body if answers.drip else ():
+            for byte in body if answers.byte_delay else ():
                 self.wfile.write(bytes([byte]))
-                time.sleep(answers.drip)
+                time.sleep(answers.byte_delay)
             with suppress(OSError):  # whoever asked may have gone
-                self.wfile.write(b"" if answers.drip else body)
+                self.wfile.write(b"" if answers.byte_delay else body)
 
         def log_message(self, *_: object) -> None:
             """Say nothing."""

@@ -19,10 +19,10 @@ def read_csv(content: bytes) -> list[dict]:
     text = StringIO(content.decode("utf-8-sig"), newline="")
     assert content.startswith(b"\xef\xbb\xbf"), "without the mark, “ø” is read as “Ã¸”"
     heading, *rows = csv.reader(text, delimiter=";", strict=True)
-    return by_heading(heading, [[taken_for(cell) for cell in row] for row in rows])
+    return by_heading(heading, [[parse_cell(cell) for cell in row] for row in rows])
 
 
-def taken_for(cell: str) -> object:
+def parse_cell(cell: str) -> object:
     """Return what a spreadsheet takes a text for that it reads from a file."""
     if NUMBER.fullmatch(cell):
         plain = re.sub("[ \u00a0]", "", cell).replace(",", ".")
@@ -35,12 +35,12 @@ def taken_for(cell: str) -> object:
 
 def read_xlsx(content: bytes) -> dict[str, list[dict]]:
     """Return the sheets of a workbook, their rows by headings; no cell may be a formula."""
-    found = {}
+    sheets = {}
     for sheet in load_workbook(BytesIO(content)):
         assert "f" not in {cell.data_type for row in sheet.iter_rows() for cell in row}
         heading, *rows = sheet.iter_rows(values_only=True)
-        found[sheet.title] = by_heading(heading, rows)
-    return found
+        sheets[sheet.title] = by_heading(heading, rows)
+    return sheets
 
 
 def by_heading(heading, rows) -> list[dict]:

@@ -1,4 +1,4 @@
-"""What a page asks of the database."""
+"""Recording the SQL statements that are sent."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -6,14 +6,14 @@ from typing import Any
 
 from sqlalchemy import Engine, event
 
-#: The frame of a transaction, which no budget counts.
-FRAME = ("BEGIN", "COMMIT", "ROLLBACK", "SET", "PRAGMA", "SAVEPOINT", "RELEASE")
+#: Statements that no budget counts.
+TRANSACTION_CONTROL = ("BEGIN", "COMMIT", "ROLLBACK", "SET", "PRAGMA", "SAVEPOINT", "RELEASE")
 
 
 class Statement(str):
-    """A statement that was sent; `given` went along with it."""
+    """A statement that was sent, with its `parameters`."""
 
-    given: Any
+    parameters: Any
 
 
 @contextmanager
@@ -21,10 +21,10 @@ def recorded_statements() -> Iterator[list[Statement]]:
     """Listen to every statement that is sent, to whichever database."""
     statements: list[Statement] = []
 
-    def note(_connection, _cursor, statement: str, given: Any, *_rest: object) -> None:
-        if not statement.lstrip().upper().startswith(FRAME):
+    def note(_connection, _cursor, statement: str, parameters: Any, *_rest: object) -> None:
+        if not statement.lstrip().upper().startswith(TRANSACTION_CONTROL):
             statements.append(Statement(statement))
-            statements[-1].given = given
+            statements[-1].parameters = parameters
 
     event.listen(Engine, "before_cursor_execute", note)
     try:

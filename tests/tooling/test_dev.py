@@ -171,10 +171,10 @@ def test_a_browser_is_looked_for_only_when_it_is_needed(monkeypatch, arguments, 
 
 def test_a_part_is_left_out_by_name_only(monkeypatch):
     monkeypatch.setenv("WITHOUT", "postgresql, tooling")
-    assert parts.chosen() == ["postgresql", "tooling"]
+    assert parts.excluded_parts() == ["postgresql", "tooling"]
     monkeypatch.setenv("WITHOUT", "slow")
     with pytest.raises(pytest.UsageError, match="WITHOUT names “slow”, which is no part"):
-        parts.chosen()
+        parts.excluded_parts()
 
 
 def test_what_was_left_out_is_said_at_the_end():

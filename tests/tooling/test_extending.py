@@ -9,7 +9,7 @@ from textwrap import dedent, indent
 
 import pytest
 
-from tests.tooling.running import clean_environment
+from tests.tooling.portal_process import clean_environment
 
 ROOT = Path(__file__).parents[2]
 RECIPE = (ROOT / "docs" / "extending.md").read_text().split("\n## Add a field\n")[1]

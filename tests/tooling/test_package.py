@@ -14,7 +14,7 @@ import requests
 from bs4 import BeautifulSoup
 
 from portal.cli import COMMANDS
-from tests.tooling.running import clean_environment, running
+from tests.tooling.portal_process import clean_environment, run_portal
 
 ROOT = Path(__file__).parents[2]
 #: What whoever opens an empty portal tells of the cluster and of themselves.
@@ -76,7 +76,7 @@ def test_the_installed_portal_starts_lets_people_in_and_ends(installed, tmp_path
     [package] = installed.glob("lib/python*/site-packages/portal")
     before = contents(package)
     line = [installed / "bin" / "portal", "run"]
-    with running(line, folder=tmp_path, cwd=tmp_path, DEMO="0") as portal:
+    with run_portal(line, folder=tmp_path, cwd=tmp_path, DEMO="0") as portal:
         assert f"Its instance folder is {installed}/var/portal-instance" in portal.text()
         [code] = re.findall("for its first administrator: (.+)", portal.text())
         opened = ANSWERS | ACCOUNT | {"again": ACCOUNT["password"], "code": code}

@@ -12,7 +12,7 @@ from urllib.request import urlopen
 
 import pytest
 
-from tests.tooling.running import Portal, clean_environment, refused, running
+from tests.tooling.portal_process import Portal, clean_environment, run_portal, startup_errors
 
 ROOT = Path(__file__).parents[2]
 RUN = [sys.executable, "dev", "run"]
@@ -26,7 +26,7 @@ def instance(tmp_path_factory) -> Path:
 
 @pytest.fixture
 def portal(tmp_path, instance) -> Iterator[Portal]:
-    with running(RUN, folder=tmp_path, cwd=ROOT, DEMO="0", INSTANCE_DIR=str(instance)) as portal:
+    with run_portal(RUN, folder=tmp_path, cwd=ROOT, DEMO="0", INSTANCE_DIR=str(instance)) as portal:
         yield portal
 
 
@@ -51,7 +51,7 @@ def test_ending_lets_a_request_in_flight_finish_and_leaves_nothing_behind(portal
     assert "This code opens it for its first administrator: " in portal.text()
     started = portal.children()
     assert len(started) >= 2  # the web server and the worker
-    with portal.ask_slowly() as line:
+    with portal.begin_request() as line:
         portal.process.send_signal(signal.SIGINT)  # SIGTERM: see test_package
         time.sleep(1)
         line.sendall(b"me@demo.")
@@ -72,7 +72,7 @@ def test_when_it_is_killed_its_children_end_by_themselves(portal):
 def test_when_one_part_dies_the_other_ends_and_the_terminal_says_so(portal, tmp_path):
     started = portal.children()
     server = min(started)
-    assert refused(tmp_path, "serve", PORT=str(portal.port)) == [taken(portal.port)]
+    assert startup_errors(tmp_path, "serve", PORT=str(portal.port)) == [taken(portal.port)]
     workers = portal.children(of=server)
     assert workers
     portal.process.send_signal(signal.SIGSTOP)  # so that it ends nobody
@@ -96,7 +96,7 @@ def test_a_port_that_is_taken_is_one_sentence(tmp_path):
 
 
 def test_a_wrong_setting_is_one_sentence(tmp_path):
-    said = refused(tmp_path, "run", WORKERS="two", INSTANCE_DIR=str(tmp_path))
+    said = startup_errors(tmp_path, "run", WORKERS="two", INSTANCE_DIR=str(tmp_path))
     assert said == ["WORKERS is “two”: write a whole number from 1 to 64."]
 
 

@@ -8,10 +8,10 @@ letter for each kind of person:
     o  nothing is here for you (404)   !  not possible as things are (409)
     ?  something is wrong with it (422)   z  not ready (503)
 
-To sign in first, a page leads there and back (302), and a deed is refused (401).
+To sign in first, a page leads there and back (302), and a POST is refused (401).
 
 Beside each table stands how its addresses are filled in and what is sent: `{name}` is what the
-world calls so. HEAD and OPTIONS have no rows: they follow rules.
+sample data calls so. HEAD and OPTIONS have no rows: they follow rules.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -29,7 +29,7 @@ LETTERS = {
 class To:
     """How an address is filled in, and what is sent there.
 
-    `quiet` deeds leave no line in the audit; `guarded` says that no token guards the form.
+    `quiet` actions leave no line in the audit; `guarded` says that no token guards the form.
     """
 
     values: Mapping[str, str] = field(default_factory=dict)
@@ -77,7 +77,7 @@ def rows_of(table: str, ways: Mapping[str, To]) -> Iterator[Row]:
         yield Row(method=method, endpoint=endpoint, variant=variant, expected=letters, to=to)
 
 
-def written(statuses: Iterable[int]) -> str:
+def as_letters(statuses: Iterable[int]) -> str:
     """Write statuses as letters; one that has none as it is."""
     signs = {status: letter for letter, status in LETTERS.items()}
     return "".join(signs.get(status, f"[{status}]") for status in statuses)

@@ -77,7 +77,7 @@ OFFER = WORDS | {
 YES = {"answer": "yes", "quantity": "2", "text": "Come on Monday."}
 
 
-def asked(state: str) -> dict[str, str]:
+def request_in(state: str) -> dict[str, str]:
     """Return which request is meant, by how far it is."""
     return {"id": f"{{help_{state}}}"}
 
@@ -110,22 +110,24 @@ WAYS = {
     "initiatives.ask": To(
         values=ITEM, body={"organisation_id": "{own_id}", "wish": "Pictures.", "quantity": "2"}
     ),
-    "initiatives.help_request": To(values=asked("asked")),
-    "initiatives.help_request (delivered)": To(values=asked("delivered")),
-    "initiatives.answer": To(values=asked("asked"), body=YES),
-    "initiatives.answer (no)": To(values=asked("asked"), body=YES | {"answer": "no"}),
-    "initiatives.answer (question)": To(values=asked("asked"), body=YES | {"answer": "question"}),
-    "initiatives.answer (agreed)": To(values=asked("agreed"), body=YES),
-    "initiatives.call_off": To(values=asked("agreed"), body={"reason": "Nobody is left."}),
+    "initiatives.help_request": To(values=request_in("asked")),
+    "initiatives.help_request (delivered)": To(values=request_in("delivered")),
+    "initiatives.answer": To(values=request_in("asked"), body=YES),
+    "initiatives.answer (no)": To(values=request_in("asked"), body=YES | {"answer": "no"}),
+    "initiatives.answer (question)": To(
+        values=request_in("asked"), body=YES | {"answer": "question"}
+    ),
+    "initiatives.answer (agreed)": To(values=request_in("agreed"), body=YES),
+    "initiatives.call_off": To(values=request_in("agreed"), body={"reason": "Nobody is left."}),
     "initiatives.deliver": To(
-        values=asked("agreed"),
+        values=request_in("agreed"),
         body={"quantity": "2", "delivered_on": "{today}", "was_all": "y"},
     ),
     "initiatives.correct": To(
-        values=asked("delivered"), body={"quantity": "3", "delivered_on": "{today}"}
+        values=request_in("delivered"), body={"quantity": "3", "delivered_on": "{today}"}
     ),
-    "initiatives.reply": To(values=asked("questioned"), body={"text": "Ten."}),
-    "initiatives.take": To(values=asked("offered")),
-    "initiatives.withdraw": To(values=asked("asked")),
-    "initiatives.rate": To(values=asked("delivered"), body={"rating": "5"}),
+    "initiatives.reply": To(values=request_in("questioned"), body={"text": "Ten."}),
+    "initiatives.take": To(values=request_in("offered")),
+    "initiatives.withdraw": To(values=request_in("asked")),
+    "initiatives.rate": To(values=request_in("delivered"), body={"rating": "5"}),
 }

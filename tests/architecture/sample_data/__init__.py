@@ -18,33 +18,33 @@ from portal.models import Base
 from portal.search.index import rebuild
 from tests import factories
 from tests.architecture.sample_data import (
+    admissions,
     assessment,
     ballots,
-    belonging,
+    cohorts,
     companies,
-    deciding,
+    decisions,
     events,
     factors,
-    following,
     governance,
-    importing,
+    imports,
     indicators,
     initiatives,
-    joining,
     meetings,
     members,
+    memberships,
     news,
     people,
     privacy,
     programmes,
-    reviewing,
+    reviews,
+    sign_in,
     site,
     strategy,
-    ways,
 )
 from tests.architecture.sample_data.people import KINDS
 
-__all__ = ["KINDS", "build", "typed"]
+__all__ = ["KINDS", "build", "mark_new_rows"]
 
 #: Columns that hold what somebody typed, beside all that end in `_en` and `_nb`.
 TYPED = {
@@ -62,19 +62,24 @@ TYPED = {
 
 def build(app: Flask) -> dict[str, str]:
     """Fill an empty database; return ids, slugs, secrets and numbers by the names of the rows."""
-    ways.name_issuer(app)
-    with app.app_context(), Session(db.engine) as session, factories.filling(session), typed():
+    sign_in.name_issuer(app)
+    with (
+        app.app_context(),
+        Session(db.engine) as session,
+        factories.filling(session),
+        mark_new_rows(),
+    ):
         factories.set_up()
         everybody = people.make()
         own = members.make(everybody)
         running = programmes.make(everybody, own)
-        decided = deciding.make(everybody, own, running)
-        decided |= reviewing.make(everybody, decided)
-        decided |= following.make(everybody, own, decided)
-        kept = site.make(everybody, own) | importing.make(everybody)
+        decided = decisions.make(everybody, own, running)
+        decided |= reviews.make(everybody, decided)
+        decided |= cohorts.make(everybody, own, decided)
+        kept = site.make(everybody, own) | imports.make(everybody)
         told = news.make(everybody, own) | events.make(everybody, own) | factors.make(everybody)
-        own_data = privacy.make(everybody) | joining.make(everybody, own)
-        own_data |= belonging.make(everybody, own) | ways.make(everybody, own)
+        own_data = privacy.make(everybody) | admissions.make(everybody, own)
+        own_data |= memberships.make(everybody, own) | sign_in.make(everybody, own)
         own_data |= companies.make(everybody, own) | assessment.make(everybody)
         own_data |= governance.make(everybody, own) | meetings.make(everybody)
         own_data |= initiatives.make(everybody, own) | strategy.make(everybody, own)
@@ -95,7 +100,7 @@ def as_text(row: Any) -> str:
 
 
 @contextmanager
-def typed() -> Iterator[None]:
+def mark_new_rows() -> Iterator[None]:
     """Mark whatever is put into the database meanwhile as typed by somebody."""
     event.listen(Base, "before_insert", mark, propagate=True)
     try:
@@ -109,9 +114,9 @@ def mark(mapper: Any, _connection: Any, row: Any) -> None:
     for column in (attribute.key for attribute in mapper.column_attrs):
         value = getattr(row, column)
         if column == "options" and value:
-            setattr(row, column, [option_marked(option) for option in value])
+            setattr(row, column, [mark_option(option) for option in value])
         elif is_typed(column) and value and isinstance(value, str) and not isinstance(value, Word):
-            setattr(row, column, marked(value))
+            setattr(row, column, mark_text(value))
 
 
 def is_typed(column: str) -> bool:
@@ -119,12 +124,12 @@ def is_typed(column: str) -> bool:
     return column in TYPED or column.endswith(("_en", "_nb"))
 
 
-def option_marked(option: dict[str, str]) -> dict[str, str]:
+def mark_option(option: dict[str, str]) -> dict[str, str]:
     """Mark the words of an option, and say it in the language of the pseudo-locale as well."""
-    own = {language: marked(option[language]) for language in ("en", "nb")}
+    own = {language: mark_text(option[language]) for language in ("en", "nb")}
     return option | own | {"zh": own["en"]}
 
 
-def marked(text: str) -> str:
+def mark_text(text: str) -> str:
     """Put a text between marks."""
     return f"«{text.strip('«»')}»"

@@ -13,7 +13,7 @@ from portal.models import (
     BodyKind,
 )
 from tests import factories
-from tests.architecture.sample_data.placing import put
+from tests.architecture.sample_data.rows import put
 from tests.factories.base import days
 
 OVER = {"opens_at": days(-9), "closes_at": days(-2), "total_votes": 5}

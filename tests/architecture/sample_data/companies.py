@@ -20,7 +20,7 @@ from portal.models import (
 )
 from tests import factories
 from tests.architecture.sample_data.members import NUMBER
-from tests.architecture.sample_data.placing import put
+from tests.architecture.sample_data.rows import put
 
 
 def make(everybody: dict[str, Any], own: dict[str, Any]) -> dict[str, Any]:

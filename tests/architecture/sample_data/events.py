@@ -7,7 +7,7 @@ from portal.events.rules import purpose_of
 from portal.models import EventState
 from portal.platform import tokens
 from tests import factories
-from tests.architecture.sample_data.placing import flush
+from tests.architecture.sample_data.rows import flush
 from tests.factories.base import days
 
 SECRET = "the-secret-of-a-calendar"

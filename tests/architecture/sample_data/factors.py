@@ -13,7 +13,7 @@ from portal.models import (
     RemovalState,
 )
 from tests import factories
-from tests.architecture.sample_data.placing import put
+from tests.architecture.sample_data.rows import put
 from tests.factories import base
 from tests.factories.members import LONG_AGO
 
@@ -32,15 +32,15 @@ def make(everybody: dict[str, Any]) -> dict[str, Any]:
     )  # fmt: skip
     put(AuthenticatorApp(person_id=holder.id, salt="salt"))
     put(RecoveryCode(person_id=holder.id, code_hash="$argon2id$no", active_at=LONG_AGO))
-    asked = lost("Loser")
-    checked = lost(
+    asked = make_removal("Loser")
+    checked = make_removal(
         "Seeker", state=RemovalState.CHECKED, checked_by_id=helper.id, checked_at=LONG_AGO,
         check_note="«I saw her.»",
     )  # fmt: skip
     return {"passkey": passkey, "removal": asked, "removal_checked": checked}
 
 
-def lost(name: str, **more: Any) -> FactorRemoval:
+def make_removal(name: str, **more: Any) -> FactorRemoval:
     """Let somebody have lost everything."""
     person = factories.Person(name=name, email=f"{name.lower()}@data.example")
     return put(FactorRemoval(person_id=person.id, reason="«It fell into the sea.»", **more))

@@ -13,7 +13,7 @@ from portal.models import (
 )
 from portal.platform.indicators import ListedRow, Reading
 from tests import factories
-from tests.architecture.sample_data.placing import put
+from tests.architecture.sample_data.rows import put
 from tests.factories.base import days
 
 

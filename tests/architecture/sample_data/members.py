@@ -14,7 +14,7 @@ from portal.models import (
 )
 from portal.platform import tokens
 from tests import factories
-from tests.architecture.sample_data.placing import put
+from tests.architecture.sample_data.rows import put
 from tests.factories.base import days
 from tests.factories.members import LONG_AGO, today
 
@@ -36,9 +36,11 @@ def make(everybody: dict[str, Any]) -> dict[str, Any]:
     young = company("Young", confirmed_at=None)
     resting, other = company("Resting"), company("Other")
     for organisation in (own, young, resting):
-        given = {kind: belong(everybody[kind], organisation, role) for kind, role in ROLES.items()}
+        given = {
+            kind: affiliate(everybody[kind], organisation, role) for kind, role in ROLES.items()
+        }
         made[f"members_affiliation_{organisation.slug}"] = given["member"]
-    belong(everybody["foreign"], other, "administrator")
+    affiliate(everybody["foreign"], other, "administrator")
     tags = [factories.Tag(), factories.Tag()]
     own.tags = tags[:1]
     for organisation in (own, young, resting, other):
@@ -63,7 +65,7 @@ def company(name: str, **more: Any) -> Any:
     return factories.Organisation(**(given | more))
 
 
-def belong(person: Any, organisation: Any, role: str) -> Any:
+def affiliate(person: Any, organisation: Any, role: str) -> Any:
     """Let somebody belong to an organisation."""
     return factories.Affiliation(
         person=person, organisation=organisation, role=AffiliationRole.of(role), title="Engineer"
@@ -79,13 +81,13 @@ def colleagues(everybody: dict[str, Any], own: Any, young: Any) -> dict[str, Any
     blocked = factories.Person(
         name="Blocked", email="blocked@data.example", state=PersonState.BLOCKED
     )
-    belong(blocked, own, "member")
+    affiliate(blocked, own, "member")
     temporary = factories.Person(name="Temporary", email="temporary@data.example")
     host = everybody["administrator"]
     return {
         "colleague": colleague,
         "blocked": blocked,
-        "affiliation": belong(colleague, own, "member"),
+        "affiliation": affiliate(colleague, own, "member"),
         "grant": factories.StaffGrant(person=temporary, role=StaffRole.EVENTS),
         "other_session": factories.LoginSession(person=everybody["member"], browser="Firefox"),
         "invitation": factories.Invitation(

@@ -7,7 +7,7 @@ from sqlalchemy import select
 from portal.models import ArticleRevision, ArticleState, Audience
 from portal.platform import files, tokens
 from tests import factories
-from tests.architecture.sample_data.placing import flush
+from tests.architecture.sample_data.rows import flush
 from tests.factories import base
 from tests.factories.base import days
 

@@ -18,7 +18,7 @@ from portal.models import (
     RetentionRun,
     RunState,
 )
-from tests.architecture.sample_data.placing import put
+from tests.architecture.sample_data.rows import put
 from tests.factories import base
 from tests.factories.members import LONG_AGO
 
@@ -59,13 +59,13 @@ def make(everybody: dict[str, Any]) -> dict[str, Any]:
         "privacy_of_member": asked, "privacy_to_erase": erase,
         "text_accepted": str(texts["privacy"]), "text_standing": str(texts["privacy"]),
         "texts_shown": f"{texts['privacy'].hex} {texts['terms'].hex}",
-        "clearing_counted": counted(boss), "clearing_running": counted(
+        "clearing_counted": make_retention_run(boss), "clearing_running": make_retention_run(
             boss, state=RunState.RUNNING, started_at=LONG_AGO, handled=1
         ),
     }  # fmt: skip
 
 
-def counted(who: Any, **more: Any) -> RetentionRun:
+def make_retention_run(who: Any, **more: Any) -> RetentionRun:
     """Make a clearing of two kinds."""
     tallies = {"enquiries": {"due": 3, "done": 0}, "sessions": {"due": 2, "done": 0}}
     return put(

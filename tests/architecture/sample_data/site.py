@@ -5,7 +5,7 @@ from typing import Any
 from portal.models import AuditEvent, Job, OutgoingMail
 from portal.platform import files
 from tests import factories
-from tests.architecture.sample_data.placing import put
+from tests.architecture.sample_data.rows import put
 from tests.factories.base import days
 from tests.factories.members import LONG_AGO
 
@@ -25,11 +25,11 @@ def make(everybody: dict[str, Any], own: dict[str, Any]) -> dict[str, Any]:
         owner_id=own["own_row"].id,
     )  # fmt: skip
     files.store().put(logo.key, b"RIFF")
-    return {"job": put(job), "letter": put(letter), "logo": logo} | story(everybody, own)
+    return {"job": put(job), "letter": put(letter), "logo": logo} | make_timelines(everybody, own)
 
 
-def story(everybody: dict[str, Any], own: dict[str, Any]) -> dict[str, Any]:
-    """Let something have happened to the organisation and its people, for the timelines."""
+def make_timelines(everybody: dict[str, Any], own: dict[str, Any]) -> dict[str, Any]:
+    """Add audit lines about the organisation and its people, for the timelines."""
     for subject in (own["own_row"], everybody["member"]):
         put(
             AuditEvent(

@@ -63,7 +63,7 @@ def make_consultations(everybody: dict[str, Any], own: Any) -> dict[str, Any]:
     answered = factories.Consultation(**past, state=ConsultationState.ANSWERED)
     handled = factories.Consultation(**past)
     read = respond(handled, own, everybody["member"])
-    think(handled, read, outcome=ThoughtOutcome.TAKEN_UP, reason_en="Yes.")
+    make_thought(handled, read, outcome=ThoughtOutcome.TAKEN_UP, reason_en="Yes.")
     asked = {
         "consultation_question": factories.ConsultationQuestion(consultation=draft),
         "consultation_open_question": factories.ConsultationQuestion(consultation=opened),
@@ -78,8 +78,8 @@ def make_consultations(everybody: dict[str, Any], own: Any) -> dict[str, Any]:
         "consultation_response_answered": respond(answered, own, everybody["member"]),
     }
     thoughts = {
-        "consultation_thought": think(closed, voices["consultation_response_closed"]),
-        "consultation_thought_answered": think(
+        "consultation_thought": make_thought(closed, voices["consultation_response_closed"]),
+        "consultation_thought_answered": make_thought(
             answered,
             voices["consultation_response_answered"],
             outcome=ThoughtOutcome.PARTLY,
@@ -113,7 +113,7 @@ def respond(consultation: Any, organisation: Any, author: Any) -> Any:
     )
 
 
-def think(consultation: Any, response: Any, **more: Any) -> Any:
+def make_thought(consultation: Any, response: Any, **more: Any) -> Any:
     """Make a question and the thought that answers it."""
     question = factories.ConsultationQuestion(consultation=consultation)
     return factories.ConsultationAnswer(response=response, question=question, **more)

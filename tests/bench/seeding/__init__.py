@@ -1,6 +1,6 @@
 """Filling a database with as many organisations, applications, delegates and articles as asked for.
 
-What is poured in looks as if the portal had written it, the index of the search included.
+What is inserted looks as if the portal had written it, the index of the search included.
 """
 
 from datetime import datetime, timedelta
@@ -29,31 +29,31 @@ BATCH = 5_000
 def seed(app: Flask, size: int) -> dict[str, str]:
     """Fill an empty database; return the addresses and sign-in tokens that the pages need."""
     with app.app_context(), Session(db.engine) as session, factories.filling(session):
-        known = few(session)
+        refs = seed_base(session)
         session.commit()
     with app.app_context():
         rebuild()
     with app.app_context(), db.engine.connect() as connection:
         connection.execution_options(patient=True)
-        hurry(connection)
+        tune_for_load(connection)
         for first in range(0, size, BATCH):
             with connection.begin():
                 numbers = range(first, min(first + BATCH, size))
-                pour_batch(connection, numbers, known, now=clock.now())
+                insert_batch(connection, numbers, refs, now=clock.now())
         with connection.begin():
-            index.settle(connection)
+            index.advance_sequence(connection)
     refresh_statistics(app)
     with app.app_context(), Session(db.engine) as session:
-        sent = session.query(Application).filter_by(call_id=UUID(known["closed"]))
+        sent = session.query(Application).filter_by(call_id=UUID(refs["closed"]))
         sent = sent.order_by("submitted_at").offset(size // 10)
-        known["deep"] = make_mark(sent.first(), BY_SENT, back=False)
-    who = [name for name in known if name.endswith("_id")]
-    held = sign_in(app, [UUID(known[name]) for name in who])
-    cookies = {f"{name[:-3]}_cookie": each.cookie for name, each in zip(who, held, strict=True)}
-    return known | cookies
+        refs["deep"] = make_mark(sent.first(), BY_SENT, back=False)
+    who = [name for name in refs if name.endswith("_id")]
+    users = sign_in(app, [UUID(refs[name]) for name in who])
+    cookies = {f"{name[:-3]}_cookie": each.cookie for name, each in zip(who, users, strict=True)}
+    return refs | cookies
 
 
-def few(session: Session) -> dict[str, str]:
+def seed_base(session: Session) -> dict[str, str]:
     """Make what there is one of: calls, a founder, staff, the event and the story to be opened."""
     factories.set_up()
     closed, opened = factories.Call(closed=True), factories.Call()
@@ -69,19 +69,19 @@ def few(session: Session) -> dict[str, str]:
     factories.Affiliation(person=founder, organisation=mine, role=AffiliationRole.ADMINISTRATOR)
     application = factories.Application(call=opened, organisation=mine)
     tags = members.tags()
-    known = {
+    refs = {
         "call": opened.slug, "closed": str(closed.id), "application": str(application.id),
         "tier": str(tier.id), "founder_id": str(founder.id), "staff_id": str(staff.id),
         "events_id": str(runs.id), "sector": tags[0].key, "class": SizeClass.SMALL.value,
         "question": words.QUESTION.replace(" ", "+"), "tags": " ".join(str(tag.id) for tag in tags),
     }  # fmt: skip
-    return known | events.few(contact=runs) | news.few(tags[:2], [mine])
+    return refs | events.seed_base(contact=runs) | news.seed_base(tags[:2], [mine])
 
 
-def hurry(connection: Connection) -> None:
-    """Let SQLite keep more in memory and wait for no disk: nobody misses this file.
+def tune_for_load(connection: Connection) -> None:
+    """Speed up bulk inserts: no fsync and a larger cache on SQLite.
 
-    PostgreSQL looks up no row that another one names, where it lets us say so: all are there.
+    On PostgreSQL a superuser skips the checks of foreign keys.
     """
     if connection.dialect.name == "sqlite":
         driver: Any = connection.connection.dbapi_connection
@@ -92,15 +92,15 @@ def hurry(connection: Connection) -> None:
         connection.commit()
 
 
-def pour_batch(
-    connection: Connection, numbers: range, known: dict[str, str], *, now: datetime
+def insert_batch(
+    connection: Connection, numbers: range, refs: dict[str, str], *, now: datetime
 ) -> None:
     """Put one batch of everything into its tables."""
     base: dict[str, Any] = {"created_at": now - timedelta(days=1), "version": 1}
-    firms = members.pour_organisations(connection, numbers, base, known)
-    events.pour_delegates(connection, firms, base, known)
-    stories = news.pour_articles(connection, firms, base, known)
+    firms = members.insert_organisations(connection, numbers, base, refs)
+    events.insert_delegates(connection, firms, base, refs)
+    stories = news.insert_articles(connection, firms, base, refs)
     documents = [*members.documents(firms), *news.documents(stories)]
-    index.pour_documents(connection, documents)
+    index.insert_documents(connection, documents)
     if 0 in numbers:
-        index.pour_documents(connection, events.pour_others(connection, base, known))
+        index.insert_documents(connection, events.insert_other_events(connection, base, refs))

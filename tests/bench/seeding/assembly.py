@@ -19,9 +19,9 @@ from portal.models import (
     Presence,
 )
 from tests import factories
-from tests.bench.seeding.known import Known, put
 from tests.bench.seeding.members import Firms
 from tests.bench.seeding.people import EACH, affiliation, person
+from tests.bench.seeding.references import References, insert_rows
 from tests.bench.seeding.words import sentence
 from tests.factories.base import days
 
@@ -64,35 +64,37 @@ def make_certified(assembly: Body, certifiers: Sequence[Person], *, size: int) -
     return vote.id, [option.id for option in vote.options]
 
 
-def pour_representatives(connection: Connection, firms: Firms, known: Known) -> list[UUID]:
+def insert_representatives(connection: Connection, firms: Firms, refs: References) -> list[UUID]:
     """Give every member somebody who speaks for it; return them in the same order."""
     people = [(n * EACH, uuid7(), firm) for n, firm in firms]
     speaks = {"role": AffiliationRole.REPRESENTATIVE}
-    put(connection, Person, (person(n, id, known) for n, id, _firm in people))
-    put(connection, Affiliation, (affiliation(*each, known) | speaks for each in people))
+    insert_rows(connection, Person, (person(n, id, refs) for n, id, _firm in people))
+    insert_rows(connection, Affiliation, (affiliation(*each, refs) | speaks for each in people))
     return [id for _n, id, _firm in people]
 
 
-def pour_attendance(connection: Connection, meeting_id: UUID, firms: Firms, known: Known) -> None:
+def insert_attendance(
+    connection: Connection, meeting_id: UUID, firms: Firms, refs: References
+) -> None:
     """Let every fifth member have come, and half of those approve the minutes."""
-    put(connection, MemberAttendance, (
-        known.base | {"id": uuid7(), "meeting_id": meeting_id, "organisation_id": firm,
+    insert_rows(connection, MemberAttendance, (
+        refs.base | {"id": uuid7(), "meeting_id": meeting_id, "organisation_id": firm,
                       "presence": Presence.PRESENT, "approved_number": None if n % 2 else 1}
         for n, firm in firms[::5]
     ))  # fmt: skip
 
 
-def pour_votes(
-    connection: Connection, vote: Vote, firms: Firms, people: Sequence[UUID], known: Known
+def insert_votes(
+    connection: Connection, vote: Vote, firms: Firms, people: Sequence[UUID], refs: References
 ) -> None:
     """Let all members have had a vote, and every second have used it."""
     of, options = {"ballot_id": vote[0], "weight": 1}, vote[1]
-    put(connection, BallotEntitlement, (
-        of | {"organisation_id": firm, "voted_at": None if n % 2 else known.now,
+    insert_rows(connection, BallotEntitlement, (
+        of | {"organisation_id": firm, "voted_at": None if n % 2 else refs.now,
               "voted_by_id": None if n % 2 else people[n]}
         for n, firm in firms
     ))  # fmt: skip
-    put(connection, BallotVote, (
+    insert_rows(connection, BallotVote, (
         of | {"organisation_id": firm, "option_id": options[n // 2 % len(options)]}
         for n, firm in firms[::2]
     ))  # fmt: skip

@@ -20,8 +20,8 @@ from portal.models import (
 )
 from portal.search import Document
 from tests import factories
+from tests.bench.seeding.inserts import bulk_insert
 from tests.bench.seeding.members import Base, Firms, name_of
-from tests.bench.seeding.pouring import pour
 
 #: Other events, half of them to come: more than one page of each.
 OTHERS = 100
@@ -45,7 +45,7 @@ Bring what you want to show. The freight leaves three weeks before the fair open
 room in the lorry says so when they register. """
 
 
-def few(*, contact: Person) -> dict[str, str]:
+def seed_base(*, contact: Person) -> dict[str, str]:
     """Make the event that is opened, with three tickets for two quotas."""
     event = factories.Event(
         slug="fair", title_en="The great fair", title_nb="Den store messen", contact=contact,
@@ -64,19 +64,21 @@ def few(*, contact: Person) -> dict[str, str]:
     }  # fmt: skip
 
 
-def pour_delegates(connection: Connection, firms: Firms, base: Base, known: dict[str, str]) -> None:
+def insert_delegates(
+    connection: Connection, firms: Firms, base: Base, refs: dict[str, str]
+) -> None:
     """Let each organisation have registered one person for the event."""
     booked = [(n, firm, uuid7()) for n, firm in firms]
-    of = base | {"event_id": UUID(known["event_key"])}
-    tickets = [UUID(id) for id in known["tickets"].split()]
-    pour(connection, Registration.__table__, (
-        of | {"id": id, "organisation_id": firm, "registered_by_id": UUID(known["contact"]),
+    of = base | {"event_id": UUID(refs["event_key"])}
+    tickets = [UUID(id) for id in refs["tickets"].split()]
+    bulk_insert(connection, Registration.__table__, (
+        of | {"id": id, "organisation_id": firm, "registered_by_id": UUID(refs["contact"]),
               "client_token": f"token {n}", "purchase_reference": "", "note": "", "language": "en"}
         for n, firm, id in booked
     ))  # fmt: skip
     rows = (of | delegate(n, firm, id, ticket_id=tickets[n % 3], base=base)
             for n, firm, id in booked)  # fmt: skip
-    pour(connection, Delegate.__table__, rows)
+    bulk_insert(connection, Delegate.__table__, rows)
 
 
 def delegate(
@@ -96,12 +98,12 @@ def delegate(
     }  # fmt: skip
 
 
-def pour_others(
-    connection: Connection, base: Base, known: dict[str, str]
+def insert_other_events(
+    connection: Connection, base: Base, refs: dict[str, str]
 ) -> Iterator[tuple[str, Document]]:
     """Put other events in, and yield what the search keeps of them."""
-    rows = [event(n, base, contact_id=UUID(known["contact"])) for n in range(OTHERS)]
-    pour(connection, Event.__table__, rows)
+    rows = [event(n, base, contact_id=UUID(refs["contact"])) for n in range(OTHERS)]
+    bulk_insert(connection, Event.__table__, rows)
     for row in rows:
         for language in ("en", "nb"):
             yield "event", Document(

@@ -1,4 +1,4 @@
-"""The search's index of what was poured in, made as the portal makes it but for the asking."""
+"""The search index of the seeded rows, written in bulk."""
 
 from collections.abc import Iterable
 
@@ -7,21 +7,21 @@ from sqlalchemy import Connection, func, select, text
 from portal.models import SearchDocument
 from portal.search import Document
 from portal.search.index import values
-from tests.bench.seeding.pouring import pour
+from tests.bench.seeding.inserts import bulk_insert
 
 
-def pour_documents(connection: Connection, documents: Iterable[tuple[str, Document]]) -> None:
+def insert_documents(connection: Connection, documents: Iterable[tuple[str, Document]]) -> None:
     """Put documents in, each given with its kind; the database itself puts them in its index."""
     last = connection.scalar(select(func.max(SearchDocument.number))) or 0
-    pour(connection, SearchDocument.__table__, (
+    bulk_insert(connection, SearchDocument.__table__, (
         {"number": number, "kind": kind, "subject_id": each.subject_id, "language": each.language,
          **values(each, kind=kind)}
         for number, (kind, each) in enumerate(documents, last + 1)
     ))  # fmt: skip
 
 
-def settle(connection: Connection) -> None:
-    """Let PostgreSQL count on from the numbers that were given."""
+def advance_sequence(connection: Connection) -> None:
+    """Move PostgreSQL's sequence past the numbers that were inserted."""
     if connection.dialect.name == "postgresql":
         counter = "pg_get_serial_sequence('search_document', 'number')"
         last = connection.scalar(select(func.max(SearchDocument.number)))

@@ -24,7 +24,7 @@ from portal.models import (
 )
 from portal.search import Document
 from tests import factories
-from tests.bench.seeding.pouring import pour
+from tests.bench.seeding.inserts import bulk_insert
 from tests.bench.seeding.words import sentence
 
 Base = dict[str, Any]
@@ -45,37 +45,37 @@ def tags() -> list[Tag]:
     return [factories.Tag(key=f"sector-{n}") for n in range(SECTORS)]
 
 
-def pour_organisations(
-    connection: Connection, numbers: range, base: Base, known: dict[str, str]
+def insert_organisations(
+    connection: Connection, numbers: range, base: Base, refs: dict[str, str]
 ) -> Firms:
     """Put organisations in, each a member, in a sector, with a service and an application."""
     firms = [(n, uuid7()) for n in numbers]
-    tag_ids = [UUID(id) for id in known["tags"].split()]
-    pour(connection, Organisation.__table__, (organisation(n, id, base) for n, id in firms))
-    pour_memberships(connection, firms, base, UUID(known["tier"]))
-    pour(connection, organisation_tag,
+    tag_ids = [UUID(id) for id in refs["tags"].split()]
+    bulk_insert(connection, Organisation.__table__, (organisation(n, id, base) for n, id in firms))
+    insert_memberships(connection, firms, base, UUID(refs["tier"]))
+    bulk_insert(connection, organisation_tag,
          ({"organisation_id": id, "tag_id": tag_ids[n % SECTORS]} for n, id in firms))  # fmt: skip
-    pour(connection, OrganisationService.__table__, (
+    bulk_insert(connection, OrganisationService.__table__, (
         {"organisation_id": id, "side": ServiceSide.OFFERED, "service": service(n)}
         for n, id in firms
     ))  # fmt: skip
-    sent = (application(n, id, base, call_id=UUID(known["closed"])) for n, id in firms)
-    pour(connection, Application.__table__, sent)
+    sent = (application(n, id, base, call_id=UUID(refs["closed"])) for n, id in firms)
+    bulk_insert(connection, Application.__table__, sent)
     return firms
 
 
-def pour_memberships(connection: Connection, firms: Firms, base: Base, tier_id: UUID) -> None:
+def insert_memberships(connection: Connection, firms: Firms, base: Base, tier_id: UUID) -> None:
     """Let every organisation be a member."""
     at, today = base["created_at"], base["created_at"].date()
     rows = [(n, id, uuid7()) for n, id in firms]
-    pour(connection, Membership.__table__, (
+    bulk_insert(connection, Membership.__table__, (
         base | {"id": member, "organisation_id": id, "number": 10_000 + n, "approved_at": at,
                 "end_note": ""}
         for n, id, member in rows
     ))  # fmt: skip
     period = {"tier_id": tier_id, "from_on": today - timedelta(10), "to_on": today + timedelta(300)}
     period["year_from_on"] = period["from_on"]
-    pour(connection, MembershipPeriod.__table__, (
+    bulk_insert(connection, MembershipPeriod.__table__, (
         base | period | {"id": uuid7(), "membership_id": member} for _, _, member in rows
     ))  # fmt: skip
 

@@ -20,8 +20,8 @@ from portal.models import (
 )
 from portal.search import Document
 from tests import factories
+from tests.bench.seeding.inserts import bulk_insert
 from tests.bench.seeding.members import SECTORS, Base, Firms
-from tests.bench.seeding.pouring import pour
 from tests.bench.seeding.words import sentence
 
 BODY = """The ferry left the quay at nine with twelve people on board and nobody at the wheel. Four
@@ -41,7 +41,7 @@ the two do not agree, the ferry stops and asks [the control room](https://exampl
 The company behind it has been a member for three years and hires this spring. """
 
 
-def few(tags: Sequence[Tag], members: Sequence[Organisation]) -> dict[str, str]:
+def seed_base(tags: Sequence[Tag], members: Sequence[Organisation]) -> dict[str, str]:
     """Make the story that is opened."""
     article = factories.story(
         slug="ferry", title="A ferry without a crew", body=BODY * 2, tags=list(tags),
@@ -55,22 +55,22 @@ def language_of(number: int) -> str:
     return "nb" if number % 2 else "en"
 
 
-def pour_articles(
-    connection: Connection, firms: Firms, base: Base, known: dict[str, str]
+def insert_articles(
+    connection: Connection, firms: Firms, base: Base, refs: dict[str, str]
 ) -> list[tuple[int, UUID]]:
     """Put articles in, one about each organisation."""
     stories = [(n, uuid7()) for n, _firm in firms]
-    author, tags = UUID(known["author"]), [UUID(id) for id in known["tags"].split()]
-    pour(connection, Article.__table__, (article(n, id, base, author) for n, id in stories))
-    pour(connection, ArticleRevision.__table__, (
+    author, tags = UUID(refs["author"]), [UUID(id) for id in refs["tags"].split()]
+    bulk_insert(connection, Article.__table__, (article(n, id, base, author) for n, id in stories))
+    bulk_insert(connection, ArticleRevision.__table__, (
         base | {"id": uuid7(), "article_id": id, "number": 1, "title": title(n),
                 "standfirst": sentence(n, 3), "body": body(n), "alternative": "",
                 "decorative": False, "credit": "", "by_id": author, "at": base["created_at"]}
         for n, id in stories
     ))  # fmt: skip
-    pour(connection, article_tag,
+    bulk_insert(connection, article_tag,
          ({"article_id": id, "tag_id": tags[n % SECTORS]} for n, id in stories))  # fmt: skip
-    pour(connection, article_organisation, (
+    bulk_insert(connection, article_organisation, (
         {"article_id": id, "organisation_id": firm}
         for (_n, id), (_, firm) in zip(stories, firms, strict=True)
     ))  # fmt: skip

@@ -36,15 +36,15 @@ from portal.models import (
 from portal.platform.paging import Order, make_mark
 from tests import factories
 from tests.bench.browsers import sign_in
-from tests.bench.seeding import hurry, members
-from tests.bench.seeding.known import Known, put
+from tests.bench.seeding import members, tune_for_load
+from tests.bench.seeding.inserts import bulk_insert
 from tests.bench.seeding.members import SECTORS, organisation, service
-from tests.bench.seeding.pouring import pour
-from tests.bench.seeding.waiting import pour_waiting
+from tests.bench.seeding.queues import insert_queues
+from tests.bench.seeding.references import References, insert_rows
 from tests.support.databases import refresh_statistics
 
 EACH = 10
-#: Organisations that are poured in at once.
+#: Organisations that are inserted at once.
 BATCH = 5_000
 FIRST = """Anne Bjørn Dag Eli Finn Grete Hanna Ida Jonas Kari Lars Mona Nils Ola Per Ragnhild Siri
     Tor Una Vidar Åse""".split()  # noqa: SIM905 - easier to read so
@@ -60,25 +60,25 @@ STANDINGS = (*[ACTIVE] * 15, GRACE, LAPSED, SUSPENDED, RESIGNED, COMING)
 def seed(app: Flask, size: int) -> dict[str, str]:
     """Fill an empty database with so many organisations; return what the pages need."""
     with app.app_context(), Session(db.engine) as session, factories.filling(session):
-        known, shared = few(session)
+        refs, shared = seed_base(session)
         session.commit()
     with app.app_context(), db.engine.connect() as connection:
         connection.execution_options(patient=True)
-        hurry(connection)
+        tune_for_load(connection)
         for first in range(0, size, BATCH):
             with connection.begin():
-                pour_batch(connection, range(first, min(first + BATCH, size)), shared)
+                insert_batch(connection, range(first, min(first + BATCH, size)), shared)
     refresh_statistics(app)
-    who = [name for name in known if name.endswith("_id")]
-    held = sign_in(app, [UUID(known[name]) for name in who])
-    known |= {f"{name[:-3]}_cookie": each.cookie for name, each in zip(who, held, strict=True)}
+    who = [name for name in refs if name.endswith("_id")]
+    users = sign_in(app, [UUID(refs[name]) for name in who])
+    refs |= {f"{name[:-3]}_cookie": each.cookie for name, each in zip(who, users, strict=True)}
     with app.app_context(), db.engine.begin() as connection:
-        show_factor(connection, [UUID(known[name]) for name in who], now=shared.now)
+        show_factor(connection, [UUID(refs[name]) for name in who], now=shared.now)
     with app.app_context(), Session(db.engine) as session:
-        return known | places(session, size)
+        return refs | places(session, size)
 
 
-def few(session: Session) -> tuple[dict[str, str], Known]:
+def seed_base(session: Session) -> tuple[dict[str, str], References]:
     """Make what there is one of: staff and a founder with a second factor, tiers, an organisation.
 
     The page of that organisation is the one that is opened.
@@ -104,54 +104,54 @@ def few(session: Session) -> tuple[dict[str, str], Known]:
     mine.tags = tags[:3]
     terms = factories.PageRevision()
     session.flush()
-    known = {
+    refs = {
         "staff_id": str(staff.id), "boss_id": str(boss.id), "founder_id": str(founder.id),
         "sector": tags[0].key, "class": SizeClass.SMALL.value,
         "today": str(now.date()), "earlier": str(now.date() - timedelta(days=700)),
     }  # fmt: skip
-    shared = Known(
+    shared = References(
         now=now, staff_id=staff.id, tiers=[tier.id for tier in tiers],
         tags=[tag.id for tag in tags], terms_id=terms.id,
     )  # fmt: skip
-    return known, shared
+    return refs, shared
 
 
-def pour_batch(connection: Connection, numbers: range, known: Known) -> None:
+def insert_batch(connection: Connection, numbers: range, refs: References) -> None:
     """Put one batch of everything into its tables."""
-    base = known.base
+    base = refs.base
     firms = [(n, uuid7()) for n in numbers]
-    put(connection, Organisation, (
+    insert_rows(connection, Organisation, (
         organisation(n, id, base) | {"shows_people": n % 2 == 0,
-                                     "confirmed_at": None if n % 100 == 99 else known.now}
+                                     "confirmed_at": None if n % 100 == 99 else refs.now}
         for n, id in firms
     ))  # fmt: skip
-    pour(connection, organisation_tag, (
-        {"organisation_id": id, "tag_id": known.tags[n % SECTORS]} for n, id in firms
+    bulk_insert(connection, organisation_tag, (
+        {"organisation_id": id, "tag_id": refs.tags[n % SECTORS]} for n, id in firms
     ))  # fmt: skip
-    put(connection, OrganisationService, (
+    insert_rows(connection, OrganisationService, (
         {"organisation_id": id, "side": ServiceSide.OFFERED, "service": service(n)}
         for n, id in firms
     ))  # fmt: skip
     people = [(n * EACH + k, uuid7(), firm) for n, firm in firms for k in range(EACH)]
-    pour_people(connection, people, known)
-    member_ids = pour_memberships(connection, firms, known)
-    pour_waiting(connection, firms, people, member_ids, known=known)
+    insert_people(connection, people, refs)
+    member_ids = insert_memberships(connection, firms, refs)
+    insert_queues(connection, firms, people, member_ids, refs=refs)
 
 
-def pour_people(
-    connection: Connection, people: Sequence[tuple[int, UUID, UUID]], known: Known
+def insert_people(
+    connection: Connection, people: Sequence[tuple[int, UUID, UUID]], refs: References
 ) -> None:
     """Put people in, each with an address, a place in an organisation and a session."""
-    base, now = known.base, known.now
-    put(connection, Person, (person(n, id, known) for n, id, _firm in people))
-    put(connection, EmailAddress, (
+    base, now = refs.base, refs.now
+    insert_rows(connection, Person, (person(n, id, refs) for n, id, _firm in people))
+    insert_rows(connection, EmailAddress, (
         base | {"id": uuid7(), "person_id": id, "address": address(n), "verified_at": now,
                 "domain": f"company-{n // EACH:06}.example", "is_primary": True,
                 "delivery": "fine", "refusal": ""}
         for n, id, _firm in people
     ))  # fmt: skip
-    put(connection, Affiliation, (affiliation(n, id, firm, known) for n, id, firm in people))
-    put(connection, LoginSession, (
+    insert_rows(connection, Affiliation, (affiliation(n, id, firm, refs) for n, id, firm in people))
+    insert_rows(connection, LoginSession, (
         base | {"id": uuid7(), "person_id": id, "token_hash": f"hash {n}", "way": "password",
                 "authenticated_at": now - timedelta(days=n % 80),
                 "seen_at": now - timedelta(days=n % 80), "browser": "", "address_prefix": "",
@@ -166,65 +166,65 @@ def address(number: int) -> str:
     return f"person{number % EACH}@company-{number // EACH:06}.example"
 
 
-def person(number: int, id: UUID, known: Known) -> dict[str, Any]:
+def person(number: int, id: UUID, refs: References) -> dict[str, Any]:
     """Return the row of a person; many bear the same name as somebody else."""
     first, last = FIRST[number % len(FIRST)], LAST[number // 7 % len(LAST)]
     name = f"{first} {'BCDEFGHIJKLM'[number // 11 % 12]}. {last} {number % 40_009}"
     gone = number % EACH == EACH - 1 and number // EACH % 10 == 0
-    return known.base | {
+    return refs.base | {
         "id": id, "email": address(number), "name": name, "name_key": name_key(name), "phone": "",
         "language": ("en", "nb")[number % 2], "state": PersonState.ACTIVE,
-        "verified_at": known.now - timedelta(days=2000),
-        "last_signed_in_at": known.now - timedelta(days=900 if gone else number % 80),
-        "factor_since": known.now if number % EACH == 0 else None,
+        "verified_at": refs.now - timedelta(days=2000),
+        "last_signed_in_at": refs.now - timedelta(days=900 if gone else number % 80),
+        "factor_since": refs.now if number % EACH == 0 else None,
     }  # fmt: skip
 
 
-def affiliation(number: int, id: UUID, firm: UUID, known: Known) -> dict[str, Any]:
+def affiliation(number: int, id: UUID, firm: UUID, refs: References) -> dict[str, Any]:
     """Return what somebody is: one of ten left, one of them so long ago that nobody knows them."""
     place = number % EACH
     role = ROLES[place] if place < len(ROLES) else AffiliationRole.MEMBER
-    return known.base | {
+    return refs.base | {
         "id": uuid7(), "person_id": id, "organisation_id": firm, "role": role, "title": "",
-        "reason": "", "starts_at": known.now - timedelta(days=1000 + number % 1000),
-        "ends_at": known.now - timedelta(days=800) if place == EACH - 1 else None,
+        "reason": "", "starts_at": refs.now - timedelta(days=1000 + number % 1000),
+        "ends_at": refs.now - timedelta(days=800) if place == EACH - 1 else None,
     }  # fmt: skip
 
 
-def pour_memberships(
-    connection: Connection, firms: Sequence[tuple[int, UUID]], known: Known
+def insert_memberships(
+    connection: Connection, firms: Sequence[tuple[int, UUID]], refs: References
 ) -> dict[UUID, UUID]:
     """Put memberships in, of every standing, with periods of many years; return them by firm."""
     rows = [(n, firm, uuid7()) for n, firm in firms]
-    put(connection, Membership, (membership(n, firm, id, known) for n, firm, id in rows))
-    put(connection, MembershipPeriod, (
-        period for n, _firm, id in rows for period in periods(n, id, known)
+    insert_rows(connection, Membership, (membership(n, firm, id, refs) for n, firm, id in rows))
+    insert_rows(connection, MembershipPeriod, (
+        period for n, _firm, id in rows for period in periods(n, id, refs)
     ))  # fmt: skip
     return {firm: id for _n, firm, id in rows}
 
 
-def membership(number: int, firm: UUID, id: UUID, known: Known) -> dict[str, Any]:
+def membership(number: int, firm: UUID, id: UUID, refs: References) -> dict[str, Any]:
     """Return the row of a membership."""
-    today, stands = known.now.date(), STANDINGS[number % len(STANDINGS)]
+    today, stands = refs.now.date(), STANDINGS[number % len(STANDINGS)]
     over, rests = stands == RESIGNED, stands == SUSPENDED
-    return known.base | {
+    return refs.base | {
         "id": id, "organisation_id": firm, "number": 10_000 + number,
-        "approved_at": known.now - timedelta(days=365 * (2 + number % 5)), "end_note": "",
+        "approved_at": refs.now - timedelta(days=365 * (2 + number % 5)), "end_note": "",
         "ends_on": today - timedelta(days=30) if over else None,
         "end_reason": "resigned" if over else None,
         "suspended_from": today - timedelta(days=10) if rests else None,
     }  # fmt: skip
 
 
-def periods(number: int, id: UUID, known: Known) -> Iterator[dict[str, Any]]:
+def periods(number: int, id: UUID, refs: References) -> Iterator[dict[str, Any]]:
     """Yield the years of a membership, two to six of them, the last as it stands."""
     stands = STANDINGS[number % len(STANDINGS)]
     begins = {GRACE: -390, LAPSED: -500, COMING: 10}.get(stands, -100 - number % 200)
-    first = known.now.date() + timedelta(days=begins)
+    first = refs.now.date() + timedelta(days=begins)
     for year in range(1 if stands == COMING else 2 + number % 5):
         from_on = first - timedelta(days=365 * year)
-        yield known.base | {
-            "id": uuid7(), "membership_id": id, "tier_id": known.tiers[number % 7 % 3],
+        yield refs.base | {
+            "id": uuid7(), "membership_id": id, "tier_id": refs.tiers[number % 7 % 3],
             "from_on": from_on, "to_on": from_on + timedelta(days=365), "year_from_on": from_on,
         }  # fmt: skip
 

@@ -19,8 +19,8 @@ from portal.models import (
     ThoughtOutcome,
 )
 from tests import factories
-from tests.bench.seeding.known import put
 from tests.bench.seeding.members import Base, Firms
+from tests.bench.seeding.references import insert_rows
 from tests.bench.seeding.words import sentence
 from tests.factories.base import days
 
@@ -29,10 +29,10 @@ YEARS, AIMS, ACTIONS = 20, 4, 3
 FEW = 200
 OPTIONS = [{"en": word, "nb": word} for word in ("Fairs", "Rooms", "Courses")]
 #: A consultation, its rating, choice and text, and the actions that its thoughts went into.
-Asked = tuple[UUID, Sequence[UUID], Sequence[UUID]]
+YearIds = tuple[UUID, Sequence[UUID], Sequence[UUID]]
 
 
-def make_years(board: Body, owner: Person) -> list[Asked]:
+def make_years(board: Body, owner: Person) -> list[YearIds]:
     """Make each year's version and consultation, the earliest first."""
     firsts: Sequence[UUID] = ()
     years = []
@@ -66,7 +66,7 @@ def make_version(ago: int, board: Body, owner: Person, firsts: Sequence[UUID]) -
 def make_consultation(ago: int) -> tuple[UUID, list[UUID]]:
     """Make the consultation of so many years ago; return it with its rating, choice and text."""
     closes_on = days(-365 * ago - 40).date()
-    made = factories.Consultation(
+    consultation = factories.Consultation(
         opens_on=closes_on - timedelta(days=21), closes_on=closes_on,
         state=ConsultationState.ANSWERED,
     )  # fmt: skip
@@ -75,26 +75,30 @@ def make_consultation(ago: int) -> tuple[UUID, list[UUID]]:
         {"kind": ConsultationQuestionKind.CHOICE, "options": OPTIONS},
         {"kind": ConsultationQuestionKind.TEXT},
     ]
-    return made.id, [factories.ConsultationQuestion(consultation=made, **each).id for each in kinds]
+    return consultation.id, [
+        factories.ConsultationQuestion(consultation=consultation, **each).id for each in kinds
+    ]
 
 
-def pour_answers(connection: Connection, years: Sequence[Asked], firms: Firms, base: Base) -> UUID:
+def insert_answers(
+    connection: Connection, years: Sequence[YearIds], firms: Firms, base: Base
+) -> UUID:
     """Let members answer each year's consultation; return a thought of the last."""
-    for asked in years[:-1]:
-        pour_voices(connection, asked, firms[:FEW], base)
-    return pour_voices(connection, years[-1], firms, base)
+    for year in years[:-1]:
+        insert_responses(connection, year, firms[:FEW], base)
+    return insert_responses(connection, years[-1], firms, base)
 
 
-def pour_voices(connection: Connection, asked: Asked, firms: Firms, base: Base) -> UUID:
+def insert_responses(connection: Connection, year: YearIds, firms: Firms, base: Base) -> UUID:
     """Let every second member rate and choose, and every tenth give a thought; return one."""
-    consultation_id, (rating, choice, text), actions = asked
+    consultation_id, (rating, choice, text), actions = year
     voices, now = [(n, firm, uuid7()) for n, firm in firms], base["created_at"]
-    put(connection, ConsultationResponse, (
+    insert_rows(connection, ConsultationResponse, (
         base | {"id": id, "consultation_id": consultation_id, "organisation_id": firm,
                 "named": n % 3 == 0, "invited_at": now, "sent_at": None if n % 2 else now}
         for n, firm, id in voices
     ))  # fmt: skip
-    put(connection, ConsultationAnswer, (
+    insert_rows(connection, ConsultationAnswer, (
         base | {"id": uuid7(), "response_id": id, "question_id": question, "number": n % most + 1}
         for n, _firm, id in voices[::2] for question, most in ((rating, 5), (choice, 3))
     ))  # fmt: skip
@@ -104,6 +108,6 @@ def pour_voices(connection: Connection, asked: Asked, firms: Firms, base: Base) 
                 "action_id": actions[n // 10 % len(actions)]}
         for n, _firm, id in voices[::10]
     ]  # fmt: skip
-    put(connection, ConsultationAnswer, thoughts)
+    insert_rows(connection, ConsultationAnswer, thoughts)
     first: UUID = thoughts[0]["id"]
     return first

@@ -12,8 +12,8 @@ from tests.support.databases import Database, temporary_database
 
 
 @pytest.fixture(scope="session")
-def kept(server: str | None, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Any]:
-    """A portal on a database of its own, and everybody's key by kind."""
+def canary_portal(server: str | None, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Any]:
+    """An app on a database of its own, and the id of each kind of person."""
     folder = tmp_path_factory.mktemp("canaries")
     with temporary_database(server, folder) as url:
         database = Database(url, folder)
@@ -22,11 +22,11 @@ def kept(server: str | None, tmp_path_factory: pytest.TempPathFactory) -> Iterat
 
 
 @pytest.fixture(scope="session")
-def browse(kept: Any) -> Callable[[str], Any]:
+def browse(canary_portal: Any) -> Callable[[str], Any]:
     """Return the browser of a kind of visitor."""
 
     def sign_in(kind: str) -> Any:
-        app, everybody = kept
+        app, everybody = canary_portal
         browser = Browser(app)
         if kind != "stranger":
             browser.sign_in(SimpleNamespace(id=everybody[kind]))

@@ -20,7 +20,7 @@ from werkzeug.routing import Rule
 from portal import models
 from portal.extensions import db
 from tests.feature.canaries.words import SHARED, told
-from tests.support.guards import Guard, asking, find_guard, refusal
+from tests.support.guards import Guard, find_guard, refusal, request_as
 
 #: What the first gap of an address is filled with, by how the address begins: longest first.
 GAPS: Mapping[str, Any] = {
@@ -198,7 +198,7 @@ def refused(
 ) -> list[str]:
     """Return the addresses whose guards turn somebody away, without having that drawn."""
     answers: dict[Guard, int | None] = {}
-    with asking(app, cookie):
+    with request_as(app, cookie):
         for guard, enter in tried.values():
             if guard not in answers:
                 answers[guard] = refusal(enter)

@@ -19,12 +19,12 @@ KNOWING = ("boss", "applicant", "gold", "outsider")
 
 
 @pytest.fixture(scope="module")
-def crawl(kept, browse):
+def crawl(canary_portal, browse):
     """Return what somebody came upon, who crawls only once.
 
     All others try whatever told a secret to those who know them, and leave out what told none.
     """
-    portal, crawlers = kept[0], {}
+    portal, crawlers = canary_portal[0], {}
     tried = guards(portal)
 
     def crawl_as(kind: str) -> Crawler:

@@ -16,7 +16,7 @@ from portal.models import (
     UnconfirmedRegistration,
 )
 from portal.platform import jobs
-from tests.support.places import Deeds
+from tests.support.places import EventActions
 
 NOW = datetime(2027, 6, 1, 9, tzinfo=UTC)
 LINK = re.compile(r"(/events/registrations/by-link/\S+)")
@@ -45,8 +45,8 @@ def ticket(make, evening):
 
 
 @pytest.fixture
-def deeds(app, session, ticket):
-    doing = Deeds(app, session)
+def actions(app, session, ticket):
+    doing = EventActions(app, session)
     yield doing
     assert doing.findings(now=NOW) == []
 
@@ -78,7 +78,7 @@ def delegates(session):
     return session.scalars(select(Delegate).order_by(Delegate.id)).all()
 
 
-def test_a_stranger_comes_and_withdraws_by_the_links_alone(browser, session, deeds, ticket):
+def test_a_stranger_comes_and_withdraws_by_the_links_alone(browser, session, actions, ticket):
     page = browser.get("events.event", slug="evening")
     assert "Everybody" in page.aside.text
     assert page.select_one("aside .btn-primary")["href"] == "/events/evening/register-yourself"
@@ -102,8 +102,8 @@ def test_a_stranger_comes_and_withdraws_by_the_links_alone(browser, session, dee
     assert "holds no place" in browser.open("GET", path).main.text
     assert browser.response.headers["Cache-Control"] == "no-store"  # it names her, without a form
     assert (delegates(session)[0].state.value, ticket.quotas[0].held) == ("withdrawn", 0)
-    actions = session.scalars(select(AuditEvent.action).order_by(AuditEvent.seq)).all()
-    assert actions == [
+    audit_actions = session.scalars(select(AuditEvent.action).order_by(AuditEvent.seq)).all()
+    assert audit_actions == [
         "registration.link_sent", "registration.confirmed_by_link", "delegate.withdrawn_by_link",
     ]  # fmt: skip
 
@@ -115,7 +115,7 @@ def entry_in(letter):
     return str(calendar["METHOD"]), entry
 
 
-def test_letters_bring_the_place_for_the_calendar(browser, session, app, make, deeds, evening):
+def test_letters_bring_the_place_for_the_calendar(browser, session, app, make, actions, evening):
     ask(browser)
     press(browser, link(session), "confirm")
     method, booked = entry_in(letters(session)[-1])
@@ -132,7 +132,7 @@ def test_letters_bring_the_place_for_the_calendar(browser, session, app, make, d
     assert int(off["SEQUENCE"]) > int(booked["SEQUENCE"])
 
 
-def test_an_old_link_says_that_a_colleague_has_the_place(browser, session, make, deeds):
+def test_an_old_link_says_that_a_colleague_has_the_place(browser, session, make, actions):
     ask(browser)
     path = link(session)
     press(browser, path, "confirm")
@@ -148,7 +148,7 @@ def test_an_old_link_says_that_a_colleague_has_the_place(browser, session, make,
     assert "The place is booked." in browser.open("GET", link(session, new["email"])).main.text
 
 
-def test_the_button_pressed_twice_registers_once(browser, session, deeds):
+def test_the_button_pressed_twice_registers_once(browser, session, actions):
     ask(browser)
     path = link(session)
     page = browser.open("GET", path)
@@ -159,7 +159,7 @@ def test_the_button_pressed_twice_registers_once(browser, session, deeds):
     assert [each.state.value for each in delegates(session)] == ["confirmed"]
 
 
-def test_the_form_does_not_tell_who_is_registered(browser, session, deeds):
+def test_the_form_does_not_tell_who_is_registered(browser, session, actions):
     first = ask(browser).main.text
     press(browser, link(session), "confirm")
     assert ask(browser).main.text == first
@@ -169,7 +169,7 @@ def test_the_form_does_not_tell_who_is_registered(browser, session, deeds):
     assert len(delegates(session)) == 1
 
 
-def test_two_letters_lead_to_one_registration(browser, session, deeds):
+def test_two_letters_lead_to_one_registration(browser, session, actions):
     ask(browser)
     first = link(session)
     ask(browser)
@@ -178,7 +178,7 @@ def test_two_letters_lead_to_one_registration(browser, session, deeds):
     assert len(delegates(session)) == 1
 
 
-def test_when_it_is_full_by_then_there_is_the_waiting_list(browser, session, deeds, make, ticket):
+def test_when_it_is_full_by_then_there_is_the_waiting_list(browser, session, actions, make, ticket):
     ask(browser)
     ask(browser, name="Bo", email="bo@example.org")
     press(browser, link(session, "bo@example.org"), "confirm")
@@ -190,10 +190,10 @@ def test_when_it_is_full_by_then_there_is_the_waiting_list(browser, session, dee
     assert "Number 2 on the waiting list." in browser.open("GET", path).main.text
     assert letters(session)[-1].subject == "You are on the waiting list for “Open evening”"
     press(browser, link(session, "bo@example.org"), "withdraw")
-    assert deeds.states(*delegates(session)) == ["waitlisted", "withdrawn", "offered"]
+    assert actions.states(*delegates(session)) == ["waitlisted", "withdrawn", "offered"]
 
 
-def test_letters_to_one_address_are_counted_and_nobody_is_told(browser, session, deeds):
+def test_letters_to_one_address_are_counted_and_nobody_is_told(browser, session, actions):
     pages = {ask(browser).main.text for _time in range(5)}
     assert (len(pages), len(letters(session))) == (1, 3)
     for number in range(40):  # people in one hall, behind one address
@@ -201,11 +201,11 @@ def test_letters_to_one_address_are_counted_and_nobody_is_told(browser, session,
     assert len(letters(session, "guest39@example.org")) == 1
 
 
-def test_an_account_made_later_finds_the_registration(browser, session, deeds, make):
+def test_an_account_made_later_finds_the_registration(browser, session, actions, make):
     ask(browser)
     press(browser, link(session), "confirm")
     anna = make.Person(email="anna@example.org")
-    deeds(lambda person, *, actor, now: claim_places(person, now=now), anna, by=anna)
+    actions(lambda person, *, actor, now: claim_places(person, now=now), anna, by=anna)
     browser.sign_in(anna, now=NOW)
     assert "You go to Open evening" in browser.get("site.desk").main.text
     [place] = delegates(session)
@@ -213,7 +213,7 @@ def test_an_account_made_later_finds_the_registration(browser, session, deeds, m
     browser.press("events.delegate", "Withdraw the registration", id=place.id)
 
 
-def test_who_has_an_account_and_no_organisation_registers_at_once(browser, session, deeds, make):
+def test_who_has_an_account_and_no_organisation_registers_at_once(browser, session, actions, make):
     browser.sign_in(make.Person(name="Anna Ås", email="anna@example.org"), now=NOW)
     browser.get("events.register_guest", expect=302, slug="evening")
     browser.fill("events.register", slug="evening")
@@ -222,7 +222,7 @@ def test_who_has_an_account_and_no_organisation_registers_at_once(browser, sessi
     assert (anna.organisation_id, anna.state) == (None, DelegateState.CONFIRMED)
 
 
-def test_other_events_stay_as_they_are(browser, session, deeds, evening, make, ticket):
+def test_other_events_stay_as_they_are(browser, session, actions, evening, make, ticket):
     ask(browser)
     evening.open_to_all = False
     page = browser.get("events.event", slug="evening")
@@ -245,7 +245,7 @@ def test_a_ticket_with_a_price_is_for_organisations(browser, make, evening, tick
     browser.send("events.register_guest", given, expect=422, slug="evening")
 
 
-def test_a_link_is_for_its_reader_and_ends(browser, session, deeds, at):
+def test_a_link_is_for_its_reader_and_ends(browser, session, actions, at):
     ask(browser)
     path = link(session)
     key = path.rpartition("/")[2].partition(".")[0]
@@ -256,7 +256,7 @@ def test_a_link_is_for_its_reader_and_ends(browser, session, deeds, at):
     assert delegates(session) == []
 
 
-def test_bad_answers_are_told_at_their_fields(browser, session, deeds):
+def test_bad_answers_are_told_at_their_fields(browser, session, actions):
     given = {"name": "www.casino.example", "email": "anna@"}
     page = browser.fill("events.register_guest", given, expect=422, slug="evening")
     assert "Write a whole e-mail address" in page.text
@@ -267,7 +267,7 @@ def test_bad_answers_are_told_at_their_fields(browser, session, deeds):
     assert letters(session) == []
 
 
-def test_staff_find_write_to_and_list_those_who_come_alone(browser, session, deeds, make, ticket):
+def test_staff_find_write_to_and_list_those_who_come_alone(browser, session, actions, make, ticket):
     ask(browser)
     press(browser, link(session), "confirm")
     make.delegate(make.ticket(ticket.event, 5), name="Kari Nes")
@@ -284,10 +284,10 @@ def test_staff_find_write_to_and_list_those_who_come_alone(browser, session, dee
     assert letters(session)[-1].subject == "Coats"
     browser.send("events.cancel", {"reason": "No room."}, id=anna.id)
     browser.send("events.reinstate", {}, id=anna.id)
-    assert deeds.states(*delegates(session)) == ["cancelled", "confirmed", "confirmed"]
+    assert actions.states(*delegates(session)) == ["cancelled", "confirmed", "confirmed"]
 
 
-def test_staff_register_somebody_on_the_phone_who_comes_alone(browser, session, deeds, make):
+def test_staff_register_somebody_on_the_phone_who_comes_alone(browser, session, actions, make):
     browser.sign_in(make.staff("events"), now=NOW)
     assert "Every organisation" not in browser.get("events.manage_event", slug="evening").text
     person = {"people-0-name": "Anna Ås", "people-0-email": "anna@example.org"}
@@ -297,10 +297,10 @@ def test_staff_register_somebody_on_the_phone_who_comes_alone(browser, session, 
     assert (anna.organisation_id, anna.state) == (None, DelegateState.CONFIRMED)
     browser.sign_out()
     press(browser, link(session), "withdraw")
-    assert deeds.states(anna) == ["withdrawn"]
+    assert actions.states(anna) == ["withdrawn"]
 
 
-def test_the_letter_speaks_norwegian(browser, session, deeds):
+def test_the_letter_speaks_norwegian(browser, session, actions):
     browser.language = "nb"
     ask(browser)
     press(browser, link(session), "confirm")

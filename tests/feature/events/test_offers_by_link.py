@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from portal.events.service import delegates
 from portal.models import OutgoingMail
-from tests.support.places import Deeds
+from tests.support.places import EventActions
 
 NOW = datetime(2027, 6, 1, 9, tzinfo=UTC)
 
@@ -26,14 +26,14 @@ def offered(app, session, make):
         registration_opens_at=NOW - timedelta(days=1),
         registration_closes_at=NOW + timedelta(days=60),
     )  # fmt: skip
-    company, deeds = make.Organisation(), Deeds(app, session)
+    company, actions = make.Organisation(), EventActions(app, session)
     boss = make.colleague(company, "representative", name="Berit")
-    first, anna, bo = deeds.register(
+    first, anna, bo = actions.register(
         make.ticket(event, 1), "Ola Vik", "Anna Ås", "Bo Berg", by=boss, organisation=company
     )
-    deeds(delegates.withdraw, first, by=boss)
-    assert deeds.states(anna, bo) == ["offered", "waitlisted"]
-    return deeds, anna, bo
+    actions(delegates.withdraw, first, by=boss)
+    assert actions.states(anna, bo) == ["offered", "waitlisted"]
+    return actions, anna, bo
 
 
 def link(session, delegate):
@@ -52,25 +52,25 @@ def answer(browser, path, what, expect=302):
 
 
 def test_whoever_has_no_account_accepts_from_the_letter(browser, session, offered):
-    deeds, anna, bo = offered
+    actions, anna, bo = offered
     path = link(session, anna)
     assert "It is held for Anna Ås until" in browser.open("GET", path).select_one(".lead").text
     answer(browser, path, "accept")
-    assert deeds.states(anna, bo) == ["confirmed", "waitlisted"]
+    assert actions.states(anna, bo) == ["confirmed", "waitlisted"]
     page = browser.open("GET", path)
     assert "The place is booked" in page.main.text
     assert not page.select("main form")
-    assert deeds.findings(now=NOW) == []
+    assert actions.findings(now=NOW) == []
 
 
 def test_whoever_declines_lets_the_next_have_it(browser, session, offered):
-    deeds, anna, bo = offered
+    actions, anna, bo = offered
     answer(browser, link(session, anna), "decline")
-    assert deeds.states(anna, bo) == ["withdrawn", "offered"]
+    assert actions.states(anna, bo) == ["withdrawn", "offered"]
 
 
 def test_an_offer_that_has_ended_is_not_taken_by_its_link(browser, session, offered, at):
-    deeds, anna, _bo = offered
+    actions, anna, _bo = offered
     path = link(session, anna)
     page = browser.open("GET", path)
     token = page.select_one("main form [name=csrf_token]")["value"]
@@ -78,11 +78,11 @@ def test_an_offer_that_has_ended_is_not_taken_by_its_link(browser, session, offe
     data = {"csrf_token": token, "answer": "accept"}
     assert "This offer has ended" in browser.open("POST", path, data=data, expect=409).main.text
     assert "This offer has ended" in browser.open("GET", path).main.text
-    assert deeds.states(anna) == ["offered"]
+    assert actions.states(anna) == ["offered"]
 
 
 def test_a_link_is_for_its_reader_alone_and_cannot_be_made_up(browser, session, offered, make):
-    deeds, anna, bo = offered
+    actions, anna, bo = offered
     path = link(session, anna)
     key, _dot, sign = path.rpartition("/")[2].partition(".")
     for made_up in (f"{bo.id.hex}.{sign}", f"{key}.x", key, "x", f"{'0' * 32}.{sign}"):

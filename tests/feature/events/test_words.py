@@ -6,7 +6,7 @@ import pytest
 
 from portal.events.service import delegates, waiting_list
 from portal.events.service import events as service
-from tests.support.places import Deeds
+from tests.support.places import EventActions
 
 NOW = datetime(2027, 6, 1, 9, tzinfo=UTC)
 
@@ -26,23 +26,23 @@ def fair(make):
 
 
 @pytest.fixture
-def deeds(app, session):
-    return Deeds(app, session)
+def actions(app, session):
+    return EventActions(app, session)
 
 
 def lead(browser, delegate):
     return " ".join(browser.get("events.delegate", id=delegate.id).select_one(".lead").text.split())
 
 
-def test_who_leaves_the_waiting_list_gave_no_place_back(browser, make, fair, deeds):
+def test_who_leaves_the_waiting_list_gave_no_place_back(browser, make, fair, actions):
     boss = make.colleague(company := make.Organisation(), "representative")
     waits = make.delegate(make.ticket(fair, 0), "waitlisted", organisation=company)
     browser.sign_in(boss, now=NOW)
-    deeds(delegates.withdraw, waits, by=boss)
+    actions(delegates.withdraw, waits, by=boss)
     assert lead(browser, waits) == "Registration withdrawn It was withdrawn, and holds no place."
 
 
-def test_staff_choose_until_when_free_places_are_offered(browser, session, make, fair, deeds, at):
+def test_staff_choose_until_when_free_places_are_offered(browser, session, make, fair, actions, at):
     boss = make.colleague(company := make.Organisation(), "representative")
     ticket = make.ticket(fair, 1)
     goes, waits = (
@@ -56,24 +56,24 @@ def test_staff_choose_until_when_free_places_are_offered(browser, session, make,
     browser.fill("events.edit_event", given, slug="fair")
     assert "in this order until Monday 28 June 2027 at 12:00" in lead(browser, waits)
     at(NOW + timedelta(days=20))  # registration is closed
-    deeds(delegates.withdraw, goes, by=boss)
-    assert deeds.states(waits) == ["offered"]
+    actions(delegates.withdraw, goes, by=boss)
+    assert actions.states(waits) == ["offered"]
     at(NOW + timedelta(days=28))
     browser.sign_in(staff, now=NOW + timedelta(days=28))
-    deeds(delegates.withdraw, waits, by=boss)
+    actions(delegates.withdraw, waits, by=boss)
     late = make.delegate(ticket, "waitlisted", organisation=company)
-    deeds.by_itself(waiting_list.offer_free_places, fair, now=NOW + timedelta(days=28))
-    assert deeds.states(late) == ["waitlisted"]
+    actions.by_itself(waiting_list.offer_free_places, fair, now=NOW + timedelta(days=28))
+    assert actions.states(late) == ["waitlisted"]
     assert "The event team offers free places by hand." in lead(browser, late)
     assert "You offer them by hand, in turn." in browser.get("events.delegates", slug="fair").text
-    assert deeds.findings(now=NOW + timedelta(days=28)) == []
+    assert actions.findings(now=NOW + timedelta(days=28)) == []
 
 
-def test_a_cancelled_event_offers_nothing_more(browser, make, fair, deeds):
+def test_a_cancelled_event_offers_nothing_more(browser, make, fair, actions):
     boss = make.colleague(company := make.Organisation(), "representative")
     goes = make.delegate(make.ticket(fair, 1), organisation=company)
     staff = make.staff("events")
-    deeds(service.cancel_event, fair, reason="Storm", by=staff)
+    actions(service.cancel_event, fair, reason="Storm", by=staff)
     for reader in (staff, boss):
         browser.sign_in(reader, now=NOW)
         page = browser.get("events.delegate", id=goes.id)
@@ -87,12 +87,12 @@ def test_a_cancelled_event_offers_nothing_more(browser, make, fair, deeds):
     assert "Register for somebody" not in browser.get("events.delegates", slug="fair").main.text
 
 
-def test_a_cancelled_fair_is_found_last_and_marked(browser, make, fair, deeds):
-    deeds(service.cancel_event, fair, reason="Storm", by=make.staff("events"))
+def test_a_cancelled_fair_is_found_last_and_marked(browser, make, fair, actions):
+    actions(service.cancel_event, fair, reason="Storm", by=make.staff("events"))
     older = make.Event(slug="autumn", title_en="Autumn fair", title_nb="Høstmesse", draft=True)
     make.ticket(older)
-    deeds(service.publish_event, older, by=make.staff("events"))
-    deeds(touch, fair, by=make.staff("events"))
+    actions(service.publish_event, older, by=make.staff("events"))
+    actions(touch, fair, by=make.staff("events"))
     page = browser.get("search.results", q="fair")
     titles = [" ".join(each.text.split()) for each in page.select("main .rows a")]
     assert titles == ["Autumn fair", "Cancelled: Spring fair"]

@@ -21,7 +21,7 @@ def assessment(state):
     return db.session.scalars(select(Assessment).filter_by(state=state)).one()
 
 
-def test_two_experts_scored_commented_and_got_answers(shown):
+def test_two_experts_scored_commented_and_got_answers(demo_app):
     won = assessment(AssessmentState.PASSED)
     scores, points = packs.scores_of_experts(won, now=NOW), Counter()
     for score in scores:
@@ -37,7 +37,7 @@ def test_two_experts_scored_commented_and_got_answers(shown):
         assert won.frozen_at < each.created_at < each.answered_at < won.visit_ends_at
 
 
-def test_the_label_was_won_and_its_certificate_holds(shown):
+def test_the_label_was_won_and_its_certificate_holds(demo_app):
     won = assessment(AssessmentState.PASSED)
     assert (won.points, len(packs.frozen_values(won))) == (114, 31)
     assert 14 <= (won.visit_starts_at - won.frozen_at).days <= 21
@@ -50,7 +50,7 @@ def test_the_label_was_won_and_its_certificate_holds(shown):
     assert certificates.displayed_assessment(NOW.date(), on_home=False) is won
 
 
-def test_its_renewal_is_under_way_and_the_experts_come_before_it_ends(shown):
+def test_its_renewal_is_under_way_and_the_experts_come_before_it_ends(demo_app):
     renewal = assessment(AssessmentState.PREPARING)
     answered = [score.own_points is not None for score in queries.scores(renewal)]
     assert answered == [True] * 12 + [False] * 19
@@ -60,7 +60,7 @@ def test_its_renewal_is_under_way_and_the_experts_come_before_it_ends(shown):
     assert NOW.date() < renewal.visit_starts_at.date() < renewal.visit_ends_at.date() < ends_on
 
 
-def test_of_all_its_files_an_expert_opens_no_more_than_a_stranger(shown):
+def test_of_all_its_files_an_expert_opens_no_more_than_a_stranger(demo_app):
     first, _second = queries.experts(assessment(AssessmentState.PASSED))
     expert = actor_of(first.person, now=NOW)
     assert expert.expert

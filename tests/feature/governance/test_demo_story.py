@@ -49,11 +49,11 @@ def every(model, *which):
 def copy(demo_portal, server, tmp_path, at):
     """The demo on its own day, for somebody to sign in to."""
     at(NOW)
-    with demo_portal.copied(server, tmp_path) as database:
+    with demo_portal.copy(server, tmp_path) as database:
         yield database.app
 
 
-def test_bodies_meet_resolve_and_have_something_waiting(shown):
+def test_bodies_meet_resolve_and_have_something_waiting(demo_app):
     kinds = {BodyKind.ASSEMBLY, BodyKind.BOARD, BodyKind.ADVISORY_BOARD, BodyKind.WORKING_GROUP}
     assert {body.kind for body in every(Body)} == kinds
     assert [row.person.name for row in every(SeatRequest, SeatRequest.state == "open")] == [
@@ -68,7 +68,7 @@ def test_bodies_meet_resolve_and_have_something_waiting(shown):
     assert [row.resolution.outcome for row in every(WrittenProcedure)] == ["adopted"]
 
 
-def test_members_were_heard_before_the_strategy_and_are_asked_again(shown):
+def test_members_were_heard_before_the_strategy_and_are_asked_again(demo_app):
     first, second = sorted(every(Consultation), key=lambda row: row.opens_on)
     [strategy] = every(Strategy)
     assert (first.state, strategy.state, second.state) == ("answered", "adopted", "published")
@@ -87,7 +87,7 @@ def test_members_were_heard_before_the_strategy_and_are_asked_again(shown):
             assert thought.response.consultation_id == consultation.id
 
 
-def test_what_the_office_wrote_is_there_in_both_languages(shown):
+def test_what_the_office_wrote_is_there_in_both_languages(demo_app):
     for model, names in PAIRED.items():
         for row in every(model):
             for name in names:

@@ -6,19 +6,19 @@ from portal.extensions import db
 from portal.models import CatalogueItem, HelpRequest, HelpState, InitiativePartner, PartnerRole
 
 
-def test_requests_are_in_every_state_and_one_waits_too_long(shown):
+def test_requests_are_in_every_state_and_one_waits_too_long(demo_app):
     found = db.session.scalars(select(HelpRequest)).all()
     assert {each.state for each in found} == set(HelpState)
     assert {each.binding for each in found} == {True, False}
     assert len({each.due_on for each in found if each.state is HelpState.ASKED}) == 2
 
 
-def test_a_consortium_and_a_content_partner_carry_the_centre(shown):
+def test_a_consortium_and_a_content_partner_carry_the_centre(demo_app):
     roles = set(db.session.scalars(select(InitiativePartner.role)))
     assert roles == set(PartnerRole)
 
 
-def test_the_office_has_offers_of_its_own_in_both_languages(shown):
+def test_the_office_has_offers_of_its_own_in_both_languages(demo_app):
     items = db.session.scalars(select(CatalogueItem)).all()
     assert {item.initiative_id is None for item in items} == {True, False}
     assert all(item.name_en != item.name_nb and item.about_nb for item in items)

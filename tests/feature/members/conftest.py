@@ -1,4 +1,4 @@
-"""What the stories of this room share."""
+"""What the tests of this room share."""
 
 import re
 
@@ -8,7 +8,7 @@ from sqlalchemy import select
 from portal.members.accounts import issuers
 from portal.models import IssuerIdentity, OutgoingMail
 from portal.platform import jobs, mail, passwords
-from tests.support.issuer import Issuer, running
+from tests.support.issuer import Issuer, run_issuer
 
 #: What an organisation tells of itself.
 FACTS = {
@@ -30,12 +30,12 @@ PASSWORD = "tall spruce over slow water"
 def holder(app, make):
     """Make somebody with a password: `holder(email="a@example.org")`."""
 
-    def made(**answers):
+    def create(**answers):
         with app.app_context():
             password_hash = passwords.hash_password(answers.pop("password", PASSWORD))
         return make.Person(password_hash=password_hash, **answers)
 
-    return made
+    return create
 
 
 @pytest.fixture
@@ -55,24 +55,24 @@ def work(app, monkeypatch):
     """Do what waits for the worker, but leave letters unsent."""
     monkeypatch.setitem(jobs.REGISTRY, mail.SEND, lambda **_letter: None)
 
-    def done():
+    def run_jobs():
         with app.app_context():
             while jobs.run_one():
                 pass
 
-    return done
+    return run_jobs
 
 
 @pytest.fixture
-def shown(make):
+def make_listed(make):
     """Make an organisation with a public page."""
 
-    def made(**answers):
+    def create(**answers):
         organisation = make.Organisation(**answers)
         make.MembershipPeriod(membership=make.Membership(organisation=organisation))
         return organisation
 
-    return made
+    return create
 
 
 def path_in(letter, start):
@@ -81,21 +81,21 @@ def path_in(letter, start):
 
 
 @pytest.fixture(scope="module")
-def at_home():
-    with running() as issuer:
+def issuer_server():
+    with run_issuer() as issuer:
         yield issuer
 
 
 @pytest.fixture
-def issuer(app, at_home, monkeypatch) -> Issuer:
-    at_home.forget()
+def issuer(app, issuer_server, monkeypatch) -> Issuer:
+    issuer_server.reset()
     monkeypatch.setattr(issuers, "REMEMBERED", issuers.CachedMetadata())
-    monkeypatch.setitem(app.config, "ISSUERS", {"local": at_home.setting})
-    return at_home
+    monkeypatch.setitem(app.config, "ISSUERS", {"local": issuer_server.setting})
+    return issuer_server
 
 
 @pytest.fixture
-def vouched_for(holder, session, issuer):
+def linked_person(holder, session, issuer):
     """Somebody whose account at the issuer is linked."""
     person = holder(email="kari@example.org", name="Kari Nes")
     identity = IssuerIdentity(person=person, issuer=issuer.url, subject="subject-1")

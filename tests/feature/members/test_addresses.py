@@ -190,7 +190,7 @@ def test_the_address_of_a_person_and_their_first_one_are_the_same(app, session, 
     assert all(domain == address.partition("@")[2] for address, domain in domains)
 
 
-def test_nobody_has_more_addresses_than_eight(browser, session, kari, unthrottled):
+def test_nobody_has_more_addresses_than_eight(browser, session, kari, no_throttle):
     browser.sign_in(kari)
     for n in range(7):
         browser.fill("members.add_address", {"email": f"kari{n}@example.org"})

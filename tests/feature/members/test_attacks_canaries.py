@@ -14,7 +14,7 @@ from portal.web.requestlog import Lines
 from tests.feature.members.conftest import PASSWORD, path_in
 from tests.feature.members.test_accounts import ANOTHER, NEW
 from tests.feature.members.vouching import come_back, go_out
-from tests.support.issuer import running
+from tests.support.issuer import run_issuer
 
 EMAIL = "ingrid@example.org"
 GUESS = "brass lantern under snow"
@@ -87,7 +87,7 @@ def secrets(app, browser, session, make, letters, work, kept, log, monkeypatch):
     browser.fill("members.invite", {"email": "new@example.org", "role": "member"}, slug=firm.slug)
     read("invitation")
     browser.sign_out()
-    with running() as issuer:
+    with run_issuer() as issuer:
         monkeypatch.setattr(issuers, "REMEMBERED", issuers.CachedMetadata())
         monkeypatch.setitem(app.config, "ISSUERS", {"local": issuer.setting})
         back = go_out(browser, issuer)

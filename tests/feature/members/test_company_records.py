@@ -127,9 +127,12 @@ def test_the_next_day_only_what_changed_is_asked(app, session, make, answers, co
     session.get(Counter, jobs.CHANGES).value -= 1
     changed = {"oppdaterteEnheter": [{"organisasjonsnummer": LYS, "oppdateringsid": 1}]}
     answers.bodies["/oppdateringer/enheter"] = {"_embedded": changed}
-    answers.asked.clear()
+    answers.requests.clear()
     ask(app, session, answers, told(LYS, "BLÅFJELL LYS AS"))
-    assert [question.get("organisasjonsnummer") for _path, question in answers.asked] == [None, LYS]
+    assert [question.get("organisasjonsnummer") for _path, question in answers.requests] == [
+        None,
+        LYS,
+    ]
 
 
 def test_of_whom_the_register_tells_no_more_nothing_is_kept(app, session, answers, company):

@@ -12,11 +12,11 @@ from tests.factories.members import today
 from tests.support.statements import recorded_statements
 
 
-def test_the_public_list_shows_confirmed_members_that_want_to(browser, make, shown):
-    shown(display_name="Berg")
-    shown(display_name="Alm")
-    shown(display_name="Hidden", listed=False)
-    shown(display_name="Unknown", confirmed_at=None)
+def test_the_public_list_shows_confirmed_members_that_want_to(browser, make, make_listed):
+    make_listed(display_name="Berg")
+    make_listed(display_name="Alm")
+    make_listed(display_name="Hidden", listed=False)
+    make_listed(display_name="Unknown", confirmed_at=None)
     make.Organisation(display_name="No member")
     old = make.Membership(organisation=make.Organisation(display_name="Lapsed"))
     days = {"from_on": today() - timedelta(days=460), "to_on": today() - timedelta(days=60)}
@@ -28,9 +28,9 @@ def test_the_public_list_shows_confirmed_members_that_want_to(browser, make, sho
     browser.get("members.show", slug="alm")
 
 
-def test_the_list_goes_on_by_key_at_the_same_cost(browser, shown):
+def test_the_list_goes_on_by_key_at_the_same_cost(browser, make_listed):
     for number in range(30):
-        shown(display_name=f"Company {number:02}")
+        make_listed(display_name=f"Company {number:02}")
     with recorded_statements() as statements:
         page = browser.get("members.directory")
     assert len(statements) <= 4, statements
@@ -40,8 +40,8 @@ def test_the_list_goes_on_by_key_at_the_same_cost(browser, shown):
     assert page.select("a[rel=prev]")
 
 
-def test_public_pages_touch_no_session(browser, shown):
-    organisation = shown()
+def test_public_pages_touch_no_session(browser, make_listed):
+    organisation = make_listed()
     for endpoint, values in (
         ("members.directory", {}),
         ("members.show", {"slug": organisation.slug}),
@@ -53,9 +53,9 @@ def test_public_pages_touch_no_session(browser, shown):
         assert browser.response.headers["Cache-Control"].startswith("public")
 
 
-def test_search_engines_are_told_of_what_is_public(browser, session, shown):
-    shown(display_name="Alm", slug="alm")
-    shown(display_name="Hidden", slug="hidden", listed=False)
+def test_search_engines_are_told_of_what_is_public(browser, session, make_listed):
+    make_listed(display_name="Alm", slug="alm")
+    make_listed(display_name="Hidden", slug="hidden", listed=False)
     session.commit()
     text = browser.client.get("/sitemap.xml").text
     assert "/members/alm<" in text
@@ -64,7 +64,7 @@ def test_search_engines_are_told_of_what_is_public(browser, session, shown):
 
 @pytest.mark.parametrize("common", [0, 3, 2_000])
 def test_the_list_is_the_same_whether_what_was_chosen_is_common_or_not(
-    app, make, shown, session, common, monkeypatch
+    app, make, make_listed, session, common, monkeypatch
 ):
     monkeypatch.setattr(directory_filters, "COMMON", common)
     tag = make.Tag(key="robots")
@@ -75,7 +75,7 @@ def test_the_list_is_the_same_whether_what_was_chosen_is_common_or_not(
         ("Eid", [tag], ["cloud"], []),
         ("Foss", [tag], ["cloud"], ["capital"]),
     ):
-        row = shown(display_name=name, tags=tags)
+        row = make_listed(display_name=name, tags=tags)
         row.offered, row.sought = map(Service.of, offered), map(Service.of, sought)
     session.commit()
     asked = {"sector": "robots", "offers": "cloud", "seeks": "capital"}

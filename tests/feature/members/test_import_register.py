@@ -73,13 +73,13 @@ def test_who_ended_or_is_called_otherwise_is_marked_and_can_be_left_out(
     page = browser.get("members.member_import", id=row.id, show="marked")
     assert len(page.select("main tbody tr")) == 3
     assert "The register of companies calls it “Fjordlys Norge AS”" in page.text
-    answers.asked.clear()
+    answers.requests.clear()
     page = browser.get("members.import_columns", id=row.id)
     asked = [label.get_text() for label in page.select("#marked .form-check label")]
     assert asked == ["Blåfjell Lyd: Bankrupt", "Blåfjell Lys AS: Renamed", "Skoglaget: Deleted"]
     browser.fill("members.import_columns", {"left_out": [LYD, SKOG]}, id=row.id)
     work()
-    assert answers.asked == []
+    assert answers.requests == []
     row = newest(session)
     assert verdicts(session, row) == {2: None, 3: "new", 4: "new", 5: None}
     assert "You left this organisation out." in browser.get("members.member_import", id=row.id).text
@@ -104,8 +104,8 @@ def test_nothing_is_copied_of_people_who_trade_alone(browser, session, work, ans
     assert (row.tallies, COMPLETE in browser.get("members.member_import", id=row.id).text) == (
         {"new": 1}, False,
     )  # fmt: skip
-    assert set(answers.asked[0][1]) == {"organisasjonsnummer", "size"}
-    assert len(answers.asked) == 1
+    assert set(answers.requests[0][1]) == {"organisasjonsnummer", "size"}
+    assert len(answers.requests) == 1
 
 
 def test_a_silent_register_leaves_the_list_as_it_was_and_is_asked_again(
@@ -131,7 +131,7 @@ def test_a_long_list_is_asked_about_in_parts(browser, session, work, answers, mo
     answer(answers, told(LYD, "A AS"), told(LYS, "B AS"), told(SHOP, "C AS"), told(SKOG, "D"))
     lines = [["", number, "", ""] for number in (LYD, LYS, SHOP, SKOG, LYD)]
     assert checked(browser, session, work, csv(HEADINGS, *lines)).tallies == {"new": 4, "same": 1}
-    assert [question["size"] for _path, question in answers.asked] == ["2", "2"]
+    assert [question["size"] for _path, question in answers.requests] == ["2", "2"]
 
 
 def test_nobody_is_asked_before_staff_switch_it_on(browser, session, work, monkeypatch):

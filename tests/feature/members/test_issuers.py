@@ -16,8 +16,8 @@ from tests.support.issuer import in_base64
 
 
 @pytest.fixture
-def kari(vouched_for):
-    return vouched_for
+def kari(linked_person):
+    return linked_person
 
 
 def sessions_of(session):
@@ -75,7 +75,7 @@ def test_what_is_not_said_to_us_about_this_very_attempt_counts_for_nothing(
 ):
     for name, lie in LIES.items():
         with subtests.test(name):
-            issuer.lie = lie
+            issuer.alter_claims = lie
             page = come_back(browser, go_out(browser, issuer), expect=409)
             assert "could not be trusted" in page.select_one("main").text
             assert sessions_of(session) == 0
@@ -216,7 +216,7 @@ def test_whoever_is_blocked_stays_out(browser, session, kari, issuer):
 def test_what_issuers_say_of_themselves_is_asked_once(browser, kari, issuer):
     for _time in range(3):
         go_out(browser, issuer)
-    assert issuer.asked == ["/.well-known/openid-configuration"]
+    assert issuer.requests == ["/.well-known/openid-configuration"]
 
 
 def test_the_sign_in_page_offers_the_issuers(browser, issuer):

@@ -14,8 +14,8 @@ METADATA = "/.well-known/openid-configuration"
 
 
 @pytest.fixture
-def kari(vouched_for):
-    return vouched_for
+def kari(linked_person):
+    return linked_person
 
 
 @pytest.fixture
@@ -29,7 +29,7 @@ def tenant(app, issuer, monkeypatch, session, kari):
         at = f"{issuer.url}/{NUMBER}/v2.0"
         session.scalars(select(IssuerIdentity)).one().issuer = at
         session.commit()
-        issuer.lie = lambda claims: claims | {"iss": at, "tid": NUMBER}
+        issuer.alter_claims = lambda claims: claims | {"iss": at, "tid": NUMBER}
         return at
 
     return named
@@ -69,7 +69,7 @@ def test_the_tenant_of_a_token_is_its_own(browser, session, issuer, tenant, lie)
     tenant("common")
     issuer.known_as = f"{issuer.url}/{{tenantid}}/v2.0"
     at = f"{issuer.url}/{lie.get('iss', NUMBER)}/v2.0"
-    issuer.lie = lambda claims: claims | lie | {"iss": at}
+    issuer.alter_claims = lambda claims: claims | lie | {"iss": at}
     come_back(browser, go_out(browser, issuer), expect=409)
     assert not is_in(browser, session)
 
@@ -149,17 +149,27 @@ def test_a_key_of_an_unknown_kind_beside_the_others(browser, session, kari, issu
     assert browser.response.location == "/desk"
 
 
-BAD_DAYS = ["slowly", "drips", "half", "nothing", "hangs up", "{}", "[]", "null", "<h1>Sorry</h1>"]
+BAD_DAYS = [
+    "slowly",
+    "in pieces",
+    "half",
+    "nothing",
+    "hangs up",
+    "{}",
+    "[]",
+    "null",
+    "<h1>Sorry</h1>",
+]
 
 
-@pytest.mark.parametrize("manner", BAD_DAYS)
+@pytest.mark.parametrize("fault", BAD_DAYS)
 @pytest.mark.parametrize("where", [METADATA, "/keys", "/token"])
 def test_on_a_bad_day_the_page_says_what_to_do_and_the_password_works(
-    browser, session, kari, issuer, monkeypatch, where, manner
+    browser, session, kari, issuer, monkeypatch, where, fault
 ):
     monkeypatch.setattr(issuers, "TIMEOUT", (0.3, 0.3))
     monkeypatch.setattr(issuers, "WHOLE", 1.0)
-    issuer.manner = {where: manner}
+    issuer.faults = {where: fault}
     if where == METADATA:
         page = browser.get("members.with_issuer", key="local", expect=409)
     else:

@@ -9,8 +9,8 @@ from tests.feature.members.vouching import come_back, go_out
 
 
 @pytest.fixture
-def kari(vouched_for):
-    return vouched_for
+def kari(linked_person):
+    return linked_person
 
 
 def test_an_account_is_linked_by_its_owner_and_unlinked_again(

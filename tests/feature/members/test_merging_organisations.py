@@ -125,8 +125,12 @@ def test_a_mother_and_its_daughter_become_one(session, make, merged):
     assert (link.parent_id, link.child_id) == (kept.id, sister.id)
 
 
-def test_its_addresses_lead_to_the_other(browser, make, merged, shown):
-    kept, lost, older = shown(slug="kept"), shown(slug="lost"), shown(slug="older")
+def test_its_addresses_lead_to_the_other(browser, make, merged, make_listed):
+    kept, lost, older = (
+        make_listed(slug="kept"),
+        make_listed(slug="lost"),
+        make_listed(slug="older"),
+    )
     make.colleague(kept)
     merged(older, lost)
     merged(lost, kept)

@@ -18,14 +18,16 @@ def listed(browser):
 
 
 @pytest.fixture
-def firms(make, shown):
+def firms(make, make_listed):
     """Three members of different kinds."""
     sound, light = make.Tag(key="sound", label_en="Sound"), make.Tag(key="light", label_en="Light")
-    alm = shown(display_name="Alm", place="Bergen", size=SizeClass.SMALL, tags=[sound])
+    alm = make_listed(display_name="Alm", place="Bergen", size=SizeClass.SMALL, tags=[sound])
     alm.offered, alm.sought = [Service.LAW, Service.CLOUD], [Service.CAPITAL]
-    berg = shown(display_name="Berg", place="BERGEN", size=SizeClass.LARGE, tags=[sound, light])
+    berg = make_listed(
+        display_name="Berg", place="BERGEN", size=SizeClass.LARGE, tags=[sound, light]
+    )
     berg.offered, berg.sought = [Service.CAPITAL], [Service.LAW]
-    shown(display_name="Dal", place="Ås", size=SizeClass.SMALL, shows_size=False,
+    make_listed(display_name="Dal", place="Ås", size=SizeClass.SMALL, shows_size=False,
           number="923609016", number_kind="norwegian")  # fmt: skip
 
 
@@ -78,9 +80,9 @@ def selected(page):
 
 
 @pytest.mark.both_databases
-def test_only_towns_of_members_that_are_shown_can_be_chosen(browser, firms, make, shown):
-    shown(display_name="Hidden", place="Hammerfest", listed=False)
-    shown(display_name="Unknown", place="Vardø", confirmed_at=None)
+def test_only_towns_of_members_that_are_shown_can_be_chosen(browser, firms, make, make_listed):
+    make_listed(display_name="Hidden", place="Hammerfest", listed=False)
+    make_listed(display_name="Unknown", place="Vardø", confirmed_at=None)
     make.Organisation(display_name="No member", place="Alta")
     page = browser.get("members.directory")
     towns = [option.text for option in page.select("#place option")]
@@ -89,10 +91,10 @@ def test_only_towns_of_members_that_are_shown_can_be_chosen(browser, firms, make
 
 
 @pytest.mark.both_databases
-def test_the_pages_of_a_narrowed_list_keep_to_what_was_chosen(browser, make, shown):
+def test_the_pages_of_a_narrowed_list_keep_to_what_was_chosen(browser, make, make_listed):
     for number in range(30):
-        shown(display_name=f"Company {number:02}", place="Bergen")
-        shown(display_name=f"Company {number:02} elsewhere", place="Oslo")
+        make_listed(display_name=f"Company {number:02}", place="Bergen")
+        make_listed(display_name=f"Company {number:02} elsewhere", place="Oslo")
     page = browser.get("members.directory", place="bergen")
     assert len(page.select("main h2")) == 25
     page = browser.open("GET", page.select_one("a[rel=next]")["href"])
@@ -108,8 +110,8 @@ def test_a_narrowed_list_costs_what_the_whole_does(browser, firms):
     assert len(statements) <= 12, statements
 
 
-def test_an_organisation_says_what_it_offers_and_looks_for(browser, make, listed, shown):
-    berg = shown(display_name="Berg", slug="berg")
+def test_an_organisation_says_what_it_offers_and_looks_for(browser, make, listed, make_listed):
+    berg = make_listed(display_name="Berg", slug="berg")
     browser.sign_in(make.colleague(berg))
     answers = {"offered": ["law", "cloud"], "sought": ["capital"]}
     browser.fill("members.edit_organisation", answers, slug="berg")
@@ -124,8 +126,8 @@ def test_an_organisation_says_what_it_offers_and_looks_for(browser, make, listed
     assert listed(offers="law") == ["Berg"]
 
 
-def test_a_service_that_is_none_of_the_list_is_refused(browser, make, shown):
-    berg = shown(display_name="Berg", slug="berg")
+def test_a_service_that_is_none_of_the_list_is_refused(browser, make, make_listed):
+    berg = make_listed(display_name="Berg", slug="berg")
     browser.sign_in(make.colleague(berg))
     answers = {"offered": ["law", "sorcery"]}
     browser.fill("members.edit_organisation", answers, slug="berg", expect=422)

@@ -174,8 +174,8 @@ def picture():
     return BytesIO(content.getvalue()), "logo.png"
 
 
-def test_an_administrator_changes_the_page(browser, session, make, shown):
-    organisation = shown(shows_size=False, display_name="Nordlys", slug="nordlys")
+def test_an_administrator_changes_the_page(browser, session, make, make_listed):
+    organisation = make_listed(shows_size=False, display_name="Nordlys", slug="nordlys")
     make.Tag(key="robots")
     browser.sign_in(make.colleague(organisation))
     answers = FACTS | {"tags": ["robots"], "listed": "y", "shows_people": "y", "logo": picture()}
@@ -290,8 +290,8 @@ def test_a_stranger_signs_in_first(browser, make):
     browser.get("members.organisation", slug=make.Organisation().slug, expect=401)
 
 
-def test_pages_of_an_organisation_stay_within_their_budget(browser, make, shown, subtests):
-    organisation = shown(shows_people=True)
+def test_pages_of_an_organisation_stay_within_their_budget(browser, make, make_listed, subtests):
+    organisation = make_listed(shows_people=True)
     boss = make.colleague(organisation)
     for _ in range(3):
         make.colleague(organisation, "member")
@@ -307,8 +307,8 @@ def test_pages_of_an_organisation_stay_within_their_budget(browser, make, shown,
             assert len(statements) <= 12, statements
 
 
-def test_every_page_of_the_room_speaks_norwegian(browser, make, shown):
-    organisation = shown()
+def test_every_page_of_the_room_speaks_norwegian(browser, make, make_listed):
+    organisation = make_listed()
     browser.sign_in(make.colleague(organisation))
     browser.language = "nb"
     for page in ("organisation", "people", "preview", "edit_organisation", "invite"):

@@ -30,7 +30,7 @@ FORMS = {
 
 
 @pytest.fixture
-def people(holder, make, unthrottled):
+def people(holder, make, no_throttle):
     """Somebody with a known address, and somebody else who is signed in where that is needed."""
     holder(email=KNOWN)
     return make.Person(email="somebody@example.org")

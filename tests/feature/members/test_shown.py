@@ -24,14 +24,14 @@ ADDRESS, NUMBER, CALLED = "kari.hidden@example.org", "+47 99887766", "Kari Finda
 
 
 @pytest.fixture
-def world(make, shown):
+def world(make, make_listed):
     """A company that shows its people, Kari in it, and one of every kind of visitor."""
-    firm = shown(shows_people=True, display_name="Firm", slug="firm")
+    firm = make_listed(shows_people=True, display_name="Firm", slug="firm")
     kari = make.colleague(firm, "member", name=CALLED, email=ADDRESS, phone=NUMBER)
     visitors = {
         "stranger": None,
         "newcomer": make.Person(),
-        "member": make.colleague(shown()),
+        "member": make.colleague(make_listed()),
         "colleague": make.colleague(firm, "member"),
         "representative": make.colleague(firm, "representative"),
         "staff": make.staff("events"),

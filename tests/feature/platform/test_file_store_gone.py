@@ -51,20 +51,20 @@ def logo(app, session, store) -> str:
             return f"/files/{kept.id}"
 
 
-@pytest.mark.parametrize("manner", ["silent", "failing", "cut", "empty"])
-def test_a_picture_that_cannot_be_had_is_told_and_comes_back(store, logo, browser, manner):
+@pytest.mark.parametrize("mode", ["silent", "failing", "cut", "empty"])
+def test_a_picture_that_cannot_be_had_is_told_and_comes_back(store, logo, browser, mode):
     assert browser.client.get(logo).status_code == 200
-    store.manner = manner
+    store.mode = mode
     page = browser.open("GET", logo, expect=503)
     assert "Files cannot be saved or fetched just now." in page.text
     assert browser.response.headers["Cache-Control"] == "no-store"
-    store.manner = "well"
+    store.mode = "well"
     browser.app.extensions["file_store"].silent_until = 0.0  # a while later
     assert browser.client.get(logo).status_code == 200
 
 
 def test_while_the_store_is_silent_one_thread_stays_free_and_nobody_asks_again(app, store, logo):
-    store.manner, store.asked = "silent", 0
+    store.mode, store.request_count = "silent", 0
     threads = app.config["SETTINGS"].threads
     began = monotonic()
     with ThreadPoolExecutor(threads) as pool:
@@ -72,18 +72,18 @@ def test_while_the_store_is_silent_one_thread_stays_free_and_nobody_asks_again(a
         assert app.test_client().get("/").status_code == 200
         assert {each.result().status_code for each in pictures} == {503}
     assert monotonic() - began < 2
-    assert store.asked == threads - 1
+    assert store.request_count == threads - 1
 
 
 def test_a_file_that_cannot_be_saved_is_told_at_its_question(store, browser, make, session):
     browser.sign_in(make.staff("administrator"))
-    store.manner = "failing"
+    store.mode = "failing"
     answers = {"name": "Another name", "logo": (BytesIO(PNG), "logo.png")}
     page = browser.fill("site.edit_cluster", answers, expect=422)
     assert "Files cannot be saved just now. Choose it again in a few minutes" in page.text
     assert page.select_one("[name=name]")["value"] == "Another name"
     assert session.scalar(select(Cluster.name)) != "Another name"
-    store.manner = "well"
+    store.mode = "well"
     browser.fill("site.edit_cluster", {"logo": (BytesIO(PNG), "logo.png")})
     assert len(store.objects) == 1
 
@@ -119,7 +119,7 @@ def test_a_deed_that_fails_leaves_no_bytes(store, browser, make, monkeypatch):
 
 
 def test_administrators_are_told_on_their_desk_what_to_do(store, logo, browser, make):
-    store.manner = "failing"
+    store.mode = "failing"
     browser.open("GET", logo, expect=503)
     browser.sign_in(make.staff("editor"))
     assert "The file store does not answer" not in browser.get("site.desk").text

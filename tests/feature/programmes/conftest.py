@@ -1,4 +1,4 @@
-"""People whom many stories of the programmes are about."""
+"""People whom many tests of the programmes are about."""
 
 import pytest
 

@@ -4,7 +4,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import Answer, AuditEvent, Question
-from tests.support.drafts import JSON, autosave, kept
+from tests.support.drafts import JSON, autosave, saved_answers
 
 
 @pytest.fixture
@@ -51,7 +51,7 @@ def test_every_kind_of_answer_is_kept_in_its_own_form(browser, session, make, ca
         position=1,
     )
     assert browser.response.location == f"/programmes/applications/{draft.id}/send"
-    assert kept(session) == {
+    assert saved_answers(session) == {
         "short": "Subtitles",
         "long": "One.\n\nTwo.",
         "number": "1200000",
@@ -100,7 +100,7 @@ def test_a_draft_may_have_holes(browser, session, make, call, draft, founder):
     make.questions(call, "short", "number", "yesno")
     browser.sign_in(founder)
     browser.fill("programmes.section", {"answer_number": "0"}, id=draft.id, position=1)
-    assert kept(session) == {"number": "0"}
+    assert saved_answers(session) == {"number": "0"}
 
 
 def test_what_does_not_fit_is_told_at_the_field_and_keeps_what_was_typed(
@@ -127,7 +127,7 @@ def test_what_does_not_fit_is_told_at_the_field_and_keeps_what_was_typed(
         "answer_long-error": "Write at most 150 words. You wrote 151.",
     }
     assert page.select_one("#answer_number")["value"] == "ca 1,2 mill"
-    assert kept(session) == {}
+    assert saved_answers(session) == {}
 
 
 def test_a_choice_that_is_not_offered_is_refused(browser, session, make, call, draft, founder):
@@ -136,7 +136,7 @@ def test_a_choice_that_is_not_offered_is_refused(browser, session, make, call, d
     answers = {"answer_single": "mars", "answer_multiple": ["no", "mars"], "answer_yesno": "maybe"}
     page = browser.fill("programmes.section", answers, id=draft.id, position=1, expect=422)
     assert [p.text for p in page.select(".field .error")] == ["Choose one of the answers."] * 3
-    assert kept(session) == {}
+    assert saved_answers(session) == {}
 
 
 def test_an_answer_can_be_taken_back(browser, session, make, call, draft, founder):
@@ -146,7 +146,7 @@ def test_an_answer_can_be_taken_back(browser, session, make, call, draft, founde
     browser.sign_in(founder)
     emptied = {"answer_short": "", "answer_multiple": []}
     browser.fill("programmes.section", emptied, id=draft.id, position=1)
-    assert kept(session) == {"short": None, "multiple": None}
+    assert saved_answers(session) == {"short": None, "multiple": None}
     page = browser.get("programmes.application", id=draft.id)
     assert "0 of 2 questions answered." in page.text
 
@@ -159,7 +159,7 @@ def test_each_answer_saves_itself_and_counts_its_versions(
     assert autosave(browser, draft, "long", "One") == {"version": 1}
     assert autosave(browser, draft, "long", "One two", version=1) == {"version": 2}
     assert autosave(browser, draft, "long", "One two", version=1) == {"version": 2}
-    assert kept(session) == {"long": "One two"}
+    assert saved_answers(session) == {"long": "One two"}
     answer = session.scalar(select(Answer))
     assert answer.edited_by_id == founder.id
     events = session.execute(select(AuditEvent.action, AuditEvent.subject_type)).all()
@@ -172,7 +172,7 @@ def test_a_text_that_is_too_long_to_send_still_saves_itself(
     make.questions(call, "long")
     browser.sign_in(founder)
     autosave(browser, draft, "long", "word " * 151)
-    assert len(kept(session)["long"].split()) == 151
+    assert len(saved_answers(session)["long"].split()) == 151
     page = browser.get("programmes.send", id=draft.id)
     assert "Write at most 150 words. You wrote 151." in page.text
 
@@ -182,14 +182,14 @@ def test_the_script_is_told_what_is_wrong(browser, session, make, call, draft, f
     browser.sign_in(founder)
     told = autosave(browser, draft, "number", "many", expect=422)
     assert told == {"error": "Write a number, such as 1 200 000. You wrote “many”."}
-    assert kept(session) == {}
+    assert saved_answers(session) == {}
 
 
 def test_several_choices_save_themselves(browser, session, make, call, draft, founder):
     make.questions(call, "multiple")
     browser.sign_in(founder)
     autosave(browser, draft, "multiple", ["eu", "no"])
-    assert kept(session) == {"multiple": ["no", "eu"]}
+    assert saved_answers(session) == {"multiple": ["no", "eu"]}
 
 
 def test_a_question_or_section_that_is_not_there_is_not_found(browser, make, call, draft, founder):
@@ -204,7 +204,7 @@ def test_a_member_of_another_organisation_saves_nothing(browser, session, make, 
     make.questions(call, "short")
     browser.sign_in(make.colleague(make.Organisation()))
     autosave(browser, draft, "short", "Mine now", expect=404)
-    assert kept(session) == {}
+    assert saved_answers(session) == {}
 
 
 def test_an_answer_without_a_token_is_turned_away(browser, session, make, call, draft, founder):
@@ -212,7 +212,7 @@ def test_an_answer_without_a_token_is_turned_away(browser, session, make, call, 
     browser.sign_in(founder)
     url = browser.address("programmes.answer", id=draft.id, key="short")
     browser.open("POST", url, data={"value": "x", "version": 0}, headers=JSON, expect=400)
-    assert kept(session) == {}
+    assert saved_answers(session) == {}
 
 
 def test_a_draft_answers_the_questions_that_are_published_now(

@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from portal.models import StoredFile
 from tests.support.browser import filled_in
-from tests.support.drafts import kept
+from tests.support.drafts import saved_answers
 
 
 @pytest.fixture
@@ -44,15 +44,15 @@ def test_a_file_is_kept_shown_replaced_and_removed(browser, session, make, call,
     assert (stored.name, stored.owner_type, stored.owner_id) == (
         "budget.pdf", "application", draft.id,
     )  # fmt: skip
-    assert kept(session) == {"file": str(stored.id)}
+    assert saved_answers(session) == {"file": str(stored.id)}
     page = browser.get("programmes.section", id=draft.id, position=1)
     assert page.select_one(f"main a[href='/files/{stored.id}']").text == "budget.pdf"
     browser.get("files.show", id=stored.id)
     assert "attachment" in browser.response.headers["Content-Disposition"]
     browser.fill("programmes.section", {"answer_short": "A"}, id=draft.id, position=1)
-    assert kept(session) == {"file": str(stored.id), "short": "A"}
+    assert saved_answers(session) == {"file": str(stored.id), "short": "A"}
     browser.fill("programmes.section", {"answer_file_remove": "y"}, id=draft.id, position=1)
-    assert kept(session) == {"file": None, "short": "A"}
+    assert saved_answers(session) == {"file": None, "short": "A"}
 
 
 NO_FILES_FOR_US = [

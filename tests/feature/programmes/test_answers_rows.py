@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 
 from portal.models import Question, QuestionKind
 from portal.programmes.rules import answer_values
-from tests.support.drafts import kept
+from tests.support.drafts import saved_answers
 
 COLUMNS = [{"code": "no", "en": "Norway", "nb": "Norge"}, {"code": "eu", "en": "", "nb": "Europa"}]
 
@@ -28,15 +28,17 @@ def test_rows_are_kept_without_the_empty_ones_and_more_appear(browser, session, 
     assert not page.select("[data-autosave-url]")
     typed = ["Oslo", "Kiel", "", " ", "", "Turku  West"]
     browser.fill("programmes.section", {"answer_rows": typed}, **where)
-    assert kept(session) == {"rows": [{"no": "Oslo", "eu": "Kiel"}, {"no": "", "eu": "Turku West"}]}
+    assert saved_answers(session) == {
+        "rows": [{"no": "Oslo", "eu": "Kiel"}, {"no": "", "eu": "Turku West"}]
+    }
     page = browser.get("programmes.section", **where)
     assert [box["value"] for box in page.select("[name=answer_rows]")] == [
         "Oslo", "Kiel", "", "Turku West", *[""] * 6
     ]  # fmt: skip
     browser.fill("programmes.section", **where)
-    assert len(kept(session)["rows"]) == 2
+    assert len(saved_answers(session)["rows"]) == 2
     browser.fill("programmes.section", {"answer_rows": [""] * 10}, **where)
-    assert kept(session) == {"rows": None}
+    assert saved_answers(session) == {"rows": None}
 
 
 def test_what_is_too_much_is_told_and_kept_on_the_page(browser, session, draft):
@@ -46,7 +48,7 @@ def test_what_is_too_much_is_told_and_kept_on_the_page(browser, session, draft):
     assert len(page.select("[name=answer_rows][value=x]")) == 102
     page = browser.fill("programmes.section", {"answer_rows": ["x" * 301]}, **where)
     assert "Write at most 300 characters. You wrote 301." in page.text
-    assert kept(session) == {}
+    assert saved_answers(session) == {}
 
 
 def test_rows_that_were_sent_are_a_table_and_a_line_in_exports(browser, make, draft):

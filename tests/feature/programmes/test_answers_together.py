@@ -7,7 +7,7 @@ import pytest
 from portal.models import ApplicationState
 from tests.factories.base import days
 from tests.support.browser import filled_in
-from tests.support.drafts import autosave, kept
+from tests.support.drafts import autosave, saved_answers
 
 
 @pytest.fixture
@@ -44,9 +44,9 @@ def test_of_two_who_write_at_once_the_script_of_the_second_gets_both_texts(
     autosave(browser, draft, "long", "By Kari")
     told = autosave(another_browser, draft, "long", "By Jon", expect=409)
     assert told == {"theirs": "By Kari", "version": 1}
-    assert kept(session) == {"long": "By Kari"}
+    assert saved_answers(session) == {"long": "By Kari"}
     autosave(another_browser, draft, "long", "By both", version=1)
-    assert kept(session) == {"long": "By both"}
+    assert saved_answers(session) == {"long": "By both"}
 
 
 def test_of_two_who_write_at_once_the_form_of_the_second_shows_both_texts(
@@ -64,10 +64,10 @@ def test_of_two_who_write_at_once_the_form_of_the_second_shows_both_texts(
     assert page.select_one("#answer_long").text.strip() == "By Jon"
     assert page.select_one(".theirs p").text.strip() == "By Kari"
     assert page.select_one("#answer_short")["value"] == "Also by Jon"
-    assert kept(session) == {"long": "By Kari"}
+    assert saved_answers(session) == {"long": "By Kari"}
 
     send_stale(another_browser, page, draft, {"answer_long": "By both"})
-    assert kept(session) == {"long": "By both", "short": "Also by Jon"}
+    assert saved_answers(session) == {"long": "By both", "short": "Also by Jon"}
 
 
 def test_an_answer_that_nobody_touched_never_clashes(
@@ -82,7 +82,7 @@ def test_an_answer_that_nobody_touched_never_clashes(
 
     send_stale(another_browser, stale, draft, {"answer_short": "By Jon"})
 
-    assert kept(session) == {"long": "By Kari", "short": "By Jon"}
+    assert saved_answers(session) == {"long": "By Kari", "short": "By Jon"}
 
 
 def test_two_tabs_of_one_person_lose_nothing_either(browser, session, make, call, draft, founder):
@@ -114,7 +114,7 @@ def test_an_application_that_is_over_is_not_edited(
     page = send_stale(browser, stale, draft, {"answer_short": "Late"}, expect=409)
     assert "is not edited any more" in page.text
     assert "error" in autosave(browser, draft, "short", "Late", expect=409)
-    assert kept(session) == {}
+    assert saved_answers(session) == {}
 
 
 def test_after_the_deadline_no_answer_is_taken(browser, session, at, make, call, draft, founder):
@@ -129,7 +129,7 @@ def test_after_the_deadline_no_answer_is_taken(browser, session, at, make, call,
     told = autosave(browser, draft, "short", "Too late", version=1, expect=409)
     assert told["error"].startswith("This call closed on")
     send_stale(browser, stale, draft, {"answer_short": "Too late"}, expect=409)
-    assert kept(session) == {"short": "In time"}
+    assert saved_answers(session) == {"short": "In time"}
 
 
 def test_the_page_says_who_else_may_edit_and_who_wrote(

@@ -4,7 +4,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import ApplicationRevision, Question, QuestionKind
-from tests.support.drafts import kept
+from tests.support.drafts import saved_answers
 
 
 @pytest.fixture
@@ -53,7 +53,7 @@ def test_what_is_not_asked_is_not_sent_and_comes_back(browser, session, draft):
     assert asked(page) == ["What about yesno?"]
     assert "1 of 1 question answered." in page.text
     assert "Customers" not in page.select_one(".steps").text
-    assert kept(session) == {"yesno": "no", "number": "12", "who": "Two ferries"}
+    assert saved_answers(session) == {"yesno": "no", "number": "12", "who": "Two ferries"}
     fill(browser, draft, yesno="yes")
     assert "3 of 3 questions answered." in browser.get("programmes.application", id=draft.id).text
 
@@ -84,7 +84,7 @@ def test_a_correction_compares_what_is_asked(browser, session, draft):
 
 def test_what_is_not_asked_need_not_be_readable(browser, session, draft):
     assert fill(browser, draft, yesno="no", number="a few") == "send"
-    assert kept(session) == {"yesno": "no"}
+    assert saved_answers(session) == {"yesno": "no"}
 
 
 def test_what_was_typed_is_kept_when_somebody_else_unasks_it_meanwhile(browser, session, draft):
@@ -94,7 +94,7 @@ def test_what_was_typed_is_kept_when_somebody_else_unasks_it_meanwhile(browser, 
     fill(browser, draft, yesno="no")
     url = browser.address("programmes.section", id=draft.id, position=2)
     browser.open("POST", url, data=typed | {"answer_who": "Two ferries"}, expect=302)
-    assert kept(session)["who"] == "Two ferries"
+    assert saved_answers(session)["who"] == "Two ferries"
 
 
 def test_staff_choose_the_answer_that_asks_for_a_question(browser, session, make):

@@ -38,7 +38,7 @@ NUMBERS = {
 AT_THE_START = {"figure.employees": 4_00 + 6_00, "figure.turnover": 1_200_000_00 + 4_100_000_00}
 
 
-def test_every_number_of_the_report_is_what_the_rows_of_the_demo_add_up_to(shown):
+def test_every_number_of_the_report_is_what_the_rows_of_the_demo_add_up_to(demo_app):
     report = db.session.scalars(select(FunderReport)).one()
     found = [number for section in sections_of(report) for number in section.numbers]
     assert {number.key: number.value for number in found} == NUMBERS
@@ -47,10 +47,10 @@ def test_every_number_of_the_report_is_what_the_rows_of_the_demo_add_up_to(shown
     assert [(len(each.who), each.asked) for each in found if each.name] == [(2, 4)] * 3
 
 
-def test_its_document_can_be_read_out_in_both_languages(shown):
+def test_its_document_can_be_read_out_in_both_languages(demo_app):
     report = db.session.scalars(select(FunderReport)).one()
     for language in ("en", "nb"):
-        with shown.test_request_context(), in_language(language):
+        with demo_app.test_request_context(), in_language(language):
             document = write_document(report, {}, now=NOW)
         assert b"<pdfuaid:part>1<" in document
         assert f"/Lang({language})".encode() in document

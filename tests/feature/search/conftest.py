@@ -1,4 +1,4 @@
-"""What stories of the search share."""
+"""What tests of the search share."""
 
 import pytest
 
@@ -9,35 +9,35 @@ from portal.search.index import rebuild
 def index(app, session):
     """Bring the index up to date with what factories made beside the portal."""
 
-    def made() -> int:
+    def rebuild_index() -> int:
         session.commit()
         with app.app_context():
             return rebuild()
 
-    return made
+    return rebuild_index
 
 
 @pytest.fixture
-def shown(make):
+def make_listed(make):
     """Make an organisation with a public page."""
 
-    def made(**answers):
+    def create(**answers):
         organisation = make.Organisation(**answers)
         make.MembershipPeriod(membership=make.Membership(organisation=organisation))
         return organisation
 
-    return made
+    return create
 
 
 @pytest.fixture
 def find(browser):
     """Search, and return the titles that were found by heading."""
 
-    def found(words, **more):
+    def search(words, **more):
         page = browser.get("search.results", q=words, **more)
         return {
             section.h2.text: [link.text for link in section.select("li a")]
             for section in page.select("main section")
         }
 
-    return found
+    return search

@@ -7,8 +7,8 @@ from tests.support.statements import recorded_statements
 pytestmark = pytest.mark.both_databases
 
 
-def test_what_is_found_stands_by_kind(find, index, make, shown):
-    shown(display_name="Fjord Lyd", standfirst="Sound for drama.")
+def test_what_is_found_stands_by_kind(find, index, make, make_listed):
+    make_listed(display_name="Fjord Lyd", standfirst="Sound for drama.")
     make.Programme(name_en="Sound Accelerator", name_nb="Lydakselerator")
     make.Call(title_en="Sound and picture", title_nb="Lyd og bilde", previewed_at=None)
     index()
@@ -19,22 +19,22 @@ def test_what_is_found_stands_by_kind(find, index, make, shown):
     }
 
 
-def test_norwegian_words_are_found_in_any_form(find, index, shown, subtests):
-    shown(
+def test_norwegian_words_are_found_in_any_form(find, index, make_listed, subtests):
+    make_listed(
         display_name="Nordlys",
         language="nb",
         standfirst="Vi hjelper bedrifter.",
         description="Vi lager **roboter**.",
     )
-    shown(display_name="Elsewhere", language="nb", standfirst="Noe helt annet.")
+    make_listed(display_name="Elsewhere", language="nb", standfirst="Noe helt annet.")
     index()
     for words in ["bedrift", "Bedriftene", "bedrifter nordlys", "NORDLYS robot"]:
         with subtests.test(words=words):
             assert find(words) == {"Organisations": ["Nordlys"]}
 
 
-def test_english_words_are_found_in_any_form(find, index, shown, subtests):
-    shown(display_name="Nordlys", standfirst="We help companies.")
+def test_english_words_are_found_in_any_form(find, index, make_listed, subtests):
+    make_listed(display_name="Nordlys", standfirst="We help companies.")
     index()
     for words in ["company", "companies", "helping Companies"]:
         with subtests.test(words=words):
@@ -42,10 +42,10 @@ def test_english_words_are_found_in_any_form(find, index, shown, subtests):
 
 
 def test_names_are_found_by_their_beginnings_and_after_those_that_are_whole(
-    browser, find, index, shown, make
+    browser, find, index, make_listed, make
 ):
-    shown(display_name="Nord", standfirst="Light.")
-    shown(display_name="Nordsjø Språklab", standfirst="Open models.")
+    make_listed(display_name="Nord", standfirst="Light.")
+    make_listed(display_name="Nordsjø Språklab", standfirst="Open models.")
     make.Programme(name_en="Nordic growth", name_nb="Nordisk vekst")
     index()
     assert find("nord") == {"Organisations": ["Nord", "Nordsjø Språklab"]}
@@ -55,11 +55,11 @@ def test_names_are_found_by_their_beginnings_and_after_those_that_are_whole(
 
 
 def test_a_company_is_found_by_its_website_and_by_staff_by_its_number(
-    browser, find, index, make, shown, subtests
+    browser, find, index, make, make_listed, subtests
 ):
     number = {"number": "923609016", "number_kind": "norwegian"}
-    shown(display_name="Nordlys", website="https://www.aurora.example/nb", **number)
-    shown(display_name="Sørlys", website="https://shy.example", shows_website=False)
+    make_listed(display_name="Nordlys", website="https://www.aurora.example/nb", **number)
+    make_listed(display_name="Sørlys", website="https://shy.example", shows_website=False)
     index()
     nordlys, sorlys = {"Organisations": ["Nordlys"]}, {"Organisations": ["Sørlys"]}
     assert find("www.aurora.example") == nordlys
@@ -71,10 +71,10 @@ def test_a_company_is_found_by_its_website_and_by_staff_by_its_number(
     assert find("shy.example") == sorlys
 
 
-def test_letters_with_and_without_a_ring_are_two(find, index, shown):
-    shown(display_name="Ålesund Film")
-    shown(display_name="Alesund Film")
-    shown(display_name="Café Noir")
+def test_letters_with_and_without_a_ring_are_two(find, index, make_listed):
+    make_listed(display_name="Ålesund Film")
+    make_listed(display_name="Alesund Film")
+    make_listed(display_name="Café Noir")
     index()
     assert find("ålesund") == {"Organisations": ["Ålesund Film"]}
     assert find("A\u030alesund") == {"Organisations": ["Ålesund Film"]}
@@ -82,19 +82,19 @@ def test_letters_with_and_without_a_ring_are_two(find, index, shown):
     assert find("cafe") == {"Organisations": ["Café Noir"]}
 
 
-def test_all_the_words_are_needed(find, index, shown):
-    shown(display_name="Berg", standfirst="Light and sound.")
-    shown(display_name="Dal", standfirst="Light alone.")
+def test_all_the_words_are_needed(find, index, make_listed):
+    make_listed(display_name="Berg", standfirst="Light and sound.")
+    make_listed(display_name="Dal", standfirst="Light alone.")
     index()
     assert find("light sound") == {"Organisations": ["Berg"]}
     assert find("light the sound") == {"Organisations": ["Berg"]}
     assert find("light darkness") == {}
 
 
-def test_titles_come_before_texts_and_newer_before_older(find, index, shown):
-    shown(display_name="Old", standfirst="All about drones.")
-    shown(display_name="Drones", standfirst="We fly.")
-    shown(display_name="New", standfirst="All about drones.")
+def test_titles_come_before_texts_and_newer_before_older(find, index, make_listed):
+    make_listed(display_name="Old", standfirst="All about drones.")
+    make_listed(display_name="Drones", standfirst="We fly.")
+    make_listed(display_name="New", standfirst="All about drones.")
     index()
     assert find("drone") == {"Organisations": ["Drones", "New", "Old"]}
 
@@ -108,8 +108,8 @@ def test_a_programme_is_found_once_and_rather_in_the_readers_language(browser, f
     assert list(find("drama").values()) == [["Robotikk"]]
 
 
-def test_the_words_that_were_found_are_marked_and_the_rest_is_harmless(browser, index, shown):
-    shown(
+def test_the_words_that_were_found_are_marked_and_the_rest_is_harmless(browser, index, make_listed):
+    make_listed(
         display_name="Sound & <b>Light</b>",
         description=f"{'Before. ' * 50} We make sounds of `<i>`. {'After. ' * 50}",
     )
@@ -124,9 +124,9 @@ def test_the_words_that_were_found_are_marked_and_the_rest_is_harmless(browser, 
     assert len(row.p.text) < 240
 
 
-def test_few_of_each_kind_are_shown_and_more_of_one(browser, find, index, shown):
+def test_few_of_each_kind_are_shown_and_more_of_one(browser, find, index, make_listed):
     for number in range(30):
-        shown(display_name=f"Drone {number:02}")
+        make_listed(display_name=f"Drone {number:02}")
     index()
     assert find("drone") == {"Organisations": [f"Drone {n:02}" for n in range(29, 24, -1)]}
     page = browser.get("search.results", q="drone")
@@ -143,8 +143,8 @@ HOSTILE = [
 ]  # fmt: skip
 
 
-def test_hostile_words_find_nothing_and_are_no_error(browser, index, shown, subtests):
-    shown(display_name="Drone Fields")
+def test_hostile_words_find_nothing_and_are_no_error(browser, index, make_listed, subtests):
+    make_listed(display_name="Drone Fields")
     index()
     for words in HOSTILE:
         with subtests.test(words=words):
@@ -169,8 +169,8 @@ def test_who_asks_nothing_is_told_what_can_be_asked(browser):
     assert "try fewer" in browser.get("search.results", q="unheard", kind="nonsense").main.text
 
 
-def test_a_search_is_one_statement_for_all_kinds(browser, index, make, shown):
-    shown(display_name="Drone Fields", standfirst="They fly.")
+def test_a_search_is_one_statement_for_all_kinds(browser, index, make, make_listed):
+    make_listed(display_name="Drone Fields", standfirst="They fly.")
     index()
     searches = {"drone": 1, "drone fields fly": 1, "drone unheard": 0, "": 0}
     for visitor in (None, make.staff("membership")):
@@ -203,9 +203,9 @@ def test_plain_pages_and_those_of_the_menu_are_found(browser, find, index, make,
 
 
 def test_a_typing_error_leads_to_the_nearest_name_that_the_visitor_may_see(
-    browser, find, index, make, shown, subtests
+    browser, find, index, make, make_listed, subtests
 ):
-    shown(display_name="Tekstavind Live")
+    make_listed(display_name="Tekstavind Live")
     make.Organisation(display_name="Tekstvinden")  # no member, so nobody sees it
     index()
     for typed, meant in {
@@ -221,8 +221,8 @@ def test_a_typing_error_leads_to_the_nearest_name_that_the_visitor_may_see(
             assert not link or find(link.text)
 
 
-def test_a_search_touches_no_session_and_is_listed_nowhere(browser, index, shown):
-    shown(display_name="Drone Fields")
+def test_a_search_touches_no_session_and_is_listed_nowhere(browser, index, make_listed):
+    make_listed(display_name="Drone Fields")
     index()
     page = browser.get("search.results", q="drone")
     assert "Set-Cookie" not in browser.response.headers

@@ -12,8 +12,8 @@ from portal.search.index import is_missing
 pytestmark = pytest.mark.both_databases
 
 
-def test_what_a_deed_changes_is_found_at_once(browser, find, index, make, shown):
-    organisation = shown(display_name="Berg", slug="berg", standfirst="We make lamps.")
+def test_what_a_deed_changes_is_found_at_once(browser, find, index, make, make_listed):
+    organisation = make_listed(display_name="Berg", slug="berg", standfirst="We make lamps.")
     administrator = make.colleague(organisation)
     index()
     browser.sign_in(administrator)
@@ -23,16 +23,16 @@ def test_what_a_deed_changes_is_found_at_once(browser, find, index, make, shown)
     assert find("lamps") == {}
 
 
-def test_what_an_organisation_offers_and_where_it_is_leads_to_it(browser, find, make, shown):
-    organisation = shown(display_name="Berg", slug="berg", language="nb", place="Tromsø")
+def test_what_an_organisation_offers_and_where_it_is_leads_to_it(browser, find, make, make_listed):
+    organisation = make_listed(display_name="Berg", slug="berg", language="nb", place="Tromsø")
     browser.sign_in(make.colleague(organisation))
     chosen = {"offered": ["law", "pilots"], "sought": ["capital"]}
     browser.fill("members.edit_organisation", chosen, slug="berg")
     assert find("tromsø") == {"Organisations": ["Berg"]}
 
 
-def test_a_deed_that_is_refused_leaves_no_trace(app, find, index, shown):
-    shown(display_name="Berg", standfirst="We make lamps.")
+def test_a_deed_that_is_refused_leaves_no_trace(app, find, index, make_listed):
+    make_listed(display_name="Berg", standfirst="We make lamps.")
     index()
     with app.app_context():
         with pytest.raises(RuntimeError), transaction():
@@ -47,9 +47,11 @@ def test_a_deed_that_is_refused_leaves_no_trace(app, find, index, shown):
     assert find("lamps") == {"Organisations": ["Berg"]}
 
 
-def test_what_came_before_a_savepoint_is_kept_when_that_is_taken_back(app, find, index, shown):
-    shown(display_name="Berg", standfirst="We make lamps.")
-    shown(display_name="Dal", standfirst="We make lamps.")
+def test_what_came_before_a_savepoint_is_kept_when_that_is_taken_back(
+    app, find, index, make_listed
+):
+    make_listed(display_name="Berg", standfirst="We make lamps.")
+    make_listed(display_name="Dal", standfirst="We make lamps.")
     index()
     with app.app_context(), transaction():
         berg, dal = db.session.scalars(select(Organisation).order_by(Organisation.name_key))
@@ -64,9 +66,9 @@ def test_what_came_before_a_savepoint_is_kept_when_that_is_taken_back(app, find,
 
 
 def test_colleagues_are_found_under_their_new_name_until_they_leave(
-    app, browser, find, index, make, shown
+    app, browser, find, index, make, make_listed
 ):
-    ours = shown(display_name="Berg", slug="berg")
+    ours = make_listed(display_name="Berg", slug="berg")
     reader, other = make.colleague(ours), make.colleague(ours, name="Kari Dal")
     index()
     browser.sign_in(reader)
@@ -87,8 +89,8 @@ def assert_found(find, words, names):
     assert find(words).get("People") == names
 
 
-def test_what_stays_as_it_is_is_not_written_again(app, index, shown):
-    shown(display_name="Berg", standfirst="We make lamps.")
+def test_what_stays_as_it_is_is_not_written_again(app, index, make_listed):
+    make_listed(display_name="Berg", standfirst="We make lamps.")
     index()
     with app.app_context():
         before = numbers()
@@ -103,10 +105,10 @@ def numbers():
 
 
 def test_making_the_index_again_changes_nothing_and_forgets_what_is_gone(
-    app, find, index, session, shown
+    app, find, index, session, make_listed
 ):
-    shown(display_name="Berg", standfirst="We make lamps.")
-    gone = shown(display_name="Dal", standfirst="We make lamps.")
+    make_listed(display_name="Berg", standfirst="We make lamps.")
+    gone = make_listed(display_name="Dal", standfirst="We make lamps.")
     index()
     with app.app_context():
         first = numbers()
@@ -122,8 +124,10 @@ def test_making_the_index_again_changes_nothing_and_forgets_what_is_gone(
     assert find("lamps") == {"Organisations": ["Dal", "Berg"]}
 
 
-def test_an_index_is_missing_when_there_is_something_to_find_and_none_of_it_is(app, index, shown):
-    shown(display_name="Berg")
+def test_an_index_is_missing_when_there_is_something_to_find_and_none_of_it_is(
+    app, index, make_listed
+):
+    make_listed(display_name="Berg")
     index()
     with app.app_context():
         assert not is_missing()
@@ -132,16 +136,16 @@ def test_an_index_is_missing_when_there_is_something_to_find_and_none_of_it_is(a
         assert is_missing()
 
 
-def test_the_command_says_how_much_can_be_found(app, session, shown):
-    shown(display_name="Berg")
+def test_the_command_says_how_much_can_be_found(app, session, make_listed):
+    make_listed(display_name="Berg")
     session.commit()
     told = app.test_cli_runner().invoke(args=["search", "rebuild"])
     pages = session.scalar(select(func.count(Page.id)))
     assert told.output == f"{1 + pages} rows can be found.\n"
 
 
-def test_words_of_what_was_deleted_leave_the_index_within_a_day(app, index, session, shown):
-    shown(display_name="Berg", standfirst="We make lamps.")
+def test_words_of_what_was_deleted_leave_the_index_within_a_day(app, index, session, make_listed):
+    make_listed(display_name="Berg", standfirst="We make lamps.")
     index()
     with app.app_context():
         with transaction():

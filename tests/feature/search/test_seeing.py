@@ -76,12 +76,12 @@ FINDS = {
 
 
 @pytest.fixture
-def world(make, shown):
+def world(make, make_listed):
     """Something hidden and something public of every kind, all with one word."""
     word = {"standfirst": "Canary.", "description": "A canary."}
-    public = shown(display_name="Public", slug="public", **word)
-    shown(display_name="Unlisted", slug="unlisted", listed=False, **word)
-    hidden = shown(display_name="Unconfirmed", slug="unconfirmed", confirmed_at=None, **word)
+    public = make_listed(display_name="Public", slug="public", **word)
+    make_listed(display_name="Unlisted", slug="unlisted", listed=False, **word)
+    hidden = make_listed(display_name="Unconfirmed", slug="unconfirmed", confirmed_at=None, **word)
     make.Organisation(display_name="No member", slug="no-member", **word)
     texts = {"text_en": "A canary.", "text_nb": "En canary."}
     make.Programme(name_en="Archived", name_nb="Gammelt", archived_at=LONG_AGO, **texts)
@@ -144,8 +144,8 @@ def test_every_result_opens(browser, index, world, subtests):
 
 
 @pytest.mark.both_databases
-def test_a_membership_that_ended_ends_being_found_by_itself(at, find, index, shown):
-    public = shown(display_name="Public", standfirst="Canary.")
+def test_a_membership_that_ended_ends_being_found_by_itself(at, find, index, make_listed):
+    public = make_listed(display_name="Public", standfirst="Canary.")
     index()
     assert find("canary") == {"Organisations": ["Public"]}
     at(datetime(2031, 1, 1, tzinfo=UTC))

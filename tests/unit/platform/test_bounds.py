@@ -10,7 +10,7 @@ from PIL import Image
 
 from portal.platform import files
 from portal.web import markdown
-from tests.support.bounds import run_in_bounds
+from tests.support.resource_limits import run_with_limits
 
 #: The longest text with marks that any page takes.
 MOST = 50_000
@@ -65,12 +65,12 @@ read_picture = partial(files.picture, name="photo")
 def test_a_small_file_that_becomes_a_huge_picture_is_refused_before_it_does(make_picture):
     small = make_picture()
     assert len(small) < 100_000
-    assert run_in_bounds(read_picture, small, megabytes=150, seconds=1) == "refused"
+    assert run_with_limits(read_picture, small, megabytes=150, seconds=1) == "refused"
 
 
 def test_the_largest_picture_that_is_taken_keeps_to_what_is_stated():
     largest = png(7000, 7100, body=bytes(7001 * 7100))
-    assert run_in_bounds(read_picture, largest, megabytes=600, seconds=10) == "done"
+    assert run_with_limits(read_picture, largest, megabytes=600, seconds=10) == "done"
 
 
 def fill(piece):
@@ -97,7 +97,7 @@ TEXTS = {
 
 @pytest.mark.parametrize("kind", TEXTS)
 def test_a_text_with_marks_is_shown_in_little_memory_and_time_whatever_it_says(kind):
-    assert run_in_bounds(markdown.render, TEXTS[kind], megabytes=200, seconds=5) == "done"
+    assert run_with_limits(markdown.render, TEXTS[kind], megabytes=200, seconds=5) == "done"
 
 
 @pytest.mark.parametrize("mark", [">", "- "])

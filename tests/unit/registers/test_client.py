@@ -18,7 +18,7 @@ from portal.registers.client import (
 def test_a_document_comes_with_its_question(answers):
     answers.bodies["/enheter"] = {"page": {}}
     assert answers.register().json("enheter", {"navn": "Blåfjell & Co"}) == {"page": {}}
-    assert answers.asked == [("/enheter", {"navn": "Blåfjell & Co"})]
+    assert answers.requests == [("/enheter", {"navn": "Blåfjell & Co"})]
 
 
 @pytest.mark.parametrize(
@@ -47,7 +47,7 @@ def test_a_register_that_asks_for_patience_gets_it(answers):
     assert raised.value.rest == 120
     with pytest.raises(RegisterUnavailable):
         answers.register().json("enheter/2")
-    assert len(answers.asked) == 1
+    assert len(answers.requests) == 1
 
 
 @pytest.mark.parametrize(
@@ -64,7 +64,7 @@ def test_patience_is_asked_for_in_seconds_or_by_day_and_has_an_end(answers, stat
     assert raised.value.rest == seconds
 
 
-@pytest.mark.parametrize("how", ["wait", "drip"])
+@pytest.mark.parametrize("how", ["wait", "byte_delay"])
 def test_nobody_waits_longer_than_they_said(answers, how):
     setattr(answers, how, 1.0 if how == "wait" else 0.1)
     answers.bodies["/enheter/1"] = {"navn": "A" * 100}

@@ -66,7 +66,7 @@ def test_what_was_withdrawn_is_not_looked_for_elsewhere(answers):
     answers.status = 410
     with pytest.raises(Withdrawn):
         companies.find_company(answers.register(), "314852532")
-    assert len(answers.asked) == 1
+    assert len(answers.requests) == 1
 
 
 def test_people_are_not_looked_up(answers):
@@ -83,14 +83,14 @@ def test_a_search_leaves_the_legal_form_out_and_puts_what_fits_first(answers):
     answers.bodies["/enheter"] = hits(*others, BLUE)
     found = companies.search_companies(answers.register(), "Blåfjell Lyd AS")
     assert [each.name for each in found] == ["Blåfjell Lyd AS", "Nye Blåfjell Lyd AS"]
-    assert answers.asked[0][1]["navn"] == "Blåfjell Lyd"
+    assert answers.requests[0][1]["navn"] == "Blåfjell Lyd"
 
 
 def test_a_dot_in_a_name_is_asked_as_it_is_written(answers):
     answers.bodies["/enheter"] = hits(BLUE | {"navn": "MEDIAKAI.NO AS"})
     [found] = companies.search_companies(answers.register(), "Mediakai.no")
     assert found.name == "Mediakai.no AS"
-    assert answers.asked[0][1]["navn"] == "Mediakai.no"
+    assert answers.requests[0][1]["navn"] == "Mediakai.no"
 
 
 def test_no_hits_are_no_fault(answers):

@@ -1,16 +1,16 @@
-"""A published event, a company with a coordinator, staff; and the accounts after every story."""
+"""A published event, a company with a coordinator, staff; and consistency checks after a test."""
 
 from datetime import timedelta
 
 import pytest
 
 from portal.core import clock
-from tests.support.places import Deeds
+from tests.support.places import EventActions
 
 
 @pytest.fixture
-def deeds(app, session):
-    doing = Deeds(app, session)
+def actions(app, session):
+    doing = EventActions(app, session)
     yield doing
     assert doing.findings() == []
 

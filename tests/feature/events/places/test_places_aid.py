@@ -34,57 +34,57 @@ def granted(session, company):
 
 
 def test_aid_comes_with_the_place_as_long_as_there_is_room(
-    deeds, session, stand, known, company, coordinator, staff
+    actions, session, stand, known, company, coordinator, staff
 ):
-    [ola, liv] = deeds.register(stand, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
+    [ola, liv] = actions.register(stand, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
     assert granted(session, company) == 4_000_00
     with pytest.raises(Refused, match="has room for"):
-        deeds.register(stand, "Per Moe", by=coordinator, organisation=company)
-    deeds(delegates.withdraw, ola, by=coordinator)
+        actions.register(stand, "Per Moe", by=coordinator, organisation=company)
+    actions(delegates.withdraw, ola, by=coordinator)
     assert granted(session, company) == 2_000_00
-    deeds(delegates.cancel, liv, reason="The stand is smaller.", by=staff)
+    actions(delegates.cancel, liv, reason="The stand is smaller.", by=staff)
     assert granted(session, company) == 0
     back = select(AidEntry.reason).where(AidEntry.kind == AidKind.REVERSED).order_by(AidEntry.id)
     assert session.scalars(back).all() == ["The place was given back.", "The stand is smaller."]
 
 
 def test_another_ticket_is_other_aid(
-    deeds, make, session, event, stand, known, company, coordinator
+    actions, make, session, event, stand, known, company, coordinator
 ):
     plain = make.ticket(event, 9, name_en="Visitor")
-    [ola] = deeds.register(plain, "Ola Vik", by=coordinator, organisation=company)
+    [ola] = actions.register(plain, "Ola Vik", by=coordinator, organisation=company)
     assert granted(session, company) == 0
-    deeds(delegates.change_ticket, ola, stand.id, by=coordinator)
+    actions(delegates.change_ticket, ola, stand.id, by=coordinator)
     assert granted(session, company) == 2_000_00
-    deeds(delegates.change_ticket, ola, plain.id, by=coordinator)
+    actions(delegates.change_ticket, ola, plain.id, by=coordinator)
     assert granted(session, company) == 0
 
 
-def test_nothing_is_given_before_earlier_aid_is_known(deeds, stand, company, coordinator):
+def test_nothing_is_given_before_earlier_aid_is_known(actions, stand, company, coordinator):
     with pytest.raises(Refused, match="Nobody has confirmed yet"):
-        deeds.register(stand, "Ola Vik", by=coordinator, organisation=company)
+        actions.register(stand, "Ola Vik", by=coordinator, organisation=company)
 
 
 @pytest.mark.both_databases
 def test_an_offered_place_holds_room_until_it_is_answered(
-    deeds, make, session, event, scheme, known, company, coordinator, staff
+    actions, make, session, event, scheme, known, company, coordinator, staff
 ):
     stand = make.ticket(event, 1, name_en="Stand", aid_ore=20_000_00, aid_scheme=scheme)
     first = make.delegate(stand)
-    [liv] = deeds.register(stand, "Liv Dal", by=coordinator, organisation=company)
-    deeds(delegates.cancel, first, reason="He is ill.", by=staff)
+    [liv] = actions.register(stand, "Liv Dal", by=coordinator, organisation=company)
+    actions(delegates.cancel, first, reason="He is ill.", by=staff)
     assert session.scalar(select(AidHold.cents)) == 2_000_00
-    deeds(delegates.accept, liv, by=coordinator)
+    actions(delegates.accept, liv, by=coordinator)
     assert (session.scalar(select(AidHold.cents)), granted(session, company)) == (None, 2_000_00)
 
 
 def test_a_place_is_offered_though_its_aid_does_not_fit_yet(
-    deeds, make, session, event, scheme, known, company, coordinator, staff
+    actions, make, session, event, scheme, known, company, coordinator, staff
 ):
     stand = make.ticket(event, 1, name_en="Stand", aid_ore=60_000_00, aid_scheme=scheme)
     first = make.delegate(stand)
-    [liv] = deeds.register(stand, "Liv Dal", by=coordinator, organisation=company)
-    deeds(delegates.cancel, first, reason="He is ill.", by=staff)
+    [liv] = actions.register(stand, "Liv Dal", by=coordinator, organisation=company)
+    actions(delegates.cancel, first, reason="He is ill.", by=staff)
     assert session.scalar(select(AidHold.cents)) is None
     with pytest.raises(Refused, match="has room for"):
-        deeds(delegates.accept, liv, by=coordinator)
+        actions(delegates.accept, liv, by=coordinator)

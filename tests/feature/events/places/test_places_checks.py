@@ -11,12 +11,12 @@ from portal.events import checks
 from portal.events.service import delegates
 from portal.models import Delegate, DelegateHistory, Event, Quota, TicketType, ticket_quota
 from portal.platform.database import transaction
-from tests.support.places import Deeds
+from tests.support.places import EventActions
 
 
 @pytest.fixture
 def doing(app, session):
-    return Deeds(app, session)
+    return EventActions(app, session)
 
 
 @pytest.fixture

@@ -55,25 +55,25 @@ def work(app, session):
     assert session.scalars(select(Job.error).where(Job.error != "")).all() == []
 
 
-def test_an_event_from_draft_to_published(deeds, staff, session):
-    event = deeds(service.make_event, None, terms(staff), by=staff)
+def test_an_event_from_draft_to_published(actions, staff, session):
+    event = actions(service.make_event, None, terms(staff), by=staff)
     assert (event.state.value, event.slug) == ("draft", "ibc-2027")
     with pytest.raises(Refused, match="Add a ticket"):
-        deeds(service.publish_event, event, by=staff)
-    quota = deeds(
+        actions(service.publish_event, event, by=staff)
+    quota = actions(
         tickets.add_quota, event, QuotaTerms(name_en="Stand", name_nb="Stand", size=4), by=staff
     )
-    deeds(
+    actions(
         tickets.add_ticket,
         event,
         TicketTerms(name_en="Delegate", name_nb="Delegat", quota_ids=(quota.id,)),
         by=staff,
     )
     with pytest.raises(Refused, match="in a sentence"):
-        deeds(service.publish_event, event, by=staff)
+        actions(service.publish_event, event, by=staff)
     complete = terms(event, standfirst_en="We meet.", standfirst_nb="Vi møtes.")
-    deeds(service.edit_event, event, complete, version=event.version, by=staff)
-    deeds(service.publish_event, event, by=staff)
+    actions(service.edit_event, event, complete, version=event.version, by=staff)
+    actions(service.publish_event, event, by=staff)
     assert event.state.value == "published"
     assert event.published_at is not None
     told = select(AuditEvent.action).where(AuditEvent.subject_id == event.id)
@@ -82,17 +82,17 @@ def test_an_event_from_draft_to_published(deeds, staff, session):
     ]  # fmt: skip
 
 
-def test_only_events_staff_do_any_of_it(deeds, make, event, ticket, coordinator):
+def test_only_events_staff_do_any_of_it(actions, make, event, ticket, coordinator):
     others = make.staff("programmes")
     for by in (others, coordinator):
         with pytest.raises(NotAllowed):
-            deeds(service.make_event, None, terms(by), by=by)
+            actions(service.make_event, None, terms(by), by=by)
         with pytest.raises(NotAllowed):
-            deeds(service.cancel_event, event, reason="No", by=by)
+            actions(service.cancel_event, event, reason="No", by=by)
         with pytest.raises(NotAllowed):
-            deeds(service.move_event, event, moved(event), reason="", version=1, by=by)
+            actions(service.move_event, event, moved(event), reason="", version=1, by=by)
         with pytest.raises(NotAllowed):
-            deeds(tickets.remove_ticket, ticket, by=by)
+            actions(tickets.remove_ticket, ticket, by=by)
 
 
 @pytest.mark.parametrize(
@@ -103,128 +103,130 @@ def test_only_events_staff_do_any_of_it(deeds, make, event, ticket, coordinator)
         ({"registration_closes_at": datetime(2099, 1, 1, tzinfo=UTC)}, "registration_closes_at"),
     ],
 )
-def test_dates_are_in_order(deeds, staff, wrong, field):
+def test_dates_are_in_order(actions, staff, wrong, field):
     with pytest.raises(Mistake) as refused:
-        deeds(service.make_event, None, terms(staff, **wrong), by=staff)
+        actions(service.make_event, None, terms(staff, **wrong), by=staff)
     assert refused.value.field == field
 
 
-def test_two_who_edit_at_once_lose_nothing(deeds, event, staff):
+def test_two_who_edit_at_once_lose_nothing(actions, event, staff):
     version = event.version
-    deeds(service.edit_event, event, terms(event, show="NAB"), version=version, by=staff)
+    actions(service.edit_event, event, terms(event, show="NAB"), version=version, by=staff)
     with pytest.raises(Clash):
-        deeds(service.edit_event, event, terms(event, show="ISE"), version=version, by=staff)
+        actions(service.edit_event, event, terms(event, show="ISE"), version=version, by=staff)
 
 
-def test_when_and_where_of_a_published_event_only_move(deeds, event, staff):
+def test_when_and_where_of_a_published_event_only_move(actions, event, staff):
     later = terms(event, ends_at=event.ends_at + timedelta(days=1))
     with pytest.raises(Mistake, match="Move the event"):
-        deeds(service.edit_event, event, later, version=event.version, by=staff)
+        actions(service.edit_event, event, later, version=event.version, by=staff)
 
 
 def test_an_event_that_moves_tells_everybody_once_and_calendars_too(
-    deeds, app, event, ticket, company, coordinator, staff, session
+    actions, app, event, ticket, company, coordinator, staff, session
 ):
-    [own, ola] = deeds.register(
+    [own, ola] = actions.register(
         ticket, coordinator, "Ola Vik", by=coordinator, organisation=company
     )
     began = event.starts_at
     to = moved(
         event, starts_at=began + timedelta(days=2), ends_at=event.ends_at + timedelta(days=2)
     )
-    deeds(service.move_event, event, to, reason="Strike", version=event.version, by=staff)
+    actions(service.move_event, event, to, reason="Strike", version=event.version, by=staff)
     assert (event.sequence, event.previous_starts_at) == (1, began)
     work(app, session)
     work(app, session)
-    assert deeds.letters_to("ola.vik@example.org")[-1] == f"“{event.title_en}” has moved"
+    assert actions.letters_to("ola.vik@example.org")[-1] == f"“{event.title_en}” has moved"
     about_it = select(func.count()).where(OutgoingMail.subject.contains("has moved"))
     assert session.scalar(about_it) == 3
     assert session.scalar(about_it.where(OutgoingMail.text.contains("Why: Strike"))) == 3
-    assert deeds.states(own, ola) == ["confirmed", "confirmed"]
+    assert actions.states(own, ola) == ["confirmed", "confirmed"]
     with pytest.raises(Refused, match="Time, town and address are the same"):
-        deeds(service.move_event, event, to, reason="", version=event.version, by=staff)
+        actions(service.move_event, event, to, reason="", version=event.version, by=staff)
 
 
-def test_no_event_is_moved_into_the_past_but_one_that_has_begun_may_end_later(deeds, event, staff):
+def test_no_event_is_moved_into_the_past_but_one_that_has_begun_may_end_later(
+    actions, event, staff
+):
     before = moved(
         event, starts_at=clock.now() - timedelta(days=2), ends_at=clock.now() - timedelta(days=1)
     )
     with pytest.raises(Mistake, match="That has passed already") as refused:
-        deeds(service.move_event, event, before, reason="Slip", version=event.version, by=staff)
+        actions(service.move_event, event, before, reason="Slip", version=event.version, by=staff)
     assert refused.value.field == "starts_at"
     longer = moved(event, ends_at=event.ends_at + timedelta(hours=2))
     running = event.starts_at + timedelta(minutes=5)
-    deeds(service.move_event, event, longer, reason="Encore", version=event.version, by=staff,
+    actions(service.move_event, event, longer, reason="Encore", version=event.version, by=staff,
           now=running)  # fmt: skip
     assert event.ends_at == longer.ends_at
 
 
-def test_an_earlier_date_closes_no_registration_that_is_open(deeds, event, staff, session):
+def test_an_earlier_date_closes_no_registration_that_is_open(actions, event, staff, session):
     now = clock.now()
     event.registration_closes_at = event.offers_end_at = closes = now + timedelta(days=5)
     session.commit()
     for days, left in ((10, closes), (3, now + timedelta(days=3))):
         starts = now + timedelta(days=days)
         to = moved(event, starts_at=starts, ends_at=starts + timedelta(days=1))
-        deeds(service.move_event, event, to, reason="Hall", version=event.version, by=staff)
+        actions(service.move_event, event, to, reason="Hall", version=event.version, by=staff)
         assert (event.registration_closes_at, event.offers_end_at) == (left, left)
 
 
 def test_a_cancelled_event_has_nobody_in_it_and_everybody_knows_why(
-    deeds, app, event, ticket, company, coordinator, staff, session
+    actions, app, event, ticket, company, coordinator, staff, session
 ):
-    people = deeds.register(
+    people = actions.register(
         ticket, "Ola Vik", "Liv Dal", "Per Moe", by=coordinator, organisation=company
     )
-    deeds(delegates.withdraw, people[1], by=coordinator)
+    actions(delegates.withdraw, people[1], by=coordinator)
     with pytest.raises(Mistake, match="Say why"):
-        deeds(service.cancel_event, event, reason=" ", by=staff)
-    deeds(service.cancel_event, event, reason="The hall is closed", by=staff)
-    assert deeds.states(*people) == ["cancelled", "withdrawn", "cancelled"]
+        actions(service.cancel_event, event, reason=" ", by=staff)
+    actions(service.cancel_event, event, reason="The hall is closed", by=staff)
+    assert actions.states(*people) == ["cancelled", "withdrawn", "cancelled"]
     assert session.scalar(select(Quota.held)) == 0
     assert (event.state.value, event.sequence) == ("cancelled", 1)
     work(app, session)
-    assert deeds.letters_to("ola.vik@example.org")[-1] == f"“{event.title_en}” is cancelled"
-    assert "is cancelled" not in deeds.letters_to("liv.dal@example.org")[-1]
-    assert deeds.letters_to(coordinator.email)[-1] == f"“{event.title_en}” is cancelled"
+    assert actions.letters_to("ola.vik@example.org")[-1] == f"“{event.title_en}” is cancelled"
+    assert "is cancelled" not in actions.letters_to("liv.dal@example.org")[-1]
+    assert actions.letters_to(coordinator.email)[-1] == f"“{event.title_en}” is cancelled"
     text = session.scalar(
         select(OutgoingMail.text).where(OutgoingMail.recipient == "per.moe@example.org")
         .order_by(OutgoingMail.id.desc()).limit(1)
     )  # fmt: skip
     assert "The hall is closed" in text
     with pytest.raises(Refused, match="cancelled"):
-        deeds.register(ticket, "Ida Lie", by=coordinator, organisation=company)
+        actions.register(ticket, "Ida Lie", by=coordinator, organisation=company)
     with pytest.raises(Refused):
-        deeds(service.edit_event, event, terms(event), version=event.version, by=staff)
+        actions(service.edit_event, event, terms(event), version=event.version, by=staff)
 
 
-def test_an_event_that_is_over_is_not_cancelled(deeds, make, staff):
+def test_an_event_that_is_over_is_not_cancelled(actions, make, staff):
     past = make.Event(past=True)
     with pytest.raises(Refused, match="over"):
-        deeds(service.cancel_event, past, reason="Too late", by=staff)
+        actions(service.cancel_event, past, reason="Too late", by=staff)
 
 
 def test_going_on_after_a_pause_offers_what_is_free(
-    deeds, make, event, company, coordinator, staff
+    actions, make, event, company, coordinator, staff
 ):
     ticket = make.ticket(event, 1)
-    ola, liv = deeds.register(ticket, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
+    ola, liv = actions.register(ticket, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
     pausing = terms(event, promotion_paused=True)
-    deeds(service.edit_event, event, pausing, version=event.version, by=staff)
-    deeds(delegates.withdraw, ola, by=coordinator)
-    assert deeds.states(liv) == ["waitlisted"]
+    actions(service.edit_event, event, pausing, version=event.version, by=staff)
+    actions(delegates.withdraw, ola, by=coordinator)
+    assert actions.states(liv) == ["waitlisted"]
     going_on = replace(pausing, promotion_paused=False)
-    deeds(service.edit_event, event, going_on, version=event.version, by=staff)
-    assert deeds.states(liv) == ["offered"]
+    actions(service.edit_event, event, going_on, version=event.version, by=staff)
+    assert actions.states(liv) == ["offered"]
 
 
 def test_the_same_event_next_year_has_everything_but_people(
-    deeds, make, event, company, coordinator, staff, session
+    actions, make, event, company, coordinator, staff, session
 ):
     shared = make.Quota(event=event, size=7)
     kind = make.TicketType(event=event, quotas=[shared], price_ore=500, vat_code="standard")
-    deeds.register(kind, "Ola Vik", by=coordinator, organisation=company)
-    copy = deeds(service.duplicate_event, event, by=staff)
+    actions.register(kind, "Ola Vik", by=coordinator, organisation=company)
+    copy = actions(service.duplicate_event, event, by=staff)
     assert (copy.state.value, copy.title_nb) == ("draft", event.title_nb)
     assert copy.slug != event.slug
     zone = ZoneInfo(event.zone)
@@ -235,85 +237,87 @@ def test_the_same_event_next_year_has_everything_but_people(
     assert [(quota.size, quota.held) for quota in another.quotas] == [(7, 0)]
 
 
-def test_a_draft_is_thrown_away_and_nothing_else_is(deeds, make, event, staff, session):
+def test_a_draft_is_thrown_away_and_nothing_else_is(actions, make, event, staff, session):
     draft = make.Event(draft=True)
     make.ticket(draft, 3)
-    deeds(service.discard_event, draft, by=staff)
+    actions(service.discard_event, draft, by=staff)
     assert session.scalar(select(func.count(Event.id))) == 1
     with pytest.raises(Refused, match="Cancel it"):
-        deeds(service.discard_event, event, by=staff)
+        actions(service.discard_event, event, by=staff)
 
 
 def test_a_maximum_is_not_set_below_what_an_organisation_has(
-    deeds, event, ticket, company, coordinator, staff
+    actions, event, ticket, company, coordinator, staff
 ):
-    deeds.register(ticket, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
+    actions.register(ticket, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
     fewer = terms(event, max_per_organisation=1)
     with pytest.raises(Mistake) as refused:
-        deeds(service.edit_event, event, fewer, version=event.version, by=staff)
+        actions(service.edit_event, event, fewer, version=event.version, by=staff)
     assert refused.value.field == "max_per_organisation"
 
 
 def test_what_a_ticket_takes_places_from_is_fixed_once_somebody_has_it(
-    deeds, make, event, ticket, company, coordinator, staff
+    actions, make, event, ticket, company, coordinator, staff
 ):
     other = make.Quota(event=event)
     given = {"name_en": "Stand", "name_nb": "Stand", "quota_ids": (other.id,)}
-    deeds.register(ticket, "Ola Vik", by=coordinator, organisation=company)
+    actions.register(ticket, "Ola Vik", by=coordinator, organisation=company)
     with pytest.raises(Mistake, match="Make another one"):
-        deeds(tickets.edit_ticket, ticket, TicketTerms(**given), version=ticket.version, by=staff)
+        actions(tickets.edit_ticket, ticket, TicketTerms(**given), version=ticket.version, by=staff)
     with pytest.raises(Refused, match="off sale"):
-        deeds(tickets.remove_ticket, ticket, by=staff)
+        actions(tickets.remove_ticket, ticket, by=staff)
     with pytest.raises(Refused, match="takes places"):
-        deeds(tickets.remove_quota, ticket.quotas[0], by=staff)
-    deeds(tickets.remove_quota, other, by=staff)
+        actions(tickets.remove_quota, ticket.quotas[0], by=staff)
+    actions(tickets.remove_quota, other, by=staff)
 
 
 def test_a_quota_that_grows_is_offered_on_and_one_deed_in_the_trail(
-    deeds, make, event, company, coordinator, staff, session
+    actions, make, event, company, coordinator, staff, session
 ):
     ticket = make.ticket(event, 1)
-    ola, liv = deeds.register(ticket, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
+    ola, liv = actions.register(ticket, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
     quota = ticket.quotas[0]
     larger = QuotaTerms(name_en="Table", name_nb="Bord", size=2)
-    deeds(tickets.edit_quota, quota, larger, version=quota.version, by=staff)
-    assert deeds.states(liv) == ["offered"]
+    actions(tickets.edit_quota, quota, larger, version=quota.version, by=staff)
+    assert actions.states(liv) == ["offered"]
     told = select(func.count()).where(AuditEvent.action.startswith("event.quota"))
     assert session.scalar(told) == 1
     with pytest.raises(Clash):
-        deeds(tickets.edit_quota, quota, larger, version=1, by=staff)
+        actions(tickets.edit_quota, quota, larger, version=1, by=staff)
 
 
-def test_a_price_has_a_vat_code_and_only_a_price_asks_for_a_reference(deeds, event, staff, ticket):
+def test_a_price_has_a_vat_code_and_only_a_price_asks_for_a_reference(
+    actions, event, staff, ticket
+):
     quotas = (ticket.quotas[0].id,)
     dear = TicketTerms(name_en="A", name_nb="A", quota_ids=quotas, price_ore=100)
     with pytest.raises(Mistake) as refused:
-        deeds(tickets.add_ticket, event, dear, by=staff)
+        actions(tickets.add_ticket, event, dear, by=staff)
     assert refused.value.field == "vat_code"
     free = TicketTerms(name_en="A", name_nb="A", quota_ids=quotas, needs_purchase_reference=True)
     with pytest.raises(Mistake) as refused:
-        deeds(tickets.add_ticket, event, free, by=staff)
+        actions(tickets.add_ticket, event, free, by=staff)
     assert refused.value.field == "needs_purchase_reference"
 
 
-def test_staff_write_to_those_they_choose(deeds, event, ticket, company, coordinator, staff):
-    ola, liv = deeds.register(ticket, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
-    sent = deeds(
+def test_staff_write_to_those_they_choose(actions, event, ticket, company, coordinator, staff):
+    ola, liv = actions.register(ticket, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
+    sent = actions(
         messages.message_delegates, event, [ola.id], subject="Badges", by=staff,
         text="Bring your pass.\n\nSee you.",
     )  # fmt: skip
     assert sent == 1
-    assert deeds.letters_to("ola.vik@example.org")[-1] == "Badges"
-    assert "Badges" not in deeds.letters_to("liv.dal@example.org")
+    assert actions.letters_to("ola.vik@example.org")[-1] == "Badges"
+    assert "Badges" not in actions.letters_to("liv.dal@example.org")
     with pytest.raises(Mistake):
-        deeds(messages.message_delegates, event, [ola.id], subject="", text="x", by=staff)
+        actions(messages.message_delegates, event, [ola.id], subject="", text="x", by=staff)
 
 
 def test_whoever_registered_them_reads_it_too_once(
-    deeds, session, event, ticket, company, coordinator, staff
+    actions, session, event, ticket, company, coordinator, staff
 ):
-    people = deeds.register(ticket, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
-    deeds(
+    people = actions.register(ticket, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
+    actions(
         messages.message_delegates, event, [each.id for each in people], subject="Badges",
         by=staff, text="Bring **your pass**.",
     )  # fmt: skip

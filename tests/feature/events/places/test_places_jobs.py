@@ -12,13 +12,13 @@ from portal.models import OutgoingMail
 
 
 @pytest.fixture
-def waiting(deeds, make, event, company, coordinator):
+def waiting(actions, make, event, company, coordinator):
     """Ola withdrew; the place is offered to Liv, and Per waits."""
     ticket = make.ticket(event, 1)
-    ola, liv, per = deeds.register(
+    ola, liv, per = actions.register(
         ticket, "Ola Vik", "Liv Dal", "Per Moe", by=coordinator, organisation=company
     )
-    deeds(delegates.withdraw, ola, by=coordinator)
+    actions(delegates.withdraw, ola, by=coordinator)
     return liv, per
 
 
@@ -29,65 +29,65 @@ def sweep(app, job, session):
     session.commit()
 
 
-def test_offers_end_after_a_breath_and_the_next_is_asked(app, session, deeds, waiting, at):
+def test_offers_end_after_a_breath_and_the_next_is_asked(app, session, actions, waiting, at):
     liv, per = waiting
     ends = liv.offer_expires_at
     at(ends + timedelta(seconds=119))
     sweep(app, jobs.expire, session)
-    assert deeds.states(liv, per) == ["offered", "waitlisted"]
+    assert actions.states(liv, per) == ["offered", "waitlisted"]
     at(ends + timedelta(seconds=120))
     sweep(app, jobs.expire, session)
     sweep(app, jobs.expire, session)
-    assert deeds.states(liv, per) == ["expired", "offered"]
+    assert actions.states(liv, per) == ["expired", "offered"]
 
 
 def test_a_place_that_nobody_was_offered_is_found_by_the_sweep(
-    app, session, deeds, waiting, event, coordinator
+    app, session, actions, waiting, event, coordinator
 ):
     liv, per = waiting
     event.promotion_paused = True
-    deeds(delegates.decline, liv, by=coordinator)
+    actions(delegates.decline, liv, by=coordinator)
     sweep(app, jobs.promote, session)
-    assert deeds.states(per) == ["waitlisted"]
+    assert actions.states(per) == ["waitlisted"]
     event.promotion_paused = False
     sweep(app, jobs.promote, session)
-    assert deeds.states(per) == ["offered"]
+    assert actions.states(per) == ["offered"]
 
 
-def test_of_an_offer_people_are_reminded_once(app, session, deeds, waiting, at, coordinator):
+def test_of_an_offer_people_are_reminded_once(app, session, actions, waiting, at, coordinator):
     liv, _per = waiting
     ends = liv.offer_expires_at
     at(ends - timedelta(hours=25))
     sweep(app, jobs.remind, session)
-    before = deeds.letters_to("liv.dal@example.org")
+    before = actions.letters_to("liv.dal@example.org")
     at(ends - timedelta(hours=23))
     sweep(app, jobs.remind, session)
     sweep(app, jobs.remind, session)
-    after = deeds.letters_to("liv.dal@example.org")
+    after = actions.letters_to("liv.dal@example.org")
     assert len(after) == len(before) + 1
     assert after[-1].startswith("Answer by")
-    assert deeds.letters_to(coordinator.email)[-1].startswith("Answer by")
+    assert actions.letters_to(coordinator.email)[-1].startswith("Answer by")
 
 
 def test_nobody_is_reminded_on_the_heels_of_a_short_offer(
-    app, session, deeds, make, company, coordinator, at
+    app, session, actions, make, company, coordinator, at
 ):
     event = make.Event(offer_hours=12)
     ticket = make.ticket(event, 1)
-    ola, liv = deeds.register(ticket, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
-    deeds(delegates.withdraw, ola, by=coordinator)
+    ola, liv = actions.register(ticket, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
+    actions(delegates.withdraw, ola, by=coordinator)
     at(clock.now() + timedelta(hours=2))
     sweep(app, jobs.remind, session)
-    assert len(deeds.letters_to("liv.dal@example.org")) == 2
+    assert len(actions.letters_to("liv.dal@example.org")) == 2
 
 
 def test_coordinators_and_staff_are_reminded_once_of_each_end_of_registration(
-    app, session, deeds, event, ticket, company, coordinator, make, at
+    app, session, actions, event, ticket, company, coordinator, make, at
 ):
     other = make.Organisation()
     alone = make.colleague(other)
-    deeds.register(ticket, "Ola Vik", "Liv Dal", "Per Moe", by=coordinator, organisation=company)
-    deeds.register(ticket, alone, by=alone, organisation=other)
+    actions.register(ticket, "Ola Vik", "Liv Dal", "Per Moe", by=coordinator, organisation=company)
+    actions.register(ticket, alone, by=alone, organisation=other)
     closes = event.registration_closes_at
     at(closes - timedelta(days=4))
     sweep(app, jobs.remind, session)
@@ -97,7 +97,7 @@ def test_coordinators_and_staff_are_reminded_once_of_each_end_of_registration(
     sweep(app, jobs.remind, session)
     sweep(app, jobs.remind, session)
     assert session.scalar(about_it) == 2
-    assert deeds.letters_to(coordinator.email)[-1].startswith("Registration for")
+    assert actions.letters_to(coordinator.email)[-1].startswith("Registration for")
     text = select(OutgoingMail.text).where(OutgoingMail.recipient == event.contact.email)
     assert "Awaiting approval: 0. Waiting: 2." in session.scalar(text)
 
@@ -112,52 +112,54 @@ def test_coordinators_and_staff_are_reminded_once_of_each_end_of_registration(
 
 
 def test_who_has_a_place_is_told_once_when_and_where_it_is(
-    app, session, deeds, make, event, company, coordinator, at
+    app, session, actions, make, event, company, coordinator, at
 ):
     one_place = make.ticket(event, 1)
-    deeds.register(one_place, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
+    actions.register(one_place, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
     event.starts_at, event.ends_at = (clock.now() + timedelta(days=n) for n in (30, 31))
     for days in (26, 28, 29):
         at(event.starts_at - timedelta(days=30 - days))
         sweep(app, jobs.remind, session)
-        told = [each for each in deeds.letters_to("ola.vik@example.org") if each.startswith("On ")]
+        told = [
+            each for each in actions.letters_to("ola.vik@example.org") if each.startswith("On ")
+        ]
         assert len(told) == (0 if days == 26 else 1)
-    assert not any(each.startswith("On ") for each in deeds.letters_to("liv.dal@example.org"))
+    assert not any(each.startswith("On ") for each in actions.letters_to("liv.dal@example.org"))
 
 
 def test_who_registered_in_the_last_days_is_not_told_again(
-    app, session, deeds, event, ticket, company, coordinator, at
+    app, session, actions, event, ticket, company, coordinator, at
 ):
     event.starts_at, event.ends_at = (clock.now() + timedelta(days=n) for n in (2, 3))
-    deeds.register(ticket, "Ola Vik", by=coordinator, organisation=company)
+    actions.register(ticket, "Ola Vik", by=coordinator, organisation=company)
     at(clock.now() + timedelta(days=1))
     sweep(app, jobs.remind, session)
-    assert len(deeds.letters_to("ola.vik@example.org")) == 1
+    assert len(actions.letters_to("ola.vik@example.org")) == 1
 
 
 def test_who_waits_in_vain_is_told_before_the_event(
-    app, session, deeds, make, event, company, coordinator, at
+    app, session, actions, make, event, company, coordinator, at
 ):
     one_place = make.ticket(event, 1)
-    deeds.register(one_place, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
+    actions.register(one_place, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
     event.starts_at, event.ends_at = (clock.now() + timedelta(days=n) for n in (30, 31))
     at(event.starts_at - timedelta(days=2))
     for _ in range(2):
         sweep(app, jobs.remind, session)
     title = event.title_en
-    told = deeds.letters_to("liv.dal@example.org")
+    told = actions.letters_to("liv.dal@example.org")
     assert told.count(f"We have no place for you at “{title}”") == 1
-    assert f"We have no place for Liv Dal at “{title}”" in deeds.letters_to(coordinator.email)
+    assert f"We have no place for Liv Dal at “{title}”" in actions.letters_to(coordinator.email)
 
 
 def test_of_an_event_that_moved_people_are_reminded_again(
-    app, session, deeds, event, ticket, company, coordinator, at
+    app, session, actions, event, ticket, company, coordinator, at
 ):
-    deeds.register(ticket, "Ola Vik", by=coordinator, organisation=company)
+    actions.register(ticket, "Ola Vik", by=coordinator, organisation=company)
     event.starts_at, event.ends_at = (clock.now() + timedelta(days=n) for n in (30, 31))
     for _ in range(2):
         at(event.starts_at - timedelta(days=2))
         sweep(app, jobs.remind, session)
         event.starts_at, event.ends_at = (clock.now() + timedelta(days=n) for n in (30, 31))
-    told = [each for each in deeds.letters_to("ola.vik@example.org") if each.startswith("On ")]
+    told = [each for each in actions.letters_to("ola.vik@example.org") if each.startswith("On ")]
     assert len(told) == 2

@@ -22,7 +22,7 @@ from portal.events.service import delegates, tickets, waiting_list
 from portal.events.service import events as service
 from portal.events.service.delegates import Substitute
 from portal.models import ACTIVE_STATES, Delegate, EventState, Quota
-from tests.support.places import Deeds
+from tests.support.places import EventActions
 
 pytestmark = pytest.mark.both_databases
 
@@ -56,7 +56,7 @@ class Walk(RuleBasedStateMachine):
     @initialize(approval=st.sampled_from([False, False, True]), most=st.sampled_from([None, 6]))
     def begin(self, *, approval, most):
         app, self.session, make = self.world
-        self.deeds = Deeds(app, self.session)
+        self.actions = EventActions(app, self.session)
         self.now = clock.now()
         self.event = make.Event(needs_approval=approval, max_per_organisation=most)
         sizes = (2, 3, None)
@@ -89,7 +89,7 @@ class Walk(RuleBasedStateMachine):
             self.replays.append(given)
 
     def send(self, chosen, names, by, organisation, token):
-        return self.deeds.register(
+        return self.actions.register(
             chosen, *names, by=by, organisation=organisation, client_token=token, now=self.now
         )
 
@@ -138,7 +138,9 @@ class Walk(RuleBasedStateMachine):
 
     def do(self, deed, delegate, ticket, *, by_staff=False):
         if deed == "expire":
-            self.attempt(self.deeds.by_itself, waiting_list.expire_offer, delegate, now=self.now)
+            self.attempt(
+                self.actions.run_as_system, waiting_list.expire_offer, delegate, now=self.now
+            )
             return
         more = {"reason": "So it is"} if deed in {"reject", "cancel"} else {}
         given = ()
@@ -150,26 +152,26 @@ class Walk(RuleBasedStateMachine):
         boss = self.bosses[self.companies.index(delegate.organisation)]
         by = self.staff if by_staff else boss
         action = waiting_list.offer_place if deed == "offer" else getattr(delegates, deed)
-        self.attempt(self.deeds, action, delegate, *given, by=by, now=self.now, **more)
+        self.attempt(self.actions, action, delegate, *given, by=by, now=self.now, **more)
 
     @rule(which=PICK, size=st.one_of(st.none(), st.integers(min_value=0, max_value=6)))
     def resize(self, which, size):
         quotas = self.event.quotas
         quota = quotas[which % len(quotas)]
-        self.attempt(self.deeds, tickets.resize_quota, quota, size, by=self.staff, now=self.now)
+        self.attempt(self.actions, tickets.resize_quota, quota, size, by=self.staff, now=self.now)
 
     @rule(hours=st.integers(min_value=1, max_value=12), paused=st.sampled_from([False, True]))
     def time_goes_by_and_the_sweep_comes(self, hours, paused):
         self.now += timedelta(hours=hours)
         self.event.promotion_paused = paused
         self.session.commit()
-        self.deeds.by_itself(waiting_list.offer_free_places, self.event, now=self.now)
+        self.actions.run_as_system(waiting_list.offer_free_places, self.event, now=self.now)
 
     @precondition(lambda self: self.steps > LONG)
     @rule()
     def cancel_the_event(self):
         self.attempt(
-            self.deeds, service.cancel_event, self.event, reason="Storm", by=self.staff,
+            self.actions, service.cancel_event, self.event, reason="Storm", by=self.staff,
             now=self.now,
         )  # fmt: skip
 
@@ -194,13 +196,13 @@ class Walk(RuleBasedStateMachine):
 
     @invariant()
     def the_accounts_are_in_order(self):
-        if not hasattr(self, "deeds"):
+        if not hasattr(self, "actions"):
             return
         there = (self.now, self.everybody())
         if there == self.looked_at:
             return  # the deed was refused, and changed nothing
         self.looked_at = there
-        assert self.deeds.findings(now=self.now, event=self.event) == []
+        assert self.actions.findings(now=self.now, event=self.event) == []
         self.session.refresh(self.event)
         if self.event.state is EventState.CANCELLED:
             people, counters = self.everybody()

@@ -18,10 +18,10 @@ from portal.platform.database import transaction
 
 
 @pytest.fixture
-def full(deeds, make, event, company, coordinator):
+def full(actions, make, event, company, coordinator):
     """One place, held by Ola; Liv and Per wait for it in this order."""
     ticket = make.ticket(event, 1)
-    return deeds.register(
+    return actions.register(
         ticket, "Ola Vik", "Liv Dal", "Per Moe", by=coordinator, organisation=company
     )
 
@@ -33,195 +33,195 @@ def standing(app, delegate):
 
 
 def test_a_place_that_becomes_free_is_offered_to_the_next_and_held(
-    deeds, full, coordinator, session
+    actions, full, coordinator, session
 ):
     ola, liv, per = full
-    deeds(delegates.withdraw, ola, by=coordinator)
-    assert deeds.states(*full) == ["withdrawn", "offered", "waitlisted"]
+    actions(delegates.withdraw, ola, by=coordinator)
+    assert actions.states(*full) == ["withdrawn", "offered", "waitlisted"]
     assert session.scalar(select(Quota.held)) == 1
     assert liv.offer_expires_at > clock.now() + timedelta(hours=47)
-    assert deeds.letters_to("liv.dal@example.org")[-1].startswith("It is your turn")
+    assert actions.letters_to("liv.dal@example.org")[-1].startswith("It is your turn")
 
 
 def test_whoever_accepts_is_confirmed_and_whoever_declines_is_followed(
-    deeds, full, coordinator, staff
+    actions, full, coordinator, staff
 ):
     ola, liv, per = full
-    deeds(delegates.cancel, ola, reason="No visa", by=staff)
-    deeds(delegates.decline, liv, by=coordinator)
-    deeds(delegates.accept, per, by=coordinator)
-    assert deeds.states(*full) == ["cancelled", "withdrawn", "confirmed"]
-    assert deeds.past(per) == [
+    actions(delegates.cancel, ola, reason="No visa", by=staff)
+    actions(delegates.decline, liv, by=coordinator)
+    actions(delegates.accept, per, by=coordinator)
+    assert actions.states(*full) == ["cancelled", "withdrawn", "confirmed"]
+    assert actions.history(per) == [
         ("register", "waitlisted"), ("promote", "offered"), ("accept", "confirmed"),
     ]  # fmt: skip
 
 
-def test_an_offer_ends_exclusively_and_the_place_goes_on(deeds, full, coordinator):
+def test_an_offer_ends_exclusively_and_the_place_goes_on(actions, full, coordinator):
     ola, liv, per = full
-    deeds(delegates.withdraw, ola, by=coordinator)
+    actions(delegates.withdraw, ola, by=coordinator)
     ends = liv.offer_expires_at
     with pytest.raises(Refused, match="still open"):
-        deeds.by_itself(waiting_list.expire_offer, liv, now=ends - timedelta(microseconds=1))
+        actions.run_as_system(waiting_list.expire_offer, liv, now=ends - timedelta(microseconds=1))
     with pytest.raises(Refused, match="has ended"):
-        deeds(delegates.accept, liv, by=coordinator, now=ends)
-    deeds.by_itself(waiting_list.expire_offer, liv, now=ends)
-    assert deeds.states(*full) == ["withdrawn", "expired", "offered"]
-    assert deeds.letters_to("liv.dal@example.org")[-1].startswith("The offer of a place")
+        actions(delegates.accept, liv, by=coordinator, now=ends)
+    actions.run_as_system(waiting_list.expire_offer, liv, now=ends)
+    assert actions.states(*full) == ["withdrawn", "expired", "offered"]
+    assert actions.letters_to("liv.dal@example.org")[-1].startswith("The offer of a place")
 
 
-def test_the_last_moment_of_an_offer_is_good(deeds, full, coordinator):
+def test_the_last_moment_of_an_offer_is_good(actions, full, coordinator):
     ola, liv, per = full
-    deeds(delegates.withdraw, ola, by=coordinator)
+    actions(delegates.withdraw, ola, by=coordinator)
     last = liv.offer_expires_at - timedelta(microseconds=1)
-    deeds(delegates.accept, liv, by=coordinator, now=last)
-    assert deeds.states(liv) == ["confirmed"]
+    actions(delegates.accept, liv, by=coordinator, now=last)
+    assert actions.states(liv) == ["confirmed"]
 
 
 def test_an_offer_that_ran_out_holds_nobody_up_also_without_a_sweep(
-    deeds, full, make, coordinator, company
+    actions, full, make, coordinator, company
 ):
     ola, liv, per = full
-    deeds(delegates.withdraw, ola, by=coordinator)
+    actions(delegates.withdraw, ola, by=coordinator)
     after = liv.offer_expires_at + timedelta(hours=1)
-    [ida] = deeds.register(full[0].ticket, "Ida Lie", by=coordinator, organisation=company,
+    [ida] = actions.register(full[0].ticket, "Ida Lie", by=coordinator, organisation=company,
                            now=after)  # fmt: skip
-    assert deeds.states(liv, per, ida) == ["expired", "offered", "waitlisted"]
+    assert actions.states(liv, per, ida) == ["expired", "offered", "waitlisted"]
 
 
 def test_while_anybody_waits_newcomers_queue_up_behind(
-    deeds, full, event, session, coordinator, company
+    actions, full, event, session, coordinator, company
 ):
     event.promotion_paused = True
-    deeds(delegates.withdraw, full[0], by=coordinator)
+    actions(delegates.withdraw, full[0], by=coordinator)
     assert session.scalar(select(Quota.held)) == 0
-    [ida] = deeds.register(full[0].ticket, "Ida Lie", by=coordinator, organisation=company)
-    assert deeds.states(*full, ida) == ["withdrawn", "waitlisted", "waitlisted", "waitlisted"]
+    [ida] = actions.register(full[0].ticket, "Ida Lie", by=coordinator, organisation=company)
+    assert actions.states(*full, ida) == ["withdrawn", "waitlisted", "waitlisted", "waitlisted"]
     assert ida.waiting_number == 3
 
 
 def test_nobody_passes_an_earlier_waiter_with_whom_they_share_a_quota(
-    deeds, make, event, company, coordinator, app
+    actions, make, event, company, coordinator, app
 ):
     stand, dinner = make.Quota(event=event, size=1), make.Quota(event=event, size=5)
     both = make.TicketType(event=event, quotas=[stand, dinner])
     only_dinner = make.TicketType(event=event, quotas=[dinner])
     apart = make.ticket(event, 5)
-    ola, liv, per, ida = deeds.register(
+    ola, liv, per, ida = actions.register(
         [both, both, only_dinner, apart], "Ola Vik", "Liv Dal", "Per Moe", "Ida Lie",
         by=coordinator, organisation=company,
     )  # fmt: skip
-    assert deeds.states(ola, liv, per, ida) == [
+    assert actions.states(ola, liv, per, ida) == [
         "confirmed", "waitlisted", "waitlisted", "confirmed",
     ]  # fmt: skip
     assert standing(app, liv) == (1, [stand.name_en])
     assert standing(app, per) == (2, [])
-    deeds(delegates.withdraw, liv, by=coordinator)
-    assert deeds.states(liv, per) == ["withdrawn", "offered"]
+    actions(delegates.withdraw, liv, by=coordinator)
+    assert actions.states(liv, per) == ["withdrawn", "offered"]
 
 
 def test_those_who_share_nothing_are_served_past_one_another(
-    deeds, make, event, company, coordinator
+    actions, make, event, company, coordinator
 ):
     first, second = make.ticket(event, 1), make.ticket(event, 1)
-    ola, liv = deeds.register(
+    ola, liv = actions.register(
         [first, second], "Ola Vik", "Liv Dal", by=coordinator, organisation=company
     )
-    per, ida = deeds.register(
+    per, ida = actions.register(
         [first, second], "Per Moe", "Ida Lie", by=coordinator, organisation=company
     )
-    deeds(delegates.withdraw, liv, by=coordinator)
-    assert deeds.states(per, ida) == ["waitlisted", "offered"]
+    actions(delegates.withdraw, liv, by=coordinator)
+    assert actions.states(per, ida) == ["waitlisted", "offered"]
 
 
 def test_more_places_go_to_those_who_wait_and_fewer_than_held_there_cannot_be(
-    deeds, full, staff, coordinator, session
+    actions, full, staff, coordinator, session
 ):
     quota = session.scalar(select(Quota))
-    deeds(tickets.resize_quota, quota, 2, by=staff)
-    assert deeds.states(*full) == ["confirmed", "offered", "waitlisted"]
+    actions(tickets.resize_quota, quota, 2, by=staff)
+    assert actions.states(*full) == ["confirmed", "offered", "waitlisted"]
     with pytest.raises(Refused, match="More places are held"):
-        deeds(tickets.resize_quota, quota, 1, by=staff)
-    deeds(tickets.resize_quota, quota, None, by=staff)
-    assert deeds.states(*full) == ["confirmed", "offered", "offered"]
+        actions(tickets.resize_quota, quota, 1, by=staff)
+    actions(tickets.resize_quota, quota, None, by=staff)
+    assert actions.states(*full) == ["confirmed", "offered", "offered"]
     with pytest.raises(NotAllowed):
-        deeds(tickets.resize_quota, quota, 9, by=coordinator)
+        actions(tickets.resize_quota, quota, 9, by=coordinator)
 
 
 def test_while_offers_are_paused_staff_offer_by_hand_and_never_out_of_turn(
-    deeds, full, event, staff, coordinator
+    actions, full, event, staff, coordinator
 ):
     ola, liv, per = full
     event.promotion_paused = True
-    deeds(delegates.withdraw, ola, by=coordinator)
+    actions(delegates.withdraw, ola, by=coordinator)
     with pytest.raises(Refused, match="waits longer"):
-        deeds(waiting_list.offer_place, per, by=staff)
+        actions(waiting_list.offer_place, per, by=staff)
     with pytest.raises(NotAllowed):
-        deeds(waiting_list.offer_place, liv, by=coordinator)
-    deeds(waiting_list.offer_place, liv, by=staff)
+        actions(waiting_list.offer_place, liv, by=coordinator)
+    actions(waiting_list.offer_place, liv, by=staff)
     with pytest.raises(Refused, match="Every place"):
-        deeds(waiting_list.offer_place, per, by=staff)
+        actions(waiting_list.offer_place, per, by=staff)
     with pytest.raises(Refused, match="cannot be done now"):
-        deeds(waiting_list.offer_place, liv, by=staff)
+        actions(waiting_list.offer_place, liv, by=staff)
 
 
 def test_after_registration_has_closed_nothing_is_offered_by_itself(
-    deeds, full, event, coordinator, staff
+    actions, full, event, coordinator, staff
 ):
     ola, liv, per = full
     after = event.registration_closes_at
-    deeds(delegates.withdraw, ola, by=coordinator, now=after)
-    assert deeds.states(liv) == ["waitlisted"]
-    deeds(waiting_list.offer_place, liv, by=staff, now=after)
-    assert deeds.states(liv) == ["offered"]
+    actions(delegates.withdraw, ola, by=coordinator, now=after)
+    assert actions.states(liv) == ["waitlisted"]
+    actions(waiting_list.offer_place, liv, by=staff, now=after)
+    assert actions.states(liv) == ["offered"]
 
 
-def test_an_offer_ends_with_the_event_at_the_latest(deeds, full, event, coordinator, session):
+def test_an_offer_ends_with_the_event_at_the_latest(actions, full, event, coordinator, session):
     event.offer_hours = 24 * 365
-    deeds(delegates.withdraw, full[0], by=coordinator)
+    actions(delegates.withdraw, full[0], by=coordinator)
     session.refresh(event)
     assert full[1].offer_expires_at == event.ends_at
 
 
 def test_an_event_that_is_moved_shortens_the_offers_that_would_outlast_it(
-    deeds, full, event, coordinator, staff, session
+    actions, full, event, coordinator, staff, session
 ):
     event.offer_hours = 24 * 365
-    deeds(delegates.withdraw, full[0], by=coordinator)
+    actions(delegates.withdraw, full[0], by=coordinator)
     sooner = event.ends_at - timedelta(days=2)
     names = ("starts_at", "zone", "place", "country")
     to = Relocation(ends_at=sooner, **{name: getattr(event, name) for name in names})
-    deeds(events.move_event, event, to, reason="Strike", version=event.version, by=staff)
+    actions(events.move_event, event, to, reason="Strike", version=event.version, by=staff)
     session.refresh(full[1])
     assert full[1].offer_expires_at == sooner
-    assert deeds.past(full[1])[-1] == ("shorten", "offered")
-    assert deeds.letters_to(full[1].email)[-1].startswith("Answer by ")
+    assert actions.history(full[1])[-1] == ("shorten", "offered")
+    assert actions.letters_to(full[1].email)[-1].startswith("Answer by ")
     with pytest.raises(Refused, match="This event is over"):
-        deeds(delegates.accept, full[1], by=coordinator, now=sooner)
+        actions(delegates.accept, full[1], by=coordinator, now=sooner)
 
 
-def test_who_waits_sees_their_position_and_which_quota_is_full(deeds, full, app, coordinator):
+def test_who_waits_sees_their_position_and_which_quota_is_full(actions, full, app, coordinator):
     ola, liv, per = full
     names = [quota.name_en for quota in liv.ticket.quotas]
     assert standing(app, liv) == (1, names)
     assert standing(app, per) == (2, names)
-    deeds(delegates.withdraw, liv, by=coordinator)
+    actions(delegates.withdraw, liv, by=coordinator)
     assert standing(app, per) == (1, names)
 
 
 def test_who_withdraws_and_registers_again_is_a_new_row_at_the_end(
-    deeds, full, coordinator, company
+    actions, full, coordinator, company
 ):
     ola, liv, per = full
-    deeds(delegates.withdraw, liv, by=coordinator)
-    [again] = deeds.register(ola.ticket, "Liv Dal", by=coordinator, organisation=company)
+    actions(delegates.withdraw, liv, by=coordinator)
+    [again] = actions.register(ola.ticket, "Liv Dal", by=coordinator, organisation=company)
     assert again.id != liv.id
     assert again.waiting_number == 3
 
 
-def test_numbers_against_quotas_and_what_is_left_of_each_ticket(deeds, full, event, make, app):
+def test_numbers_against_quotas_and_what_is_left_of_each_ticket(actions, full, event, make, app):
     free = make.ticket(event, 4, None)
     boundless = make.ticket(event, None)
-    deeds.session.commit()
+    actions.session.commit()
     with app.app_context(), transaction(writing=False):
         places = {ticket.id: each for ticket, each in tickets_of(event.id).items()}
         numbers = quota_numbers(event.id)
@@ -234,7 +234,7 @@ def test_numbers_against_quotas_and_what_is_left_of_each_ticket(deeds, full, eve
 
 
 def test_who_is_kept_back_keeps_those_back_who_wait_for_their_other_places(
-    deeds, make, event, company, coordinator, staff
+    actions, make, event, company, coordinator, staff
 ):
     dinner, hall = make.Quota(event=event, size=1), make.Quota(event=event, size=1)
     both = make.TicketType(event=event, quotas=[dinner, hall])
@@ -242,8 +242,8 @@ def test_who_is_kept_back_keeps_those_back_who_wait_for_their_other_places(
     names = ["Ola Vik", "Liv Dal", "Per Moe", "Ann Eng", "Ivar Li", "Siv Aas"]
     # Both are full. Then, in this order: for the hall, for dinner, for both, for dinner.
     kinds = [only[dinner], only[hall], only[hall], only[dinner], both, only[dinner]]
-    going = deeds.register(kinds, *names, by=coordinator, organisation=company)
-    deeds(tickets.resize_quota, dinner, 100, by=staff)
-    assert deeds.states(*going) == [
+    going = actions.register(kinds, *names, by=coordinator, organisation=company)
+    actions(tickets.resize_quota, dinner, 100, by=staff)
+    assert actions.states(*going) == [
         "confirmed", "confirmed", "waitlisted", "offered", "waitlisted", "waitlisted",
     ]  # fmt: skip

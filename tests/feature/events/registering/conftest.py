@@ -44,7 +44,7 @@ def boss(browser, make, company):
     return somebody
 
 
-def named(row, name, email, **more):
+def row_fields(row, name, email, **more):
     """Fill in the part of the form that names one person."""
     given = {"name": name, "email": email, **more}
     return {f"people-{row}-{key}": value for key, value in given.items()}

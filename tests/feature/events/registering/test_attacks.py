@@ -17,7 +17,7 @@ from portal.models import (
     Registration,
 )
 from portal.web import view_wrapper
-from tests.feature.events.registering.conftest import NOW, named
+from tests.feature.events.registering.conftest import NOW, row_fields
 
 POSTS = (
     ("accept", {}), ("decline", {}), ("withdraw", {}),
@@ -72,7 +72,7 @@ def test_members_do_not_decide_about_their_own_people(
 def test_who_left_sees_and_does_nothing_for_the_company_any_more(
     browser, make, session, ticket, company, boss
 ):
-    browser.fill("events.register", named(0, "Anna", "anna@nordlys.no"), slug="ibc")
+    browser.fill("events.register", row_fields(0, "Anna", "anna@nordlys.no"), slug="ibc")
     registration = browser.response.headers["Location"]
     delegate = session.scalar(select(Delegate))
     end_roles(session, boss)
@@ -97,7 +97,7 @@ def test_a_form_that_was_opened_before_one_left_registers_nobody(
     page = browser.get("events.register", slug="ibc")
     token = page.select_one("[name=client_token]")["value"]
     end_roles(session, boss)
-    answers = named(0, "Anna", "anna@nordlys.no", ticket_id=str(ticket.id))
+    answers = row_fields(0, "Anna", "anna@nordlys.no", ticket_id=str(ticket.id))
     told = {"client_token": token, "acting_for": str(company.id), "rows": "1"}
     browser.send("events.register", answers | told, slug="ibc", expect=422)
     assert emails(session) == []
@@ -128,7 +128,7 @@ def test_what_became_of_the_event_after_the_form_was_read_counts(
     session.commit()
     browser.get("events.register", slug="ibc")
     monkeypatch.setattr(view_wrapper, "begin", change_and_begin)
-    two = named(0, "Anna", "anna@nordlys.no") | named(1, "Bo", "bo@nordlys.no")
+    two = row_fields(0, "Anna", "anna@nordlys.no") | row_fields(1, "Bo", "bo@nordlys.no")
     browser.fill("events.register", two, slug="ibc", expect=status)
     assert emails(session) == []
 
@@ -141,11 +141,11 @@ def test_no_way_leads_past_the_most_for_one_company(
     other.max_per_organisation = 1
     browser.fill(
         "events.register",
-        named(0, "A", "a@nordlys.no", ticket_id=str(ticket.id))
-        | named(1, "B", "b@nordlys.no", ticket_id=str(ticket.id)),
+        row_fields(0, "A", "a@nordlys.no", ticket_id=str(ticket.id))
+        | row_fields(1, "B", "b@nordlys.no", ticket_id=str(ticket.id)),
         slug="ibc",
     )
-    third = named(0, "C", "c@nordlys.no", ticket_id=str(ticket.id))
+    third = row_fields(0, "C", "c@nordlys.no", ticket_id=str(ticket.id))
     browser.send("events.register", third | {"client_token": "c"}, slug="ibc", expect=422)
     first, second = session.scalars(select(Delegate).order_by(Delegate.email))
     change = {"ticket_id": str(other.id)}
@@ -155,7 +155,7 @@ def test_no_way_leads_past_the_most_for_one_company(
     browser.fill("events.register", third, slug="ibc")
     browser.sign_in(make.staff("events"), now=NOW)
     browser.send("events.reinstate", id=second.id, expect={409, 422})
-    fourth = named(0, "D", "d@nordlys.no", ticket_id=str(ticket.id))
+    fourth = row_fields(0, "D", "d@nordlys.no", ticket_id=str(ticket.id))
     browser.fill(
         "events.register_for",
         fourth | {"organisation": "Nordlys AS"},
@@ -168,7 +168,7 @@ def test_no_way_leads_past_the_most_for_one_company(
 
 def test_the_ticket_of_another_event_is_none(browser, make, session, ticket, company, boss):
     elsewhere = make.ticket(make.Event(slug="nab"), 5)
-    answers = named(0, "Anna", "anna@nordlys.no", ticket_id=str(elsewhere.id))
+    answers = row_fields(0, "Anna", "anna@nordlys.no", ticket_id=str(elsewhere.id))
     browser.fill("events.register", answers, slug="ibc", expect=422)
     mine = make.delegate(ticket, organisation=company)
     change = {"ticket_id": str(elsewhere.id)}
@@ -189,7 +189,7 @@ def test_prices_states_and_owners_are_not_taken_from_a_form(
     }  # fmt: skip
     event.needs_approval = True
     told = {f"people-0-{name}": value for name, value in more.items()}
-    answers = named(0, "Anna", "anna@nordlys.no") | more | told
+    answers = row_fields(0, "Anna", "anna@nordlys.no") | more | told
     browser.fill("events.register", answers, slug="ibc")
     made = session.scalar(select(Delegate))
     assert (made.price_ore, made.vat_code.value, made.currency) == (450_000, "standard", "NOK")
@@ -206,11 +206,11 @@ def test_prices_states_and_owners_are_not_taken_from_a_form(
 def test_the_token_of_somebody_elses_form_opens_nothing(
     browser, another_browser, make, session, ticket, boss
 ):
-    browser.fill("events.register", named(0, "Anna", "anna@nordlys.no"), slug="ibc")
+    browser.fill("events.register", row_fields(0, "Anna", "anna@nordlys.no"), slug="ibc")
     token = session.scalar(select(Registration.client_token))
     rival = make.colleague(make.Organisation(), "representative")
     another_browser.sign_in(rival, now=NOW)
-    answers = named(0, "Rita", "rita@rival.no") | {"client_token": token}
+    answers = row_fields(0, "Rita", "rita@rival.no") | {"client_token": token}
     page = another_browser.fill("events.register", answers, slug="ibc", expect=409)
     assert "Anna" not in page.text
     assert emails(session) == ["anna@nordlys.no"]
@@ -221,7 +221,7 @@ def test_the_tokens_of_the_portal_itself_are_not_taken_by_others(
 ):
     gone = make.delegate(ticket, "withdrawn", organisation=company, email="gone@nordlys.no")
     token = f"reinstated:{gone.id}"
-    answers = named(0, "Anna", "anna@nordlys.no") | {"client_token": token}
+    answers = row_fields(0, "Anna", "anna@nordlys.no") | {"client_token": token}
     browser.fill("events.register", answers, slug="ibc", expect=422)
     browser.sign_in(make.staff("events"), now=NOW)
     browser.send("events.reinstate", id=gone.id)

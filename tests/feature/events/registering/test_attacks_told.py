@@ -19,7 +19,7 @@ from portal.models import (
 from portal.platform import throttle, tokens
 from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
-from tests.feature.events.registering.conftest import NOW, named
+from tests.feature.events.registering.conftest import NOW, row_fields
 
 NASTY = "<img src=x onerror=alert(1)> \u202e{{ 7*7 }} %(x)s"
 
@@ -45,7 +45,7 @@ def letters(session, recipient):
 def test_nobody_is_sent_an_address_to_open_in_the_place_of_a_name(
     browser, make, session, ticket, company, boss, name
 ):
-    answers = named(0, name, "victim@example.com")
+    answers = row_fields(0, name, "victim@example.com")
     page = browser.fill("events.register", answers, slug="ibc", expect=422)
     assert "without a web address" in page.select_one("#people-0-name-error").text
     mine = make.delegate(ticket, organisation=company)
@@ -62,7 +62,7 @@ def test_an_organisation_that_nobody_confirmed_advertises_to_nobody(
     company = make.Organisation(display_name="Cheap pills AS", confirmed_at=None)
     mallory = make.colleague(company, name="Call 820 12345", email="m@pills.example")
     browser.sign_in(mallory, now=NOW)
-    browser.fill("events.register", named(0, "Vera", "vera@example.com"), slug="ibc")
+    browser.fill("events.register", row_fields(0, "Vera", "vera@example.com"), slug="ibc")
     delegate = session.scalar(select(Delegate))
     another_browser.sign_in(make.staff("events"), now=NOW)
     another_browser.send("events.approve", id=delegate.id)
@@ -87,10 +87,10 @@ def test_letters_to_one_address_and_forms_of_one_person_are_counted(app, browser
     with app.app_context():
         count_tries(9, "10 per 1 hour", "register-to", me, vera)
         count_tries(27, "30 per 1 hour", "register", me)
-    browser.fill("events.register", named(0, "Vera", "vera@example.com"), slug="ibc")
-    browser.fill("events.register", named(0, "V", "vera@example.com"), slug="ibc", expect=429)
-    browser.fill("events.register", named(0, "Guest", "guest@example.com"), slug="ibc")
-    browser.fill("events.register", named(0, "G", "late@example.com"), slug="ibc", expect=429)
+    browser.fill("events.register", row_fields(0, "Vera", "vera@example.com"), slug="ibc")
+    browser.fill("events.register", row_fields(0, "V", "vera@example.com"), slug="ibc", expect=429)
+    browser.fill("events.register", row_fields(0, "Guest", "guest@example.com"), slug="ibc")
+    browser.fill("events.register", row_fields(0, "G", "late@example.com"), slug="ibc", expect=429)
     assert int(browser.response.headers["Retry-After"]) > 0
 
 
@@ -98,7 +98,7 @@ def test_names_are_harmless_in_pages_letters_files_and_calendars(
     browser, make, session, ticket, company, boss
 ):
     name = f'=HYPERLINK("x")\r\nBCC: a@b.no\u2028END:VEVENT {NASTY}'
-    answers = named(0, name, "anna@nordlys.no") | {"note": "+1+1\n@SUM(A1)"}
+    answers = row_fields(0, name, "anna@nordlys.no") | {"note": "+1+1\n@SUM(A1)"}
     browser.fill("events.register", answers, slug="ibc")
     made = session.scalar(select(Delegate))
     assert made.name.isprintable()

@@ -6,13 +6,13 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import Delegate
-from tests.feature.events.registering.conftest import NOW, named
+from tests.feature.events.registering.conftest import NOW, row_fields
 
 
 def test_a_registration_is_seen_by_whoever_made_it_the_company_and_staff(
     browser, make, boss, company, ticket
 ):
-    browser.fill("events.register", named(0, "Anna", "anna@nordlys.no"), slug="ibc")
+    browser.fill("events.register", row_fields(0, "Anna", "anna@nordlys.no"), slug="ibc")
     path = browser.response.headers["Location"]
     for somebody, status in (
         (boss, 200), (make.colleague(company, "administrator"), 200), (make.staff("events"), 200),
@@ -63,7 +63,7 @@ def test_whoever_has_not_proven_an_address_is_not_taken_for_its_owner(
     browser, make, session, boss, ticket
 ):
     impostor = make.Person(email="anna@nordlys.no", verified_at=None)
-    browser.fill("events.register", named(0, "Anna", "anna@nordlys.no"), slug="ibc")
+    browser.fill("events.register", row_fields(0, "Anna", "anna@nordlys.no"), slug="ibc")
     delegate = session.scalar(select(Delegate))
     assert delegate.person_id is None
     browser.sign_in(impostor, now=NOW)

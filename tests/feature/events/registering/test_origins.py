@@ -4,7 +4,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import Delegate
-from tests.feature.events.registering.conftest import NOW, named
+from tests.feature.events.registering.conftest import NOW, row_fields
 
 
 @pytest.fixture
@@ -22,7 +22,7 @@ def test_who_belongs_to_two_companies_chooses_on_the_page(browser, session, even
     assert set(ways) == {"Nordlys AS", "Sørlys AS"}
     page = browser.open("GET", ways["Sørlys AS"])
     assert "You register people of Sørlys AS." in page.main.text
-    people = named(0, "Anna", "anna@sorlys.no")
+    people = row_fields(0, "Anna", "anna@sorlys.no")
     browser.fill("events.register", people, slug="ibc", **{"for": second.id})
     [anna] = session.scalars(select(Delegate))
     assert anna.organisation_id == second.id
@@ -48,7 +48,7 @@ def test_somebody_elses_company_is_not_chosen(browser, make, event, boss, ticket
     other = make.Organisation()
     page = browser.get("events.register", slug="ibc", **{"for": other.id})
     assert not page.select("main form")
-    people = named(0, "Anna", "anna@nordlys.no") | {"acting_for": str(other.id)}
+    people = row_fields(0, "Anna", "anna@nordlys.no") | {"acting_for": str(other.id)}
     browser.fill("events.register", people, expect=422, slug="ibc")
 
 

@@ -15,7 +15,7 @@ from portal.models import (
     Reach,
     Registration,
 )
-from tests.feature.events.registering.conftest import NOW, named
+from tests.feature.events.registering.conftest import NOW, row_fields
 from tests.support.browser import filled_in
 
 
@@ -27,7 +27,7 @@ def statuses(page):
 def test_several_people_are_registered_in_one_go(browser, make, session, boss, company, ticket):
     kari = make.colleague(company, "member", name="Kari Colleague", phone="99887766")
     session.add(PersonVisibility(person_id=kari.id, phone=Reach.MEMBERS))
-    answers = {"people-0-who": str(kari.id)} | named(1, "Ola Guest", "OLA@guest.example")
+    answers = {"people-0-who": str(kari.id)} | row_fields(1, "Ola Guest", "OLA@guest.example")
     browser.fill("events.register", answers, slug="ibc")
     page = browser.open("GET", browser.response.headers["Location"])
     assert statuses(page) == {"Kari Colleague": "Confirmed", "Ola Guest": "Confirmed"}
@@ -46,7 +46,7 @@ def test_whoever_finds_no_place_reads_their_position_and_why(browser, make, boss
     make.delegate(ticket)
     people = {}
     for row, name in enumerate(("Anna", "Bo", "Cato")):
-        people |= named(row, name, f"{name.lower()}@nordlys.no")
+        people |= row_fields(row, name, f"{name.lower()}@nordlys.no")
     browser.fill("events.register", people, slug="ibc")
     page = browser.open("GET", browser.response.headers["Location"])
     assert statuses(page) == {
@@ -65,7 +65,7 @@ def test_whoever_waits_beside_a_free_place_reads_that_others_were_there_before(
     hotel = make.Quota(event=event, size=0)
     both = make.TicketType(event=event, quotas=[*ticket.quotas, hotel])
     make.delegate(both, "waitlisted")
-    person = named(0, "Anna", "anna@nordlys.no", ticket_id=str(ticket.id))
+    person = row_fields(0, "Anna", "anna@nordlys.no", ticket_id=str(ticket.id))
     browser.fill("events.register", person, slug="ibc")
     page = browser.open("GET", browser.response.headers["Location"])
     assert statuses(page) == {"Anna": "On the waiting list"}
@@ -77,7 +77,7 @@ def test_where_approval_is_asked_for_everybody_awaits_it(browser, event, boss, t
     event.needs_approval = True
     page = browser.get("events.register", slug="ibc")
     assert "No place is held before that." in page.select_one(".banner").text
-    browser.fill("events.register", named(0, "Anna", "anna@nordlys.no"), slug="ibc")
+    browser.fill("events.register", row_fields(0, "Anna", "anna@nordlys.no"), slug="ibc")
     page = browser.open("GET", browser.response.headers["Location"])
     assert statuses(page) == {"Anna": "Awaiting approval"}
     assert "No place is held yet." in page.text
@@ -86,7 +86,7 @@ def test_where_approval_is_asked_for_everybody_awaits_it(browser, event, boss, t
 def test_a_row_is_added_by_a_button_and_what_was_typed_stays(browser, boss, ticket):
     page = browser.get("events.register", slug="ibc")
     assert [each.text for each in page.select("legend")] == ["Person 1", "Person 2", "Person 3"]
-    answers = named(0, "Half", "not an address") | {"add": "1"}
+    answers = row_fields(0, "Half", "not an address") | {"add": "1"}
     page = browser.fill("events.register", answers, expect=200, slug="ibc")
     assert len(page.select("legend")) == 4
     assert page.select_one("#people-0-name")["value"] == "Half"
@@ -102,7 +102,7 @@ def test_enter_in_a_row_registers_and_adds_no_row(browser, make, boss, ticket, e
     pressed = form.select("button:not([type=button])")[0]  # as browsers choose it
     assert not pressed.has_attr("name")
     assert (pressed["tabindex"], pressed["aria-hidden"]) == ("-1", "true"), "nobody meets it twice"
-    page = browser.fill(endpoint, named(0, "Half", "half@"), expect=422, slug="ibc")
+    page = browser.fill(endpoint, row_fields(0, "Half", "half@"), expect=422, slug="ibc")
     assert page.select_one("#people-0-name")["value"] == "Half"
     assert page.select_one("#people-0-email")["value"] == "half@"
 
@@ -118,9 +118,9 @@ def test_rows_end_somewhere(browser, boss, ticket):
 
 HALF_ROWS = [
     ({}, "people-0-who", "Say who is to be registered."),
-    (named(0, "", "a@b.no"), "people-0-name", "Write the name."),
-    (named(1, "Anna", ""), "people-1-email", "Write the e-mail address."),
-    (named(1, "Anna", "anna"), "people-1-email", "Write a whole e-mail address"),
+    (row_fields(0, "", "a@b.no"), "people-0-name", "Write the name."),
+    (row_fields(1, "Anna", ""), "people-1-email", "Write the e-mail address."),
+    (row_fields(1, "Anna", "anna"), "people-1-email", "Write a whole e-mail address"),
 ]
 
 
@@ -134,7 +134,7 @@ def test_a_half_row_is_told_at_its_field(browser, session, boss, ticket, subtest
 
 def test_a_ticket_that_was_chosen_for_nobody_is_not_left_out(browser, make, boss, event, ticket):
     other = make.ticket(event, 2, name_en="Visitor")
-    answers = named(0, "Anna", "anna@nordlys.no", ticket_id=ticket.id)
+    answers = row_fields(0, "Anna", "anna@nordlys.no", ticket_id=ticket.id)
     answers |= {"people-1-ticket_id": other.id}
     page = browser.fill("events.register", answers, expect=422, slug="ibc")
     assert "Write the name." in page.select_one("#people-1-name-error").text
@@ -145,14 +145,14 @@ def test_whoever_chooses_a_colleague_need_not_mind_what_was_typed_before(
     browser, make, session, boss, company, ticket
 ):
     kari = make.colleague(company, "member", name="Kari Colleague")
-    answers = {"people-0-who": str(kari.id)} | named(0, "Ka", "half an address")
+    answers = {"people-0-who": str(kari.id)} | row_fields(0, "Ka", "half an address")
     browser.fill("events.register", answers, slug="ibc")
     assert session.scalar(select(Delegate.name)) == "Kari Colleague"
 
 
 def test_too_many_of_one_organisation_lose_nothing_that_was_typed(browser, event, boss, ticket):
     event.max_per_organisation = 1
-    people = named(0, "Anna", "anna@nordlys.no") | named(1, "Bo", "bo@nordlys.no")
+    people = row_fields(0, "Anna", "anna@nordlys.no") | row_fields(1, "Bo", "bo@nordlys.no")
     page = browser.fill("events.register", people, expect=422, slug="ibc")
     assert "One organisation can register at most 1 people" in page.select_one(".errors").text
     assert page.select_one("#people-1-name")["value"] == "Bo"
@@ -160,7 +160,7 @@ def test_too_many_of_one_organisation_lose_nothing_that_was_typed(browser, event
 
 def test_what_only_the_deed_can_find_is_told_in_the_right_row(browser, make, boss, ticket):
     make.delegate(ticket, email="taken@nordlys.no")
-    people = named(0, "Anna", "anna@nordlys.no") | named(2, "Taken", "taken@nordlys.no")
+    people = row_fields(0, "Anna", "anna@nordlys.no") | row_fields(2, "Taken", "taken@nordlys.no")
     page = browser.fill("events.register", people, expect=422, slug="ibc")
     assert "registered for this event already" in page.select_one("#people-2-email-error").text
     assert page.select_one("#people-0-name")["value"] == "Anna"
@@ -169,7 +169,7 @@ def test_what_only_the_deed_can_find_is_told_in_the_right_row(browser, make, bos
 @pytest.mark.both_databases
 def test_the_same_form_sent_twice_registers_once(browser, session, boss, ticket):
     token = browser.get("events.register", slug="ibc").select_one("[name=client_token]")["value"]
-    answers = named(0, "Anna", "anna@nordlys.no") | {"client_token": token}
+    answers = row_fields(0, "Anna", "anna@nordlys.no") | {"client_token": token}
     browser.fill("events.register", answers, slug="ibc")
     first = browser.response.headers["Location"]
     browser.fill("events.register", answers, slug="ibc")
@@ -180,9 +180,9 @@ def test_the_same_form_sent_twice_registers_once(browser, session, boss, ticket)
 def test_a_reference_is_asked_for_where_there_is_a_price(browser, session, boss, ticket):
     assert not browser.get("events.register", slug="ibc").select("#purchase_reference")
     ticket.price_ore, ticket.vat_code = 450_000, "standard"
-    people = named(0, "Anna", "anna@nordlys.no")
+    people = row_fields(0, "Anna", "anna@nordlys.no")
     assert browser.get("events.register", slug="ibc").select("#purchase_reference")
-    browser.fill("events.register", named(0, "Berit", "berit@nordlys.no"), slug="ibc")
+    browser.fill("events.register", row_fields(0, "Berit", "berit@nordlys.no"), slug="ibc")
     ticket.needs_purchase_reference = True
     page = browser.fill("events.register", people, expect=422, slug="ibc")
     assert "Give the reference" in page.select_one("#purchase_reference-error").text
@@ -210,7 +210,7 @@ def test_a_member_cannot_send_colleagues_past_the_form(browser, make, session, c
     browser.sign_in(make.colleague(company, "member"), now=NOW)
     page = browser.get("events.register", slug="ibc")
     token = page.select_one("[name=client_token]")["value"]
-    answers = named(0, "Anna", "anna@nordlys.no", ticket_id=str(ticket.id))
+    answers = row_fields(0, "Anna", "anna@nordlys.no", ticket_id=str(ticket.id))
     browser.send("events.register", answers | {"client_token": token, "rows": "1",
                  "acting_for": str(company.id)}, slug="ibc")  # fmt: skip
     assert session.scalars(select(Delegate.email)).all() != ["anna@nordlys.no"]
@@ -221,7 +221,7 @@ def test_nobody_registers_for_an_organisation_that_is_not_theirs(
 ):
     page = browser.get("events.register", slug="ibc")
     token = page.select_one("[name=client_token]")["value"]
-    answers = named(0, "Anna", "anna@x.no", ticket_id=str(ticket.id), who="")
+    answers = row_fields(0, "Anna", "anna@x.no", ticket_id=str(ticket.id), who="")
     sent = answers | {"client_token": token, "rows": "1",
                       "acting_for": str(make.Organisation().id)}  # fmt: skip
     browser.send("events.register", sent, expect=422, slug="ibc")
@@ -235,7 +235,7 @@ def test_registration_is_closed_to_the_second(browser, at, event, boss, ticket):
     at(event.registration_closes_at)
     page = browser.get("events.register", slug="ibc")
     assert "Registration closed on" in page.select_one(".banner").text
-    answers = named(0, "Anna", "anna@x.no", ticket_id=str(ticket.id), who="")
+    answers = row_fields(0, "Anna", "anna@x.no", ticket_id=str(ticket.id), who="")
     browser.send("events.register", answers | {"client_token": "a" * 30, "rows": "1",
                  "acting_for": str(boss_company(boss))}, expect=409, slug="ibc")  # fmt: skip
 
@@ -250,7 +250,7 @@ def boss_company(boss):
 
 
 def test_an_event_for_some_tiers_turns_others_away(browser, make, event, boss, ticket):
-    people = named(0, "Anna", "anna@nordlys.no")
+    people = row_fields(0, "Anna", "anna@nordlys.no")
     page = browser.get("events.register", slug="ibc")
     people |= filled_in(page.select_one("main form")) | people
     event.tiers = [make.MembershipTier()]
@@ -267,7 +267,7 @@ def test_who_is_no_member_is_not_offered_the_ticket_for_members(browser, make, e
     ticket.members_only = True
     assert not browser.get("events.register", slug="ibc").select("main form")
     browser.sign_in(make.staff("events"), now=NOW)
-    person = named(0, "Anna", "anna@nordlys.no", ticket_id=str(theirs.id))
+    person = row_fields(0, "Anna", "anna@nordlys.no", ticket_id=str(theirs.id))
     browser.fill("events.register_for", person | {"organisation": "nordlys as"}, slug="ibc")
     page = browser.open("GET", browser.response.headers["Location"])
     assert "You gave “Member” to somebody who is not a member." in page.text
@@ -279,7 +279,7 @@ def test_staff_register_on_behalf_in_turn_and_after_the_window(
     browser.sign_in(make.staff("events"), now=NOW + timedelta(days=70))
     at(event.registration_closes_at + timedelta(days=10))
     make.delegate(ticket, "waitlisted")
-    people = named(0, "Anna", "anna@nordlys.no")
+    people = row_fields(0, "Anna", "anna@nordlys.no")
     page = browser.fill("events.register_for", people | {"organisation": "Nobody AS"}, expect=422,
                         slug="ibc")  # fmt: skip
     assert "We know no organisation “Nobody AS”." in page.text
@@ -316,13 +316,13 @@ def stand(make, session, event, company):
 def test_a_company_declares_other_aid_before_a_place_that_is_aid(
     browser, session, boss, ticket, stand
 ):
-    anna = named(0, "Anna", "anna@nordlys.no", ticket_id=str(stand.id))
+    anna = row_fields(0, "Anna", "anna@nordlys.no", ticket_id=str(stand.id))
     page = browser.fill("events.register", anna, expect=422, slug="ibc")
     assert "List it first" in page.select_one("#declares-error").text
     assert "public aid in part: Stand." in page.text
     assert page.find("a", string="List aid from others")
     browser.fill("events.register", anna | {"declares": True}, slug="ibc")
-    bo = named(0, "Bo", "bo@nordlys.no", ticket_id=str(ticket.id))
+    bo = row_fields(0, "Bo", "bo@nordlys.no", ticket_id=str(ticket.id))
     browser.fill("events.register", bo, slug="ibc")
     other = session.scalar(select(Delegate).where(Delegate.ticket_id == ticket.id))
     change = {"ticket_id": str(stand.id)}
@@ -334,7 +334,7 @@ def test_a_company_declares_other_aid_before_a_place_that_is_aid(
 
 def test_staff_ask_a_company_on_the_phone_for_other_aid(browser, make, company, ticket, stand):
     browser.sign_in(make.staff("events"), now=NOW)
-    anna = named(0, "Anna", "anna@nordlys.no", ticket_id=str(stand.id))
+    anna = row_fields(0, "Anna", "anna@nordlys.no", ticket_id=str(stand.id))
     anna["organisation"] = company.display_name
     page = browser.fill("events.register_for", anna, expect=422, slug="ibc")
     assert "Ask the company first" in page.select_one("#declares-error").text

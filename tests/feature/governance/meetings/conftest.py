@@ -20,7 +20,7 @@ def board(make):
 
 
 @pytest.fixture
-def sits(make, board):
+def elect(make, board):
     """Give somebody a seat in the board."""
 
     def give(name, role=SeatRole.MEMBER, **more):
@@ -33,18 +33,18 @@ def sits(make, board):
 
 
 @pytest.fixture
-def kari(sits):
-    return sits("Kari Lie", SeatRole.SECRETARY).person
+def kari(elect):
+    return elect("Kari Lie", SeatRole.SECRETARY).person
 
 
 @pytest.fixture
-def per(sits):
-    return sits("Per Dahl").person
+def per(elect):
+    return elect("Per Dahl").person
 
 
 @pytest.fixture
-def eva(sits):
-    return sits("Eva Moe").person
+def eva(elect):
+    return elect("Eva Moe").person
 
 
 @pytest.fixture
@@ -53,7 +53,7 @@ def people(kari, per, eva):
 
 
 @pytest.fixture
-def called(make, board, people):
+def meeting(make, board, people):
     """A meeting in ten days with a loan on its agenda."""
     meeting = make.BodyMeeting(body=board, title="Board meeting in May", starts_at=days(10))
     make.AgendaItem(
@@ -64,12 +64,12 @@ def called(make, board, people):
 
 
 @pytest.fixture
-def held(make, session, called, people):
+def past_meeting(make, session, meeting, people):
     """The same meeting yesterday, with everybody there."""
-    called.starts_at, called.state = days(-1), BodyMeetingState.HELD
-    for seat in seats(session, called):
-        make.MeetingAttendance(meeting=called, seat=seat)
-    return called
+    meeting.starts_at, meeting.state = days(-1), BodyMeetingState.HELD
+    for seat in seats(session, meeting):
+        make.MeetingAttendance(meeting=meeting, seat=seat)
+    return meeting
 
 
 def seats(session, meeting):
@@ -81,11 +81,11 @@ def mails(session):
     """Return what was sent since it was asked last: to whom, and what about."""
     seen = set()
 
-    def sent():
+    def new_mails():
         session.rollback()
         rows = session.scalars(select(OutgoingMail).order_by(OutgoingMail.created_at)).all()
         fresh = [row for row in rows if row.id not in seen]
         seen.update(row.id for row in rows)
         return fresh
 
-    return sent
+    return new_mails

@@ -40,18 +40,18 @@ def test_from_who_came_to_its_minutes(browser, session, board, people, mails):
     browser.get("governance.minutes_document", id=meeting.id)
 
 
-def test_one_that_was_planned_here_and_called_by_phone(browser, session, called, kari, mails):
-    called.state, called.called_at = BodyMeetingState.PLANNED, None
+def test_one_that_was_planned_here_and_called_by_phone(browser, session, meeting, kari, mails):
+    meeting.state, meeting.called_at = BodyMeetingState.PLANNED, None
     browser.sign_in(kari)
-    browser.send("governance.enter_call", BY_PHONE, id=called.id, expect=409)  # it is to come
-    called.starts_at = days(-1)
-    browser.fill("governance.enter_call", id=called.id, expect=422)
-    browser.fill("governance.enter_call", BY_PHONE, id=called.id)
-    browser.send("governance.enter_call", BY_PHONE, id=called.id, expect=409)
-    page = browser.get("governance.meeting", id=called.id)
+    browser.send("governance.enter_call", BY_PHONE, id=meeting.id, expect=409)  # it is to come
+    meeting.starts_at = days(-1)
+    browser.fill("governance.enter_call", id=meeting.id, expect=422)
+    browser.fill("governance.enter_call", BY_PHONE, id=meeting.id)
+    browser.send("governance.enter_call", BY_PHONE, id=meeting.id, expect=409)
+    page = browser.get("governance.meeting", id=meeting.id)
     assert page.main.find("a", string="Say who came")
     assert "By phone on 3 May." in page.text
-    browser.fill("governance.cancel_meeting", {"reason": "Nobody came."}, id=called.id)
+    browser.fill("governance.cancel_meeting", {"reason": "Nobody came."}, id=meeting.id)
     assert mails() == []
 
 

@@ -25,7 +25,7 @@ SECRETS = ("Secret terms.", "borrows a million", "Per objected.", "terms.pdf")
 
 
 @pytest.fixture
-def loan(browser, session, held, kari):
+def loan(browser, session, past_meeting, kari):
     """The item about a loan, with a paper, minutes and a resolution."""
     thing = session.scalars(select(AgendaItem)).one()
     browser.sign_in(kari)
@@ -39,20 +39,22 @@ def resolve(browser, thing, **answers):
     return browser.fill("governance.resolve", given, id=thing.id)
 
 
-def test_nothing_of_it_reaches_who_stepped_out(browser, session, held, loan, per, kari, mails):
+def test_nothing_of_it_reaches_who_stepped_out(
+    browser, session, past_meeting, loan, per, kari, mails
+):
     browser.sign_in(per)
     browser.fill("governance.step_out", {"reason": "My brother’s bank."}, id=loan.id)
-    assert "You stepped out." in browser.get("governance.meeting", id=held.id).text
+    assert "You stepped out." in browser.get("governance.meeting", id=past_meeting.id).text
     browser.sign_in(kari)
     resolve(browser, loan)
-    browser.press("governance.meeting", "Send the minutes", id=held.id)
+    browser.press("governance.meeting", "Send the minutes", id=past_meeting.id)
     paper_id = session.scalars(select(StoredFile.id)).one()
     resolution = session.scalars(select(Resolution)).one()
     assert not any(secret in each.text for each in mails() for secret in SECRETS)
     browser.sign_in(per)
     for address in (
-        {"endpoint": "governance.meeting", "id": held.id},
-        {"endpoint": "governance.minutes", "id": held.id},
+        {"endpoint": "governance.meeting", "id": past_meeting.id},
+        {"endpoint": "governance.minutes", "id": past_meeting.id},
         {"endpoint": "governance.resolutions"},
         {"endpoint": "governance.export_resolutions", "kind": "csv"},
         {"endpoint": "search.results", "q": "million"},
@@ -60,7 +62,7 @@ def test_nothing_of_it_reaches_who_stepped_out(browser, session, held, loan, per
     ):
         browser.get(**address)
         assert not any(secret in browser.response.text for secret in SECRETS), address
-    assert "Stepped out: Per Dahl" in browser.get("governance.minutes", id=held.id).text
+    assert "Stepped out: Per Dahl" in browser.get("governance.minutes", id=past_meeting.id).text
     browser.get("files.show", id=paper_id, expect=404)
     browser.get("governance.resolution", id=resolution.id, expect=404)
     for endpoint in ("edit_item", "write_minutes", "resolve", "step_out"):
@@ -69,9 +71,9 @@ def test_nothing_of_it_reaches_who_stepped_out(browser, session, held, loan, per
 
 
 def test_why_an_item_is_dropped_is_not_for_who_stepped_out(
-    browser, session, called, per, kari, mails
+    browser, session, meeting, per, kari, mails
 ):
-    [thing] = called.items
+    [thing] = meeting.items
     browser.sign_in(per)
     browser.fill("governance.step_out", id=thing.id)
     browser.sign_in(kari)
@@ -83,78 +85,79 @@ def test_why_an_item_is_dropped_is_not_for_who_stepped_out(
 
 
 def test_the_minutes_name_who_stepped_out_under_that_item_alone(
-    app, browser, make, held, loan, per, eva, kari
+    app, browser, make, past_meeting, loan, per, eva, kari
 ):
-    make.AgendaItem(meeting=held, position=2, title="Dinner", minutes_text="Fish.")
+    make.AgendaItem(meeting=past_meeting, position=2, title="Dinner", minutes_text="Fish.")
     for person in (per, eva):
         said = {"person_id": str(person.id), "reason": "A brother’s bank."}
         browser.fill("governance.step_out", said, id=loan.id)
-    browser.press("governance.meeting", "Send the minutes", id=held.id)
-    page = browser.get("governance.minutes", id=held.id)
+    browser.press("governance.meeting", "Send the minutes", id=past_meeting.id)
+    page = browser.get("governance.minutes", id=past_meeting.id)
     first, second = (item.text for item in page.select("main section.panel"))
     assert "Stepped out: Per Dahl, Eva Moe" in first
     assert "Stepped out" not in second
     with app.test_request_context():
-        meeting = db.session.get_one(BodyMeeting, held.id)
+        meeting = db.session.get_one(BodyMeeting, past_meeting.id)
         actor = actor_of(db.session.get_one(Person, kari.id), now=days(0))
         printed = documents.contents(meeting, readable_minutes(meeting, actor=actor))["items"]
     assert [item["stepped_out"] for item in printed] == ["Stepped out: Per Dahl, Eva Moe", ""]
 
 
-def test_the_document_has_a_version_for_each_reader(browser, held, loan, per, kari):
+def test_the_document_has_a_version_for_each_reader(browser, past_meeting, loan, per, kari):
     browser.sign_in(kari)
     browser.fill("governance.step_out", {"person_id": str(per.id)}, id=loan.id)
-    browser.press("governance.meeting", "Send the minutes", id=held.id)
+    browser.press("governance.meeting", "Send the minutes", id=past_meeting.id)
     sizes = []
     for person in (kari, per):
         browser.sign_in(person)
-        browser.get("governance.minutes_document", id=held.id)
+        browser.get("governance.minutes_document", id=past_meeting.id)
         assert browser.response.data.startswith(b"%PDF-")
         sizes.append(browser.response.data)
     assert sizes[0] != sizes[1]
 
 
-def test_the_quorum_is_counted_without_them(browser, session, held, loan, per, eva, kari):
+def test_the_quorum_is_counted_without_them(browser, session, past_meeting, loan, per, eva, kari):
     browser.fill("governance.step_out", {"person_id": str(per.id)}, id=loan.id)
     page = browser.get("governance.resolve", id=loan.id)
     assert "Votes: 2 of 2 present; it takes 2 to decide." in page.text
-    there = [box["value"] for box in browser.get("governance.meeting_attendance", id=held.id)
+    there = [box["value"]
+             for box in browser.get("governance.meeting_attendance", id=past_meeting.id)
              .select("[name=there]")][:1]  # fmt: skip
-    browser.fill("governance.meeting_attendance", {"there": there}, id=held.id)
+    browser.fill("governance.meeting_attendance", {"there": there}, id=past_meeting.id)
     given = {"outcome": "adopted"}
     page = browser.fill("governance.resolve", given, id=loan.id, expect=422)
     assert "Too few are there to decide this" in page.text
     browser.fill("governance.resolve", {"outcome": "deferred"}, id=loan.id)
 
 
-def test_who_stepped_out_is_let_back_by_others(browser, loan, held, per, kari):
+def test_who_stepped_out_is_let_back_by_others(browser, loan, past_meeting, per, kari):
     browser.fill("governance.step_out", {"person_id": str(per.id)}, id=loan.id)
     browser.fill("governance.step_out", {"person_id": str(per.id)}, id=loan.id)  # twice is once
     page = browser.get("governance.step_out", id=loan.id)
     assert len(page.select("main .rows li")) == 1
     browser.press("governance.step_out", "Let back in", id=loan.id)
     browser.sign_in(per)
-    assert "Secret terms." in browser.get("governance.meeting", id=held.id).text
+    assert "Secret terms." in browser.get("governance.meeting", id=past_meeting.id).text
 
 
-def test_a_secretary_who_stepped_out_cannot_prepare_it(browser, loan, held, kari):
+def test_a_secretary_who_stepped_out_cannot_prepare_it(browser, loan, past_meeting, kari):
     browser.fill("governance.step_out", {"person_id": str(kari.id)}, id=loan.id)
-    page = browser.get("governance.meeting", id=held.id)
+    page = browser.get("governance.meeting", id=past_meeting.id)
     assert "Secret terms." not in page.text
     browser.get("governance.edit_item", id=loan.id, expect=404)
     browser.send("governance.let_back", id=loan.id, person_id=kari.id, expect=404)
 
 
-def test_staff_who_have_an_interest_do_not_see_it_either(browser, make, loan, held, sits):
+def test_staff_who_have_an_interest_do_not_see_it_either(browser, make, loan, past_meeting, elect):
     staff = make.staff("membership")
-    make.BodySeat(body=held.body, person=staff)
+    make.BodySeat(body=past_meeting.body, person=staff)
     browser.sign_in(staff)
-    assert "Secret terms." in browser.get("governance.meeting", id=held.id).text
+    assert "Secret terms." in browser.get("governance.meeting", id=past_meeting.id).text
     browser.fill("governance.step_out", {"person_id": str(staff.id)}, id=loan.id)
-    assert "Secret terms." not in browser.get("governance.meeting", id=held.id).text
+    assert "Secret terms." not in browser.get("governance.meeting", id=past_meeting.id).text
 
 
-def test_what_everybody_reads_they_read_too(browser, session, held, loan, per, kari):
+def test_what_everybody_reads_they_read_too(browser, session, past_meeting, loan, per, kari):
     browser.fill("governance.step_out", {"person_id": str(per.id)}, id=loan.id)
     resolve(browser, loan, audience=GovernanceAudience.EVERYBODY.value)
     resolution = session.scalars(select(Resolution)).one()

@@ -21,13 +21,13 @@ from tests.support.browser import filled_in
 
 
 @pytest.fixture
-def sent(browser, session, held, kari):
+def sent(browser, session, past_meeting, kari):
     """The minutes of a meeting at which all three were."""
     thing = session.scalars(select(AgendaItem)).one()
     browser.sign_in(kari)
     browser.fill("governance.write_minutes", {"minutes_text": "All agreed."}, id=thing.id)
-    browser.press("governance.meeting", "Send the minutes", id=held.id)
-    return held
+    browser.press("governance.meeting", "Send the minutes", id=past_meeting.id)
+    return past_meeting
 
 
 def approve(browser, person, meeting, *, expect=302):
@@ -35,41 +35,41 @@ def approve(browser, person, meeting, *, expect=302):
     return browser.send("governance.approve_minutes", id=meeting.id, expect=expect)
 
 
-def test_each_item_needs_its_line(browser, held, kari):
+def test_each_item_needs_its_line(browser, past_meeting, kari):
     browser.sign_in(kari)
-    page = browser.send("governance.send_minutes", id=held.id, expect=409)
+    page = browser.send("governance.send_minutes", id=past_meeting.id, expect=409)
     assert "“A loan” has none." in page.text
-    page = browser.get("governance.meeting", id=held.id)
+    page = browser.get("governance.meeting", id=past_meeting.id)
     assert "Write the minutes" in page.select_one("main .btn-primary").text
     assert "Send the minutes" not in page.text
 
 
-def test_what_was_to_be_decided_is_asked_for_before_they_are_sent(browser, held, kari):
-    [loan] = held.items
+def test_what_was_to_be_decided_is_asked_for_before_they_are_sent(browser, past_meeting, kari):
+    [loan] = past_meeting.items
     browser.sign_in(kari)
     browser.fill("governance.write_minutes", {"minutes_text": "All agreed."}, id=loan.id)
-    page = browser.get("governance.meeting", id=held.id)
+    page = browser.get("governance.meeting", id=past_meeting.id)
     assert page.select_one("main .btn-primary").text == "Write down a resolution"
     assert "“A loan” was to be decided" in str(page)
     browser.fill("governance.resolve", {"outcome": "deferred"}, id=loan.id)
-    page = browser.get("governance.meeting", id=held.id)
+    page = browser.get("governance.meeting", id=past_meeting.id)
     assert page.select_one("main .btn-primary").text.strip() == "Send the minutes"
 
 
 def test_they_are_formatted_like_the_agenda_and_say_who_was_not_there(
-    browser, session, held, kari, people
+    browser, session, past_meeting, kari, people
 ):
-    [loan] = held.items
+    [loan] = past_meeting.items
     said = "We need **money**:\n\n- soon\n- much\n\nSee [the plan](https://plan.example/a)."
     browser.sign_in(kari)
     browser.fill("governance.write_minutes", {"minutes_text": said}, id=loan.id)
-    first, *_others = seats(session, held)
+    first, *_others = seats(session, past_meeting)
     away = select(MeetingAttendance).where(MeetingAttendance.seat_id == first.id)
     session.scalars(away).one().presence = Presence.APOLOGIES
-    browser.press("governance.meeting", "Send the minutes", id=held.id)
-    aside = browser.get("governance.meeting", id=held.id).select_one("aside").text
+    browser.press("governance.meeting", "Send the minutes", id=past_meeting.id)
+    aside = browser.get("governance.meeting", id=past_meeting.id).select_one("aside").text
     assert ("Was not there" in aside, "Cannot come" in aside) == (True, False)
-    page = browser.get("governance.minutes", id=held.id)
+    page = browser.get("governance.minutes", id=past_meeting.id)
     assert page.select_one("section strong").text == "money"
     assert [each.text for each in page.select("section li")] == ["soon", "much"]
     assert "Was not there" in page.select_one("aside").text
@@ -82,27 +82,29 @@ def test_they_are_formatted_like_the_agenda_and_say_who_was_not_there(
     )
 
 
-def test_what_too_few_decided_is_not_in_the_minutes(browser, session, held, kari):
-    [loan] = held.items
+def test_what_too_few_decided_is_not_in_the_minutes(browser, session, past_meeting, kari):
+    [loan] = past_meeting.items
     browser.sign_in(kari)
     browser.fill("governance.resolve", {"outcome": "adopted"}, id=loan.id)
     browser.fill("governance.write_minutes", {"minutes_text": "Yes."}, id=loan.id)
-    there = browser.get("governance.meeting_attendance", id=held.id).select("[name=there]")
-    browser.fill("governance.meeting_attendance", {"there": there[0]["value"]}, id=held.id)
-    page = browser.send("governance.send_minutes", id=held.id, expect=409)
+    there = browser.get("governance.meeting_attendance", id=past_meeting.id).select("[name=there]")
+    browser.fill("governance.meeting_attendance", {"there": there[0]["value"]}, id=past_meeting.id)
+    page = browser.send("governance.send_minutes", id=past_meeting.id, expect=409)
     assert "too few were there: 1" in page.text
     all_of_them = {"there": [box["value"] for box in there]}
-    browser.fill("governance.meeting_attendance", all_of_them, id=held.id)
-    browser.send("governance.send_minutes", id=held.id)
+    browser.fill("governance.meeting_attendance", all_of_them, id=past_meeting.id)
+    browser.send("governance.send_minutes", id=past_meeting.id)
 
 
-def test_two_who_say_who_came_keep_what_the_other_noted(browser, session, held, kari):
+def test_two_who_say_who_came_keep_what_the_other_noted(browser, session, past_meeting, kari):
     browser.sign_in(kari)
-    page = browser.get("governance.meeting_attendance", id=held.id)
+    page = browser.get("governance.meeting_attendance", id=past_meeting.id)
     old = filled_in(page.select_one("main form[method=post]"))
     first, second, third = old["there"]
-    browser.fill("governance.meeting_attendance", {"there": [second, third]}, id=held.id)
-    browser.send("governance.meeting_attendance", old | {"there": [first, second]}, id=held.id)
+    browser.fill("governance.meeting_attendance", {"there": [second, third]}, id=past_meeting.id)
+    browser.send(
+        "governance.meeting_attendance", old | {"there": [first, second]}, id=past_meeting.id
+    )
     came = select(MeetingAttendance.seat_id).where(MeetingAttendance.presence == "present")
     assert [str(id) for id in session.scalars(came)] == [second]
 
@@ -122,13 +124,13 @@ def test_they_are_approved_when_everybody_who_was_there_has(browser, sent, peopl
 
 
 def test_who_missed_the_meeting_is_told_and_not_asked_to_approve(
-    browser, session, held, kari, per, mails
+    browser, session, past_meeting, kari, per, mails
 ):
     away = select(MeetingAttendance).join(MeetingAttendance.seat)
     session.scalars(away.where(BodySeat.person_id == per.id)).one().presence = Presence.ABSENT
     browser.sign_in(kari)
-    browser.fill("governance.write_minutes", {"minutes_text": "Yes."}, id=held.items[0].id)
-    browser.press("governance.meeting", "Send the minutes", id=held.id)
+    browser.fill("governance.write_minutes", {"minutes_text": "Yes."}, id=past_meeting.items[0].id)
+    browser.press("governance.meeting", "Send the minutes", id=past_meeting.id)
     [letter] = [each for each in mails() if each.recipient == per.email]
     assert "You can read them here." in letter.text
     assert "approve" not in letter.text
@@ -151,31 +153,33 @@ def test_they_wait_for_who_was_there_and_has_another_term_or_role_since(
     assert sent.state is BodyMeetingState.APPROVED
 
 
-def test_who_came_stays_when_a_term_is_entered_late(browser, session, make, held, per):
+def test_who_came_stays_when_a_term_is_entered_late(browser, session, make, past_meeting, per):
     browser.sign_in(make.staff("membership"))
-    [term] = [seat for seat in seats(session, held) if seat.person is per]
+    [term] = [seat for seat in seats(session, past_meeting) if seat.person is per]
     browser.fill("governance.hand_on_seat", {"starts_on": f"{days(-5):%Y-%m-%d}"}, id=term.id)
-    assert "3 of 3 present" in browser.get("governance.meeting", id=held.id).aside.text
+    assert "3 of 3 present" in browser.get("governance.meeting", id=past_meeting.id).aside.text
 
 
-def test_who_was_appointed_later_that_day_can_have_come(browser, at, session, held, kari, sits):
+def test_who_was_appointed_later_that_day_can_have_come(
+    browser, at, session, past_meeting, kari, elect
+):
     noon = days(-1).replace(hour=11)
-    held.starts_at = noon
-    late = sits("Ida Rud", starts_at=noon + timedelta(hours=2))
-    sits("Bo Nes", starts_at=noon + timedelta(days=1))
+    past_meeting.starts_at = noon
+    late = elect("Ida Rud", starts_at=noon + timedelta(hours=2))
+    elect("Bo Nes", starts_at=noon + timedelta(days=1))
     at(noon + timedelta(days=2))
     browser.sign_in(kari)
-    page = browser.get("governance.meeting_attendance", id=held.id)
+    page = browser.get("governance.meeting_attendance", id=past_meeting.id)
     offered = [box["value"] for box in page.select("[name=there]")]
     assert (len(offered), str(late.id) in offered) == (4, True)
     others = [id for id in offered if id != str(late.id)]
     for there, told in ((others, "3 of 3"), (offered, "4 of 4"), (others, "3 of 3")):
-        browser.fill("governance.meeting_attendance", {"there": there}, id=held.id)
-        assert f"{told} present" in browser.get("governance.meeting", id=held.id).aside.text
+        browser.fill("governance.meeting_attendance", {"there": there}, id=past_meeting.id)
+        assert f"{told} present" in browser.get("governance.meeting", id=past_meeting.id).aside.text
 
 
-def test_who_was_not_there_does_not_approve(browser, session, make, sent, sits):
-    late = sits("Ida Rud").person
+def test_who_was_not_there_does_not_approve(browser, session, make, sent, elect):
+    late = elect("Ida Rud").person
     page = approve(browser, late, sent, expect=409)
     assert "approved by those who were there" in page.text
 
@@ -226,9 +230,11 @@ def test_sent_twice_they_are_one_version(browser, session, sent, kari):
     assert len(session.scalars(select(MeetingMinutes)).all()) == 1
 
 
-def test_two_secretaries_at_once_lose_nothing(browser, another_browser, session, held, kari, sits):
+def test_two_secretaries_at_once_lose_nothing(
+    browser, another_browser, session, past_meeting, kari, elect
+):
     thing = session.scalars(select(AgendaItem)).one()
-    another_browser.sign_in(sits("Bo Nes", "vice_chair").person)
+    another_browser.sign_in(elect("Bo Nes", "vice_chair").person)
     browser.sign_in(kari)
     version = browser.get("governance.write_minutes", id=thing.id)
     seen = {"edited_version": version.select_one("[name=edited_version]")["value"]}
@@ -252,15 +258,15 @@ def test_what_was_corrected_meanwhile_is_read_before_it_is_approved(browser, ses
 
 
 def test_who_sends_minutes_that_nobody_can_approve_reads_what_follows(
-    browser, session, held, kari, make
+    browser, session, past_meeting, kari, make
 ):
-    for seat in seats(session, held):
+    for seat in seats(session, past_meeting):
         seat.ends_at = days(0)
     browser.sign_in(make.staff("membership"))
     thing = session.scalars(select(AgendaItem)).one()
     browser.fill("governance.write_minutes", {"minutes_text": "All agreed."}, id=thing.id)
-    browser.press("governance.meeting", "Send the minutes", id=held.id)
-    page = browser.get("governance.minutes", id=held.id)
+    browser.press("governance.meeting", "Send the minutes", id=past_meeting.id)
+    page = browser.get("governance.minutes", id=past_meeting.id)
     assert "you can close the approval after a week" in page.text
 
 
@@ -284,16 +290,16 @@ def test_nobody_waits_for_who_has_left_the_board(browser, session, sent, people)
 
 
 def test_who_has_left_reads_and_approves_the_minutes_of_their_last_meeting(
-    browser, session, held, kari, eva, mails
+    browser, session, past_meeting, kari, eva, mails
 ):
-    leave(session, held, eva)
+    leave(session, past_meeting, eva)
     browser.sign_in(kari)
-    browser.fill("governance.write_minutes", {"minutes_text": "Yes."}, id=held.items[0].id)
-    browser.fill("governance.resolve", {"outcome": "adopted"}, id=held.items[0].id)
-    browser.press("governance.meeting", "Send the minutes", id=held.id)
+    browser.fill("governance.write_minutes", {"minutes_text": "Yes."}, id=past_meeting.items[0].id)
+    browser.fill("governance.resolve", {"outcome": "adopted"}, id=past_meeting.items[0].id)
+    browser.press("governance.meeting", "Send the minutes", id=past_meeting.id)
     assert eva.email in {each.recipient for each in mails() if "Approve" in each.subject}
     browser.sign_in(eva)
-    page = browser.get("governance.minutes", id=held.id)
+    page = browser.get("governance.minutes", id=past_meeting.id)
     browser.open("GET", page.select_one(".banner a")["href"])
-    browser.press("governance.minutes", "Approve the minutes", id=held.id)
-    assert "Approve the minutes" not in browser.get("governance.minutes", id=held.id).text
+    browser.press("governance.minutes", "Approve the minutes", id=past_meeting.id)
+    assert "Approve the minutes" not in browser.get("governance.minutes", id=past_meeting.id).text

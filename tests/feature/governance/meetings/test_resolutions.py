@@ -19,7 +19,7 @@ from tests.support.browser import filled_in
 
 
 @pytest.fixture
-def loan(browser, session, held, kari):
+def loan(browser, session, past_meeting, kari):
     browser.sign_in(kari)
     return session.scalars(select(AgendaItem)).one()
 
@@ -207,10 +207,10 @@ def test_what_nobody_was_told_of_is_not_decided(browser, make, session, loan):
 
 
 @pytest.mark.both_databases
-def test_two_secretaries_at_once_replace_it_once(browser, another_browser, session, loan, sits):
+def test_two_secretaries_at_once_replace_it_once(browser, another_browser, session, loan, elect):
     resolve(browser, loan)
     [old] = rows(session)
-    another_browser.sign_in(sits("Bo Nes", "chair").person)
+    another_browser.sign_in(elect("Bo Nes", "chair").person)
     pages = [each.get("governance.resolve", id=loan.id, replaces=old.id)
              for each in (browser, another_browser)]  # fmt: skip
     keys = [page.select_one("[name=key]")["value"] for page in pages]
@@ -283,9 +283,9 @@ def test_only_who_was_chosen_or_leads_says_it_is_done(browser, session, loan, pe
 
 @pytest.mark.both_databases
 def test_minutes_say_who_voted_against_and_why(
-    app, browser, make, session, loan, sits, per, eva, kari
+    app, browser, make, session, loan, elect, per, eva, kari
 ):
-    sits("Ola Vik", "observer", votes=False)
+    elect("Ola Vik", "observer", votes=False)
     against, why = (f"vote_{seat_of(session, per).hex}{end}" for end in ("", "_why"))
     browser.fill("governance.step_out", {"person_id": str(eva.id)}, id=loan.id)
     page = browser.get("governance.resolve", id=loan.id)

@@ -164,9 +164,9 @@ def test_who_steps_out_reads_the_title_alone_and_is_not_counted(
     browser.get("governance.resolution", id=made.id)
 
 
-def test_who_has_no_vote_is_not_asked_and_does_not_answer(browser, asked, sits, people):
-    watches = sits("Ida Rud", "observer", votes=False)
-    stands_in = sits("Dina Vik", deputy_of=sits("Tor Aas"))
+def test_who_has_no_vote_is_not_asked_and_does_not_answer(browser, asked, elect, people):
+    watches = elect("Ida Rud", "observer", votes=False)
+    stands_in = elect("Dina Vik", deputy_of=elect("Tor Aas"))
     for seat in (watches, stands_in):
         answer(browser, seat.person, asked, "yes", expect=403)
         assert asked.title not in browser.get("site.desk").text

@@ -1,4 +1,4 @@
-"""What the stories of membership over the years share."""
+"""What the tests of membership over the years share."""
 
 from datetime import date
 
@@ -19,7 +19,7 @@ def silver(make):
 def member(make, silver):
     """Make a member with periods, each as its first day and the first after it."""
 
-    def made(*spans, tier=None, **answers):
+    def create(*spans, tier=None, **answers):
         organisation = answers.pop("organisation", None) or make.Organisation()
         row = make.Membership(organisation=organisation, **answers)
         for first, after in spans:
@@ -31,18 +31,18 @@ def member(make, silver):
             )
         return row
 
-    return made
+    return create
 
 
 @pytest.fixture
-def work_on(app, session, time_machine):
-    """Let it be a day, and the worker come round with a job."""
+def run_job_on(app, session, time_machine):
+    """Set the day and run a job."""
 
-    def come_round(job, day):
+    def run(job, day):
         time_machine.move_to(f"{day}T03:00:00+01:00", tick=False)
         session.commit()
         with app.app_context():
             job()
         session.expire_all()
 
-    return come_round
+    return run

@@ -117,7 +117,7 @@ def test_a_period_that_is_renewed_already_changes_its_kind(
 
 
 def test_who_lapsed_asks_for_a_period_from_today_and_hears_of_it_once(
-    browser, session, member, make, asked, silver, work_on, letters
+    browser, session, member, make, asked, silver, run_job_on, letters
 ):
     row = member(("2025-01-01", "2026-01-01"))
     wish = asked(row, NEXT, silver)
@@ -128,7 +128,7 @@ def test_who_lapsed_asks_for_a_period_from_today_and_hears_of_it_once(
     again = asked(row, NEXT, silver)
     browser.sign_in(make.staff("membership"))
     browser.fill("members.tier_request", {}, id=again.id)
-    work_on(announce_status_changes, "2026-06-11")
+    run_job_on(announce_status_changes, "2026-06-11")
     assert len(letters(session.get_one(Person, wish.asked_by_id).email)) == 2  # one for each answer
 
 

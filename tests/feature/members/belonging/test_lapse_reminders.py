@@ -9,8 +9,8 @@ from portal.members.memberships.jobs import look_after_applications
 
 
 @pytest.fixture
-def on(work_on):
-    return partial(work_on, look_after_applications)
+def on(run_job_on):
+    return partial(run_job_on, look_after_applications)
 
 
 def test_a_member_hears_two_weeks_before_it_lapses(session, make, member, on, letters):

@@ -49,7 +49,7 @@ def test_a_representative_gives_notice_and_takes_it_back(browser, session, make,
 
 
 def test_staff_take_back_what_they_entered_for_the_wrong_company(
-    browser, make, member, letters, work_on, time_machine
+    browser, make, member, letters, run_job_on, time_machine
 ):
     row = member(YEAR)
     where, chair = {"slug": row.organisation.slug}, make.colleague(row.organisation)
@@ -66,7 +66,7 @@ def test_staff_take_back_what_they_entered_for_the_wrong_company(
     assert (row.ends_on, row.end_reason) == (None, None)
     assert letters(chair.email) == []  # it never heard that it left
     browser.fill("members.end_membership", {"reason": "dissolved"}, **where)
-    work_on(announce_status_changes, "2026-06-10")
+    run_job_on(announce_status_changes, "2026-06-10")
     time_machine.move_to(DAY, tick=False)
     browser.press("members.membership", "Take back that it ends", **where)
     assert [each.subject for each in letters(chair.email)][-1].endswith("stays a member")

@@ -20,8 +20,8 @@ TOLD = select(MembershipNotice.turn, MembershipNotice.on_day).order_by(Membershi
 
 
 @pytest.fixture
-def on(work_on):
-    return partial(work_on, announce_status_changes)
+def on(run_job_on):
+    return partial(run_job_on, announce_status_changes)
 
 
 def test_each_turn_is_told_once_however_often_the_worker_comes_round(

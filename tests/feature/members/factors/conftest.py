@@ -1,4 +1,4 @@
-"""What the stories of second factors share."""
+"""What the tests of second factors share."""
 
 from base64 import b32decode
 from datetime import UTC, datetime
@@ -39,7 +39,7 @@ def device(app):
 def with_app(browser, holder, at):
     """Make somebody who set up an app at noon, and sign them out again."""
 
-    def made(**answers):
+    def create(**answers):
         at(NOON)
         person = holder(**answers)
         browser.sign_in(person, now=NOON)
@@ -47,7 +47,7 @@ def with_app(browser, holder, at):
         browser.sign_out()
         return SimpleNamespace(person=person, secret=secret)
 
-    return made
+    return create
 
 
 def set_up_app(browser, moment):
@@ -79,7 +79,7 @@ def token_of(browser):
 
 
 @pytest.fixture
-def deeds(session):
+def audit_actions(session):
     """Return what was done with somebody's account, in order."""
 
     def of(person):
@@ -90,7 +90,7 @@ def deeds(session):
 
 
 @pytest.fixture
-def live(session):
+def live_sessions(session):
     """Return the sessions of somebody that have not ended."""
 
     def of(person):

@@ -13,13 +13,13 @@ from tests.feature.members.factors.conftest import NOON, code_at, enter, set_up_
 HALF_A_MINUTE = timedelta(seconds=30)
 
 
-def test_an_app_is_set_up_by_its_first_code_and_its_owner_is_told(with_app, letters, deeds):
+def test_an_app_is_set_up_by_its_first_code_and_its_owner_is_told(with_app, letters, audit_actions):
     one = with_app()
     assert one.person.factor_since == NOON
     assert letters(one.person.email)[-1].subject == (
         "An authenticator app was set up for your account"
     )
-    assert deeds(one.person)[-2:] == ["authenticator_app.begun", "authenticator_app.added"]
+    assert audit_actions(one.person)[-2:] == ["authenticator_app.begun", "authenticator_app.added"]
 
 
 def test_a_wrong_code_sets_up_nothing(browser, holder, at):
@@ -42,17 +42,17 @@ def test_the_secret_stands_in_a_picture_and_as_text(browser, holder, at):
     assert browser.response.headers["Cache-Control"] == "no-store"
 
 
-def test_the_password_alone_opens_nothing(browser, with_app, live):
+def test_the_password_alone_opens_nothing(browser, with_app, live_sessions):
     one = with_app()
     enter(browser, one.person)
     assert browser.response.location == "/sign-in/second"
     assert token_of(browser) is None
-    [half] = [s for s in live(one.person) if s.proved_at is None]
+    [half] = [s for s in live_sessions(one.person) if s.proved_at is None]
     assert half.expires_at == NOON + timedelta(minutes=10)
     browser.get("members.account", expect=401)
 
 
-def test_the_code_after_the_password_opens_everything(browser, with_app, at, live):
+def test_the_code_after_the_password_opens_everything(browser, with_app, at, live_sessions):
     one = with_app()
     at(NOON + HALF_A_MINUTE)
     enter(browser, one.person, next="/account")
@@ -60,7 +60,7 @@ def test_the_code_after_the_password_opens_everything(browser, with_app, at, liv
     code = code_at(one.secret, NOON + HALF_A_MINUTE)
     browser.fill("members.second_step", {"code": f" {code[:3]} {code[3:]} "}, next="/account")
     assert browser.response.location == "/account"
-    whole = live(one.person)[-1]
+    whole = live_sessions(one.person)[-1]
     assert (whole.way.value, whole.factor.value) == ("password", "app")
     assert whole.proved_at == whole.factor_at == NOON + HALF_A_MINUTE
     browser.get("members.account")
@@ -142,7 +142,7 @@ def test_a_clock_that_is_off_is_told_and_lets_nobody_in(browser, with_app, at):
     assert "about 4 minutes off" in page.select_one("#code-error").text
 
 
-def test_tries_are_counted_in_five_minutes_an_hour_and_a_day(browser, with_app, at, deeds):
+def test_tries_are_counted_in_five_minutes_an_hour_and_a_day(browser, with_app, at, audit_actions):
     one = with_app()
     moment, refused = NOON + timedelta(hours=1), 0
     at(moment)
@@ -164,7 +164,7 @@ def test_tries_are_counted_in_five_minutes_an_hour_and_a_day(browser, with_app, 
     browser.sign_out()
     enter(browser, one.person)
     browser.fill("members.second_step", {"code": "123456"}, expect=429)
-    assert deeds(one.person).count("person.factor_refused") == refused == 20
+    assert audit_actions(one.person).count("person.factor_refused") == refused == 20
 
 
 def test_who_takes_too_long_signs_in_again(browser, with_app, at):
@@ -175,12 +175,12 @@ def test_who_takes_too_long_signs_in_again(browser, with_app, at):
     assert browser.response.location == "/sign-in"
 
 
-def test_one_goes_back_to_the_beginning(browser, with_app, live):
+def test_one_goes_back_to_the_beginning(browser, with_app, live_sessions):
     one = with_app()
     enter(browser, one.person)
     browser.press("members.second_step", "Sign in as somebody else")
     assert browser.response.location == "/sign-in"
-    assert [s for s in live(one.person) if s.proved_at is None] == []
+    assert [s for s in live_sessions(one.person) if s.proved_at is None] == []
 
 
 def test_a_new_password_does_not_replace_the_second_factor(browser, with_app, work, letters):
@@ -213,13 +213,13 @@ def test_another_app_takes_the_place_of_the_first_only_when_it_showed_a_code(bro
     browser.fill("members.second_step", {"code": code_at(second, later)})
 
 
-def test_without_its_app_an_account_has_no_second_factor(browser, with_app, letters, deeds):
+def test_without_its_app_an_account_has_no_second_factor(browser, with_app, letters, audit_actions):
     one = with_app()
     browser.sign_in(one.person, now=NOON)
     browser.press("members.security", "Remove the app")
     assert one.person.factor_since is None
     assert letters(one.person.email)[-1].subject.startswith("The authenticator app was removed")
-    assert deeds(one.person)[-1] == "authenticator_app.removed"
+    assert audit_actions(one.person)[-1] == "authenticator_app.removed"
 
 
 def test_whoever_did_not_prove_their_address_sets_up_nothing(browser, holder):

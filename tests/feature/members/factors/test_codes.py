@@ -61,12 +61,12 @@ def test_a_code_of_another_sheet_takes_none_into_use(browser, with_app, session)
     assert session.scalars(select(RecoveryCode.active_at).distinct()).all() == [None]
 
 
-def test_a_code_lets_its_owner_in_once_and_they_are_told(browser, sheet, letters, live):
+def test_a_code_lets_its_owner_in_once_and_they_are_told(browser, sheet, letters, live_sessions):
     person, codes = sheet()
     enter(browser, person)
     browser.fill("members.second_step", {"code": codes[1].upper().replace("-", " ")})
     assert browser.response.location == "/desk"
-    assert live(person)[-1].factor.value == "recovery"
+    assert live_sessions(person)[-1].factor.value == "recovery"
     assert "A recovery code of yours was used" in [each.subject for each in letters(person.email)]
     assert "6 codes are left" in browser.get("members.security").text
     browser.sign_out()

@@ -116,7 +116,7 @@ def test_in_the_demo_and_where_nobody_demands_it_nobody_is_kept_out(
     assert ("Set up a second way" in page.text) is ("demo" in more)
 
 
-def test_administrators_say_who_has_to(browser, demanded, make, session, deeds):
+def test_administrators_say_who_has_to(browser, demanded, make, session, audit_actions):
     demanded()
     browser.sign_in(make.staff("administrator"), now=NOON)
     cluster = session.query(Cluster).one()
@@ -125,4 +125,4 @@ def test_administrators_say_who_has_to(browser, demanded, make, session, deeds):
     browser.fill("members.demand_factors", {"demanded": [], "days": "30"})
     assert cluster.factors_from is None
     browser.fill("members.demand_factors", {"days": "91"}, expect=422)
-    assert deeds(cluster) == ["cluster.factors_changed"] * 2
+    assert audit_actions(cluster) == ["cluster.factors_changed"] * 2

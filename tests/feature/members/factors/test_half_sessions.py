@@ -81,7 +81,7 @@ def test_once_its_minutes_are_over_half_a_session_leads_to_the_beginning(browser
     assert browser.response.location == "/sign-in?next=/account"
 
 
-def test_half_the_way_nothing_can_be_done(app, browser, with_app, live):
+def test_half_the_way_nothing_can_be_done(app, browser, with_app, live_sessions):
     one = with_app()
     enter(browser, one.person)
     for endpoint in ("change_password", "begin_app", "remove_app", "make_codes", "sign_out"):

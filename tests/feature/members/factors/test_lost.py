@@ -62,7 +62,7 @@ def test_somebody_asks_once_and_everybody_concerned_is_told(
 
 
 def test_two_administrators_take_everything_away_and_it_is_told_at_each_step(
-    browser, administrators, asked, letters, live, session, deeds
+    browser, administrators, asked, letters, live_sessions, session, audit_actions
 ):
     first, second = administrators(2)
     person, row = asked()
@@ -74,9 +74,9 @@ def test_two_administrators_take_everything_away_and_it_is_told_at_each_step(
     assert person.factor_since is None
     for kind in (Passkey, AuthenticatorApp, RecoveryCode):
         assert session.scalar(select(func.count()).select_from(kind)) == 0
-    assert live(person) == []
+    assert live_sessions(person) == []
     assert subjects(letters, person)[-1] == "Your second factors are taken away"
-    assert deeds(row) == [
+    assert audit_actions(row) == [
         "factor_removal.asked", "factor_removal.checked", "factor_removal.done",
     ]  # fmt: skip
     enter(browser, person)
@@ -142,13 +142,15 @@ def test_a_stranger_asks_for_nothing(browser):
     assert token_of(browser) is None
 
 
-def test_whoever_runs_the_server_helps_the_only_administrator(app, asked, letters, live, deeds):
+def test_whoever_runs_the_server_helps_the_only_administrator(
+    app, asked, letters, live_sessions, audit_actions
+):
     person, _row = asked()
     run = app.test_cli_runner()
     said = run.invoke(args=["members", "take-factors", person.email.upper()])
     assert said.exit_code == 0, said.output
-    assert live(person) == []
+    assert live_sessions(person) == []
     assert subjects(letters, person)[-1] == "Your second factors are taken away"
-    assert deeds(person)[-1] == "person.factors_taken"
+    assert audit_actions(person)[-1] == "person.factors_taken"
     assert person.factor_since is None
     assert run.invoke(args=["members", "take-factors", "nobody@example.org"]).exit_code == 1

@@ -41,20 +41,22 @@ def test_a_passkey_is_asked_to_be_discoverable_and_to_know_its_owner(browser, ho
     assert asked["attestation"] == "none"
 
 
-def test_a_passkey_is_added_and_its_owner_is_told(browser, keyholder, session, letters, deeds):
+def test_a_passkey_is_added_and_its_owner_is_told(
+    browser, keyholder, session, letters, audit_actions
+):
     person, _phone = keyholder()
     [row] = session.query(Passkey)
     assert (row.person_id, row.name, row.transports) == (person.id, "My phone", ["internal"])
     assert person.factor_since == NOON
     assert letters(person.email)[-1].subject == "A passkey was added to your account"
-    assert deeds(person)[-1] == "passkey.added"
+    assert audit_actions(person)[-1] == "passkey.added"
 
 
-def test_a_passkey_alone_signs_its_owner_in(browser, keyholder, live, session):
+def test_a_passkey_alone_signs_its_owner_in(browser, keyholder, live_sessions, session):
     person, phone = keyholder()
     sign_in_with(browser, phone)
     assert browser.response.location == "/desk"
-    whole = live(person)[-1]
+    whole = live_sessions(person)[-1]
     assert (whole.way.value, whole.factor.value) == ("passkey", "passkey")
     assert session.query(Passkey).one().sign_count == 1
     assert "Passkey." in browser.get("members.security").text
@@ -141,7 +143,7 @@ def test_an_answer_is_taken_once_also_from_a_browser_that_kept_its_cookie(browse
 
 
 def test_a_passkey_that_counts_backwards_is_refused_and_told(
-    browser, keyholder, session, letters, deeds
+    browser, keyholder, session, letters, audit_actions
 ):
     person, phone = keyholder()
     phone.count = 7
@@ -153,7 +155,7 @@ def test_a_passkey_that_counts_backwards_is_refused_and_told(
     assert token_of(browser) is None
     assert session.query(Passkey).one().sign_count == 8
     assert letters(person.email)[-1].subject == "We refused a passkey of yours"
-    assert deeds(person)[-1] == "passkey.twin"
+    assert audit_actions(person)[-1] == "passkey.twin"
 
 
 def test_a_passkey_that_does_not_count_is_fine(browser, keyholder):

@@ -30,7 +30,7 @@ def test_a_quarter_of_an_hour_is_fresh(browser, boss, make, at):
     assert browser.response.location == f"/account/confirm?next=/admin/people/{other.id}/grant"
 
 
-def test_who_confirms_goes_on_to_where_they_were(browser, boss, make, at, deeds):
+def test_who_confirms_goes_on_to_where_they_were(browser, boss, make, at, audit_actions):
     other = make.Person()
     late = LATER + timedelta(seconds=1)
     at(late)
@@ -43,7 +43,7 @@ def test_who_confirms_goes_on_to_where_they_were(browser, boss, make, at, deeds)
     assert browser.response.location == f"/admin/people/{other.id}/grant"
     assert token_of(browser) != before
     browser.get("members.give_grant", id=other.id)
-    assert deeds(boss)[-1] == "person.confirmed_themselves"
+    assert audit_actions(boss)[-1] == "person.confirmed_themselves"
 
 
 def test_what_was_typed_is_kept_and_sent_again(browser, boss, make, session, at):
@@ -103,13 +103,13 @@ def test_what_somebody_else_typed_is_not_sent(browser, another_browser, boss, ma
     assert another_browser.response.location == "/account/security"
 
 
-def test_a_wrong_password_is_told_counted_and_noted(browser, boss, at, deeds):
+def test_a_wrong_password_is_told_counted_and_noted(browser, boss, at, audit_actions):
     at(LATER + timedelta(seconds=1))
     for _ in range(5):
         page = browser.fill("members.prove", {"password": "wrong"}, expect=422)
     assert "not your password" in page.select_one("#password-error").text
     browser.fill("members.prove", {"password": PASSWORD}, expect=429)
-    assert deeds(boss).count("person.factor_refused") == 5
+    assert audit_actions(boss).count("person.factor_refused") == 5
 
 
 def test_who_has_an_app_is_not_asked_for_the_password(browser, with_app, at):

@@ -1,4 +1,4 @@
-"""What the stories about joining share."""
+"""What the tests about joining share."""
 
 import pytest
 
@@ -29,15 +29,15 @@ def staff(make):
 
 
 @pytest.fixture
-def sent(make, firm, founder, tier):
+def submission(make, firm, founder, tier):
     """An application of Nordlys that was sent."""
     return make.MembershipApplication(organisation=firm, applicant=founder, tier=tier, sent=True)
 
 
 @pytest.fixture
-def asked(make, sent, staff):
+def open_question(make, submission, staff):
     """The same with a question that waits for an answer."""
-    sent.state, sent.handler = JoiningState.ASKED, staff
-    sent.answer_by = make.days(60)
-    make.JoiningMessage(application_id=sent.id, person_id=staff.id)
-    return sent
+    submission.state, submission.handler = JoiningState.ASKED, staff
+    submission.answer_by = make.days(60)
+    make.JoiningMessage(application_id=submission.id, person_id=staff.id)
+    return submission

@@ -160,87 +160,89 @@ def test_two_who_write_one_draft_lose_nothing(browser, make, firm, founder, tier
     assert only(session).answers == {"why": "Mine"}
 
 
-def test_the_page_tells_place_promise_and_handler(browser, make, sent, founder, staff, tier):
+def test_the_page_tells_place_promise_and_handler(browser, make, submission, founder, staff, tier):
     make.MembershipApplication(tier=tier, sent=True, promised_at=make.days(3))
     make.MembershipApplication(tier=tier, sent=True, promised_at=make.days(20))
-    sent.promised_at = make.days(10)
-    promised = sent.promised_at.astimezone(ZoneInfo("Europe/Oslo"))
+    submission.promised_at = make.days(10)
+    promised = submission.promised_at.astimezone(ZoneInfo("Europe/Oslo"))
     browser.sign_in(founder)
-    page = browser.get("members.joining", id=sent.id)
+    page = browser.get("members.joining", id=submission.id)
     assert "2 of 3" in page.main.text
     assert f"{promised.day} {promised:%B %Y}" in page.main.text
     assert "Nobody yet" in page.main.text
     assert "it is late" not in page.main.parent.text
-    sent.promised_at = make.days(-1)
-    assert "it is late. We are sorry." in browser.get("members.joining", id=sent.id).text
+    submission.promised_at = make.days(-1)
+    assert "it is late. We are sorry." in browser.get("members.joining", id=submission.id).text
     assert page.select_one(".steps [aria-current]").text == "We look at it"
-    sent.handler = staff
-    page = browser.get("members.joining", id=sent.id)
+    submission.handler = staff
+    page = browser.get("members.joining", id=submission.id)
     assert "Tone Handler" in page.main.text
     [row] = browser.get("members.joinings").select(".rows > li")
     assert "Nordlys" in row.text
 
 
-def test_an_answer_brings_it_back_to_us(browser, session, asked, founder, staff, letters):
-    asked.promised_at = clock.now()
+def test_an_answer_brings_it_back_to_us(browser, session, open_question, founder, staff, letters):
+    open_question.promised_at = clock.now()
     browser.sign_in(founder)
-    page = browser.get("members.joining", id=asked.id)
+    page = browser.get("members.joining", id=open_question.id)
     assert "We need an answer from you by" in page.main.text
-    browser.fill("members.answer_joining", {"text": ""}, id=asked.id, expect=422)
-    browser.fill("members.answer_joining", {"text": "Five."}, id=asked.id)
+    browser.fill("members.answer_joining", {"text": ""}, id=open_question.id, expect=422)
+    browser.fill("members.answer_joining", {"text": "Five."}, id=open_question.id)
     row = only(session)
     assert (row.state, row.answer_by) == (JoiningState.SUBMITTED, None)
     assert timedelta(days=13) < row.promised_at - clock.now() <= timedelta(days=14)
     said = session.scalars(select(JoiningMessage.text).order_by(JoiningMessage.at)).all()
     assert "Five." in said
     assert [letter.subject for letter in letters(staff.email)] == ["Nordlys has answered"]
-    browser.send("members.answer_joining", {"text": "Again"}, id=asked.id, expect=409)
+    browser.send("members.answer_joining", {"text": "Again"}, id=open_question.id, expect=409)
 
 
 @pytest.mark.parametrize("state", ["draft", "submitted", "asked", "deferred"])
-def test_whoever_applied_may_withdraw(browser, session, make, sent, founder, staff, state, letters):
+def test_whoever_applied_may_withdraw(
+    browser, session, make, submission, founder, staff, state, letters
+):
     if state == "draft":
-        session.delete(sent)
+        session.delete(submission)
         session.flush()
-        sent = make.MembershipApplication(
-            organisation=sent.organisation, applicant=founder, tier=sent.tier
+        submission = make.MembershipApplication(
+            organisation=submission.organisation, applicant=founder, tier=submission.tier
         )
-    sent.state = JoiningState.of(state)
-    sent.answer_by = make.days(9) if state == "asked" else None
-    sent.deferred_until = make.days(9).date() if state == "deferred" else None
+    submission.state = JoiningState.of(state)
+    submission.answer_by = make.days(9) if state == "asked" else None
+    submission.deferred_until = make.days(9).date() if state == "deferred" else None
     browser.sign_in(founder)
-    sent.handler = None if state == "draft" else staff
-    browser.fill("members.withdraw_joining", {"reason": "Later"}, id=sent.id)
+    submission.handler = None if state == "draft" else staff
+    browser.fill("members.withdraw_joining", {"reason": "Later"}, id=submission.id)
     told = [letter.subject for letter in letters(staff.email)]
     assert told == ([] if state == "draft" else ["Nordlys has withdrawn its application"])
     row = only(session)
     assert (row.state, row.reason) == (JoiningState.WITHDRAWN, "Later")
     assert (row.decided_by_id, row.answer_by, row.deferred_until) == (founder.id, None, None)
     assert len(letters("kari@nordlys.example")) == (0 if state == "draft" else 1)
-    browser.send("members.withdraw_joining", id=sent.id, expect=409)
+    browser.send("members.withdraw_joining", id=submission.id, expect=409)
     last = select(AuditEvent.action).order_by(AuditEvent.seq.desc()).limit(1)
     assert session.scalar(last) == "joining.withdrawn"
 
 
-def test_the_application_of_another_organisation_is_not_there(browser, make, sent, firm):
+def test_the_application_of_another_organisation_is_not_there(browser, make, submission, firm):
     strangers = make.colleague(make.Organisation(), "administrator"), make.colleague(firm, "member")
     for person in strangers:
         browser.sign_in(person)
         for page in ("joining", "edit_joining", "send_joining", "answer_joining"):
-            browser.get(f"members.{page}", id=sent.id, expect=404)
-        browser.send("members.withdraw_joining", id=sent.id, expect=404)
-        browser.get("members.handle_joining", id=sent.id, expect=404)
+            browser.get(f"members.{page}", id=submission.id, expect=404)
+        browser.send("members.withdraw_joining", id=submission.id, expect=404)
+        browser.get("members.handle_joining", id=submission.id, expect=404)
 
 
 def test_whoever_stops_representing_the_organisation_loses_its_application(
-    browser, session, sent, founder, make
+    browser, session, submission, founder, make
 ):
 
     browser.sign_in(founder)
-    browser.get("members.joining", id=sent.id)
+    browser.get("members.joining", id=submission.id)
     row = session.scalars(select(Affiliation).where(Affiliation.person_id == founder.id)).one()
     row.ends_at = clock.now()
-    browser.get("members.joining", id=sent.id, expect=404)
+    browser.get("members.joining", id=submission.id, expect=404)
 
 
 def test_a_kind_with_fewer_places_than_people_is_not_applied_for(

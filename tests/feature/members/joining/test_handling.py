@@ -30,10 +30,10 @@ def deeds(session):
     return session.scalars(select(AuditEvent.action).order_by(AuditEvent.seq)).all()
 
 
-def test_approving_makes_a_member_once(browser, session, sent, staff, founder, letters, firm):
+def test_approving_makes_a_member_once(browser, session, submission, staff, founder, letters, firm):
     firm.confirmed_at = None
     browser.sign_in(staff)
-    browser.fill("members.approve_joining", id=sent.id)
+    browser.fill("members.approve_joining", id=submission.id)
     row = only(session)
     assert (row.state, row.handler_id, row.decided_by_id) == (
         JoiningState.APPROVED, staff.id, staff.id
@@ -50,17 +50,17 @@ def test_approving_makes_a_member_once(browser, session, sent, staff, founder, l
     assert welcome.subject == "Welcome: Nordlys is a member"
     done = ["membership.started", "organisation.confirmed", "joining.approved"]
     assert deeds(session) == done
-    browser.send("members.approve_joining", {"from_on": str(today())}, id=sent.id)
+    browser.send("members.approve_joining", {"from_on": str(today())}, id=submission.id)
     assert deeds(session) == done
     assert len(letters("kari@nordlys.example")) == 1
 
 
 def test_a_member_reads_what_it_costs_and_those_who_bind_it_where_invoices_go(
-    browser, make, sent, staff, founder, firm
+    browser, make, submission, staff, founder, firm
 ):
-    sent.invoice_reference = "PO 4711"
+    submission.invoice_reference = "PO 4711"
     browser.sign_in(staff)
-    browser.fill("members.approve_joining", id=sent.id)
+    browser.fill("members.approve_joining", id=submission.id)
     where_to = ("accounts@example.org", "PO 4711")
     for person, told in ((founder, True), (make.colleague(firm, "member"), False)):
         browser.sign_in(person)
@@ -76,35 +76,39 @@ def test_a_member_reads_what_it_costs_and_those_who_bind_it_where_invoices_go(
     assert "PO 4711" in page
 
 
-def test_who_joins_late_in_the_year_pays_for_the_next(browser, session, sent, staff, letters):
-    sent.price_ore, sent.vat_code = 1_490_000, VatCode.STANDARD
+def test_who_joins_late_in_the_year_pays_for_the_next(browser, session, submission, staff, letters):
+    submission.price_ore, submission.vat_code = 1_490_000, VatCode.STANDARD
     year = today().year + (today() > date(today().year, 12, 18))
     browser.sign_in(staff)
-    browser.fill("members.approve_joining", {"from_on": f"{year}-12-18"}, id=sent.id)
+    browser.fill("members.approve_joining", {"from_on": f"{year}-12-18"}, id=submission.id)
     [period] = session.scalars(select(MembershipPeriod))
     assert (period.from_on, period.to_on) == (date(year, 12, 18), date(year + 2, 1, 1))
     text = " ".join(letters("kari@nordlys.example")[-1].text.split())
     price = "costs NOK 14,900, excluding VAT."
     assert f"The first period lasts until 31 December {year + 1} and {price}" in text
-    browser.sign_in(sent.applicant)
-    facts = browser.get("members.joining", id=sent.id).main.text
+    browser.sign_in(submission.applicant)
+    facts = browser.get("members.joining", id=submission.id).main.text
     assert f"That pays for 18 December {year} to 31 December" in facts
 
 
 @pytest.mark.parametrize(
     "day", [today() - timedelta(days=1), today() + timedelta(days=400)], ids=["past", "far"]
 )
-def test_a_membership_begins_neither_in_the_past_nor_at_some_far_day(browser, sent, staff, day):
+def test_a_membership_begins_neither_in_the_past_nor_at_some_far_day(
+    browser, submission, staff, day
+):
     browser.sign_in(staff)
-    page = browser.fill("members.approve_joining", {"from_on": str(day)}, id=sent.id, expect=422)
+    page = browser.fill(
+        "members.approve_joining", {"from_on": str(day)}, id=submission.id, expect=422
+    )
     assert page.select_one("#from_on-error")
 
 
-def test_twelve_months_run_from_the_first_day(browser, session, sent, staff):
-    sent.tier.year = MembershipYear.TWELVE_MONTHS
+def test_twelve_months_run_from_the_first_day(browser, session, submission, staff):
+    submission.tier.year = MembershipYear.TWELVE_MONTHS
     begins = today() + timedelta(days=40)
     browser.sign_in(staff)
-    browser.fill("members.approve_joining", {"from_on": str(begins)}, id=sent.id)
+    browser.fill("members.approve_joining", {"from_on": str(begins)}, id=submission.id)
     [period] = session.scalars(select(MembershipPeriod))
     assert period.from_on == begins
     assert 365 <= (period.to_on - begins).days <= 366
@@ -112,128 +116,139 @@ def test_twelve_months_run_from_the_first_day(browser, session, sent, staff):
 
 @pytest.mark.parametrize("said_by", ["tier", "terms"])
 def test_where_two_approve_the_second_is_somebody_else(
-    browser, another_browser, session, sent, staff, make, said_by, letters
+    browser, another_browser, session, submission, staff, make, said_by, letters
 ):
     if said_by == "tier":
-        sent.tier.two_approve = True
+        submission.tier.two_approve = True
     else:
         make.JoiningTerms(two_approve=True)
     other = make.staff("membership", email="other@cluster.example")
     browser.sign_in(staff)
-    browser.fill("members.approve_joining", id=sent.id)
+    browser.fill("members.approve_joining", id=submission.id)
     row = only(session)
     assert (row.state, row.first_approved_by_id) == (JoiningState.SUBMITTED, staff.id)
     assert not session.scalars(select(Membership)).all()
     [asked] = letters("other@cluster.example")
     assert asked.subject == "Nordlys waits for a second approval"
-    page = browser.fill("members.approve_joining", id=sent.id, expect=409)
+    page = browser.fill("members.approve_joining", id=submission.id, expect=409)
     assert "Somebody else has to approve it too" in page.text
     another_browser.sign_in(other)
-    page = another_browser.get("members.handle_joining", id=sent.id)
+    page = another_browser.get("members.handle_joining", id=submission.id)
     assert "Tone Handler has approved it" in page.main.text
-    another_browser.fill("members.approve_joining", id=sent.id)
+    another_browser.fill("members.approve_joining", id=submission.id)
     assert only(session).state is JoiningState.APPROVED
     assert len(session.scalars(select(Membership)).all()) == 1
 
 
-def test_a_question_takes_the_first_approval_back(browser, session, sent, staff, make):
-    sent.first_approved_by, sent.first_approved_at = make.staff("membership"), clock.now()
+def test_a_question_takes_the_first_approval_back(browser, session, submission, staff, make):
+    submission.first_approved_by, submission.first_approved_at = (
+        make.staff("membership"),
+        clock.now(),
+    )
     browser.sign_in(staff)
-    browser.fill("members.ask_joining", {"question": "Who owns you?"}, id=sent.id)
+    browser.fill("members.ask_joining", {"question": "Who owns you?"}, id=submission.id)
     row = only(session)
     assert (row.state, row.first_approved_by_id) == (JoiningState.ASKED, None)
 
 
 def test_a_question_reaches_the_applicants_with_its_last_day(
-    browser, session, sent, staff, letters
+    browser, session, submission, staff, letters
 ):
     browser.sign_in(staff)
-    browser.fill("members.ask_joining", {"question": ""}, id=sent.id, expect=422)
-    browser.fill("members.ask_joining", {"question": "Who owns you?"}, id=sent.id)
+    browser.fill("members.ask_joining", {"question": ""}, id=submission.id, expect=422)
+    browser.fill("members.ask_joining", {"question": "Who owns you?"}, id=submission.id)
     row = only(session)
     assert timedelta(days=59) < row.answer_by - clock.now() <= timedelta(days=60)
     [letter] = letters("kari@nordlys.example")
-    assert letter.subject == f"A question about your application ({sent.reference})"
+    assert letter.subject == f"A question about your application ({submission.reference})"
     assert "“Who owns you?”" in letter.text
-    assert f"/join/applications/{sent.id}" in letter.text
-    assert "Who owns you?" in browser.get("members.handle_joining", id=sent.id).main.text
-    browser.send("members.approve_joining", {"from_on": str(today())}, id=sent.id, expect=409)
+    assert f"/join/applications/{submission.id}" in letter.text
+    assert "Who owns you?" in browser.get("members.handle_joining", id=submission.id).main.text
+    browser.send("members.approve_joining", {"from_on": str(today())}, id=submission.id, expect=409)
 
 
 def test_putting_off_says_until_when_and_why_and_ends_by_hand(
-    browser, session, sent, staff, letters
+    browser, session, submission, staff, letters
 ):
     until = today() + timedelta(days=30)
     browser.sign_in(staff)
     late = {"until": str(today()), "reason": "The board meets"}
-    browser.fill("members.defer_joining", late, id=sent.id, expect=422)
+    browser.fill("members.defer_joining", late, id=submission.id, expect=422)
     browser.language = "nb"
-    assert browser.get("members.defer_joining", id=sent.id).h1.text == "Utsett"
+    assert browser.get("members.defer_joining", id=submission.id).h1.text == "Utsett"
     browser.language = "en"
-    browser.fill("members.defer_joining", late | {"until": str(until)}, id=sent.id)
+    browser.fill("members.defer_joining", late | {"until": str(until)}, id=submission.id)
     assert (only(session).state, only(session).deferred_until) == (JoiningState.DEFERRED, until)
     assert "The board meets" in letters("kari@nordlys.example")[0].text
-    browser.press("members.handle_joining", "Take up again", id=sent.id)
+    browser.press("members.handle_joining", "Take up again", id=submission.id)
     row = only(session)
     assert (row.state, row.deferred_until) == (JoiningState.SUBMITTED, None)
     assert row.promised_at - clock.now() > timedelta(days=13)
 
 
-def test_declining_gives_the_reason_and_what_can_be_done(browser, session, sent, staff, letters):
+def test_declining_gives_the_reason_and_what_can_be_done(
+    browser, session, submission, staff, letters
+):
     browser.sign_in(staff)
-    browser.fill("members.decline_joining", {"reason": ""}, id=sent.id, expect=422)
+    browser.fill("members.decline_joining", {"reason": ""}, id=submission.id, expect=422)
     old = {"reason": "You sell weapons.", "edited_version": "0"}  # a colleague did something since
-    page = browser.send("members.decline_joining", old, id=sent.id, expect=422)
+    page = browser.send("members.decline_joining", old, id=submission.id, expect=422)
     assert "Somebody else saved this" in page.text
     assert page.select_one("[name=reason]").text.strip() == "You sell weapons."
-    browser.fill("members.decline_joining", {"reason": "You sell weapons."}, id=sent.id)
+    browser.fill("members.decline_joining", {"reason": "You sell weapons."}, id=submission.id)
     row = only(session)
     assert (row.state, row.reason) == (JoiningState.DECLINED, "You sell weapons.")
     [letter] = letters("kari@nordlys.example")
     assert "You sell weapons." in letter.text
     assert "the board then looks at it again" in " ".join(letter.text.split())
     assert not session.scalars(select(Membership)).all()
-    browser.send("members.approve_joining", {"from_on": str(today())}, id=sent.id, expect=409)
-    browser.send("members.ask_joining", {"question": "Why?"}, id=sent.id, expect=409)
-    browser.press("members.handle_joining", "Take up again", id=sent.id)
+    browser.send("members.approve_joining", {"from_on": str(today())}, id=submission.id, expect=409)
+    browser.send("members.ask_joining", {"question": "Why?"}, id=submission.id, expect=409)
+    browser.press("members.handle_joining", "Take up again", id=submission.id)
     assert only(session).state is JoiningState.SUBMITTED
     assert letters("kari@nordlys.example")[-1].subject.startswith("We look at your application")
 
 
 def test_the_words_of_the_statutes_about_an_appeal_are_in_the_letter(
-    browser, sent, staff, letters, make
+    browser, submission, staff, letters, make
 ):
     make.JoiningTerms(appeal_en="Appeal to the council.", appeal_nb="Klag til rådet.")
     browser.sign_in(staff)
     answers = {"reason": "No.", "reason_again": "Nei."}
-    browser.fill("members.decline_joining", answers, id=sent.id)
-    assert (sent.reason_en, sent.reason_nb) == ("No.", "Nei.")
+    browser.fill("members.decline_joining", answers, id=submission.id)
+    assert (submission.reason_en, submission.reason_nb) == ("No.", "Nei.")
     assert "Appeal to the council." in letters("kari@nordlys.example")[0].text
 
 
-def test_nobody_decides_about_their_own_organisation(browser, session, sent, staff, make, firm):
+def test_nobody_decides_about_their_own_organisation(
+    browser, session, submission, staff, make, firm
+):
     make.Affiliation(person=staff, organisation=firm, role=AffiliationRole.MEMBER)
     browser.sign_in(staff)
     assert "Nordlys" not in browser.get("members.joining_queue").main.text
-    browser.get("members.handle_joining", id=sent.id, expect=403)
+    browser.get("members.handle_joining", id=submission.id, expect=403)
     for page in ("approve", "ask", "defer", "decline"):
-        browser.get(f"members.{page}_joining", id=sent.id, expect=403)
+        browser.get(f"members.{page}_joining", id=submission.id, expect=403)
     for page in ("assign", "resume", "approve"):
-        browser.send(f"members.{page}_joining", {"from_on": str(today())}, id=sent.id, expect=403)
+        browser.send(
+            f"members.{page}_joining", {"from_on": str(today())}, id=submission.id, expect=403
+        )
     assert only(session).state is JoiningState.SUBMITTED
 
 
-def test_a_colleague_is_given_an_application_and_told(browser, session, sent, staff, make, letters):
+def test_a_colleague_is_given_an_application_and_told(
+    browser, session, submission, staff, make, letters
+):
     other = make.staff("membership", name="Ola Other", email="ola@cluster.example")
     browser.sign_in(staff)
-    browser.fill("members.handle_joining", {"handler": str(other.id)}, id=sent.id)
+    browser.fill("members.handle_joining", {"handler": str(other.id)}, id=submission.id)
     assert only(session).handler_id == other.id
     assert [m.subject for m in letters(other.email)] == ["The application of Nordlys is yours"]
-    browser.send("members.assign_joining", {"handler": str(make.Person().id)}, id=sent.id)
+    browser.send("members.assign_joining", {"handler": str(make.Person().id)}, id=submission.id)
     assert only(session).handler_id == other.id
 
 
-def test_the_queue_begins_with_what_is_late(browser, make, tier, staff, sent):
+def test_the_queue_begins_with_what_is_late(browser, make, tier, staff, submission):
     make.MembershipApplication(
         organisation=make.Organisation(display_name="Late one"), tier=tier, sent=True,
         promised_at=LONG_AGO, handler=staff,
@@ -263,11 +278,11 @@ def test_drafts_are_nobody_elses_business(browser, make, tier, firm, founder, st
     browser.get("members.joining", id=row.id, expect=404)
 
 
-def test_the_pages_keep_to_their_budget(browser, make, asked, staff, founder):
+def test_the_pages_keep_to_their_budget(browser, make, open_question, staff, founder):
     for person, page, values in (
         (staff, "joining_queue", {}),
-        (staff, "handle_joining", {"id": asked.id}),
-        (founder, "joining", {"id": asked.id}),
+        (staff, "handle_joining", {"id": open_question.id}),
+        (founder, "joining", {"id": open_question.id}),
         (founder, "join", {"size": "micro"}),
     ):
         browser.sign_in(person)
@@ -276,13 +291,13 @@ def test_the_pages_keep_to_their_budget(browser, make, asked, staff, founder):
         assert len(statements) <= 12, page
 
 
-def test_what_waits_stands_on_the_desks(browser, make, sent, staff, founder):
+def test_what_waits_stands_on_the_desks(browser, make, submission, staff, founder):
     browser.sign_in(staff)
     with recorded_statements() as statements:
         assert "Nordlys applies for membership" in browser.get("site.desk").main.text
     assert len(statements) <= 12
-    sent.handler = make.staff("membership")
+    submission.handler = make.staff("membership")
     assert "Nordlys applies for membership" not in browser.get("site.desk").main.text
-    sent.state, sent.answer_by = JoiningState.ASKED, make.days(9)
+    submission.state, submission.answer_by = JoiningState.ASKED, make.days(9)
     browser.sign_in(founder)
     assert "Answer a question about the membership of Nordlys" in browser.get("site.desk").main.text

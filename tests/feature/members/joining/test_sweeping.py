@@ -28,33 +28,35 @@ def sweep(app, session, times=2):
     return session.scalars(select(MembershipApplication)).one()
 
 
-def test_a_question_nobody_answers_is_reminded_of_once(app, session, asked, letters):
-    asked.answer_by = clock.now() + timedelta(days=13)
+def test_a_question_nobody_answers_is_reminded_of_once(app, session, open_question, letters):
+    open_question.answer_by = clock.now() + timedelta(days=13)
     row = sweep(app, session)
     assert row.state is JoiningState.ASKED
     assert [m.subject for m in letters("kari@nordlys.example")] == [
-        f"We still wait for your answer ({asked.reference})"
+        f"We still wait for your answer ({open_question.reference})"
     ]
 
 
-def test_after_its_last_moment_the_application_is_taken_as_withdrawn(app, session, asked, letters):
-    asked.answer_by = clock.now() - timedelta(seconds=1)
+def test_after_its_last_moment_the_application_is_taken_as_withdrawn(
+    app, session, open_question, letters
+):
+    open_question.answer_by = clock.now() - timedelta(seconds=1)
     row = sweep(app, session)
     assert (row.state, row.answer_by, row.decided_by_id) == (JoiningState.WITHDRAWN, None, None)
     assert [m.subject for m in letters("kari@nordlys.example")] == [
-        f"Your application is withdrawn ({asked.reference})"
+        f"Your application is withdrawn ({open_question.reference})"
     ]
 
 
-def test_with_time_left_nothing_happens(app, session, asked, letters):
+def test_with_time_left_nothing_happens(app, session, open_question, letters):
     row = sweep(app, session)
     assert (row.state, letters("kari@nordlys.example")) == (JoiningState.ASKED, [])
 
 
-def test_what_was_put_off_comes_back_on_its_day(app, session, sent):
-    sent.state, sent.deferred_until = JoiningState.DEFERRED, today() + timedelta(days=1)
+def test_what_was_put_off_comes_back_on_its_day(app, session, submission):
+    submission.state, submission.deferred_until = JoiningState.DEFERRED, today() + timedelta(days=1)
     assert sweep(app, session).state is JoiningState.DEFERRED
-    sent.deferred_until = today()
+    submission.deferred_until = today()
     row = sweep(app, session)
     assert (row.state, row.deferred_until) == (JoiningState.SUBMITTED, None)
     assert row.promised_at > clock.now() + timedelta(days=13)

@@ -1,4 +1,4 @@
-"""Who and what the stories of calls are about."""
+"""Who and what the tests of calls are about."""
 
 from datetime import UTC, date, datetime
 

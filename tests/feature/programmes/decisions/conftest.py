@@ -17,7 +17,7 @@ def call(make):
 
 
 @pytest.fixture
-def sent(make, session, call, company, founder):
+def submission(make, session, call, company, founder):
     found = make.Application(call=call, organisation=company, lead_id=founder.id, sent=True)
     form = session.scalar(select(FormVersion.id).where(FormVersion.call_id == call.id))
     make.ApplicationRevision(
@@ -30,6 +30,6 @@ def sent(make, session, call, company, founder):
 
 
 @pytest.fixture
-def reviewed(session, sent):
-    sent.state = ApplicationState.IN_REVIEW
-    return sent
+def in_review(session, submission):
+    submission.state = ApplicationState.IN_REVIEW
+    return submission

@@ -21,7 +21,7 @@ def others(make, call):
     ]
 
 
-def test_staff_take_in_all_that_are_shown(browser, session, call, sent, others, team):
+def test_staff_take_in_all_that_are_shown(browser, session, call, submission, others, team):
     browser.sign_in(team)
     page = browser.get("programmes.call_applications", id=call.id)
     assert "Check 3 new applications" in page.text
@@ -34,7 +34,7 @@ def test_staff_take_in_all_that_are_shown(browser, session, call, sent, others, 
     page = browser.get("programmes.call_applications", id=call.id)
 
     assert "3 applications are taken into assessment." in page.text
-    assert {each.state for each in (sent, *others)} == {S.IN_REVIEW}
+    assert {each.state for each in (submission, *others)} == {S.IN_REVIEW}
     assert session.scalar(select(func.count(EligibilityCheck.id))) == 6
     left = select(EligibilityCheck.application_id).where(EligibilityCheck.met.is_(False))
     assert session.scalars(left).all() == [others[0].id]
@@ -43,7 +43,7 @@ def test_staff_take_in_all_that_are_shown(browser, session, call, sent, others, 
 
 @pytest.mark.both_databases
 def test_one_that_cannot_be_taken_in_does_not_stop_the_others(
-    browser, another_browser, session, call, sent, others, team, colleague
+    browser, another_browser, session, call, submission, others, team, colleague
 ):
     """One was withdrawn, and of one a colleague said otherwise; a second press does no harm."""
     aurora, brim = others
@@ -67,7 +67,7 @@ def test_one_that_cannot_be_taken_in_does_not_stop_the_others(
         page.text
     )
     assert "Not taken in: Brim. Somebody else has changed this since you opened it." in page.text
-    assert [sent.state, brim.state] == [S.IN_REVIEW, S.SUBMITTED]
+    assert [submission.state, brim.state] == [S.IN_REVIEW, S.SUBMITTED]
     assert session.scalars(
         select(EligibilityCheck.met).where(EligibilityCheck.application_id == brim.id)
     ).all() == [False]
@@ -78,17 +78,17 @@ def test_one_that_cannot_be_taken_in_does_not_stop_the_others(
     assert actions(session).count("application.taken_in") == 1
 
 
-def test_what_can_be_corrected_waits(browser, session, call, sent, others, team):
+def test_what_can_be_corrected_waits(browser, session, call, submission, others, team):
     until = clock.now() + timedelta(days=2)
-    whose = {"call_id": call.id, "organisation_id": sent.organisation_id, "reason": ""}
+    whose = {"call_id": call.id, "organisation_id": submission.organisation_id, "reason": ""}
     session.add(DeadlineExtension(until=until, granted_by_id=team.id, **whose))
     session.commit()
     browser.sign_in(team)
     page = browser.get("programmes.take_in_together", id=call.id)
     assert len(page.select("input[name=applications]")) == 2
     assert "Can still be corrected" in page.text
-    given = {"applications": f"{sent.id}:1:0"}
+    given = {"applications": f"{submission.id}:1:0"}
     browser.send("programmes.take_in_together", given, id=call.id)
     page = browser.get("programmes.call_applications", id=call.id)
     assert "Not taken in: Nordlys Graphics. Can be corrected until" in page.text
-    assert sent.state is S.SUBMITTED
+    assert submission.state is S.SUBMITTED

@@ -29,15 +29,15 @@ def tick(browser, application, *answers, **more):
     return browser.fill("programmes.assess", given, form=checklist, id=application.id, **more)
 
 
-def test_staff_read_what_was_sent_and_fill_in_the_checklist(browser, session, sent, team):
+def test_staff_read_what_was_sent_and_fill_in_the_checklist(browser, session, submission, team):
     browser.sign_in(team)
 
-    page = browser.get("programmes.assess", id=sent.id)
+    page = browser.get("programmes.assess", id=submission.id)
     assert "We make subtitles." in page.text
     assert "1,200,000 NOK" in page.text
     assert not page.select("form[action$='take-in']")
 
-    tick(browser, sent, "yes", "no")
+    tick(browser, submission, "yes", "no")
     checks = session.scalars(select(EligibilityCheck)).all()
     assert sorted(check.met for check in checks) == [False, True]
     assert {check.checked_by_id for check in checks} == {team.id}
@@ -45,92 +45,94 @@ def test_staff_read_what_was_sent_and_fill_in_the_checklist(browser, session, se
     assert session.scalars(select(AuditEvent.internal)).all() == [True]
     assert mails(session) == []
 
-    browser.press("programmes.assess", "Take into assessment", id=sent.id)
-    assert sent.state is ApplicationState.IN_REVIEW
+    browser.press("programmes.assess", "Take into assessment", id=submission.id)
+    assert submission.state is ApplicationState.IN_REVIEW
     assert actions(session)[-1] == "application.taken_in"
 
 
-def test_a_point_may_wait_and_what_was_said_of_others_is_kept(browser, session, sent, team):
+def test_a_point_may_wait_and_what_was_said_of_others_is_kept(browser, session, submission, team):
     browser.sign_in(team)
-    tick(browser, sent, "yes")
+    tick(browser, submission, "yes")
     assert session.scalar(select(func.count(EligibilityCheck.id))) == 1
-    page = browser.get("programmes.assess", id=sent.id)
+    page = browser.get("programmes.assess", id=submission.id)
     assert len(page.select("main input[type=radio][checked]")) == 1
-    browser.send("programmes.take_in", id=sent.id, expect=409)
-    assert sent.state is ApplicationState.SUBMITTED
+    browser.send("programmes.take_in", id=submission.id, expect=409)
+    assert submission.state is ApplicationState.SUBMITTED
 
 
 def test_of_two_who_check_at_once_the_second_sees_both(
-    browser, another_browser, session, sent, team, colleague
+    browser, another_browser, session, submission, team, colleague
 ):
     browser.sign_in(team)
     another_browser.sign_in(colleague)
-    page = another_browser.get("programmes.assess", id=sent.id)
+    page = another_browser.get("programmes.assess", id=submission.id)
     [first, _second] = points(page)
     before = page.select_one("main input[name=edited_version]")["value"]
-    tick(browser, sent, "yes", "yes")
+    tick(browser, submission, "yes", "yes")
 
     answers = {"edited_version": before, first: "no", first.replace("met", "note"): "No address."}
-    page = another_browser.send("programmes.assess", answers, id=sent.id, expect=409)
+    page = another_browser.send("programmes.assess", answers, id=submission.id, expect=409)
 
     assert "Somebody else saved this" in page.text
     assert session.scalars(select(EligibilityCheck.met)).all() == [True, True]
     version = page.select_one("main input[name=edited_version]")["value"]
-    another_browser.send("programmes.assess", answers | {"edited_version": version}, id=sent.id)
+    another_browser.send(
+        "programmes.assess", answers | {"edited_version": version}, id=submission.id
+    )
     assert sorted(session.scalars(select(EligibilityCheck.met)).all()) == [False, True]
 
 
-def test_nothing_is_decided_before_the_checklist_is_done(browser, session, sent, team):
+def test_nothing_is_decided_before_the_checklist_is_done(browser, session, submission, team):
     browser.sign_in(team)
-    page = browser.get("programmes.prepare_decision", id=sent.id)
+    page = browser.get("programmes.prepare_decision", id=submission.id)
     assert "Fill in the checklist" in page.text
     answers = {"outcome": "offer", "edited_version": "0"}
-    browser.send("programmes.prepare_decision", answers, id=sent.id, expect=409)
+    browser.send("programmes.prepare_decision", answers, id=submission.id, expect=409)
     assert session.scalars(select(ApplicationDecision)).all() == []
 
 
 @pytest.mark.parametrize("outcome", ["unsuccessful", "ineligible"])
-def test_who_is_turned_down_is_owed_a_reason(browser, session, reviewed, team, outcome):
+def test_who_is_turned_down_is_owed_a_reason(browser, session, in_review, team, outcome):
     browser.sign_in(team)
     answers = {"outcome": outcome, "feedback": " "}
-    page = browser.fill("programmes.prepare_decision", answers, id=reviewed.id, expect=422)
+    page = browser.fill("programmes.prepare_decision", answers, id=in_review.id, expect=422)
     assert "Write what the applicant should know" in page.select_one("#feedback-error").text
     assert session.scalars(select(ApplicationDecision)).all() == []
 
 
-def test_a_decision_needs_an_outcome(browser, reviewed, team):
+def test_a_decision_needs_an_outcome(browser, in_review, team):
     browser.sign_in(team)
-    page = browser.fill("programmes.prepare_decision", id=reviewed.id, expect=422)
+    page = browser.fill("programmes.prepare_decision", id=in_review.id, expect=422)
     assert "Choose what you decide." in page.text
-    browser.fill("programmes.prepare_decision", {"outcome": "maybe"}, id=reviewed.id, expect=422)
+    browser.fill("programmes.prepare_decision", {"outcome": "maybe"}, id=in_review.id, expect=422)
     answers = {"outcome": "waitlist", "waiting_rank": "0"}
-    page = browser.fill("programmes.prepare_decision", answers, id=reviewed.id, expect=422)
+    page = browser.fill("programmes.prepare_decision", answers, id=in_review.id, expect=422)
     assert "Write a number from 1 to 999." in page.text
 
 
 def test_a_decision_that_nobody_heard_of_can_be_taken_back(
-    browser, session, make, reviewed, team, colleague
+    browser, session, make, in_review, team, colleague
 ):
-    decision = approved(make, reviewed, team, colleague)
+    decision = approved(make, in_review, team, colleague)
     browser.sign_in(team)
-    page = browser.get("programmes.prepare_decision", id=reviewed.id)
+    page = browser.get("programmes.prepare_decision", id=in_review.id)
     assert "This decision is approved." in page.text
-    browser.press("programmes.assess", "Take back", id=reviewed.id)
+    browser.press("programmes.assess", "Take back", id=in_review.id)
     assert decision.state is DecisionState.REVOKED
-    browser.fill("programmes.prepare_decision", {"outcome": "waitlist"}, id=reviewed.id)
+    browser.fill("programmes.prepare_decision", {"outcome": "waitlist"}, id=in_review.id)
     assert session.scalar(select(func.count(ApplicationDecision.id))) == 2
     assert mails(session) == []
 
 
 def test_staff_who_belong_to_the_applicant_neither_decide_nor_see_what_is_decided(
-    browser, session, make, call, reviewed, team, colleague, company
+    browser, session, make, call, in_review, team, colleague, company
 ):
-    decision = approved(make, reviewed, team, colleague)
+    decision = approved(make, in_review, team, colleague)
     partial = make.staff("programmes")
     make.Affiliation(person=partial, organisation=company)
     browser.sign_in(partial)
-    browser.get("programmes.assess", id=reviewed.id, expect=403)
-    browser.get("programmes.prepare_decision", id=reviewed.id, expect=403)
+    browser.get("programmes.assess", id=in_review.id, expect=403)
+    browser.get("programmes.prepare_decision", id=in_review.id, expect=403)
     browser.get("programmes.approve_decision", id=decision.id, expect=403)
     browser.send("programmes.publish_decision", id=decision.id, expect=403)
     browser.send("programmes.revoke_decision", id=decision.id, expect=403)
@@ -146,18 +148,18 @@ def test_staff_who_belong_to_the_applicant_neither_decide_nor_see_what_is_decide
     ("kind", "status"), [("founder", 403), ("another company", 404), ("another role", 404)]
 )
 def test_nobody_else_opens_what_staff_decide_on(
-    browser, make, call, reviewed, team, colleague, founder, kind, status
+    browser, make, call, in_review, team, colleague, founder, kind, status
 ):
-    decision = approved(make, reviewed, team, colleague)
+    decision = approved(make, in_review, team, colleague)
     people = {
         "founder": founder,
         "another company": make.colleague(make.Organisation(), "administrator"),
         "another role": make.staff("editor"),
     }
     browser.sign_in(people[kind])
-    browser.get("programmes.assess", id=reviewed.id, expect=status)
-    browser.send("programmes.take_in", id=reviewed.id, expect=status)
-    browser.get("programmes.prepare_decision", id=reviewed.id, expect=status)
+    browser.get("programmes.assess", id=in_review.id, expect=status)
+    browser.send("programmes.take_in", id=in_review.id, expect=status)
+    browser.get("programmes.prepare_decision", id=in_review.id, expect=status)
     browser.get("programmes.approve_decision", id=decision.id, expect=404)
     browser.send("programmes.publish_decision", id=decision.id, expect=404)
     browser.get("programmes.call_applications", id=call.id, expect=403)
@@ -165,12 +167,12 @@ def test_nobody_else_opens_what_staff_decide_on(
     browser.get("programmes.export_applications", id=call.id, kind="csv", expect=403)
 
 
-def test_a_checklist_is_closed_once_it_is_decided(browser, session, make, sent, team):
-    sent.state, sent.waiting_rank = ApplicationState.WAITLISTED, 1
+def test_a_checklist_is_closed_once_it_is_decided(browser, session, make, submission, team):
+    submission.state, submission.waiting_rank = ApplicationState.WAITLISTED, 1
     browser.sign_in(team)
-    page = browser.get("programmes.assess", id=sent.id)
+    page = browser.get("programmes.assess", id=submission.id)
     assert not page.select("main input[name^=met_]")
-    browser.send("programmes.assess", {"edited_version": "0"}, id=sent.id, expect=409)
+    browser.send("programmes.assess", {"edited_version": "0"}, id=submission.id, expect=409)
 
 
 def test_a_draft_is_shown_as_far_as_it_is(browser, make, call, team):
@@ -183,18 +185,18 @@ def test_a_draft_is_shown_as_far_as_it_is(browser, make, call, team):
 
 
 def test_a_withdrawal_takes_the_prepared_decision_along(
-    browser, session, make, reviewed, team, colleague, founder
+    browser, session, make, in_review, team, colleague, founder
 ):
-    decision = approved(make, reviewed, team, colleague)
+    decision = approved(make, in_review, team, colleague)
     browser.sign_in(founder)
-    browser.fill("programmes.withdraw", id=reviewed.id)
+    browser.fill("programmes.withdraw", id=in_review.id)
     assert decision.state is DecisionState.REVOKED
     browser.sign_in(team)
     browser.send("programmes.publish_decision", id=decision.id, expect=409)
-    assert session.get(Application, reviewed.id).state is ApplicationState.WITHDRAWN
+    assert session.get(Application, in_review.id).state is ApplicationState.WITHDRAWN
 
 
-def test_a_reminder_of_the_promised_day_is_in_sight(browser, make, sent, call, team):
+def test_a_reminder_of_the_promised_day_is_in_sight(browser, make, submission, call, team):
     call.decision_on = (datetime.now(UTC) + timedelta(days=3)).date()
     browser.sign_in(team)
     page = browser.get("site.desk")
@@ -202,27 +204,29 @@ def test_a_reminder_of_the_promised_day_is_in_sight(browser, make, sent, call, t
 
 
 def test_who_decides_reads_that_nobody_knows_the_company_and_that_the_call_is_open(
-    browser, make, session, call, reviewed, company, team, colleague
+    browser, make, session, call, in_review, company, team, colleague
 ):
-    decision = approved(make, reviewed, team, colleague)
+    decision = approved(make, in_review, team, colleague)
     company.confirmed_at = None
     call.closes_at = datetime.now(UTC) + timedelta(days=3)
     unknown, still_open = "Nobody has confirmed Nordlys Graphics yet.", "This call is open until"
     browser.sign_in(team)
-    page = browser.get("programmes.assess", id=reviewed.id)
+    page = browser.get("programmes.assess", id=in_review.id)
     assert unknown in page.text
     assert still_open in page.text
     page = browser.get("programmes.publish_decisions", id=call.id)
     assert "organisation not confirmed yet" in page.text
     assert still_open in page.text
     decision.state, decision.approved_by_id, decision.approved_at = DecisionState.DRAFT, None, None
-    assert unknown in browser.get("programmes.prepare_decision", id=reviewed.id).text
+    assert unknown in browser.get("programmes.prepare_decision", id=in_review.id).text
     browser.sign_in(colleague)
     assert unknown in browser.get("programmes.approve_decision", id=decision.id).text
-    reviewed.state, reviewed.waiting_rank = ApplicationState.WAITLISTED, 1
-    assert unknown in browser.get("programmes.promote", id=reviewed.id).text
+    in_review.state, in_review.waiting_rank = ApplicationState.WAITLISTED, 1
+    assert unknown in browser.get("programmes.promote", id=in_review.id).text
 
 
-def test_nothing_is_said_of_a_company_that_is_known_and_a_call_that_closed(browser, reviewed, team):
+def test_nothing_is_said_of_a_company_that_is_known_and_a_call_that_closed(
+    browser, in_review, team
+):
     browser.sign_in(team)
-    assert not browser.get("programmes.prepare_decision", id=reviewed.id).select(".banner")
+    assert not browser.get("programmes.prepare_decision", id=in_review.id).select(".banner")

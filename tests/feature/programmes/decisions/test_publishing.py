@@ -18,38 +18,38 @@ from tests.feature.programmes.records import actions, adds_up, approved, decided
 
 
 def test_what_is_decided_and_not_published_still_reads_being_assessed(
-    browser, session, make, reviewed, team, colleague, founder
+    browser, session, make, in_review, team, colleague, founder
 ):
-    approved(make, reviewed, team, colleague, feedback="A secret so far.", outcome="offer")
+    approved(make, in_review, team, colleague, feedback="A secret so far.", outcome="offer")
     browser.sign_in(colleague)
-    assert "A secret so far." in browser.get("programmes.assess", id=reviewed.id).text
+    assert "A secret so far." in browser.get("programmes.assess", id=in_review.id).text
 
     browser.sign_in(founder)
     for endpoint, address in (
-        ("programmes.application", {"id": reviewed.id}),
+        ("programmes.application", {"id": in_review.id}),
         ("programmes.applications", {}),
         ("site.desk", {}),
-        ("members.organisation", {"slug": reviewed.organisation.slug}),
+        ("members.organisation", {"slug": in_review.organisation.slug}),
     ):
         page = browser.get(endpoint, **address)
         if endpoint != "members.organisation":
             assert "eing assessed" in page.text, endpoint
         for word in ("A secret so far", "ecision prepared", "ecision approved", "Offer"):
             assert word not in page.text, (endpoint, word)
-    browser.get("programmes.offer", id=reviewed.id, expect=404)
+    browser.get("programmes.offer", id=in_review.id, expect=404)
 
 
 def test_publishing_an_offer_holds_a_place_and_writes_to_the_applicant(
-    browser, session, make, call, reviewed, team, colleague, founder, at
+    browser, session, make, call, in_review, team, colleague, founder, at
 ):
     now = datetime(2026, 3, 17, 9, 30, tzinfo=UTC)
-    decision = approved(make, reviewed, team, colleague, feedback="You convinced us.")
+    decision = approved(make, in_review, team, colleague, feedback="You convinced us.")
     at(now)
     browser.sign_in(team)
-    browser.press("programmes.assess", "Publish", id=reviewed.id)
+    browser.press("programmes.assess", "Publish", id=in_review.id)
 
     assert decision.state is DecisionState.PUBLISHED
-    assert reviewed.state is ApplicationState.OFFERED
+    assert in_review.state is ApplicationState.OFFERED
     offer = session.scalar(select(Offer))
     noon = datetime(2026, 3, 31, 12, tzinfo=ZoneInfo("Europe/Oslo"))  # in summer time by then
     assert offer.expires_at == noon
@@ -59,7 +59,7 @@ def test_publishing_an_offer_holds_a_place_and_writes_to_the_applicant(
     text = session.scalar(select(OutgoingMail.text))
     assert "You convinced us." in text
     assert "31\N{NO-BREAK SPACE}March 2026 at\N{NO-BREAK SPACE}12:00" in text
-    assert f"/programmes/applications/{reviewed.id}/offer" in text
+    assert f"/programmes/applications/{in_review.id}/offer" in text
     assert adds_up(browser)
 
 
@@ -73,42 +73,47 @@ def test_publishing_an_offer_holds_a_place_and_writes_to_the_applicant(
     ],
 )  # fmt: skip
 def test_publishing_tells_the_applicant_what_was_decided(
-    browser, session, make, reviewed, team, colleague, founder, outcome, state, subject
+    browser, session, make, in_review, team, colleague, founder, outcome, state, subject
 ):
     approved(
-        make, reviewed, team, colleague, outcome=Outcome.of(outcome), feedback="Show us a customer."
+        make,
+        in_review,
+        team,
+        colleague,
+        outcome=Outcome.of(outcome),
+        feedback="Show us a customer.",
     )
     browser.sign_in(colleague)
-    browser.press("programmes.assess", "Publish", id=reviewed.id)
-    assert reviewed.state.value == state
-    assert reviewed.waiting_rank == (1 if outcome == "waitlist" else None)
+    browser.press("programmes.assess", "Publish", id=in_review.id)
+    assert in_review.state.value == state
+    assert in_review.waiting_rank == (1 if outcome == "waitlist" else None)
     assert mails(session) == [(founder.email, subject)]
     browser.sign_in(founder)
-    page = browser.get("programmes.application", id=reviewed.id)
+    page = browser.get("programmes.application", id=in_review.id)
     assert "Show us a customer." in page.text
 
 
 @pytest.mark.parametrize("outcome", ["unsuccessful", "waitlist"])
 def test_what_was_decided_by_mistake_is_assessed_once_more(
-    browser, session, make, reviewed, team, colleague, founder, outcome
+    browser, session, make, in_review, team, colleague, founder, outcome
 ):
-    approved(make, reviewed, team, colleague, outcome=outcome, feedback="Too early.")
+    approved(make, in_review, team, colleague, outcome=outcome, feedback="Too early.")
     browser.sign_in(team)
-    browser.press("programmes.assess", "Publish", id=reviewed.id)
+    browser.press("programmes.assess", "Publish", id=in_review.id)
     reason = {"reason": "We mixed up two companies."}
-    browser.fill("programmes.assess_again", reason, id=reviewed.id)
-    assert (reviewed.state, reviewed.waiting_rank) == (ApplicationState.IN_REVIEW, None)
+    browser.fill("programmes.assess_again", reason, id=in_review.id)
+    assert (in_review.state, in_review.waiting_rank) == (ApplicationState.IN_REVIEW, None)
     assert mails(session)[-1][1].startswith("Your application is assessed once more")
-    browser.get("programmes.prepare_decision", id=reviewed.id)
+    browser.get("programmes.prepare_decision", id=in_review.id)
     browser.sign_in(founder)
-    page = browser.get("programmes.application", id=reviewed.id).main.text
+    page = browser.get("programmes.application", id=in_review.id).main.text
     assert "Too early." not in page
 
 
 def test_publishing_twice_is_refused_and_sends_one_letter(
-    browser, session, make, reviewed, team, colleague
+    browser, session, make, in_review, team, colleague
 ):
-    decision = approved(make, reviewed, team, colleague)
+    decision = approved(make, in_review, team, colleague)
     browser.sign_in(team)
     browser.send("programmes.publish_decision", id=decision.id)
     browser.send("programmes.publish_decision", id=decision.id, expect=409)
@@ -116,33 +121,33 @@ def test_publishing_twice_is_refused_and_sends_one_letter(
     assert session.scalar(select(Cohort.held)) == 1
 
 
-def test_what_only_one_has_seen_is_not_published(browser, session, make, reviewed, team):
-    decision = decided(make, reviewed, team)
+def test_what_only_one_has_seen_is_not_published(browser, session, make, in_review, team):
+    decision = decided(make, in_review, team)
     browser.sign_in(team)
     page = browser.send("programmes.publish_decision", id=decision.id, expect=409)
     assert "It is “Prepared”." in page.text
-    assert reviewed.state is ApplicationState.IN_REVIEW
+    assert in_review.state is ApplicationState.IN_REVIEW
 
 
 def test_an_offer_without_a_free_place_changes_nothing(
-    browser, session, make, call, reviewed, team, colleague
+    browser, session, make, call, in_review, team, colleague
 ):
     call.cohort.capacity, call.cohort.held = 1, 1
-    decision = approved(make, reviewed, team, colleague)
+    decision = approved(make, in_review, team, colleague)
     browser.sign_in(team)
     page = browser.send("programmes.publish_decision", id=decision.id, expect=409)
     assert "Every place in this cohort is held." in page.text
-    assert (decision.state, reviewed.state.value) == (DecisionState.APPROVED, "in_review")
+    assert (decision.state, in_review.state.value) == (DecisionState.APPROVED, "in_review")
     assert session.scalars(select(Offer)).all() == []
     assert mails(session) == []
 
 
 def test_an_offer_without_an_agreement_changes_nothing(
-    browser, session, make, reviewed, team, colleague
+    browser, session, make, in_review, team, colleague
 ):
     call = make.Call(closed=True)
-    reviewed.call = call
-    decision = approved(make, reviewed, team, colleague)
+    in_review.call = call
+    decision = approved(make, in_review, team, colleague)
     browser.sign_in(team)
     page = browser.send("programmes.publish_decision", id=decision.id, expect=409)
     assert "Write the agreement first." in page.text
@@ -161,10 +166,10 @@ def three(make, call, team, colleague):
 
 
 def test_all_approved_decisions_of_a_call_are_published_together(
-    browser, session, make, call, reviewed, team, colleague
+    browser, session, make, call, in_review, team, colleague
 ):
     decisions = three(make, call, team, colleague)
-    decided(make, reviewed, team)
+    decided(make, in_review, team)
     browser.sign_in(team)
     page = browser.get("programmes.call_applications", id=call.id)
     assert "Publish 3 decisions" in page.text
@@ -179,7 +184,7 @@ def test_all_approved_decisions_of_a_call_are_published_together(
     assert session.scalar(select(Cohort.held)) == 2
     assert len(mails(session)) == 3
     assert actions(session) == ["decision.published"] * 3
-    assert reviewed.state is ApplicationState.IN_REVIEW
+    assert in_review.state is ApplicationState.IN_REVIEW
     letters = len(mails(session))
     browser.send("programmes.publish_decisions", {"seen": ""}, id=call.id)
     assert len(mails(session)) == letters
@@ -198,13 +203,13 @@ def test_more_offers_than_places_publish_nothing(browser, session, make, call, t
 
 
 def test_what_was_approved_since_the_page_was_opened_is_not_published_unseen(
-    browser, session, make, call, reviewed, team, colleague
+    browser, session, make, call, in_review, team, colleague
 ):
     decisions = three(make, call, team, colleague)
     browser.sign_in(team)
     page = browser.get("programmes.publish_decisions", id=call.id)
     seen = page.select_one("input[name=seen]")["value"]
-    approved(make, reviewed, team, colleague)
+    approved(make, in_review, team, colleague)
     page = browser.send("programmes.publish_decisions", {"seen": seen}, id=call.id, expect=422)
     assert "since you opened this page" in page.text
     assert {decision.state for decision in decisions} == {DecisionState.APPROVED}
@@ -212,15 +217,15 @@ def test_what_was_approved_since_the_page_was_opened_is_not_published_unseen(
 
 
 def test_a_wished_place_on_the_waiting_list_moves_the_others_back(
-    browser, session, make, call, reviewed, team, colleague
+    browser, session, make, call, in_review, team, colleague
 ):
     first, second = (
         make.Application(call=call, sent=True, state=ApplicationState.WAITLISTED, waiting_rank=rank)
         for rank in (1, 2)
     )
     decision = approved(
-        make, reviewed, team, colleague, outcome=Outcome.WAITLIST, waiting_rank=2
+        make, in_review, team, colleague, outcome=Outcome.WAITLIST, waiting_rank=2
     )  # fmt: skip
     browser.sign_in(team)
     browser.send("programmes.publish_decision", id=decision.id)
-    assert (first.waiting_rank, reviewed.waiting_rank, second.waiting_rank) == (1, 2, 3)
+    assert (first.waiting_rank, in_review.waiting_rank, second.waiting_rank) == (1, 2, 3)

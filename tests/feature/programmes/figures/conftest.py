@@ -63,8 +63,8 @@ def place(make, cohort, company, founder):
 
 
 @pytest.fixture
-def come_round(app, session):
-    """Let the worker do what comes round."""
+def run_jobs(app, session):
+    """Run the periodic jobs."""
 
     def work() -> None:
         session.commit()
@@ -78,15 +78,15 @@ def come_round(app, session):
 
 
 @pytest.fixture
-def asked(session, place, come_round) -> FigureRequest:
+def figure_request(session, place, run_jobs) -> FigureRequest:
     """What the company is asked on its first day."""
-    come_round()
+    run_jobs()
     [found] = session.query(FigureRequest).all()
     return found
 
 
 @pytest.fixture
-def link(session, asked) -> str:
+def link(session, figure_request) -> str:
     return newest_link(session)
 
 

@@ -48,11 +48,11 @@ def test_what_registers_know_is_no_answer_of_a_company_that_was_sold(
 
 
 def test_the_same_as_before_is_what_the_company_told_and_not_what_a_register_says(
-    browser, session, later, company, link, come_round
+    browser, session, later, company, link, run_jobs
 ):
     browser.fill("figures.answer", {"figure_employees": "3"}, token=link)
     later(2026, 8, 31)
-    come_round()
+    run_jobs()
     session.add(record(company, datetime(2026, 8, 30, tzinfo=UTC)))
     newer = newest_link(session)
     page = browser.get("figures.answer", token=newer)
@@ -64,25 +64,25 @@ def test_the_same_as_before_is_what_the_company_told_and_not_what_a_register_say
 
 @pytest.mark.both_databases
 def test_a_silent_company_is_followed_in_registers_but_nobody_who_trades_alone(
-    session, make, later, company, asked, come_round, cohort
+    session, make, later, company, figure_request, run_jobs, cohort
 ):
     alone = make.Organisation(display_name="Kari Nes", legal_form="ENK")
     make.Participation(cohort=cohort, organisation=alone, joined_on=date(2026, 3, 1))
     for each in (company, alone):
         session.add(record(each, datetime(2026, 3, 20, tzinfo=UTC)))
     later(2026, 4, 1)
-    come_round()
-    come_round()
+    run_jobs()
+    run_jobs()
     assert told(session) == [("employees", 1, 1200, "register")]
-    assert asked.state is STATES.OPEN
-    asked.fate, asked.state = CompanyFate.UNREACHABLE, STATES.ACCEPTED
-    asked.answered_at = datetime(2026, 4, 1, tzinfo=UTC)
+    assert figure_request.state is STATES.OPEN
+    figure_request.fate, figure_request.state = CompanyFate.UNREACHABLE, STATES.ACCEPTED
+    figure_request.answered_at = datetime(2026, 4, 1, tzinfo=UTC)
     letters = len(mails(session))
     later(2026, 8, 31)
-    come_round()
+    run_jobs()
     newer = session.scalars(
         select(FigureRequest)
-        .where(FigureRequest.participation_id == asked.participation_id)
+        .where(FigureRequest.participation_id == figure_request.participation_id)
         .order_by(FigureRequest.as_of)
     ).all()
     assert [each.state for each in newer] == [STATES.ACCEPTED, STATES.WAIVED]
@@ -91,18 +91,18 @@ def test_a_silent_company_is_followed_in_registers_but_nobody_who_trades_alone(
 
 @pytest.mark.parametrize("given_up", [False, True])
 def test_who_answers_no_more_is_followed_in_registers_until_five_years_after_the_programme(
-    session, later, company, asked, come_round, given_up
+    session, later, company, figure_request, run_jobs, given_up
 ):
     if given_up:
-        asked.fate, asked.state = CompanyFate.UNREACHABLE, STATES.ACCEPTED
-        asked.answered_at = datetime(2026, 3, 2, tzinfo=UTC)
+        figure_request.fate, figure_request.state = CompanyFate.UNREACHABLE, STATES.ACCEPTED
+        figure_request.answered_at = datetime(2026, 3, 2, tzinfo=UTC)
     known = record(company, None)
     session.add(known)
     for jobs, year in enumerate(range(2026, 2033), start=20):
         known.employees, known.asked_at = jobs, datetime(year, 8, 20, tzinfo=UTC)
         for day in ((8, 31), (9, 28)):  # three weeks to answer, and one more
             later(year, *day)
-            come_round()
+            run_jobs()
     found = select(FigureRequest.as_of, FigureValue.hundredths).join(FigureRequest.values)
     assert [(day.year, value) for day, value in session.execute(found.order_by("as_of"))] == [
         (2026, 2000), (2027, 2100), (2028, 2200), (2029, 2300), (2030, 2400), (2031, 2500),
@@ -111,18 +111,18 @@ def test_who_answers_no_more_is_followed_in_registers_until_five_years_after_the
 
 
 def test_who_answers_late_reads_where_a_figure_comes_from_that_was_looked_up(
-    browser, session, later, company, link, come_round
+    browser, session, later, company, link, run_jobs
 ):
     session.add(record(company, datetime(2026, 3, 20, tzinfo=UTC)))
     later(2026, 4, 1)
-    come_round()
+    run_jobs()
     assert told(session) == [("employees", 1, 1200, "register")]
     page = browser.get("figures.answer", token=link)
     assert "The register says 12 (Enhetsregisteret)" in page.text
 
 
 def test_a_silent_company_is_followed_also_where_another_has_told_its_figures(
-    browser, session, make, later, company, asked, link, come_round, cohort
+    browser, session, make, later, company, figure_request, link, run_jobs, cohort
 ):
     browser.fill("figures.answer", {"figure_employees": "3", "figure_turnover": "5000"}, token=link)
     silent = make.Organisation(display_name="Stille Film")
@@ -130,12 +130,12 @@ def test_a_silent_company_is_followed_also_where_another_has_told_its_figures(
     session.add(record(silent, datetime(2026, 3, 20, tzinfo=UTC)))
     for day in (3, 31):
         later(2026, 3, day)
-        come_round()
+        run_jobs()
     assert told(session)[-1] == ("employees", 1, 1200, "register")
 
 
 def test_that_a_company_is_bankrupt_stands_there_and_is_only_confirmed(
-    browser, session, company, asked, link
+    browser, session, company, figure_request, link
 ):
     known = record(company, datetime(2026, 3, 1, tzinfo=UTC))
     known.bankrupt = True
@@ -143,11 +143,11 @@ def test_that_a_company_is_bankrupt_stands_there_and_is_only_confirmed(
     page = browser.get("figures.answer", token=link)
     assert "Enhetsregisteret says that the company is bankrupt." in page.text
     browser.fill("figures.answer", {}, token=link)
-    assert asked.fate is CompanyFate.CLOSED
+    assert figure_request.fate is CompanyFate.CLOSED
 
 
 def test_a_silent_company_that_is_gone_counts_as_closed(
-    session, make, later, company, asked, come_round, cohort
+    session, make, later, company, figure_request, run_jobs, cohort
 ):
     alone = make.Organisation(display_name="Kari Nes", legal_form="ENK")
     make.Participation(cohort=cohort, organisation=alone, joined_on=date(2026, 3, 1))
@@ -157,7 +157,7 @@ def test_a_silent_company_that_is_gone_counts_as_closed(
         session.add(known)
     for day in ((2026, 3, 25), (2026, 4, 1), (2026, 8, 31)):
         later(*day)
-        come_round()
+        run_jobs()
     rows = session.scalars(select(FigureRequest).filter_by(organisation_id=company.id)).all()
     assert [(row.state, row.fate) for row in rows] == [(STATES.WAIVED, CompanyFate.CLOSED)]
     theirs = session.scalars(select(FigureRequest).filter_by(organisation_id=alone.id)).all()

@@ -90,12 +90,12 @@ def test_a_programme_says_when_each_figure_is_asked(
     assert session.scalars(select(PlannedFigure)).all() == []
 
 
-def test_staff_ask_back_and_accept(browser, session, asked, link, team, founder):
+def test_staff_ask_back_and_accept(browser, session, figure_request, link, team, founder):
     browser.fill("figures.answer", {"figure_employees": "300"}, token=link)
     browser.sign_in(team)
-    browser.fill("programmes.ask_back", id=asked.id, expect=422)
-    browser.fill("programmes.ask_back", {"question": "300, or 3?"}, id=asked.id)
-    assert asked.state is STATES.RETURNED
+    browser.fill("programmes.ask_back", id=figure_request.id, expect=422)
+    browser.fill("programmes.ask_back", {"question": "300, or 3?"}, id=figure_request.id)
+    assert figure_request.state is STATES.RETURNED
     assert mails(session)[-1] == (
         founder.email, "A question about the figures of Nordlys Graphics",
     )  # fmt: skip
@@ -106,9 +106,12 @@ def test_staff_ask_back_and_accept(browser, session, asked, link, team, founder)
     browser.fill("figures.answer", given, token=again)
     assert told(session) == [("employees", 1, 30_000, "company"), ("employees", 2, 300, "company")]
     browser.sign_in(team)
-    assert "A slip: we are three." in browser.get("programmes.figure_request", id=asked.id).text
-    browser.press("programmes.figure_request", "Accept the figures", id=asked.id)
-    assert (asked.state, asked.accepted_by_id) == (STATES.ACCEPTED, team.id)
+    assert (
+        "A slip: we are three."
+        in browser.get("programmes.figure_request", id=figure_request.id).text
+    )
+    browser.press("programmes.figure_request", "Accept the figures", id=figure_request.id)
+    assert (figure_request.state, figure_request.accepted_by_id) == (STATES.ACCEPTED, team.id)
     browser.sign_out()
     assert "Correct them" not in browser.get("figures.answer", token=again).text
     browser.send("figures.answer", {"figure_employees": "9", "fate": "trading"}, token=again,
@@ -116,10 +119,13 @@ def test_staff_ask_back_and_accept(browser, session, asked, link, team, founder)
 
 
 def test_once_accepted_the_link_shows_curves_only_to_the_companys_own_people(
-    browser, session, asked, link, founder, team
+    browser, session, figure_request, link, founder, team
 ):
     browser.fill("figures.answer", {"figure_employees": "3"}, token=link)
-    asked.state, asked.accepted_at = FigureRequestState.ACCEPTED, asked.answered_at
+    figure_request.state, figure_request.accepted_at = (
+        FigureRequestState.ACCEPTED,
+        figure_request.answered_at,
+    )
     page = browser.get("figures.answer", token=link)
     assert not page.select(".chart")
     assert page.main.find("a", string="Write to us")
@@ -132,105 +138,113 @@ def test_once_accepted_the_link_shows_curves_only_to_the_companys_own_people(
 
 
 def test_staff_send_the_letter_again_while_it_is_not_answered(
-    browser, session, later, asked, link, team, founder
+    browser, session, later, figure_request, link, team, founder
 ):
     later(2026, 4, 1)
     browser.sign_in(team)
     before = len(mails(session))
-    browser.press("programmes.figure_request", "Send the letter again", id=asked.id)
-    assert asked.due_on == date(2026, 4, 15)
+    browser.press("programmes.figure_request", "Send the letter again", id=figure_request.id)
+    assert figure_request.due_on == date(2026, 4, 15)
     assert mails(session)[before:] == [(founder.email, mails(session)[0][1])]
-    page = browser.get("programmes.figure_request", id=asked.id)
+    page = browser.get("programmes.figure_request", id=figure_request.id)
     assert "Letter about the figures sent again" in page.select_one(".timeline").text
     browser.fill("figures.answer", {"figure_employees": "3"}, token=newest_link(session))
-    browser.send("programmes.send_figures_letter", id=asked.id, expect=409)
-    page = browser.get("programmes.figure_request", id=asked.id)
+    browser.send("programmes.send_figures_letter", id=figure_request.id, expect=409)
+    page = browser.get("programmes.figure_request", id=figure_request.id)
     assert "Send the letter again" not in page.text
 
 
-def test_staff_do_without_figures_and_say_why(browser, asked, team):
+def test_staff_do_without_figures_and_say_why(browser, figure_request, team):
     browser.sign_in(team)
-    browser.fill("programmes.waive_figures", id=asked.id, expect=422)
-    assert asked.state is STATES.OPEN
-    browser.fill("programmes.waive_figures", {"reason": "The founder is ill."}, id=asked.id)
-    assert asked.state is STATES.WAIVED
-    page = browser.get("programmes.figure_request", id=asked.id)
+    browser.fill("programmes.waive_figures", id=figure_request.id, expect=422)
+    assert figure_request.state is STATES.OPEN
+    browser.fill(
+        "programmes.waive_figures", {"reason": "The founder is ill."}, id=figure_request.id
+    )
+    assert figure_request.state is STATES.WAIVED
+    page = browser.get("programmes.figure_request", id=figure_request.id)
     assert "The founder is ill." in page.select_one(".timeline").text
-    page = browser.get("members.organisation", slug=asked.organisation.slug)
+    page = browser.get("members.organisation", slug=figure_request.organisation.slug)
     assert "2 March 2026" in page.select_one(".timeline").text
 
 
 @pytest.mark.parametrize("fate", ["closed", "sold", "unreachable"])
-def test_what_staff_learn_elsewhere_has_its_source(browser, session, asked, team, fate):
+def test_what_staff_learn_elsewhere_has_its_source(browser, session, figure_request, team, fate):
     browser.sign_in(team)
-    browser.fill("programmes.enter_figures", {"fate": fate}, id=asked.id, expect=422)
+    browser.fill("programmes.enter_figures", {"fate": fate}, id=figure_request.id, expect=422)
     learned = {"fate": fate, "source_note": "By telephone"}
-    browser.fill("programmes.enter_figures", learned, id=asked.id)
-    assert (asked.state, asked.fate) == (STATES.ACCEPTED, CompanyFate.of(fate))
-    page = browser.get("programmes.figure_request", id=asked.id)
+    browser.fill("programmes.enter_figures", learned, id=figure_request.id)
+    assert (figure_request.state, figure_request.fate) == (STATES.ACCEPTED, CompanyFate.of(fate))
+    page = browser.get("programmes.figure_request", id=figure_request.id)
     assert page.find("dt", string="Where we know it from").find_next("dd").text == "By telephone"
     more = learned | {"figure_employees": "2"}
-    browser.fill("programmes.enter_figures", more, id=asked.id)
+    browser.fill("programmes.enter_figures", more, id=figure_request.id)
     assert told(session) == [("employees", 1, 200, "staff")]
-    assert "By telephone" in browser.get("programmes.figure_request", id=asked.id).text
+    assert "By telephone" in browser.get("programmes.figure_request", id=figure_request.id).text
 
 
 def test_a_company_is_heard_from_also_where_staff_complete_its_answer(
-    browser, later, asked, link, team, cohort
+    browser, later, figure_request, link, team, cohort
 ):
     later(2026, 3, 10)
     browser.fill("figures.answer", {"figure_employees": "3"}, token=link)
     later(2026, 3, 12)
     browser.sign_in(team)
     more = {"figure_turnover": "5000", "source_note": "By telephone"}
-    browser.fill("programmes.enter_figures", more, id=asked.id)
+    browser.fill("programmes.enter_figures", more, id=figure_request.id)
     page = browser.get("programmes.cohort", id=cohort.id)
     assert "10 March 2026, figures answered" in page.select_one("tbody").text
 
 
-def test_a_company_that_was_not_reached_is_asked_again(browser, session, asked, link, team):
+def test_a_company_that_was_not_reached_is_asked_again(
+    browser, session, figure_request, link, team
+):
     browser.sign_in(team)
     learned = {"fate": "unreachable", "source_note": "By telephone"}
-    browser.fill("programmes.enter_figures", learned, id=asked.id)
+    browser.fill("programmes.enter_figures", learned, id=figure_request.id)
     before = len(mails(session))
-    assert "We could not reach" in browser.get("programmes.figure_request", id=asked.id).text
-    browser.press("programmes.figure_request", "Ask again", id=asked.id)
-    assert (asked.state, asked.fate) == (STATES.OPEN, None)
+    assert (
+        "We could not reach" in browser.get("programmes.figure_request", id=figure_request.id).text
+    )
+    browser.press("programmes.figure_request", "Ask again", id=figure_request.id)
+    assert (figure_request.state, figure_request.fate) == (STATES.OPEN, None)
     assert len(mails(session)) == before + 1
     browser.fill("figures.answer", {"figure_employees": "3"}, token=newest_link(session))
-    asked.answered_at = days(-1)
-    browser.press("programmes.figure_request", "Accept the figures", id=asked.id)
-    assert "Ask again" not in browser.get("programmes.figure_request", id=asked.id).text
+    figure_request.answered_at = days(-1)
+    browser.press("programmes.figure_request", "Accept the figures", id=figure_request.id)
+    assert "Ask again" not in browser.get("programmes.figure_request", id=figure_request.id).text
 
 
 def test_figures_that_staff_entered_for_the_wrong_company_are_asked_of_it(
-    browser, session, asked, link, team
+    browser, session, figure_request, link, team
 ):
     browser.sign_in(team)
     wrong = {"figure_employees": "7", "source_note": "By telephone"}
-    browser.fill("programmes.enter_figures", wrong, id=asked.id)
-    browser.press("programmes.figure_request", "Ask again", id=asked.id)
-    assert asked.state is STATES.OPEN
+    browser.fill("programmes.enter_figures", wrong, id=figure_request.id)
+    browser.press("programmes.figure_request", "Ask again", id=figure_request.id)
+    assert figure_request.state is STATES.OPEN
     browser.sign_out()
     page = browser.get("figures.answer", token=newest_link(session))
     assert not page.select_one("[name=figure_employees]").get("value")
 
 
 def test_a_company_that_was_not_reached_still_answers_by_its_link(
-    browser, session, asked, link, team
+    browser, session, figure_request, link, team
 ):
     browser.sign_in(team)
     learned = {"fate": "unreachable", "source_note": "By telephone"}
-    browser.fill("programmes.enter_figures", learned, id=asked.id)
+    browser.fill("programmes.enter_figures", learned, id=figure_request.id)
     browser.sign_out()
     browser.fill("figures.answer", {"figure_employees": "3"}, token=link)
-    assert (asked.state, asked.fate) == (STATES.ANSWERED, CompanyFate.TRADING)
+    assert (figure_request.state, figure_request.fate) == (STATES.ANSWERED, CompanyFate.TRADING)
     assert "Thank you" in browser.get("figures.answer", token=link).text
 
 
-def test_a_link_to_what_is_not_needed_any_more_says_so(browser, asked, link, team):
+def test_a_link_to_what_is_not_needed_any_more_says_so(browser, figure_request, link, team):
     browser.sign_in(team)
-    browser.fill("programmes.waive_figures", {"reason": "The founder is ill."}, id=asked.id)
+    browser.fill(
+        "programmes.waive_figures", {"reason": "The founder is ill."}, id=figure_request.id
+    )
     browser.sign_out()
     page = browser.get("figures.answer", token=link)
     assert "These figures are not needed any more" in page.text
@@ -240,37 +254,41 @@ def test_a_link_to_what_is_not_needed_any_more_says_so(browser, asked, link, tea
 
 
 def test_who_leaves_a_company_opens_its_figures_no_longer(
-    app, browser, session, asked, link, founder, company
+    app, browser, session, figure_request, link, founder, company
 ):
     with app.app_context(), transaction():
         signals.send(signals.AFFILIATION_ENDED, founder.id, company.id, now=days(0))
     browser.get("figures.answer", token=link, expect=404)
 
 
-def test_nobody_accepts_the_figures_of_their_own_company(browser, make, asked, team, company):
+def test_nobody_accepts_the_figures_of_their_own_company(
+    browser, make, figure_request, team, company
+):
     make.Affiliation(person=team, organisation=company)
     browser.sign_in(team)
-    browser.get("programmes.figure_request", id=asked.id, expect=403)
-    browser.send("programmes.accept_all_figures", id=asked.participation.cohort_id)
-    assert asked.state is STATES.OPEN
+    browser.get("programmes.figure_request", id=figure_request.id, expect=403)
+    browser.send("programmes.accept_all_figures", id=figure_request.participation.cohort_id)
+    assert figure_request.state is STATES.OPEN
 
 
-def test_all_that_was_answered_in_a_cohort_is_accepted_at_once(browser, session, asked, link, team):
+def test_all_that_was_answered_in_a_cohort_is_accepted_at_once(
+    browser, session, figure_request, link, team
+):
     browser.fill("figures.answer", {"figure_employees": "3"}, token=link)
     browser.sign_in(team)
-    browser.send("programmes.accept_all_figures", id=asked.participation.cohort_id)
-    session.refresh(asked)
-    assert asked.state is STATES.ACCEPTED
+    browser.send("programmes.accept_all_figures", id=figure_request.participation.cohort_id)
+    session.refresh(figure_request)
+    assert figure_request.state is STATES.ACCEPTED
     deeds = select(AuditEvent.action).where(AuditEvent.actor_id == team.id)
     assert "figures.accepted" in session.scalars(deeds).all()
 
 
 def test_a_later_answer_makes_an_earlier_request_needless_but_for_the_start(
-    browser, session, later, asked, come_round
+    browser, session, later, figure_request, run_jobs
 ):
     for day in ((2026, 8, 31), (2027, 8, 31)):
         later(*day)
-        come_round()
+        run_jobs()
     browser.fill("figures.answer", {"figure_employees": "3"}, token=newest_link(session))
     rows = session.scalars(select(FigureRequest).order_by(FigureRequest.as_of)).all()
     assert [row.state for row in rows] == [STATES.OPEN, STATES.WAIVED, STATES.ANSWERED]
@@ -278,14 +296,14 @@ def test_a_later_answer_makes_an_earlier_request_needless_but_for_the_start(
 
 
 def test_a_cohort_that_goes_on_longer_is_asked_for_its_end_when_that_comes(
-    browser, session, later, asked, come_round, cohort, team
+    browser, session, later, figure_request, run_jobs, cohort, team
 ):
     later(2026, 9, 2)
-    come_round()
+    run_jobs()
     browser.sign_in(team)
     browser.fill("programmes.edit_cohort", {"ends_on": "2026-11-30"}, id=cohort.id)
     later(2026, 12, 1)
-    come_round()
+    run_jobs()
     rows = session.scalars(select(FigureRequest).order_by(FigureRequest.as_of)).all()
     assert [(row.moment.value, row.as_of) for row in rows] == [
         ("start", date(2026, 3, 2)), ("during", date(2026, 8, 31)), ("end", date(2026, 11, 30)),

@@ -1,4 +1,4 @@
-"""Who and what the stories of questions are about."""
+"""Who and what the tests of questions are about."""
 
 from datetime import UTC, date, datetime
 

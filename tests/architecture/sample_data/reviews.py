@@ -6,7 +6,7 @@ from sqlalchemy import select
 
 from portal.models import ApplicationRevision, InterviewTime, ReviewState, SubmittedReview
 from tests import factories
-from tests.architecture.sample_data.placing import put
+from tests.architecture.sample_data.rows import put
 from tests.factories import base
 from tests.factories.base import days
 
@@ -22,7 +22,7 @@ def make(everybody: dict[str, Any], decided: dict[str, Any]) -> dict[str, Any]:
     unscored = [factories.RubricCriterion(stage=later, position=place) for place in (1, 2)]
     reviewer = factories.Reviewer(stage=stage, person=everybody["foreign"])
     review = factories.Review(
-        reviewer=reviewer, application=application, revision=sent(application),
+        reviewer=reviewer, application=application, revision=revision_of(application),
         state=ReviewState.SUBMITTED, independent_since=days(-2), submitted_at=days(-1), score=50.0,
         note="«Solid.»", feedback="«Write more about the market.»",
     )  # fmt: skip
@@ -41,7 +41,7 @@ def make(everybody: dict[str, Any], decided: dict[str, Any]) -> dict[str, Any]:
     }  # fmt: skip
 
 
-def sent(application: Any) -> Any:
+def revision_of(application: Any) -> Any:
     """Return what was sent of an application."""
     found = select(ApplicationRevision).where(ApplicationRevision.application_id == application.id)
     return base.SESSION.scalars(found).one()

@@ -15,7 +15,7 @@ from pathlib import Path
 
 from tests.support.ports import free_port
 
-SECRET = "for tests alone, and long enough"  # as the stage that made the sessions has it
+SECRET = "for tests alone, and long enough"  # that of the app that made the sessions
 SERVER = """
 import sys
 from granian import Granian
@@ -40,7 +40,7 @@ UP = "Started worker-"
 
 
 @dataclass
-class Running:
+class Server:
     """A server that answers at a port, and the file of its log."""
 
     port: int
@@ -70,9 +70,9 @@ class Running:
         counts = [0]
         for line in self.log.read_text().splitlines():
             if line.startswith("{"):
-                told = json.loads(line)
-                if told.get("endpoint") == endpoint:
-                    counts.append(int(told["statements"]))
+                entry = json.loads(line)
+                if entry.get("endpoint") == endpoint:
+                    counts.append(int(entry["statements"]))
         return max(counts)
 
 
@@ -119,7 +119,7 @@ def _is_postgres(pid: int) -> bool:
 @contextmanager
 def serve(
     target: str, folder: Path, *, environ: dict[str, str], server: str = "granian", workers: int = 1
-) -> Iterator[Running]:
+) -> Iterator[Server]:
     """Serve an app ("module:name", or "module:name()" for a factory) until the block ends."""
     port, log = free_port(), folder / f"{target.replace(':', '_').strip('()')}-{server}.log"
     factory = "factory" if target.endswith("()") else "app"
@@ -133,7 +133,7 @@ def serve(
         _wait(port, process, log=log)
         if server == "granian":
             _wait_for_all(workers, process, log=log)
-        yield Running(port, process.pid, log)
+        yield Server(port, process.pid, log)
     finally:
         os.killpg(process.pid, signal.SIGTERM)
         try:
@@ -143,7 +143,7 @@ def serve(
 
 
 @contextmanager
-def floor(url: str, place: Path, *, web: str = "granian", workers: int = 1) -> Iterator[Running]:
+def floor(url: str, place: Path, *, web: str = "granian", workers: int = 1) -> Iterator[Server]:
     """Serve the floor on the same database."""
     environ = {"FLOOR_DATABASE_URL": url}
     target = "tests.bench.floor:app"
@@ -152,7 +152,7 @@ def floor(url: str, place: Path, *, web: str = "granian", workers: int = 1) -> I
 
 
 @contextmanager
-def portal(url: str, place: Path, *, web: str = "granian", workers: int = 1) -> Iterator[Running]:
+def portal(url: str, place: Path, *, web: str = "granian", workers: int = 1) -> Iterator[Server]:
     """Serve the portal as `make run` does, on the bench's database."""
     environ = {
         "DATABASE_URL": url, "SECRET_KEY": SECRET, "INSTANCE_DIR": str(place), "LOG_LEVEL": "info",

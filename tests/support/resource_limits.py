@@ -1,4 +1,4 @@
-"""Work in a process of its own, which ends when it takes more memory or time than it may."""
+"""Running a function in a process with limits on memory and CPU time."""
 
 import resource
 import sys
@@ -9,11 +9,11 @@ from portal.core.errors import Refused
 from tests.support.processes import PROCESSES
 
 
-def run_in_bounds(
-    work: Callable[[object], object], given: object, *, megabytes: int, seconds: int
+def run_with_limits(
+    work: Callable[[object], object], argument: object, *, megabytes: int, seconds: int
 ) -> str:
-    """Return what came of some work: `done`, `refused`, or nothing where it broke its bounds."""
-    process = PROCESSES.Process(target=work_in_bounds, args=(work, given, megabytes, seconds))
+    """Return `done`, `refused`, or an empty string if the function exceeded its limits."""
+    process = PROCESSES.Process(target=limit_and_run, args=(work, argument, megabytes, seconds))
     process.start()
     process.join(timeout=100)
     process.kill()
@@ -21,16 +21,16 @@ def run_in_bounds(
     return "" if process.exitcode is None else ends.get(process.exitcode, "")
 
 
-def work_in_bounds(
-    work: Callable[[object], object], given: object, megabytes: int, seconds: int
+def limit_and_run(
+    work: Callable[[object], object], argument: object, megabytes: int, seconds: int
 ) -> None:
-    """Do it with so much memory, and so many seconds of the processor."""
+    """Set the limits of this process and call the function."""
     with Path("/proc/self/statm").open() as sizes:
         here = int(sizes.read().split()[0]) * resource.getpagesize()
     resource.setrlimit(resource.RLIMIT_AS, (here + megabytes * 1_000_000,) * 2)
     spent = int(sum(resource.getrusage(resource.RUSAGE_SELF)[:2]))
     resource.setrlimit(resource.RLIMIT_CPU, (spent + 1 + seconds,) * 2)
     try:
-        work(given)
+        work(argument)
     except Refused:
         sys.exit(3)

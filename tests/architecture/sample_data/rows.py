@@ -1,4 +1,4 @@
-"""Putting rows without a factory where the factories put theirs."""
+"""Adding rows that have no factory to the factories' session."""
 
 from typing import TypeVar
 
@@ -16,6 +16,6 @@ def put(row: T) -> T:
 
 
 def flush() -> None:
-    """Write down what was changed, so that versions are what they will be."""
+    """Flush the session, so that version numbers are final."""
     assert base.SESSION is not None
     base.SESSION.flush()

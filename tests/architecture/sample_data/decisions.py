@@ -17,7 +17,7 @@ from portal.models import (
     Section,
 )
 from tests import factories
-from tests.architecture.sample_data.placing import flush, put
+from tests.architecture.sample_data.rows import flush, put
 from tests.factories.base import days
 from tests.factories.members import LONG_AGO
 
@@ -29,9 +29,9 @@ def make(everybody: dict[str, Any], own: dict[str, Any], made: dict[str, Any]) -
     sent.figures_agreed_at = sent.submitted_at
     checked = maker.application("checked", ApplicationState.SUBMITTED, checked=True)
     review = maker.application("review", ApplicationState.IN_REVIEW, checked=True)
-    prepared, first = maker.decided("prepared", DecisionState.DRAFT, by="deputy")
-    _worded, second = maker.decided("worded", DecisionState.DRAFT, by="programmes")
-    approved, third = maker.decided("approved", DecisionState.APPROVED, by="deputy")
+    prepared, first = maker.with_decision("prepared", DecisionState.DRAFT, by="deputy")
+    _worded, second = maker.with_decision("worded", DecisionState.DRAFT, by="programmes")
+    approved, third = maker.with_decision("approved", DecisionState.APPROVED, by="deputy")
     offered = maker.application("offered", ApplicationState.OFFERED)
     offer = factories.Offer(
         application=offered, cohort=made["planned"], agreement=made["agreement"]
@@ -128,7 +128,7 @@ class Maker:
         put(extension)
         return extension
 
-    def decided(self, slug: str, state: Any, *, by: str) -> tuple[Any, Any]:
+    def with_decision(self, slug: str, state: Any, *, by: str) -> tuple[Any, Any]:
         """Make an application with a decision that the applicant has not heard of."""
         row = self.application(slug, ApplicationState.IN_REVIEW, checked=True)
         approved = state is DecisionState.APPROVED

@@ -1,4 +1,4 @@
-"""What every process of a race needs, imported once for them all, and a portal made once."""
+"""What the fork server imports and sets up once for all processes of races."""
 
 import gc
 import tempfile
@@ -12,7 +12,7 @@ from sqlalchemy.orm import configure_mappers
 import portal
 import portal.cli
 import tests.factories
-import tests.races.rushing
+import tests.races.concurrency
 import tests.support.browser
 import tests.support.places
 from tests.support.databases import settings
@@ -23,4 +23,4 @@ FOLDER = Path(tempfile.gettempdir())
 
 configure_mappers()
 portal.create_app(settings(f"sqlite:///{FOLDER / 'none.db'}", FOLDER))  # nothing is opened by it
-gc.freeze()  # or every process would look through all of this, and so copy it
+gc.freeze()  # or garbage collection in each forked process would copy all these pages

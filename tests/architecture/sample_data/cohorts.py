@@ -22,7 +22,7 @@ from portal.models import (
 from portal.programmes.queries.figure_requests import link_token
 from portal.programmes.rules.funder_reports import ReportNumber, ReportSection
 from tests import factories
-from tests.architecture.sample_data.placing import put
+from tests.architecture.sample_data.rows import put
 from tests.factories.base import days
 
 REPORTED = ReportSection(

@@ -1,4 +1,4 @@
-"""Asking for a page again and again, and counting what that cost."""
+"""Requesting a page repeatedly and measuring what it costs."""
 
 import statistics
 import time
@@ -6,7 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from http.client import HTTPConnection
 
-from tests.bench.serving import Running, cpu_of_postgres
+from tests.bench.servers import Server, cpu_of_postgres
 
 ROUNDS = 5
 
@@ -75,16 +75,14 @@ def size_of(port: int, page: Page) -> int:
     return length
 
 
-def measure(
-    server: Running, floor: Running, page: Page, *, requests: int, at_once: int = 16
-) -> Cost:
+def measure(server: Server, floor: Server, page: Page, *, requests: int, at_once: int = 16) -> Cost:
     """Measure one page beside the floor: warm, then one client after another, then sixteen.
 
     CPU is the least of some rounds: what else the machine does only ever adds to it. The ratio is
     the median of the rounds' own.
     """
-    for asked, of in ((FLOOR, floor), (page, server)):
-        ask(of.port, asked.path, cookie=asked.cookie, times=min(50, requests))
+    for target, of in ((FLOOR, floor), (page, server)):
+        ask(of.port, target.path, cookie=target.cookie, times=min(50, requests))
     took: list[float] = []
     bare, rounds = [], []
     for _ in range(ROUNDS):
@@ -106,7 +104,7 @@ def measure(
     )
 
 
-def ask_at_once(server: Running, page: Page, *, at_once: int, each: int) -> list[float]:
+def ask_at_once(server: Server, page: Page, *, at_once: int, each: int) -> list[float]:
     """Ask for a page as many at once; return how long each answer took."""
     with ThreadPoolExecutor(at_once) as pool:
         asking = [
@@ -117,7 +115,7 @@ def ask_at_once(server: Running, page: Page, *, at_once: int, each: int) -> list
 
 
 def round_of(
-    server: Running, page: Page, took: list[float], *, requests: int
+    server: Server, page: Page, took: list[float], *, requests: int
 ) -> tuple[float, float]:
     """Ask for a page some times; return the CPU of the server and of PostgreSQL for one request."""
     before, before_postgres = server.cpu(), cpu_of_postgres()

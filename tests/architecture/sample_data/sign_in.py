@@ -14,7 +14,7 @@ from portal.models import (
 )
 from portal.platform import tokens
 from tests.architecture.sample_data.people import ASKED_HERE
-from tests.architecture.sample_data.placing import put
+from tests.architecture.sample_data.rows import put
 from tests.factories.base import days
 from tests.factories.members import LONG_AGO
 
@@ -30,10 +30,10 @@ def name_issuer(app: Flask) -> None:
 
 
 def make(everybody: dict[str, Any], made: dict[str, Any]) -> dict[str, Any]:
-    """Make what people have of ways in; return it by name."""
+    """Make addresses, domains, a link and a linked account; return them by name."""
     foreign, newcomer, own = everybody["foreign"], everybody["newcomer"], made["own_row"]
-    second = have(foreign, "second@data.example")
-    have(newcomer, "new@newcomer.example")
+    second = add_address(foreign, "second@data.example")
+    add_address(newcomer, "new@newcomer.example")
     claim = put(
         AddressClaim(
             person_id=foreign.id, address="claimed@data.example",
@@ -62,7 +62,7 @@ def make(everybody: dict[str, Any], made: dict[str, Any]) -> dict[str, Any]:
     }  # fmt: skip
 
 
-def have(person: Any, address: str) -> EmailAddress:
+def add_address(person: Any, address: str) -> EmailAddress:
     """Let somebody have another address."""
     domain = address.partition("@")[2]
     return put(EmailAddress(person=person, address=address, domain=domain, verified_at=LONG_AGO))

@@ -5,7 +5,7 @@ from typing import Any
 
 from portal.models import JoiningState
 from tests import factories
-from tests.architecture.sample_data.members import ROLES, belong, company
+from tests.architecture.sample_data.members import ROLES, affiliate, company
 from tests.factories.members import today
 
 WHY = {"why": "«We make robots.»"}
@@ -18,7 +18,7 @@ def make(everybody: dict[str, Any], own: dict[str, Any]) -> dict[str, Any]:
     drafting, asking = company("Zeta"), company("Zulu")
     for organisation in (drafting, asking):
         for kind, role in ROLES.items():
-            belong(everybody[kind], organisation, role)
+            affiliate(everybody[kind], organisation, role)
     given = {"applicant": everybody["administrator"], "tier": tier, "answers": WHY}
     draft = factories.MembershipApplication(organisation=drafting, **given)
     asked = factories.MembershipApplication(
@@ -30,7 +30,7 @@ def make(everybody: dict[str, Any], own: dict[str, Any]) -> dict[str, Any]:
             application_id=asked.id, person_id=person.id, from_us=from_us, text="How many?"
         )
     wants = company("Sent")
-    belong(everybody["foreign"], wants, "administrator")
+    affiliate(everybody["foreign"], wants, "administrator")
     sent = factories.MembershipApplication(
         organisation=wants, sent=True,
         reference="2026-9002", **(given | {"applicant": everybody["foreign"]}),

@@ -1,4 +1,4 @@
-"""A running portal, as somebody types it, in a folder of its own."""
+"""The portal as a subprocess, started by its command line in a folder of its own."""
 
 import os
 import signal
@@ -20,24 +20,24 @@ SETTINGS = (
 
 
 def clean_environment(**variables: str) -> dict[str, str]:
-    """Return this environment without what would make it another portal."""
-    kept = {name: value for name, value in os.environ.items() if name not in SETTINGS}
-    return kept | variables
+    """Return this environment without the portal's settings."""
+    environ = {name: value for name, value in os.environ.items() if name not in SETTINGS}
+    return environ | variables
 
 
 class Portal:
-    """A portal on a free port, and what it said."""
+    """A portal on a free port, and its output."""
 
     def __init__(self, line: Sequence[str | Path], *, folder: Path, cwd: Path, **more: str) -> None:
         with socket.socket() as listener:
             listener.bind(("127.0.0.1", 0))
             self.port = listener.getsockname()[1]
         self.address = f"http://127.0.0.1:{self.port}"
-        self.said = folder / "said"
-        with self.said.open("wb") as said:
+        self.output = folder / "output"
+        with self.output.open("wb") as output:
             self.process = subprocess.Popen(
                 line, cwd=cwd, env=clean_environment(PORT=str(self.port), **more),
-                stdout=said, stderr=said, start_new_session=True,
+                stdout=output, stderr=output, start_new_session=True,
             )  # fmt: skip
 
     def wait(self, seconds: float = 120) -> None:
@@ -48,7 +48,7 @@ class Portal:
             time.sleep(0.1)
 
     def text(self) -> str:
-        return self.said.read_text(errors="replace")
+        return self.output.read_text(errors="replace")
 
     def children(self, of: int | None = None) -> list[int]:
         """Everything that this portal, or one process of it, started, and what that started."""
@@ -56,12 +56,12 @@ class Portal:
             ["ps", "-eo", "pid=,ppid="], capture_output=True, text=True, check=True
         ).stdout.splitlines()
         parents = {int(pid): int(parent) for pid, parent in map(str.split, lines)}
-        found = [of or self.process.pid]
-        for pid in found:
-            found += [child for child, parent in parents.items() if parent == pid]
-        return found[1:]
+        pids = [of or self.process.pid]
+        for pid in pids:
+            pids += [child for child, parent in parents.items() if parent == pid]
+        return pids[1:]
 
-    def ask_slowly(self) -> socket.socket:
+    def begin_request(self) -> socket.socket:
         """Send a request but for its end, so that the portal is in the middle of it."""
         line = socket.create_connection(("127.0.0.1", self.port), timeout=20)
         line.sendall(
@@ -73,7 +73,7 @@ class Portal:
 
 
 @contextmanager
-def running(
+def run_portal(
     line: Sequence[str | Path], *, folder: Path, cwd: Path, seconds: float = 120, **more: str
 ) -> Iterator[Portal]:
     """Start a portal, wait until it answers, and leave nothing of it behind."""
@@ -90,23 +90,25 @@ def running(
         portal.process.wait()
 
 
-def refused(folder: Path, command: str, **variables: str) -> list[str]:
-    """Return what a command says that cannot begin, in a process that has the portal imported."""
-    said = folder / "refused"
-    process = PROCESSES.Process(target=become, args=(command, clean_environment(**variables), said))
+def startup_errors(folder: Path, command: str, **variables: str) -> list[str]:
+    """Return the lines that a command writes to stderr when it refuses to start."""
+    output = folder / "refused"
+    process = PROCESSES.Process(
+        target=run_command, args=(command, clean_environment(**variables), output)
+    )
     process.start()
     process.join(60)
     process.kill()
     process.join()
-    assert process.exitcode == 1, said.read_text()
-    return said.read_text().splitlines()
+    assert process.exitcode == 1, output.read_text()
+    return output.read_text().splitlines()
 
 
-def become(command: str, environment: dict[str, str], said: Path) -> None:
-    """Be a command of the portal, as in a terminal with this environment."""
+def run_command(command: str, environment: dict[str, str], output: Path) -> None:
+    """Run a command of the portal in this process, with this environment."""
     os.environ.clear()
     os.environ.update(environment)
-    with said.open("wb") as file:
+    with output.open("wb") as file:
         os.dup2(file.fileno(), sys.stderr.fileno())
     sys.argv = ["portal", command]
     main()

@@ -1,4 +1,4 @@
-"""What the rows of a big cluster point to, and how they get into their tables."""
+"""The rows that seeded rows refer to, and a bulk insert by model."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -9,11 +9,11 @@ from uuid import UUID
 from sqlalchemy import Connection, Table
 
 from portal.models import Base
-from tests.bench.seeding.pouring import pour
+from tests.bench.seeding.inserts import bulk_insert
 
 
 @dataclass(frozen=True, kw_only=True)
-class Known:
+class References:
     """What a batch points to, and the moment that everything is counted from."""
 
     now: datetime
@@ -28,7 +28,7 @@ class Known:
         return {"created_at": self.now - timedelta(days=1), "version": 1}
 
 
-def put(connection: Connection, model: type[Base], rows: Iterable[dict[str, Any]]) -> None:
+def insert_rows(connection: Connection, model: type[Base], rows: Iterable[dict[str, Any]]) -> None:
     """Put rows into the table of a model."""
     table: Table = model.__table__
-    pour(connection, table, rows)
+    bulk_insert(connection, table, rows)

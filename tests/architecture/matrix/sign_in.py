@@ -1,4 +1,4 @@
-"""Addresses, domains, links that sign in, and others who vouch for people."""
+"""Addresses, domains, sign-in links and OpenID Connect issuers."""
 
 from tests.architecture.matrix import To
 

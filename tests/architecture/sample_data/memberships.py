@@ -16,7 +16,7 @@ from portal.models import (
     TierRequestTakes,
 )
 from tests import factories
-from tests.architecture.sample_data.placing import put
+from tests.architecture.sample_data.rows import put
 from tests.factories.members import LONG_AGO, today
 
 AT_ONCE, NEXT_PERIOD = TierRequestTakes.AT_ONCE, TierRequestTakes.NEXT_PERIOD

@@ -10,7 +10,7 @@ from portal.models import (
     MemberImport,
     RegisterMark,
 )
-from tests.architecture.sample_data.placing import put
+from tests.architecture.sample_data.rows import put
 from tests.factories.members import LONG_AGO
 
 DEFAULTS = {
@@ -30,11 +30,13 @@ FINDING = {
 def make(everybody: dict[str, Any]) -> dict[str, Any]:
     """Make the lists; return them by name."""
     who = everybody["membership"].id
-    fresh = listed(who, ImportState.MATCHING)
-    checking = listed(who, ImportState.CHECKING, round=1)
-    ready = listed(who, ImportState.READY, tallies={"new": 1, "wrong": 1, "marked": 2}, round=1)
+    fresh = make_import(who, ImportState.MATCHING)
+    checking = make_import(who, ImportState.CHECKING, round=1)
+    ready = make_import(
+        who, ImportState.READY, tallies={"new": 1, "wrong": 1, "marked": 2}, round=1
+    )
     yes = {"confirmed_by_id": who, "confirmed_at": LONG_AGO, "finished_at": LONG_AGO}
-    done = listed(who, ImportState.DONE, tallies={"new": 2, "written": 1, "refused": 1}, **yes)
+    done = make_import(who, ImportState.DONE, tallies={"new": 2, "written": 1, "refused": 1}, **yes)
     for each in (fresh, checking):
         lines(each, None, None)
     lines(ready, ImportVerdict.NEW, ImportVerdict.WRONG)
@@ -45,7 +47,7 @@ def make(everybody: dict[str, Any]) -> dict[str, Any]:
     }  # fmt: skip
 
 
-def listed(who: Any, state: ImportState, **more: Any) -> MemberImport:
+def make_import(who: Any, state: ImportState, **more: Any) -> MemberImport:
     """Make a list of two rows below its headings."""
     given: dict[str, Any] = {
         "name": "list.csv", "header": 1, "headings": ["«Name»", "«Town»"], "total": 2,

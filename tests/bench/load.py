@@ -7,13 +7,13 @@ from http.client import HTTPConnection
 from threading import Barrier, Lock, Thread
 from time import perf_counter
 
-from tests.bench.serving import Running
+from tests.bench.servers import Server
 
 FORM = {"Content-Type": "application/x-www-form-urlencoded"}
 
 
 @dataclass(frozen=True)
-class Sent:
+class FormPost:
     """One form, ready to be sent: where to, with which cookie, and its answers."""
 
     path: str
@@ -22,7 +22,7 @@ class Sent:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Rushed:
+class LoadResult:
     """How a burst went: how long it took in all, how long each waited, and what was answered."""
 
     seconds: float
@@ -36,7 +36,7 @@ class Rushed:
         return max(self.waits, default=0.0)
 
 
-def rush(server: Running, forms: Sequence[Sent], *, connections: int) -> Rushed:
+def send_all(server: Server, forms: Sequence[FormPost], *, connections: int) -> LoadResult:
     """Send all forms over so many connections, each as soon as it has its last answer."""
     waiting, lock = iter(forms), Lock()
     waits: list[float] = []
@@ -67,10 +67,10 @@ def rush(server: Running, forms: Sequence[Sent], *, connections: int) -> Rushed:
     for sender in senders:
         sender.join()
     seconds = perf_counter() - started
-    return Rushed(seconds=seconds, waits=waits, answers=statuses, cpu=server.cpu() - before)
+    return LoadResult(seconds=seconds, waits=waits, answers=statuses, cpu=server.cpu() - before)
 
 
-def send(connection: HTTPConnection, form: Sent) -> tuple[int, float]:
+def send(connection: HTTPConnection, form: FormPost) -> tuple[int, float]:
     """Send one form; return what was answered, and how long that took."""
     started = perf_counter()
     headers = FORM | ({"Cookie": f"portal={form.cookie}"} if form.cookie else {})

@@ -1,4 +1,4 @@
-"""Reading pages with axe, each as a copy in one page that stays open: axe is slow to get going."""
+"""Checking pages with axe, each as a copy in one page that stays open: axe is slow to load."""
 
 from pathlib import Path
 
@@ -8,7 +8,7 @@ from playwright.sync_api import Browser, Page
 AXE = (Path(axe_playwright_python.__file__).parent / "axe.min.js").read_text()
 STYLES = """() => Promise.all(Array.from(document.styleSheets,
   async sheet => (await fetch(sheet.href)).text()))"""
-#: Dresses the reading page as the portal is, and has axe measure the contrast of marked texts.
+#: Applies the portal's style sheets, and has axe measure the contrast of marked texts.
 PREPARE = """styles => {
   document.adoptedStyleSheets = styles.map(style => {
     const sheet = new CSSStyleSheet();
@@ -25,7 +25,7 @@ COPY = """() => {
     [root.innerHTML, Array.from(root.attributes, each => [each.name, each.value])]];
 }"""
 #: Measuring contrast takes longest: of texts that look alike in parts that look alike, one is read.
-FAULTS = """async ([html, attributes]) => {
+VIOLATIONS = """async ([html, attributes]) => {
   const root = document.documentElement, looks = new Map();
   root.innerHTML = html.replaceAll("http-equiv=", "data-equiv=");  // or a copy may move on
   for (const [name, value] of attributes) root.setAttribute(name, value);
@@ -43,24 +43,24 @@ FAULTS = """async ([html, attributes]) => {
   const found = await axe.run(document, {resultTypes: ["violations"]});
   return found.violations.map(each => [each.id, each.nodes.map(node => node.html.slice(0, 200))]);
 }"""
-#: The pages that read: one for each browser, theme and choice of style sheets.
-READING: dict[tuple[object, ...], Page] = {}
+#: The pages that run axe: one for each browser, theme and choice of style sheets.
+AXE_PAGES: dict[tuple[object, ...], Page] = {}
 
 
-def find_faults(page: Page, theme: str) -> list:
-    """Return what axe finds in a page as it stands, and no more: all that it tells is much."""
+def find_violations(page: Page, theme: str) -> list:
+    """Return the violations that axe finds in a page as it stands."""
     sheets, copy = page.evaluate(COPY)
     browser = page.context.browser
     key = (browser, theme, *sheets)
-    if key not in READING:
-        READING[key] = open_reading_page(browser, theme, page.evaluate(STYLES))
-    if READING[key].viewport_size != page.viewport_size:
-        READING[key].set_viewport_size(page.viewport_size)
-    return READING[key].evaluate(FAULTS, copy)
+    if key not in AXE_PAGES:
+        AXE_PAGES[key] = open_axe_page(browser, theme, page.evaluate(STYLES))
+    if AXE_PAGES[key].viewport_size != page.viewport_size:
+        AXE_PAGES[key].set_viewport_size(page.viewport_size)
+    return AXE_PAGES[key].evaluate(VIOLATIONS, copy)
 
 
-def open_reading_page(browser: Browser, theme: str, styles: list[str]) -> Page:
-    """Open a page that has axe, and is dressed as the portal is; it asks nobody for anything."""
+def open_axe_page(browser: Browser, theme: str, styles: list[str]) -> Page:
+    """Open an offline page with axe and the portal's style sheets."""
     page = browser.new_context(color_scheme=theme, offline=True).new_page()
     page.set_content("<!doctype html>")  # without it, texts in tables have another size
     page.evaluate(AXE + "\nundefined")
