@@ -18,7 +18,7 @@ from portal.models import (
     StaffGrant,
 )
 from tests.feature.members.conftest import work  # noqa: F401 - the worker
-from tests.feature.members.importing import (
+from tests.feature.members.import_steps import (
     FJORD,
     HEADINGS,
     checked,

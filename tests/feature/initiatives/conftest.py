@@ -8,7 +8,7 @@ from portal.models import (
     ExchangeRate,
     InitiativeRole,
 )
-from tests.feature.initiatives.asking import NOW
+from tests.feature.initiatives.request_steps import NOW
 
 
 @pytest.fixture

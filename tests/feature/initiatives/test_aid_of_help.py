@@ -14,7 +14,7 @@ from portal.models import (
     LinkState,
     VatCode,
 )
-from tests.feature.initiatives.asking import NOW, answer, ask, only
+from tests.feature.initiatives.request_steps import NOW, answer, ask, only
 
 pytestmark = pytest.mark.usefixtures("that_day")
 

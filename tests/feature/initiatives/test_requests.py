@@ -15,7 +15,7 @@ from portal.models import (
     MembershipPeriod,
     OutgoingMail,
 )
-from tests.feature.initiatives.asking import NOW, WISH, answer, ask, only
+from tests.feature.initiatives.request_steps import NOW, WISH, answer, ask, only
 
 pytestmark = pytest.mark.usefixtures("that_day")
 

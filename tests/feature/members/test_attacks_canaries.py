@@ -12,8 +12,8 @@ from portal.models import Base, Job
 from portal.platform import mail
 from portal.web.requestlog import Lines
 from tests.feature.members.conftest import PASSWORD, path_in
+from tests.feature.members.issuer_steps import come_back, go_out
 from tests.feature.members.test_accounts import ANOTHER, NEW
-from tests.feature.members.vouching import come_back, go_out
 from tests.support.issuer import run_issuer
 
 EMAIL = "ingrid@example.org"

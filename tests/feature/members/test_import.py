@@ -10,7 +10,7 @@ from portal.models import (
     OutgoingMail,
     Person,
 )
-from tests.feature.members.importing import (
+from tests.feature.members.import_steps import (
     FJORD,
     HEADINGS,
     SKOG,

@@ -4,7 +4,7 @@ import pytest
 from sqlalchemy import func, select
 
 from portal.models import Affiliation, AuditEvent, MemberImport, Organisation, Person
-from tests.feature.members.importing import FJORD, HEADINGS, SKOG, csv
+from tests.feature.members.import_steps import FJORD, HEADINGS, SKOG, csv
 
 WRONG = ["Feil", "923609017", "Oslo", "", "", ""]
 

@@ -16,7 +16,7 @@ from portal.models import (
     Person,
     PersonState,
 )
-from tests.feature.members.importing import checked, newest, upload, verdicts, written, xlsx
+from tests.feature.members.import_steps import checked, newest, upload, verdicts, written, xlsx
 
 BY_HAND = """Medlemsliste Fjordklyngen;;;;;;;;
 Oppdatert 12.12.2026;;;;;;;;

@@ -5,7 +5,7 @@ import pytest
 from portal.core import clock
 from portal.members.imports.apply import BATCH, write_batch
 from portal.platform.database import transaction
-from tests.feature.members.importing import HEADINGS, checked, csv
+from tests.feature.members.import_steps import HEADINGS, checked, csv
 from tests.support.statements import recorded_statements
 
 ROWS = 1000

@@ -18,7 +18,7 @@ from portal.models import (
     StaffGrant,
 )
 from tests.factories.base import days
-from tests.feature.members.importing import (
+from tests.feature.members.import_steps import (
     FJORD,
     HEADINGS,
     SKOG,

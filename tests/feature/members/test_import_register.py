@@ -5,7 +5,7 @@ from sqlalchemy import select
 
 from portal.models import Cluster, ImportRow, Organisation
 from portal.registers import client, sources
-from tests.feature.members.importing import checked, csv, newest, verdicts
+from tests.feature.members.import_steps import checked, csv, newest, verdicts
 from tests.support.registers import registers
 
 LYD, LYS, SKOG, SHOP = "389869481", "351930152", "354728036", "366131868"

@@ -17,7 +17,7 @@ from portal.models import (
 )
 from portal.platform.language import translate
 from tests.factories.members import today
-from tests.feature.members.importing import (
+from tests.feature.members.import_steps import (
     FJORD,
     HEADINGS,
     SKOG,

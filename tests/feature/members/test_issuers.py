@@ -11,7 +11,7 @@ from portal.core import clock
 from portal.members.accounts import issuers
 from portal.models import IssuerIdentity, LoginSession, Person, UsedAnswer
 from tests.feature.members.conftest import PASSWORD
-from tests.feature.members.vouching import come_back, go_out
+from tests.feature.members.issuer_steps import come_back, go_out
 from tests.support.issuer import in_base64
 
 

@@ -12,7 +12,7 @@ from portal.programmes.queries import cohort_companies as queries
 from portal.programmes.queries.cohort_companies import CompanyFilter
 from portal.programmes.rules.cohort_needs import Need
 from tests.factories.base import days
-from tests.feature.programmes.figures.asking import record
+from tests.feature.programmes.figures.request_steps import record
 
 pytestmark = pytest.mark.both_databases
 

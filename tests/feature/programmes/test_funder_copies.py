@@ -20,7 +20,7 @@ from portal.models import (
 )
 from portal.platform.jobs import run_one
 from portal.programmes.service import funder_reports as service
-from tests.feature.programmes.reporting import YEAR, at, made, make_year
+from tests.feature.programmes.report_data import YEAR, at, made, make_year
 
 NOT_TOLD = "Not told: it would say something about one or two companies."
 

@@ -24,7 +24,7 @@ from portal.programmes import jobs
 from portal.programmes.presentation.funder_reports import explain_number
 from portal.programmes.rules.funder_reports import ReportNumber
 from tests.factories import days
-from tests.feature.programmes.reporting import YEAR, at, made, make_year
+from tests.feature.programmes.report_data import YEAR, at, made, make_year
 
 
 @pytest.fixture

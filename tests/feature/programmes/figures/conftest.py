@@ -14,7 +14,7 @@ from portal.models import (
     ParticipationState,
 )
 from portal.programmes import jobs
-from tests.feature.programmes.figures.asking import newest_link
+from tests.feature.programmes.figures.request_steps import newest_link
 
 #: The first day of the cohort.
 FIRST = datetime(2026, 3, 2, 9, tzinfo=UTC)

@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import CompanyFate, FigureRequest, FigureRequestState, FigureValue
-from tests.feature.programmes.figures.asking import accounts, newest_link, record, told
+from tests.feature.programmes.figures.request_steps import accounts, newest_link, record, told
 from tests.feature.programmes.records import mails
 
 STATES = FigureRequestState

@@ -20,7 +20,7 @@ from portal.models import (
     StaffGrant,
 )
 from portal.platform.database import transaction
-from tests.feature.programmes.figures.asking import accounts, newest_link, told
+from tests.feature.programmes.figures.request_steps import accounts, newest_link, told
 from tests.feature.programmes.records import actions, mails
 
 STATES = FigureRequestState

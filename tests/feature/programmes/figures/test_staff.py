@@ -17,7 +17,7 @@ from portal.models import (
 from portal.platform import signals
 from portal.platform.database import transaction
 from tests.factories.base import days
-from tests.feature.programmes.figures.asking import newest_link, told
+from tests.feature.programmes.figures.request_steps import newest_link, told
 from tests.feature.programmes.records import mails
 
 STATES = FigureRequestState

@@ -24,7 +24,7 @@ from portal.models import (
     StaffGrant,
 )
 from tests.factories.members import today
-from tests.feature.members.importing import checked, csv, newest
+from tests.feature.members.import_steps import checked, csv, newest
 
 NOBODY = "Nina Left may not"
 MEMBER = csv(

@@ -7,7 +7,7 @@ from portal.config import Issuer
 from portal.members.accounts import issuer_names, issuers
 from portal.models import IssuerIdentity, LoginSession
 from tests.feature.members.conftest import PASSWORD
-from tests.feature.members.vouching import come_back, go_out
+from tests.feature.members.issuer_steps import come_back, go_out
 
 NUMBER, ANOTHER = "5f2b1c9e-0000-4000-8000-00000000000a", "5f2b1c9e-0000-4000-8000-00000000000b"
 METADATA = "/.well-known/openid-configuration"

@@ -30,8 +30,8 @@ from portal.models import (
 from portal.platform import jobs
 from tests.factories.base import days
 from tests.feature.programmes.test_answers_files import pdf, send_file
-from tests.feature.programmes.test_clearing import SECRET, clear, end
 from tests.feature.programmes.test_messages import write
+from tests.feature.programmes.test_retention import SECRET, clear, end
 
 #: What stays of an application, and why.
 KEPT = {

@@ -5,7 +5,7 @@ from sqlalchemy import func, select
 
 from portal.core import clock
 from portal.models import EmailAddress, IssuerIdentity
-from tests.feature.members.vouching import come_back, go_out
+from tests.feature.members.issuer_steps import come_back, go_out
 
 
 @pytest.fixture

@@ -5,7 +5,7 @@ from sqlalchemy import func, select
 
 from portal.models import BodyKind, BodyMeeting, BodyMeetingState
 from tests.factories.base import days
-from tests.feature.governance.meetings.test_calling import facts, item
+from tests.feature.governance.meetings.test_convocation import facts, item
 
 BY_PHONE = {"called": "By phone on 3 May."}
 

@@ -7,7 +7,7 @@ import pytest
 from portal.extensions import db
 from portal.models import Cluster, Person
 from portal.platform.auth.who import actor_of
-from tests.architecture.test_fresh import EVEN_BARRED
+from tests.architecture.test_reauthentication import EVEN_BARRED
 from tests.feature.members.conftest import path_in
 from tests.feature.members.factors.conftest import NOON
 from tests.feature.members.factors.test_half_sessions import pages
