@@ -60,7 +60,7 @@ class FileSnapshot:
 
     def __init__(self, database: Database, file: os.PathLike[str]) -> None:
         self.database, self.file = database, os.fspath(file)
-        database.seal(database.file)
+        database.save_empty_copy(database.file)
         self.backdate()
 
     def backdate(self) -> None:

@@ -38,7 +38,7 @@ def test_a_thousand_words_cost_no_more_than_six(browser, index, make_listed):  #
         browser.get("search.results", q=words)
         with recorded_statements() as statements:
             browser.get("search.results", q=words)
-        costs.append((len(statements), max(len(each.given or ()) for each in statements)))
+        costs.append((len(statements), max(len(each.parameters or ()) for each in statements)))
     assert max(costs) == costs[0]
     browser.get("search.results", q="nordlys " * 10_000, expect=414)
 

@@ -26,7 +26,7 @@ class Devices:
         self.chrome = visitor.context.new_cdp_session(visitor.page)
         self.chrome.send("WebAuthn.enable")
 
-    def follow_first(self, device):
+    def take(self, device):
         added = self.chrome.send("WebAuthn.addVirtualAuthenticator", {"options": device})
         return added["authenticatorId"]
 
@@ -86,7 +86,7 @@ def test_a_passkey_from_the_first_to_the_last(at_home, make, session, credential
     person = make.Person(**credentials)
     session.commit()
     visitor, devices = at_home()
-    phone = devices.follow_first(DEVICE)
+    phone = devices.take(DEVICE)
     sign_in(visitor, person.email)
     add(visitor, "Phone")
     assert visitor.page.locator("main strong", has_text="Phone").count() == 1
@@ -96,7 +96,7 @@ def test_a_passkey_from_the_first_to_the_last(at_home, make, session, credential
 
     held = devices.held(phone)
     devices.put_away(phone)
-    key = devices.follow_first(KEY_RING)
+    key = devices.take(KEY_RING)
     add(visitor, "Key ring")
     sign_out(visitor)
     enter(visitor)
@@ -110,7 +110,7 @@ def test_a_passkey_from_the_first_to_the_last(at_home, make, session, credential
     assert visitor.page.locator("main strong", has_text="Phone").count() == 0
 
     devices.put_away(key)
-    phone = devices.follow_first(DEVICE)
+    phone = devices.take(DEVICE)
     devices.give(phone, held[0])
     sign_out(visitor)
     enter(visitor)
@@ -122,7 +122,7 @@ def test_a_device_that_does_not_know_its_owner_opens_nothing(at_home, make, sess
     person = make.Person(**credentials)
     session.commit()
     visitor, devices = at_home()
-    phone = devices.follow_first(DEVICE)
+    phone = devices.take(DEVICE)
     sign_in(visitor, person.email)
     add(visitor, "Phone")
     sign_out(visitor)
@@ -139,7 +139,7 @@ def test_after_the_password_the_passkey_is_asked_and_before_grave_deeds_again(
     boss, other = make.staff("administrator", **credentials), make.Person()
     session.commit()
     visitor, devices = at_home()
-    devices.follow_first(DEVICE)
+    devices.take(DEVICE)
     sign_in(visitor, boss.email)
     add(visitor, "Phone")
     sign_out(visitor)

@@ -6,5 +6,5 @@ from tests.bench.burst import Size, burst
 def test_as_many_get_a_place_as_there_are_and_the_others_wait(server, tmp_path):
     size = Size(people=64, places=16, connections=16, workers=2)
     outcome = burst(server, tmp_path, size)
-    assert outcome.wrong(size) == []
+    assert outcome.failures(size) == []
     assert outcome.states == {"confirmed": 16, "waitlisted": 48}

@@ -31,6 +31,6 @@ def replayed(file, statements):
         connection.set_progress_handler(lambda: thousands.append(1), 1000)
         for each in statements:
             if each.startswith(("SELECT", "WITH")):
-                connection.execute(str(each), each.given).fetchall()
-                plans += connection.execute(f"EXPLAIN QUERY PLAN {each}", each.given)
+                connection.execute(str(each), each.parameters).fetchall()
+                plans += connection.execute(f"EXPLAIN QUERY PLAN {each}", each.parameters)
     return str(plans), len(thousands)

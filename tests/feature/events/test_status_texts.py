@@ -62,7 +62,7 @@ def test_staff_choose_until_when_free_places_are_offered(browser, session, make,
     browser.sign_in(staff, now=NOW + timedelta(days=28))
     actions(delegates.withdraw, waits, by=boss)
     late = make.delegate(ticket, "waitlisted", organisation=company)
-    actions.by_itself(waiting_list.offer_free_places, fair, now=NOW + timedelta(days=28))
+    actions.run_as_system(waiting_list.offer_free_places, fair, now=NOW + timedelta(days=28))
     assert actions.states(late) == ["waitlisted"]
     assert "The event team offers free places by hand." in lead(browser, late)
     assert "You offer them by hand, in turn." in browser.get("events.delegates", slug="fair").text
