@@ -73,6 +73,7 @@ def account(organisation: Organisation) -> ResponseReturnValue:
     actor = current_actor()
     rooms = accounts.rooms(organisation, today=today(now=request_time()))
     together = accounts.undertaking(organisation, rooms)
+    ids = [each.id for each, _is_confirmed in together]
     signs, enters = actor.represents(organisation.id), policy.enters(actor, organisation)
     return render_template(
         "aid/account.html",
@@ -84,10 +85,7 @@ def account(organisation: Organisation) -> ResponseReturnValue:
         translated_text=translated_text,
         links=accounts.links(organisation),
         unknown=[each for each, is_confirmed in together if not is_confirmed],
-        granted_on_history=enters
-        and queries.granted_on_history(
-            organisation.id, [each.id for each, _is_confirmed in together]
-        ),
+        granted_on_history=enters and queries.granted_on_history(organisation.id, ids),
         to_sign=accounts.places_to_sign(organisation, rooms) if signs else (),
         enters=enters,
         declares=policy.declares(actor, organisation),

@@ -26,6 +26,13 @@ from portal.web.exports import download
 #: So many companies are listed on the page; the file has all.
 LISTED = 50
 KINDS = (("csv", N_("Download as CSV")), ("xlsx", N_("Download as Excel")))
+#: What the page puts figures and companies into words with.
+WORDING = {
+    "company_states": CompanyFate,
+    "name_time": name_time,
+    "describe_change": describe_change,
+    "describe_missing": describe_missing,
+}
 
 
 @bp.get("/manage/cohorts/<uuid:id>/figures")
@@ -56,16 +63,13 @@ def portfolio_page(scope: Scope, *, export: str) -> ResponseReturnValue:
         times=choices,
         chosen=chosen,
         changes=queries.changes(scope, figures, today=today, actor=actor),
-        company_states=CompanyFate,
         state_counts=count_company_states(scope, today=today, actor=actor),
         totals=queries.totals(requests, figures),
         companies=requests[:LISTED],
         more=len(requests[LISTED:]),
         waiting=times.unread,
         exports=[(_(label), url_for(export, id=scope.id, kind=kind)) for kind, label in KINDS],
-        name_time=name_time,
-        describe_change=describe_change,
-        describe_missing=describe_missing,
+        **WORDING,
     )
 
 

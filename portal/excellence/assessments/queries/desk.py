@@ -101,9 +101,7 @@ def office_parts(*, now: datetime) -> Iterator[Select[*tuple[Any, ...]]]:
         Assessment.visit_ends_at > now,
     )
     starts, ends = Assessment.visit_starts_at, Assessment.visit_ends_at
-    needed_at = case(
-        (starts > now, starts), else_=ends
-    )  # before the visit begins, else before it ends
+    needed_at = case((starts > now, starts), else_=ends)  # before the visit, else before its end
     questions = select(
         literal("question"), ExpertQuestion.id, ExpertQuestion.question, no_day, needed_at
     )
@@ -113,6 +111,15 @@ def office_parts(*, now: datetime) -> Iterator[Select[*tuple[Any, ...]]]:
         .where(ExpertQuestion.answered_at.is_(None), Assessment.state == AssessmentState.FROZEN)
         .where(Assessment.visit_ends_at > now)  # then no expert reads it any more
     )
+    yield from certificate_parts(now=now)
+    yield select(
+        literal("result"), Assessment.id, literal(""), no_day, Assessment.visit_ends_at
+    ).where(Assessment.state == AssessmentState.FROZEN, Assessment.visit_ends_at <= now)
+
+
+def certificate_parts(*, now: datetime) -> Iterator[Select[*tuple[Any, ...]]]:
+    """Yield certificates that run out or have ended, and those that are not entered yet."""
+    no_day = cast(null(), Date())
     renews_nothing = (AssessmentState.GIVEN_UP, AssessmentState.FAILED)
     later = exists().where(
         Later.created_at > Assessment.created_at, Later.state.not_in(renews_nothing)
@@ -139,6 +146,3 @@ def office_parts(*, now: datetime) -> Iterator[Select[*tuple[Any, ...]]]:
     yield select(
         literal("certificate"), Assessment.id, literal(""), no_day, Assessment.visit_ends_at
     ).where(Assessment.state == AssessmentState.PASSED, Assessment.certificate_to.is_(None), ~later)
-    yield select(
-        literal("result"), Assessment.id, literal(""), no_day, Assessment.visit_ends_at
-    ).where(Assessment.state == AssessmentState.FROZEN, Assessment.visit_ends_at <= now)

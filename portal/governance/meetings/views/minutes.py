@@ -93,9 +93,8 @@ def minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     members = approval.members_on_minutes(meeting, actor=actor, now=now)
     waiting = service.waiting(meeting, there, now=now) if minuted else ()
     came = [row for row in there if row.seat.person_id == actor.id and row.was_there]
-    may_approve = (
-        any(row.seat.votes and row.approved_number is None for row in came) or members.approves
-    )
+    is_awaited = any(row.seat.votes and row.approved_number is None for row in came)
+    may_approve = is_awaited or members.approves
     return render_template(
         "governance/meetings/minutes.html",
         meeting=meeting,
