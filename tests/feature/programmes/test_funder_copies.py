@@ -250,8 +250,9 @@ def test_a_second_report_tells_no_total_that_differs_from_the_first_by_one_or_tw
     assert told_in(document_of(browser, second)[1])[hours] == NOT_TOLD
     page = browser.get("programmes.funder_report", id=second.id)
     assert page.select_one("[aria-labelledby=hours] dd").text.startswith(
-        "6.5The funder’s copy leaves it out."
+        "6.5 The funder’s copy leaves it out."
     )
+    assert page.select_one("[aria-labelledby=hours]").text.count("about one or two companies") == 1
     hand_over(browser, second)
     assert (told(first), told(second)) == ((4.5, 4), (NOT_TOLD, 7))
 

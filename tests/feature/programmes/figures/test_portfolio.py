@@ -211,6 +211,7 @@ def test_what_a_register_says_of_a_company_that_was_sold_is_in_no_sum(
     page = browser.get("programmes.cohort_figures", id=cohort.id)
     said = "2 of 3 companies: 6 → 13 jobs sold, without a figure: 1"
     assert cells(page, "From the start to now")[1] == said
+    assert "Turned down" not in page.main.text  # none was asked
 
 
 def test_per_cents_are_averaged_and_never_added_up(browser, tell, later, team, cohort, employees):
