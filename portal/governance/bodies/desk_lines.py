@@ -72,6 +72,7 @@ def is_followed() -> ColumnElement[bool]:
             and_(LaterSeat.role == BodySeat.role, LaterSeat.role.in_(SINGLE)),
         ),
         LaterSeat.starts_at >= BodySeat.ends_at,
+        or_(LaterSeat.ends_at.is_(None), LaterSeat.ends_at > LaterSeat.starts_at),
     )
 
 

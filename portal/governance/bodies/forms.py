@@ -32,6 +32,7 @@ from portal.web.forms.fields import (
     DayField,
     DisplayValue,
     MarkedText,
+    NewKey,
     OneLanguage,
     Prose,
     Trimmed,
@@ -128,6 +129,8 @@ class BodyForm(Form):
 
 class NewBodyForm(BodyForm, BlankForm):
     """Create a body."""
+
+    key = NewKey()
 
 
 class EditBodyForm(Edited, BodyForm):

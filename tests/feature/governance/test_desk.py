@@ -121,3 +121,12 @@ def test_the_office_hears_that_a_group_has_lost_its_chair(office, browser, make)
         "governance.appoint", {"email": follows.person.email, "role": "chair"}, slug="captions"
     )
     assert "has no chair" not in office.get("site.desk").text
+
+
+def test_the_term_of_a_chair_is_on_the_desk_again_when_the_successor_drops_out(office, make):
+    chair = make.BodySeat(
+        role=SeatRole.CHAIR, ends_at=days(9), reason="handed_on", person__name="Liv Moe"
+    )
+    successor = make.BodySeat(body=chair.body, role=SeatRole.CHAIR, starts_at=chair.ends_at)
+    office.send("governance.end_seat", id=successor.id)
+    assert "The term of Liv Moe ends" in office.get("site.desk").text

@@ -44,8 +44,12 @@ def request(id: UUID, *, actor: Actor) -> SeatRequest:
 
 
 def not_over(*, now: datetime) -> ColumnElement[bool]:
-    """Return the condition for a seat whose term is not over, whether it has begun or not."""
-    return or_(BodySeat.ends_at.is_(None), BodySeat.ends_at > now)
+    """Return the condition for a seat whose term is not over, whether it has begun or not.
+
+    One that was ended before its first day has no length, and is over at once.
+    """
+    lasts = (BodySeat.ends_at > now) & (BodySeat.ends_at > BodySeat.starts_at)
+    return or_(BodySeat.ends_at.is_(None), lasts)
 
 
 def open_seats(body: Body, *, now: datetime) -> Sequence[BodySeat]:

@@ -2,8 +2,10 @@
 
 from dataclasses import asdict, dataclass
 from datetime import datetime
+from uuid import UUID
 
 from sqlalchemy import or_, select
+from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.slugs import distinct, slug
@@ -16,6 +18,8 @@ from portal.governance.bodies.service import competition
 from portal.governance.bodies.service.departures import close_requests
 from portal.models import (
     Actor,
+    Ballot,
+    BallotState,
     Body,
     BodyJoining,
     BodyKind,
@@ -61,15 +65,19 @@ class BodyTerms:
     quorum_percent: int = 50
 
 
-def make_body(terms: BodyTerms, *, actor: Actor, now: datetime) -> Body:
-    """Make a body. Its address comes from its English name and stays."""
+def make_body(terms: BodyTerms, *, key: UUID | None = None, actor: Actor, now: datetime) -> Body:
+    """Make a body, once for each key. Its address comes from its English name and stays."""
     if not policy.office(actor):
         raise NotAllowed
+    if key and (existing := db.session.get(Body, key)):
+        return existing
     require_one_assembly(terms)
     base_slug = slug(terms.name_en or terms.name_nb) or "board"
     alike = select(Body.slug).where(Body.slug.startswith(base_slug))
     used_slugs = RESERVED | set(db.session.scalars(alike))
-    body = Body(slug=distinct(base_slug, used_slugs), **asdict(terms), created_at=now)
+    body = Body(
+        id=key or uuid7(), slug=distinct(base_slug, used_slugs), **asdict(terms), created_at=now
+    )
     db.session.add(body)
     if terms.rivals:
         competition.write_first_rules(now=now)
@@ -116,8 +124,8 @@ def require_present(body: Body) -> None:
         raise Refused(OVER)
 
 
-def still_to_come(body: Body, *, now: datetime) -> str | None:
-    """Return the title of a pending meeting or written proposal, if there is one."""
+def still_to_come(body: Body, *, now: datetime) -> str | Bilingual | None:
+    """Return the title of a pending meeting, written proposal or vote, if there is one."""
     meetings = select(BodyMeeting.title).where(
         BodyMeeting.body_id == body.id,
         BodyMeeting.state == BodyMeetingState.CALLED,
@@ -126,6 +134,13 @@ def still_to_come(body: Body, *, now: datetime) -> str | None:
     proposals = select(WrittenProcedure.title).where(
         WrittenProcedure.body_id == body.id, WrittenProcedure.state == WrittenState.OPEN
     )
+    ballots = select(Ballot).where(
+        or_(Ballot.body_id == body.id, Ballot.seats_body_id == body.id),
+        Ballot.state.in_((BallotState.SCHEDULED, BallotState.OPEN)),
+        Ballot.closes_at > now,
+    )
+    if ballot := db.session.scalar(ballots.limit(1)):
+        return Bilingual.of(ballot, "title")
     return db.session.scalar(meetings.limit(1)) or db.session.scalar(proposals.limit(1))
 
 
@@ -138,12 +153,14 @@ def dissolve_body(body: Body, *, actor: Actor, now: datetime) -> None:
         raise Refused(Sentence(CANCEL_FIRST, {"title": title}))
     body.dissolved_on = cluster.today(now=now)
     lasting = or_(queries.not_over(now=now), BodySeat.awaits_successor)
+    letters = {}  # by person: whoever has a next term has two seats
     for seat in db.session.scalars(select(BodySeat).where(BodySeat.body_id == body.id, lasting)):
         if not seat.awaits_successor:
             seat.ends_at, seat.ended_by_id = max(now, seat.starts_at), actor.id
             seat.reason = DISSOLVED
-            mail.queue(mails.seat_ended_letter(seat))
+            letters[seat.person_id] = mails.seat_ended_letter(seat)
         seat.awaits_successor = False
+    mail.queue(*letters.values())
     closed_requests = close_requests(SeatRequest.body_id == body.id, now=now)
     mail.queue(*(mails.request_declined_letter(request, "") for request in closed_requests))
     audit.record(BodyAction.DISSOLVED, body, actor=actor, now=now)

@@ -215,7 +215,7 @@ def lock(seat: BodySeat) -> None:
 
 def require_open(seat: BodySeat, *, now: datetime) -> None:
     """Refuse what was asked for if a seat has ended."""
-    if seat.ends_at is not None and seat.ends_at <= now:
+    if seat.ends_at is not None and seat.ends_at <= max(now, seat.starts_at):
         raise Refused(OVER)
 
 

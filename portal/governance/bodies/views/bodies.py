@@ -98,7 +98,8 @@ def make_body(form: NewBodyForm) -> ResponseReturnValue:
     """Make a board or a group."""
     if not form.accepted:
         return form.page("governance/bodies/edit.html", body=None)
-    new_body = service.make_body(form.terms(), actor=current_actor(), now=request_time())
+    key, actor, now = form.key.data, current_actor(), request_time()
+    new_body = service.make_body(form.terms(), key=key, actor=actor, now=now)
     if new_body.kind is BodyKind.ASSEMBLY:
         flash(_("Made. Whoever may act for a member sits in it. Now choose who leads it."), "good")
     else:

@@ -9,6 +9,7 @@ from sqlalchemy.orm import joinedload, selectinload
 
 from portal.core.errors import present
 from portal.extensions import db
+from portal.governance.bodies.queries.seats import not_over
 from portal.governance.votes.audit_actions import BallotAction
 from portal.models import (
     Actor,
@@ -143,8 +144,6 @@ def elected_bodies() -> Sequence[Body]:
 def live_seats(body_id: UUID, person_id: UUID, *, now: datetime) -> Sequence[BodySeat]:
     """Return the seats that somebody has in a body, or is to have."""
     rows = select(BodySeat).where(
-        BodySeat.body_id == body_id,
-        BodySeat.person_id == person_id,
-        or_(BodySeat.ends_at.is_(None), BodySeat.ends_at > now),
+        BodySeat.body_id == body_id, BodySeat.person_id == person_id, not_over(now=now)
     )
     return db.session.scalars(rows.order_by(BodySeat.starts_at).with_for_update()).all()

@@ -17,6 +17,7 @@ from portal.models import (
 from tests.factories.base import days
 from tests.factories.members import today
 from tests.feature.governance.bodies.conftest import GROUP, place_of, seats, subjects
+from tests.support.browser import filled_in
 
 
 def test_the_office_makes_a_board_and_gives_a_newcomer_a_seat(office, session):
@@ -385,3 +386,47 @@ def test_the_page_of_a_member_names_its_people_in_boards(browser, session, make,
     make.BodySeat(body=make.Body(slug="board"), person=member, organisation=firm)
     browser.sign_in(member)
     assert "Kari Nes · Ordinary member" in browser.get("members.show", slug=firm.slug).text
+
+
+@pytest.mark.both_databases
+def test_a_seat_that_was_ended_before_it_began_stands_in_nobodys_way(office, make):
+    board = make.Body(slug="board")
+    seat = make.BodySeat(body=board, role=SeatRole.CHAIR, starts_at=days(9), person__name="Liv Moe")
+    office.send("governance.end_seat", id=seat.id)
+    chair = {"email": make.Person().email, "role": "chair"}
+    office.fill("governance.appoint", chair, slug="board")
+    assert "Liv Moe" not in office.get("governance.body", slug="board").main.text
+
+
+def test_a_seat_that_has_not_begun_is_ended_once(office, session, make):
+    seat = make.BodySeat(starts_at=days(9))
+    office.send("governance.end_seat", id=seat.id)
+    office.send("governance.end_seat", id=seat.id, expect=409)
+    assert len(session.scalars(select(OutgoingMail)).all()) == 1
+
+
+@pytest.mark.parametrize("slug", ["assembly", "board"])
+def test_a_body_is_not_dissolved_while_members_vote_in_it_or_elect_to_it(office, make, slug):
+    assembly, board = make.Body(slug="assembly", kind="assembly"), make.Body(slug="board")
+    ballot = make.Ballot(
+        kind="election", body=assembly, seats_body=board, state="scheduled", title_en="New chair"
+    )
+    page = office.send("governance.dissolve_body", slug=slug, expect=409)
+    assert "“New chair” is still to come. Cancel it first" in page.text
+    office.fill("governance.cancel_ballot", {"reason": "The end."}, id=ballot.id)
+    office.send("governance.dissolve_body", slug=slug)
+
+
+def test_who_has_a_next_term_hears_once_that_the_body_is_dissolved(office, session, make):
+    seat = make.BodySeat(body__slug="board", ends_at=days(9))
+    make.BodySeat(body=seat.body, person=seat.person, starts_at=seat.ends_at)
+    office.send("governance.dissolve_body", slug="board")
+    assert session.scalars(select(OutgoingMail.recipient)).all() == [seat.person.email]
+
+
+def test_a_body_that_is_sent_twice_is_made_once(office, session):
+    form = office.get("governance.make_body").select_one("main form")
+    answers = filled_in(form) | {"kind": "board", "name_en": "The board"}
+    for _time in range(2):
+        office.send("governance.make_body", answers)
+    assert session.scalars(select(Body.slug)).all() == ["the-board"]
