@@ -47,3 +47,12 @@ def test_members_find_what_is_meant_for_them(browser, find, make, things):
         "Consultations": ["Lighthouse closed", "Lighthouse open"],
     }
     assert find("lamps") == {"Strategy": ["Lighthouse years"]}
+
+
+def test_a_resolution_of_the_members_is_found_in_its_readers_language(browser, find, make, index):
+    titles = {"title": "Lighthouse fee", "title_en": "Lighthouse fee", "title_nb": "Fyravgift"}
+    make.Resolution(**titles, text_nb="Alle betaler.", audience=GovernanceAudience.EVERYBODY)
+    index()
+    assert find("lighthouse") == {"Resolutions": ["Lighthouse fee"]}
+    browser.language = "nb"
+    assert find("betaler") == {"Vedtak": ["Fyravgift"]}

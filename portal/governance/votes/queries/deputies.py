@@ -44,7 +44,7 @@ def deputies_of(person_id: UUID, *, now: datetime) -> Sequence[BallotDeputy]:
         .join(BallotDeputy.ballot)
         .where(
             BallotDeputy.person_id == person_id,
-            Ballot.state.in_((BallotState.SCHEDULED, BallotState.OPEN)),
+            Ballot.state.in_((BallotState.DRAFT, BallotState.SCHEDULED, BallotState.OPEN)),
             Ballot.closes_at > now,
             ~voted,
         )

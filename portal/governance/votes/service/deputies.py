@@ -74,8 +74,9 @@ def release_with_affiliation(person_id: UUID, organisation_id: UUID, *, now: dat
         theirs = deputy.organisation_id
         if theirs != organisation_id and queries.represents_any(person_id, now=now):
             continue  # somebody of another member, who still speaks for one
-        people = people_who_bind(theirs, now=now)
-        mail.queue(*(mails.deputy_left(deputy, reader) for reader in people))
+        if deputy.ballot.state is not BallotState.DRAFT:  # which members cannot open
+            people = people_who_bind(theirs, now=now)
+            mail.queue(*(mails.deputy_left(deputy, reader) for reader in people))
         db.session.delete(deputy)
 
 

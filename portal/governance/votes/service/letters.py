@@ -8,7 +8,7 @@ from portal.extensions import db
 from portal.governance.letters import write_to_next
 from portal.governance.votes import mails
 from portal.governance.votes.queries import letters as queries
-from portal.models import Ballot
+from portal.models import Ballot, BallotState
 from portal.platform import jobs, mail
 
 ANNOUNCE_CANCELLATION, ANNOUNCE_RESULT = "ballots.tell_cancelled", "ballots.tell_result"
@@ -30,6 +30,8 @@ def is_time_to_remind(ballot: Ballot, *, now: datetime) -> bool:
 def write_to_some(id: UUID, *, reminding: bool, now: datetime) -> bool:
     """Write to the next organisations about a vote; return whether there were any."""
     ballot = db.session.get_one(Ballot, id)
+    if ballot.state is not BallotState.OPEN:  # cancelled since the last letters
+        return False
     entitlements = queries.entitlements_to_write(ballot, reminding=reminding)
     people = queries.voters_of(ballot, [each.organisation_id for each in entitlements], now=now)
     write = mails.reminder if reminding else mails.opening_letters

@@ -255,7 +255,8 @@ def follow_earlier(option: BallotOption, body: Body, *, actor: Actor, now: datet
     Whoever has one already keeps its role and deputies, and the new term follows.
     """
     first, role = language.day_of(now, language.zone()), SeatRole.MEMBER
-    organisation_id, person = option.organisation_id, present(option.person)
+    stood_for, person = option.organisation, present(option.person)
+    organisation_id = (stood_for.merged_into_id or stood_for.id) if stood_for else None
     current_seats = queries.live_seats(body.id, person.id, now=now)
     for earlier in current_seats:
         if takes_room(earlier):

@@ -16,11 +16,13 @@ from portal.models import (
     BallotVote,
     BodySeat,
     FollowUp,
+    OutgoingMail,
     Resolution,
     ResolutionOutcome,
     SeatRole,
 )
 from tests.factories.base import days
+from tests.feature.governance.merges import merge_organisations
 
 
 @pytest.fixture
@@ -404,3 +406,37 @@ def test_counts_that_were_changed_are_read_before_they_are_certified(browser, ma
     assert "The counts were changed meanwhile" in page.text
     browser.press("governance.ballot", "Certify the protocol", id=ballot.id)
     assert ballot.state is BallotState.CERTIFIED
+
+
+def test_who_stood_for_a_company_that_was_merged_since_sits_for_the_one_that_is_left(
+    app, browser, session, make, office, vote, members
+):
+    survivor, duplicate = make.Organisation(), make.Organisation()
+    ballot = make.Ballot(kind="election", seats_body=make.Body(), state=BallotState.SCHEDULED)
+    ada = make.colleague(survivor)
+    make.BallotOption(ballot=ballot, answer="candidate", person=ada, organisation=duplicate)
+    vote(ballot, members[0], ada)
+    end(ballot)
+    merge_organisations(app, session, make, survivor, duplicate)
+    for person in (office, make.staff("membership")):
+        browser.sign_in(person)
+        browser.press("governance.ballot", "Certify the protocol", id=ballot.id)
+    assert session.scalars(select(BodySeat.organisation_id)).one() == survivor.id
+
+
+def test_the_letter_about_a_resolution_of_the_members_is_in_its_readers_language(
+    browser, session, make, office, vote, members
+):
+    ballot = make.ballot(title_en="A new fee", title_nb="Ny kontingent")
+    vote(ballot, members[0], "for")
+    end(ballot)
+    for person in (make.staff("membership"), office):
+        browser.sign_in(person)
+        browser.press("governance.ballot", "Certify the protocol", id=ballot.id)
+    for language, title in (("en", "A new fee"), ("nb", "Ny kontingent")):
+        owner = make.staff("membership", language=language)
+        chosen = {"owner_id": str(owner.id)}
+        browser.fill("governance.entrust_resolution", chosen, id=ballot.resolution_id)
+        letter = session.scalars(select(OutgoingMail).filter_by(person_id=owner.id)).one()
+        assert title in letter.subject
+        assert title in letter.text

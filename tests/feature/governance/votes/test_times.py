@@ -7,7 +7,9 @@ from portal.core import clock
 from portal.extensions import db
 from portal.governance import letters
 from portal.governance.votes import jobs
+from portal.governance.votes.queries import letters as letter_queries
 from portal.governance.votes.service.ballots import lock, note_times
+from portal.governance.votes.service.letters import write_to_some
 from portal.models import Ballot, BallotEntitlement, BallotState, Job, Membership, OutgoingMail
 from portal.platform.database import transaction
 from tests.factories.base import days
@@ -204,3 +206,21 @@ def select_membership(session, organisation):
     return session.scalar(
         select(Membership.id).where(Membership.organisation_id == organisation.id)
     )
+
+
+def test_nobody_more_is_asked_to_vote_once_it_is_cancelled(app, session, make, monkeypatch):
+    monkeypatch.setattr(letter_queries, "AT_ONCE", 1)
+    for _each in range(2):
+        make.colleague(make.voting_member())
+    ballot = make.ballot()
+    id = ballot.id
+    session.commit()
+    with app.app_context():
+        jobs.open_and_close()
+        with transaction():
+            write_to_some(id, reminding=False, now=clock.now())
+        with transaction():
+            db.session.get_one(Ballot, id).state = BallotState.CANCELLED
+        with transaction():
+            write_to_some(id, reminding=False, now=clock.now())
+    assert len(subjects(session)) == 1

@@ -307,3 +307,20 @@ def test_opening_writes_down_who_may_vote(browser, session, make, strime, by_tie
     assert sorted(weights) == [2, 3]
     kept = session.get_one(Ballot, ballot.id)
     assert (kept.state, kept.total_votes) == (BallotState.OPEN, 5)
+
+
+def test_a_deputy_who_leaves_while_the_vote_is_a_draft_again_does_not_vote(
+    browser, session, make, strime
+):
+    ballot = make.ballot(opens_at=days(1))
+    head, cai = make.colleague(strime), make.colleague(strime, "member", name="Cai")
+    place = session.scalars(select(Affiliation).filter_by(person_id=cai.id)).one()
+    where = {"id": ballot.id, "slug": "strime"}
+    browser.sign_in(head)
+    browser.fill("governance.name_deputy", {"colleague": str(cai.id)}, **where)
+    ballot.state = BallotState.DRAFT
+    browser.send("members.end_affiliation", slug="strime", id=place.id)
+    make.Affiliation(person=cai, organisation=make.voting_member(), role="representative")
+    ballot.state, ballot.opens_at = BallotState.SCHEDULED, days(-1)
+    browser.sign_in(cai)
+    browser.get("governance.cast_vote", expect=404, **where)
