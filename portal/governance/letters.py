@@ -1,6 +1,6 @@
 """Letters to many: a part at a time, so that no page waits for them, and nobody gets one twice."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from datetime import datetime
 from uuid import UUID
 
@@ -9,11 +9,18 @@ from sqlalchemy import Select, select
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import Person, Reminder, Resolution
+from portal.models.members.people import is_notified
 from portal.platform import mail
 from portal.platform.mail import Letter
 
 #: So many people are written to in one transaction.
 AT_ONCE = 100
+
+
+def recipients_among(person_ids: Collection[UUID]) -> Sequence[Person]:
+    """Return those of some people who can be written to."""
+    query = select(Person).where(Person.id.in_(person_ids), *is_notified())
+    return db.session.scalars(query.order_by(Person.id)).all()
 
 
 def would_replace(earlier: Resolution | None, *, reads: bool) -> Sequence[Sentence]:

@@ -1,7 +1,7 @@
 """What waits about meetings and resolutions: to do, to read, to approve, to answer, to write."""
 
 from collections.abc import Callable
-from datetime import UTC, date, datetime, time, timedelta
+from datetime import date, datetime, timedelta
 from typing import Any
 from uuid import UUID
 
@@ -10,6 +10,7 @@ from sqlalchemy import ColumnElement, Select, String, case, cast, exists, extrac
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.governance import desk_query
 from portal.governance.bodies.queries.seats import has_left
+from portal.governance.bodies.rules import DAY, first_moment
 from portal.governance.desk_query import Part, columns
 from portal.governance.meetings import policy
 from portal.governance.meetings.queries.approval import IS_DISPUTED
@@ -26,12 +27,15 @@ from portal.models import (
     MeetingMinutes,
     MemberAttendance,
     Presence,
+    Recusal,
     Resolution,
     WrittenAnswer,
     WrittenProcedure,
     WrittenState,
     seat_counts,
 )
+from portal.models.governance.meetings import stepped_out_of
+from portal.platform import language
 from portal.web.panels import Line
 
 #: How far ahead a desk looks for meetings.
@@ -98,20 +102,22 @@ def line(
 
 
 def follow_ups(*, actor: Actor, now: datetime) -> Select[Any]:
-    """Select the open follow-ups of resolutions that the actor owns."""
+    """Select the open follow-ups of resolutions that the actor owns, and did not step out of."""
     day = cast(FollowUp.due_on, String)
     query = select(*columns(**OF_RESOLUTION, slug=day))
     return (
         query.select_from(FollowUp)
         .join(FollowUp.resolution)
         .where(FollowUp.owner_id == actor.id, FollowUp.state == FollowUpState.OPEN)
+        .where(~stepped_out_of(Resolution.item_id, actor=actor))
         .order_by(FollowUp.due_on)
     )
 
 
 def follow_up(row: Any) -> Line:
     """Point to an open follow-up."""
-    by = datetime.combine(date.fromisoformat(row.slug), time(22), UTC) if row.slug else None
+    zone = language.zone()
+    by = first_moment(date.fromisoformat(row.slug) + DAY, zone=zone) if row.slug else None
     return Line(
         title=Sentence(N_("To do: %(title)s"), {"title": Bilingual.of(row, "name")}),
         why=Sentence(N_("You see to this resolution.")),
@@ -122,15 +128,20 @@ def follow_up(row: Any) -> Line:
 
 
 def left_follow_ups(*, actor: Actor, now: datetime) -> Select[Any] | None:
-    """Select the follow-ups whose owner has left, for those who can reassign them."""
+    """Select the follow-ups whose owner has left or stepped out, for those who reassign them."""
     led = led_by(actor)
     if not led and not policy.office(actor):
         return None
-    query = select(*columns(**OF_RESOLUTION)).select_from(FollowUp)
+    stepped_out = exists().where(
+        Recusal.item_id == Resolution.item_id, Recusal.person_id == FollowUp.owner_id
+    )
     gone = (
-        query.join(FollowUp.resolution)
+        Resolution.visible_to(actor)
+        .with_only_columns(*columns(**OF_RESOLUTION))
+        .select_from(FollowUp)
+        .join(FollowUp.resolution)
         .join(FollowUp.owner)
-        .where(FollowUp.state == FollowUpState.OPEN, has_left(now=now))
+        .where(FollowUp.state == FollowUpState.OPEN, has_left(now=now) | stepped_out)
     )
     return gone if policy.office(actor) else gone.where(Resolution.body_id.in_(led))
 

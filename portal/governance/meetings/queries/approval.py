@@ -11,6 +11,7 @@ from sqlalchemy.orm import joinedload
 
 from portal.extensions import db
 from portal.governance.bodies.queries.electorate import is_member
+from portal.governance.bodies.queries.seats import select_people
 from portal.governance.meetings import policy
 from portal.governance.meetings.audit_actions import MeetingAction
 from portal.governance.meetings.queries.meetings import people_who_stepped_out
@@ -27,7 +28,6 @@ from portal.models import (
     Person,
     Presence,
 )
-from portal.models.members.people import is_notified
 from portal.platform.auth.roles import in_force
 from portal.platform.organisations import BINDING
 
@@ -185,7 +185,10 @@ def select_waiting(meeting: BodyMeeting, *, now: datetime) -> Select[int]:
 
 
 def select_people_to_approve(meeting: BodyMeeting, *, now: datetime) -> Select[Person]:
-    """Select who answers for the members that were there, but for those asked for their seat."""
+    """Select who answers for the members that were there, but for those asked for their seat.
+
+    Whoever sits in the assembly no more cannot read its minutes, and is not asked.
+    """
     speaks = (
         select(Affiliation.person_id)
         .join(MemberAttendance, MemberAttendance.organisation_id == Affiliation.organisation_id)
@@ -201,4 +204,4 @@ def select_people_to_approve(meeting: BodyMeeting, *, now: datetime) -> Select[P
         BodySeat.person_id == Person.id,
         BodySeat.votes,
     )
-    return select(Person).where(Person.id.in_(speaks), ~has_seat, *is_notified())
+    return select_people(meeting.body, now=now).where(Person.id.in_(speaks), ~has_seat)

@@ -36,6 +36,8 @@ from portal.platform.paging import Order, PageOfRows, page
 BY_NAME = Order(Organisation.name_key, Organisation.id)
 #: So many members stand on a page when somebody notes who came.
 ON_A_PAGE = 50
+#: Who has the memberships of an organisation now: a merge moves them, and not who came.
+MEMBER_ID = func.coalesce(Organisation.merged_into_id, Organisation.id)
 
 
 def of_members(meeting: BodyMeeting) -> bool:
@@ -173,11 +175,16 @@ def votes_on(item: AgendaItem, *, now: datetime) -> ItemVotes:
 
 def select_votes_there(meeting: BodyMeeting) -> Select[int]:
     """Select how many members were there that have a vote."""
-    came = select(MemberAttendance.organisation_id).where(
-        MemberAttendance.meeting_id == meeting.id, MemberAttendance.presence == Presence.PRESENT
+    came = (
+        select(MEMBER_ID)
+        .join_from(MemberAttendance, Organisation)
+        .where(MemberAttendance.meeting_id == meeting.id)
+        .where(MemberAttendance.presence == Presence.PRESENT)
+        .correlate(None)
     )
     voting = select_voting_members(day_of(meeting)).where(Membership.organisation_id.in_(came))
-    return select(func.count()).select_from(voting.subquery())
+    with_vote = came.where(MEMBER_ID.in_(voting.with_only_columns(Membership.organisation_id)))
+    return select(func.count()).select_from(with_vote.subquery())
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -193,7 +200,7 @@ def members_there(meeting: BodyMeeting, *, most: int | None) -> MembersThere:
     """Return who was there, each with the votes that it had, and the quorum that all made."""
     voting = select_voting_members(day_of(meeting))
     own = voting.with_only_columns(voting.selected_columns.weight).where(
-        Membership.organisation_id == Organisation.id
+        Membership.organisation_id == MEMBER_ID
     )
     query = (
         select(

@@ -91,8 +91,9 @@ def has_voters(body: Body, *, now: datetime) -> bool:
 
 
 def voters(of: WrittenProcedure, *, now: datetime) -> Sequence[BodySeat]:
-    """Return the seats that answer a proposal."""
-    rows = select_votes(of.body_id, now=min(now, of.closes_at))
+    """Return the seats that answer a proposal; once it is decided, those that were counted."""
+    counted_at = of.resolution.created_at if of.resolution else now
+    rows = select_votes(of.body_id, now=min(counted_at, of.closes_at))
     seats = db.session.scalars(rows.options(joinedload(BodySeat.person))).all()
     return sorted(seats, key=lambda seat: seat.person.name)
 

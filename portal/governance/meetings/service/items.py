@@ -12,6 +12,7 @@ from portal.extensions import db
 from portal.governance.meetings import policy
 from portal.governance.meetings.audit_actions import MeetingAction
 from portal.governance.meetings.queries import meetings as queries
+from portal.governance.meetings.queries.minutes import latest_minutes
 from portal.governance.meetings.service.letters import write_to_people
 from portal.models import (
     Actor,
@@ -19,7 +20,6 @@ from portal.models import (
     AgendaPurpose,
     BodyMeeting,
     BodyMeetingState,
-    Recusal,
     StoredFile,
 )
 from portal.platform import audit, files
@@ -37,6 +37,9 @@ BEGUN = Sentence(
 ALREADY_CALLED = Sentence(N_("The meeting is called. Say why the item is dropped."))
 NOT_NOW = Sentence(N_("This can be done from the call until the meeting begins."))
 DROPPED = Sentence(N_("This item was dropped. Put it on the agenda of another meeting."))
+IN_SENT_MINUTES = Sentence(
+    N_("The minutes were sent, and somebody stepped out of this item. It stays on the agenda.")
+)
 IN_MINUTES = N_("Dropped before the meeting: %(reason)s")
 
 
@@ -158,6 +161,8 @@ def remove_paper(item: AgendaItem, paper: StoredFile, *, actor: Actor, now: date
     lock_item(item, actor=actor)
     files.discard(paper)
     audit.record(MeetingAction.PAPER_REMOVED, item, actor=actor, now=now)
+    if item.purpose is AgendaPurpose.DECIDE:
+        announce_item(item, "edited", now=now)
 
 
 def move_up(item: AgendaItem, *, actor: Actor, now: datetime) -> None:
@@ -181,9 +186,12 @@ def remove(item: AgendaItem, *, actor: Actor, now: datetime) -> None:
     lock_item(item, actor=actor)
     if item.meeting.called_at:
         raise Refused(ALREADY_CALLED)
+    recusals = queries.recusals_of(item)
+    if recusals and latest_minutes(item.meeting):  # they hide its part of the minutes
+        raise Refused(IN_SENT_MINUTES)
     for paper in queries.papers_of([item.id]).get(item.id, ()):
         files.discard(paper)
-    for recusal in db.session.scalars(select(Recusal).where(Recusal.item_id == item.id)):
+    for recusal in recusals:
         db.session.delete(recusal)
     audit.record(MeetingAction.ITEM_REMOVED, item, actor=actor, now=now)
     db.session.delete(item)

@@ -212,7 +212,7 @@ def approve(
 ) -> None:
     """Approve the minutes. When everybody has who was there with a vote, they are approved.
 
-    In the members' assembly each member has, too, that was there.
+    In the members' assembly each member has, too, that was there. A correction is answered first.
 
     `read_number` is the number of the version that was read; a later one is to be read first.
     """
@@ -223,13 +223,16 @@ def approve(
     for row in answers:
         row.approved_number, row.correction = latest, ""
     audit.record(MeetingAction.MINUTES_APPROVED, meeting, actor=actor, now=now)
-    if not is_waited_for(meeting, now=now):
+    if not is_waited_for(meeting, now=now) and not approval.is_disputed(meeting):
         MEETING.make("approve", meeting, actor=actor, now=now)
 
 
 def ask_correction(meeting: BodyMeeting, text: str, *, actor: Actor, now: datetime) -> None:
-    """Ask for something in the minutes to be corrected; who leads the body is told."""
-    for row in own_answers(meeting, actor=actor):
+    """Ask for something in the minutes to be corrected; who leads the body is told, once."""
+    answers = own_answers(meeting, actor=actor)
+    if all(row.correction == text for row in answers):
+        return
+    for row in answers:
         row.correction, row.approved_number = text, None
     audit.record(MeetingAction.CORRECTION_ASKED, meeting, actor=actor, now=now)
     leaders = queries.people_who_lead(meeting, now=now)

@@ -11,6 +11,7 @@ from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.queries.seats import has_left
+from portal.governance.letters import recipients_among
 from portal.governance.meetings import policy, rules
 from portal.governance.meetings.audit_actions import ResolutionAction
 from portal.governance.meetings.mails import resolutions as letters
@@ -265,18 +266,18 @@ def choose_replaced(old: Resolution | None, chosen_id: UUID | None) -> Resolutio
 
 def notify_owner(follow_up: FollowUp, *, actor: Actor, now: datetime) -> None:
     """Notify the owner of a follow-up, unless they assigned it themselves."""
-    owner = db.session.get_one(Person, follow_up.owner_id)
-    if owner.id != actor.id:
+    for owner in recipients_among({follow_up.owner_id} - {actor.id}):
         mail.queue(letters.to_owner(follow_up, owner, now=now))
 
 
 def notify_former_owner(follow_up: FollowUp | None, *, actor: Actor, now: datetime) -> None:
-    """Notify the former owner of a follow-up, if they still have a seat or a staff role."""
+    """Notify the former owner of a follow-up, unless they have left, or stepped out of it."""
     if follow_up and follow_up.owner_id != actor.id:
         here = (Person.id == follow_up.owner_id, ~has_left(now=now), *is_notified())
         people = db.session.scalars(select(Person).where(*here))
         old = follow_up.resolution
-        mail.queue(*(letters.to_former_owner(old, each, now=now) for each in people))
+        if follow_up.owner_id not in queries.people_who_left(old):
+            mail.queue(*(letters.to_former_owner(old, each, now=now) for each in people))
 
 
 def entrust(
@@ -327,8 +328,10 @@ def close(follow_up: FollowUp, move: str, *, actor: Actor, now: datetime) -> Non
 
 
 def reopen(follow_up: FollowUp, *, actor: Actor, now: datetime) -> None:
-    """Say that something is to be done after all."""
+    """Say that something is to be done after all, while its resolution holds."""
     lock(follow_up)
+    if reason := why_not_in_force(follow_up.resolution):
+        raise Refused(reason)
     with db.session.no_autoflush:
         FOLLOW_UP.make("reopen", follow_up, actor=actor, now=now)
         follow_up.closed_at = None

@@ -11,6 +11,7 @@ from sqlalchemy import select
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
+from portal.governance.letters import recipients_among
 from portal.governance.meetings import policy, rules
 from portal.governance.meetings.audit_actions import ResolutionAction
 from portal.governance.meetings.mails import written as letters
@@ -111,7 +112,7 @@ def ask(procedure: WrittenProcedure, people: Iterable[Person], *, now: datetime)
     """Ask people for their answer, each once: also whoever has another seat or term since."""
     rule = f"asked:{procedure.id}"
     notified_ids = set(db.session.scalars(select(Reminder.subject_id).where(Reminder.rule == rule)))
-    new = [person for person in people if person.id not in notified_ids]
+    new = recipients_among({person.id for person in people} - notified_ids)
     db.session.add_all(Reminder(subject_id=each.id, rule=rule, sent_at=now) for each in new)
     mail.queue(
         *letters.proposal_letters(procedure, new, out=unaware_of(procedure.replaces), now=now)
@@ -182,7 +183,7 @@ def close(
     choices = {id: row.choice for id, row in answers.items()}
     result = rules.count_answers(voters, choices, percent=procedure.body.quorum_percent)
     out = {id for id, choice in choices.items() if choice is WrittenChoice.STEPPED_OUT}
-    readers = [seat.person for seat in voters if seat.person_id not in {*out, actor.id}]
+    readers = recipients_among({seat.person_id for seat in voters} - {*out, actor.id})
     if not result.quorum.is_reached:
         WRITTEN.make("lapse", procedure, actor=actor, now=now)
         audit.record(ResolutionAction.LAPSED, procedure, actor=actor, now=now)
@@ -202,10 +203,11 @@ def decide(
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Write down what a body resolved in writing."""
+    """Write down what a body resolved in writing: on its last day, though it is counted later."""
+    decided_on = language.day_of(min(now, procedure.closes_at), language.zone())
     with db.session.no_autoflush:  # state and resolution must be saved together
         WRITTEN.make("decide", procedure, actor=actor, now=now)
-        procedure.resolution = Resolution(decided_on=language.day_of(now, language.zone()))
+        procedure.resolution = Resolution(decided_on=decided_on)
         resolution, body = procedure.resolution, procedure.body
         write_resolution(resolution, body, words, replaces=replaces, actor=actor, now=now)
     audit.record(ResolutionAction.DECIDED, procedure, actor=actor, now=now)
@@ -250,5 +252,5 @@ def cancel(procedure: WrittenProcedure, *, reason: str, actor: Actor, now: datet
     audit.record(ResolutionAction.CALLED_OFF, procedure, actor=actor, now=now)
     voters = queries.voters(procedure, now=now)
     out = queries.people_who_left(procedure)
-    people = [seat.person for seat in voters if seat.person_id not in out]
+    people = recipients_among({seat.person_id for seat in voters} - out)
     mail.queue(*letters.cancellation_letters(procedure, people, now=now))

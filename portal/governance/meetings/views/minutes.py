@@ -13,6 +13,7 @@ from portal.governance.meetings.forms.minutes import CorrectionForm, MinutesForm
 from portal.governance.meetings.queries import approval
 from portal.governance.meetings.queries import meetings as meeting_queries
 from portal.governance.meetings.queries import minutes as queries
+from portal.governance.meetings.queries.members import day_of
 from portal.governance.meetings.service import minutes as service
 from portal.governance.meetings.service import resolutions as resolution_service
 from portal.governance.meetings.views.items import to_meeting
@@ -135,7 +136,7 @@ def minutes_document(meeting: BodyMeeting) -> ResponseReturnValue:
     """Give the minutes as a document, without what its reader stepped out of."""
     read = queries.readable_minutes(meeting, actor=current_actor())
     response = Response(write_document(meeting, read), content_type="application/pdf")
-    name = f"minutes-{meeting.starts_at:%Y-%m-%d}.pdf"
+    name = f"minutes-{day_of(meeting)}.pdf"
     response.headers.set("Content-Disposition", "attachment", filename=name)
     return response
 

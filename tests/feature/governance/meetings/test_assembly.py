@@ -8,8 +8,19 @@ from portal.governance.meetings import documents
 from portal.governance.meetings import jobs as meeting_jobs
 from portal.governance.meetings.queries import minutes as minutes_queries
 from portal.governance.meetings.queries.calendars import meetings_in_calendar
-from portal.models import BodyKind, BodyMeetingState, Job, MemberAttendance, Presence, SeatRole
+from portal.models import (
+    BodyKind,
+    BodyMeetingState,
+    EndReason,
+    Job,
+    MemberAttendance,
+    Membership,
+    Presence,
+    SeatRole,
+)
 from tests.factories.base import days
+from tests.factories.members import today
+from tests.feature.governance.merges import merge_organisations
 from tests.support.statements import recorded_statements
 
 pytestmark = pytest.mark.usefixtures("session")
@@ -355,3 +366,29 @@ def test_what_a_colleague_asks_is_not_for_who_stepped_out(browser, make, meeting
     text = browser.get("governance.minutes", id=meeting.id).text
     assert "Asks for a correction" in text
     assert "A secret sum." not in text
+
+
+def test_who_is_no_member_any_more_is_not_asked_to_approve_what_they_cannot_read(
+    browser, make, session, meeting, chair, there, mails, work
+):
+    stays, leaves = (make.colleague(firm) for firm in there)
+    rows = select(Membership).filter_by(organisation_id=there[1].id)
+    membership = session.scalars(rows).one()
+    membership.ends_on, membership.end_reason = today(), EndReason.RESIGNED
+    send_minutes(browser, meeting, chair)
+    work()
+    browser.sign_in(leaves)
+    browser.get("governance.minutes", id=meeting.id, expect=404)
+    assert [mail.recipient for mail in mails()] == [stays.email]
+
+
+@pytest.mark.both_databases
+def test_minutes_still_count_a_member_that_was_merged_since(
+    app, browser, make, session, meeting, chair, there
+):
+    meeting.electorate = 3
+    send_minutes(browser, meeting, chair)
+    merge_organisations(app, session, make, make.Organisation(), there[0])
+    page = browser.get("governance.minutes", id=meeting.id)
+    assert "2 of 3 present" in page.aside.text
+    assert "Nordlys (1), Sørvind (1)" in page.aside.text

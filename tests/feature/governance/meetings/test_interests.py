@@ -177,3 +177,54 @@ def test_their_copy_of_their_data_says_no_more(browser, app, session, loan, per,
             str(row) for each in personal_data.exported_categories() for row in each.rows(subject)
         ]
     assert not any(secret in line for line in told for secret in SECRETS)
+
+
+def test_who_steps_out_of_what_they_see_to_hears_no_more_of_it_and_another_is_chosen(
+    browser, session, loan, per, eva, kari, mails
+):
+    resolve(browser, loan, title="A million from the bank", owner_id=str(per.id))
+    browser.fill("governance.step_out", {"person_id": str(per.id)}, id=loan.id)
+    mails()
+    browser.sign_in(per)
+    assert "A million" not in browser.get("site.desk").text
+    browser.sign_in(kari)
+    assert "Choose who sees to “A million from the bank”" in browser.get("site.desk").text
+    id = session.scalars(select(Resolution.id)).one()
+    browser.fill("governance.entrust_resolution", {"owner_id": str(eva.id)}, id=id)
+    assert [letter.recipient for letter in mails()] == [eva.email]
+
+
+def test_a_secretary_who_stepped_out_is_not_asked_who_sees_to_it(
+    browser, make, past_meeting, loan, kari
+):
+    resolution = make.Resolution(
+        body=past_meeting.body, item=loan, title="A million", audience="body"
+    )
+    make.FollowUp(resolution=resolution)
+    assert "Choose who sees to “A million”" in browser.get("site.desk").text
+    browser.fill("governance.step_out", {"person_id": str(kari.id)}, id=loan.id)
+    assert "A million" not in browser.get("site.desk").text
+
+
+def test_an_item_of_sent_minutes_stays_on_the_agenda_and_closed_to_who_stepped_out(
+    browser, past_meeting, loan, per
+):
+    past_meeting.called_at, past_meeting.called_elsewhere = None, "By phone."
+    browser.fill("governance.step_out", {"person_id": str(per.id)}, id=loan.id)
+    browser.press("governance.meeting", "Send the minutes", id=past_meeting.id)
+    browser.press("governance.minutes", "Correct the minutes", id=past_meeting.id)
+    browser.press("governance.edit_item", "Take it off the agenda", id=loan.id, expect=409)
+    browser.sign_in(per)
+    assert "Per objected." not in browser.get("governance.minutes", id=past_meeting.id).text
+
+
+def test_who_was_called_hears_that_a_paper_is_taken_away_unless_they_stepped_out(
+    browser, meeting, kari, per, eva, mails
+):
+    [item] = meeting.items
+    browser.sign_in(kari)
+    browser.fill("governance.edit_item", {"paper": (BytesIO(PDF), "terms.pdf")}, id=item.id)
+    browser.fill("governance.step_out", {"person_id": str(per.id)}, id=item.id)
+    mails()
+    browser.press("governance.edit_item", "Take away", id=item.id)
+    assert {letter.recipient for letter in mails()} == {kari.email, eva.email}

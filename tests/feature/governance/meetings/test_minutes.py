@@ -1,6 +1,6 @@
 """Minutes: written item by item, frozen when they are sent, approved by those who were there."""
 
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 
 import pytest
 from sqlalchemy import select
@@ -303,3 +303,30 @@ def test_who_has_left_reads_and_approves_the_minutes_of_their_last_meeting(
     browser.open("GET", page.select_one(".banner a")["href"])
     browser.press("governance.minutes", "Approve the minutes", id=past_meeting.id)
     assert "Approve the minutes" not in browser.get("governance.minutes", id=past_meeting.id).text
+
+
+def test_the_last_approval_does_not_pass_over_a_correction_of_who_has_left(
+    browser, session, sent, people
+):
+    kari, per, eva = people
+    leave(session, sent, eva)
+    browser.sign_in(eva)
+    browser.fill("governance.ask_correction", {"correction": "I objected."}, id=sent.id)
+    for person in (per, kari):
+        approve(browser, person, sent)
+    assert sent.state is BodyMeetingState.MINUTED
+    assert "Correct the minutes" in browser.get("site.desk").text
+
+
+def test_a_correction_that_is_sent_twice_is_one_letter(browser, sent, per, mails):
+    mails()
+    browser.sign_in(per)
+    for _time in range(2):
+        browser.send("governance.ask_correction", {"correction": "I objected."}, id=sent.id)
+    assert len(mails()) == 1
+
+
+def test_their_file_is_named_after_the_day_that_it_was_where_the_cluster_is(browser, sent):
+    sent.starts_at = datetime(2025, 12, 31, 23, 30, tzinfo=UTC)
+    browser.get("governance.minutes_document", id=sent.id)
+    assert "minutes-2026-01-01.pdf" in browser.response.headers["Content-Disposition"]

@@ -1,5 +1,7 @@
 """Resolutions: a number each, never edited, replaced by later ones, and done by somebody."""
 
+from datetime import UTC, date, datetime
+
 import pytest
 from sqlalchemy import select, text, update
 from sqlalchemy.exc import DatabaseError
@@ -323,3 +325,32 @@ def test_who_was_not_there_after_all_did_not_vote(browser, session, loan, per):
 
 def seat_of(session, person):
     return session.scalars(select(BodySeat.id).filter_by(person_id=person.id)).one()
+
+
+def test_what_was_replaced_is_not_to_be_done_after_all_from_an_old_page(browser, make, board, kari):
+    old = make.Resolution(body=board)
+    follow_up = make.FollowUp(resolution=old, owner=kari, state="done", closed_at=days(-1))
+    make.Resolution(body=board, number="2039-5", supersedes_id=old.id)
+    browser.sign_in(kari)
+    page = browser.send("governance.reopen_follow_up", id=old.id, expect=409)
+    assert "replaced already, by 2039-5" in page.text
+    assert follow_up.state is FollowUpState.DONE
+
+
+def test_who_may_not_read_the_later_one_still_reads_that_it_holds_no_more(browser, make, board):
+    old = make.Resolution(body=board, audience="everybody")
+    make.Resolution(
+        body=board, number="2039-5", title="Secret", audience="body", supersedes_id=old.id
+    )
+    assert "2039-5" in browser.get("governance.resolutions").main.text
+    page = browser.get("governance.resolution", id=old.id)
+    assert "This does not hold any more. 2039-5 took its place." in page.main.text
+    assert "Secret" not in page.text
+
+
+def test_it_is_overdue_once_its_day_is_over_where_the_cluster_is(at, browser, make, kari):
+    make.FollowUp(owner=kari, due_on=date(2040, 1, 10))
+    for hour, is_overdue in ((22, False), (23, True)):  # Oslo is an hour ahead in winter
+        at(datetime(2040, 1, 10, hour, 30, tzinfo=UTC))
+        browser.sign_in(kari)
+        assert ("Overdue since" in browser.get("site.desk").main.text) is is_overdue

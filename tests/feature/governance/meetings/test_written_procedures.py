@@ -1,13 +1,13 @@
 """Resolving in writing: asked, answered, counted, and what is left of it where too few answer."""
 
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
 
 import pytest
 from sqlalchemy import select
 
 from portal.core import clock
-from portal.models import BodySeat, Resolution, WrittenProcedure, WrittenState
+from portal.models import BodySeat, PersonState, Resolution, WrittenProcedure, WrittenState
 from portal.platform import jobs
 from tests.factories.base import days
 
@@ -341,3 +341,49 @@ def test_while_it_holds_nobody_replaces_another_one_than_was_asked(browser, sess
     browser.send("governance.close_procedure", {"replaces_id": ""}, id=asked.id)
     session.expire_all()
     assert asked.resolution.supersedes_id == rent.id
+
+
+def test_who_is_blocked_gets_no_letter_about_a_proposal(
+    app, at, browser, session, board, people, mails
+):
+    kari, per, eva = people
+    browser.sign_in(kari)
+    browser.fill("governance.propose_in_writing", proposal(owner_id=str(eva.id)), slug="styret")
+    adopted = session.scalars(select(WrittenProcedure)).one()
+    mails()
+    eva.state = PersonState.BLOCKED
+    all_answer(browser, [kari, per], adopted, "yes")
+    browser.fill("governance.propose_in_writing", proposal(title="A boat"), slug="styret")
+    taken_back = session.scalars(select(WrittenProcedure).filter_by(title="A boat")).one()
+    browser.fill("governance.cancel_procedure", {"reason": "Sold."}, id=taken_back.id)
+    close(app, at)
+    letters = mails()
+    assert [letter.subject for letter in letters if letter.recipient == eva.email] == []
+    assert len([letter for letter in letters if letter.recipient == per.email]) == 3
+
+
+def test_it_is_resolved_on_its_last_day_though_it_is_counted_in_the_next_year(
+    app, at, make, session, board, kari
+):
+    closes_at = datetime(2039, 12, 31, 23, 59, tzinfo=OSLO)
+    procedure = make.WrittenProcedure(body=board, closes_at=closes_at)
+    make.WrittenAnswer(procedure=procedure, seat=session.scalars(select(BodySeat)).one())
+    session.commit()
+    at(closes_at.astimezone(UTC))
+    close(app, at)
+    resolution = session.scalars(select(Resolution)).one()
+    assert (resolution.decided_on.isoformat(), resolution.number) == ("2039-12-31", "2039-1")
+
+
+def test_what_was_counted_early_still_names_those_who_answered(
+    at, browser, session, asked, people, elect
+):
+    all_answer(browser, people, asked, "yes")
+    browser.press("governance.procedure", "Count the answers", id=asked.id)
+    session.scalars(select(BodySeat).filter_by(person_id=people[2].id)).one().ends_at = days(1)
+    elect("Tor Aas", starts_at=days(1))
+    at(clock.now() + timedelta(days=4))
+    browser.sign_in(people[0])
+    page = browser.get("governance.procedure", id=asked.id)
+    names = [each.text for each in page.select("aside strong")]
+    assert names == ["Eva Moe", "Kari Lie", "Per Dahl"]
