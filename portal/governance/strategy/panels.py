@@ -118,9 +118,10 @@ def silent_actions(*, actor: Actor, now: datetime) -> Select[Any]:
     last = select(func.max(StrategyReading.created_at)).where(of_action).correlate(StrategyAction)
     since = func.coalesce(last.scalar_subquery(), StrategyAction.created_at)
     title = {"name_en": StrategyAction.title_en, "name_nb": StrategyAction.title_nb}
-    query = select(*columns(id=StrategyAction.id, at=since, **title))
     return (
-        query.select_from(StrategyAction)
+        Strategy.visible_to(actor)
+        .with_only_columns(*columns(id=StrategyAction.id, at=since, **title))
+        .select_from(StrategyAction)
         .join(StrategyAction.aim)
         .join(StrategyAim.strategy)
         .where(

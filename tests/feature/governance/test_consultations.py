@@ -443,3 +443,25 @@ def test_nobody_answers_when_it_is_closed(theirs, session, consultation, voice):
     refused = theirs.send("governance.consultation_response", {}, id=voice.id, expect=409)
     assert "This consultation is not open." in refused.text
     assert voice.sent_at is None
+
+
+def test_one_that_opens_later_is_not_moved_to_days_that_are_over(office, make):
+    planned = make.Consultation(opens_on=today() + timedelta(days=2), text_en="Four years.")
+    over = days_from(-9, -2)
+    page = office.fill("governance.edit_consultation", over, expect=422, id=planned.id)
+    assert "Its last day is over." in page.select_one("#closes_on-error").text
+
+
+def test_it_is_not_moved_into_a_year_that_asks_about_satisfaction_already(office, make):
+    year = today().year + 1
+    first, _second = (
+        make.ConsultationQuestion(
+            kind="rating", satisfaction=True, consultation__closes_on=day,
+            consultation__text_en="How was it?",
+        ).consultation
+        for day in (date(year, 12, 20), date(year + 1, 11, 1))
+    )  # fmt: skip
+    later = {"closes_on": f"{year + 1}-01-10"}
+    page = office.fill("governance.edit_consultation", later, expect=422, id=first.id)
+    assert "asks already how satisfied" in page.select_one("#closes_on-error").text
+    office.fill("governance.edit_consultation", {"closes_on": f"{year}-12-31"}, id=first.id)

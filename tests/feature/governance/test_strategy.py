@@ -16,6 +16,7 @@ from portal.models import (
 )
 from tests.factories.base import days
 from tests.factories.members import today
+from tests.support.browser import filled_in
 
 TEXTS = {"title_en": "Further together", "title_nb": "Lenger sammen", "text_en": "**How.**"}
 YEARS = {"first_year": "2026", "last_year": "2029", "audience": "members"}
@@ -280,3 +281,18 @@ def test_a_year_has_one_review(office, make, session):
     [written] = session.scalars(select(StrategyReview))
     office.fill("governance.edit_review", {"year": "2019"}, id=written.id)
     assert written.year == 2019
+
+
+def test_closing_it_to_strangers_twice_does_not_open_it_again(office, make):
+    strategy = make.Strategy(audience=GovernanceAudience.EVERYBODY)
+    form = office.get("governance.strategy").select_one("form[action$='/share']")
+    for _time in range(2):
+        office.send("governance.share_strategy", filled_in(form), id=strategy.id)
+    assert strategy.audience is GovernanceAudience.MEMBERS
+
+
+def test_who_may_not_read_the_strategy_any_more_is_not_asked_about_an_action(browser, make):
+    action = make.StrategyAction(title_en="Grow")
+    browser.sign_in(action.owner)
+    browser.get("governance.update_strategy_action", id=action.id, expect=404)
+    assert "Grow" not in browser.get("site.desk").text

@@ -352,9 +352,8 @@ def parts_to_choose() -> Sequence[StrategyAim]:
     return db.session.scalars(query).all()
 
 
-def asks_satisfaction_elsewhere(consultation: Consultation) -> bool:
-    """Tell whether another consultation of that year asks already how satisfied members are."""
-    year = consultation.closes_on.year
+def asks_satisfaction_elsewhere(consultation: Consultation, year: int) -> bool:
+    """Tell whether another consultation of a year asks already how satisfied members are."""
     query = (
         select(ConsultationQuestion.id)
         .join(ConsultationQuestion.consultation)

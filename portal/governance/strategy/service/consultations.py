@@ -101,17 +101,31 @@ def edit_consultation(
     require_version(consultation, version, theirs=stored_values)
     if consultation.state is ConsultationState.ANSWERED:
         raise Refused(TOLD_ALREADY)
-    opened = consultation.state is ConsultationState.PUBLISHED and rules.has_opened(
-        consultation, now=now
-    )
-    if opened and terms.opens_on != consultation.opens_on:
-        raise Mistake("opens_on", OPENED)
-    ends_before = terms.closes_on < rules.local_day(now=now)
-    if opened and ends_before and terms.closes_on != consultation.closes_on:
-        raise Mistake("closes_on", TODAY_COUNTS)
+    if consultation.state is ConsultationState.PUBLISHED:
+        require_possible_days(consultation, terms, now=now)
+    require_free_year(consultation, terms.closes_on.year)
     change(consultation, terms)
     consultation.bodies = [*bodies]
     audit.record(ConsultationAuditAction.EDITED, consultation, actor=actor, now=now)
+
+
+def require_possible_days(
+    consultation: Consultation, terms: ConsultationTerms, *, now: datetime
+) -> None:
+    """Refuse another first day once it has opened, and a new last day that is over."""
+    opened = rules.has_opened(consultation, now=now)
+    if opened and terms.opens_on != consultation.opens_on:
+        raise Mistake("opens_on", OPENED)
+    if terms.closes_on < rules.local_day(now=now) and terms.closes_on != consultation.closes_on:
+        raise Mistake("closes_on", TODAY_COUNTS if opened else rules.DAYS_OVER)
+
+
+def require_free_year(consultation: Consultation, year: int) -> None:
+    """Refuse to move the question on satisfaction into a year that has one."""
+    is_moved = year != consultation.closes_on.year
+    asks = any(question.satisfaction for question in consultation.questions)
+    if is_moved and asks and queries.asks_satisfaction_elsewhere(consultation, year):
+        raise Mistake("closes_on", ASKED_ELSEWHERE)
 
 
 def require_draft(consultation: Consultation) -> None:
@@ -154,7 +168,8 @@ def require_one_satisfaction(
 ) -> None:
     """Let one question of a year alone tell how satisfied members are."""
     others = [each for each in consultation.questions if each is not but and each.satisfaction]
-    if terms.satisfaction and (others or queries.asks_satisfaction_elsewhere(consultation)):
+    year = consultation.closes_on.year
+    if terms.satisfaction and (others or queries.asks_satisfaction_elsewhere(consultation, year)):
         raise Mistake("satisfaction", ASKED_ELSEWHERE)
 
 

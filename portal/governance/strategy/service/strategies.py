@@ -310,11 +310,12 @@ def put_in_force(
     audit.record(StrategyAuditAction.ADOPTED, strategy, actor=actor, now=now, about=about)
 
 
-def share(strategy: Strategy, *, actor: Actor, now: datetime) -> None:
-    """Let everybody read a version that members read, or members alone what everybody read."""
-    public = strategy.audience is GovernanceAudience.EVERYBODY
-    strategy.audience = GovernanceAudience.MEMBERS if public else GovernanceAudience.EVERYBODY
-    audit.record(StrategyAuditAction.SHARED, strategy, actor=actor, now=now)
+def share(strategy: Strategy, *, public: bool, actor: Actor, now: datetime) -> None:
+    """Let everybody read a version, or members alone."""
+    audience = GovernanceAudience.EVERYBODY if public else GovernanceAudience.MEMBERS
+    if strategy.audience is not audience:
+        strategy.audience = audience
+        audit.record(StrategyAuditAction.SHARED, strategy, actor=actor, now=now)
 
 
 def update_action(

@@ -1,6 +1,6 @@
 """The strategy as everybody reads it, and its versions as staff write them."""
 
-from flask import flash, redirect, render_template, url_for
+from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
@@ -176,8 +176,8 @@ def take_back_adoption(strategy: Strategy, form: MistakeForm) -> ResponseReturnV
 @allows(policy.writes_strategy, on=queries.strategy)
 def share_strategy(strategy: Strategy) -> ResponseReturnValue:
     """Let everybody read a version that members read, or the other way round."""
-    service.share(strategy, actor=current_actor(), now=request_time())
-    public = strategy.audience is GovernanceAudience.EVERYBODY
+    public = request.form.get("audience") == GovernanceAudience.EVERYBODY.value
+    service.share(strategy, public=public, actor=current_actor(), now=request_time())
     flash(_("Everybody can read it now.") if public else _("Members alone read it now."), "good")
     return back_to(strategy)
 
