@@ -20,6 +20,7 @@ from portal.models import (
 )
 from portal.platform import jobs as platform_jobs
 from tests.factories.members import today
+from tests.feature.governance.test_strategy import send_twice
 
 TEXTS = {"title_en": "What next?", "text_en": "We plan four years."}
 
@@ -465,3 +466,10 @@ def test_it_is_not_moved_into_a_year_that_asks_about_satisfaction_already(office
     page = office.fill("governance.edit_consultation", later, expect=422, id=first.id)
     assert "asks already how satisfied" in page.select_one("#closes_on-error").text
     office.fill("governance.edit_consultation", {"closes_on": f"{year}-12-31"}, id=first.id)
+
+
+def test_a_consultation_and_a_question_that_are_sent_twice_are_there_once(office, session):
+    send_twice(office, "governance.make_consultation", TEXTS | days_from(0, 14))
+    [draft] = session.scalars(select(Consultation)).all()
+    send_twice(office, "governance.add_consultation_question", {"label_en": "Why?"}, id=draft.id)
+    assert len(draft.questions) == 1

@@ -296,3 +296,18 @@ def test_who_may_not_read_the_strategy_any_more_is_not_asked_about_an_action(bro
     browser.sign_in(action.owner)
     browser.get("governance.update_strategy_action", id=action.id, expect=404)
     assert "Grow" not in browser.get("site.desk").text
+
+
+def send_twice(office, endpoint, answers, **where):
+    form = office.get(endpoint, **where).select_one("main form[method=post]")
+    for _time in range(2):
+        office.send(endpoint, filled_in(form) | answers, **where)
+
+
+def test_a_version_an_aim_and_an_action_that_are_sent_twice_are_there_once(office, session):
+    send_twice(office, "governance.begin_strategy", TEXTS | YEARS)
+    [strategy] = session.scalars(select(Strategy)).all()
+    send_twice(office, "governance.add_aim", TEXTS, id=strategy.id)
+    [aim] = strategy.aims
+    send_twice(office, "governance.add_strategy_action", TEXTS, id=aim.id)
+    assert len(aim.actions) == 1

@@ -32,7 +32,7 @@ from portal.models import (
 )
 from portal.platform.auth.who import current_actor
 from portal.platform.language import in_order, localized_text
-from portal.web.forms.fields import DayField, OneLanguage, Prose, Trimmed, WholeField
+from portal.web.forms.fields import DayField, NewKey, OneLanguage, Prose, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.reasons import ReasonInBothLanguages
 from portal.web.forms.words import WordField, choices
@@ -100,6 +100,12 @@ class ConsultationForm(TextsForm):
             asks_members=bool(self.asks_members.data),
             audience=self.audience.data,
         )
+
+
+class NewConsultationForm(ConsultationForm):
+    """Draft a consultation."""
+
+    key = NewKey()
 
 
 class EditConsultationForm(Edited, ConsultationForm):
@@ -188,6 +194,8 @@ def lines(text: str | None) -> list[str]:
 
 class NewQuestionForm(QuestionForm):
     """Add a question."""
+
+    key = NewKey()
 
     @classmethod
     def about(cls, consultation: Consultation) -> Self:

@@ -40,7 +40,15 @@ from portal.models import (
 from portal.platform import cluster
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import localized_text
-from portal.web.forms.fields import DayField, MarkedText, OneLanguage, Prose, Trimmed, WholeField
+from portal.web.forms.fields import (
+    DayField,
+    MarkedText,
+    NewKey,
+    OneLanguage,
+    Prose,
+    Trimmed,
+    WholeField,
+)
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.words import WordField, choices
 
@@ -86,6 +94,12 @@ class StrategyForm(TextsForm):
         )
 
 
+class NewStrategyForm(StrategyForm):
+    """Begin a version."""
+
+    key = NewKey()
+
+
 class EditStrategyForm(Edited, StrategyForm):
     """Edit an existing version."""
 
@@ -109,6 +123,8 @@ class AimForm(TextsForm):
 
 class NewAimForm(AimForm):
     """Add an aim."""
+
+    key = NewKey()
 
     @classmethod
     def about(cls, strategy: Strategy) -> Self:
@@ -200,6 +216,8 @@ class ActionForm(AimForm):
 
 class NewActionForm(ActionForm):
     """Add an action."""
+
+    key = NewKey()
 
     @classmethod
     def about(cls, aim: StrategyAim) -> Self:

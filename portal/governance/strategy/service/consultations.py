@@ -6,6 +6,8 @@ from datetime import date, datetime
 from typing import Any
 from uuid import UUID
 
+from uuid_utils.compat import uuid7
+
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
@@ -77,10 +79,17 @@ class Verdict:
 
 
 def make_consultation(
-    terms: ConsultationTerms, bodies: Collection[Body], *, actor: Actor, now: datetime
+    terms: ConsultationTerms,
+    bodies: Collection[Body],
+    *,
+    key: UUID | None = None,
+    actor: Actor,
+    now: datetime,
 ) -> Consultation:
-    """Draft a consultation."""
-    consultation = Consultation(**asdict(terms), bodies=[*bodies])
+    """Draft a consultation, once for each key."""
+    if key and (existing := db.session.get(Consultation, key)):
+        return existing
+    consultation = Consultation(id=key or uuid7(), **asdict(terms), bodies=[*bodies])
     db.session.add(consultation)
     audit.record(ConsultationAuditAction.MADE, consultation, actor=actor, now=now)
     return consultation
@@ -136,12 +145,21 @@ def require_draft(consultation: Consultation) -> None:
 
 
 def add_question(
-    consultation: Consultation, terms: QuestionTerms, *, actor: Actor, now: datetime
+    consultation: Consultation,
+    terms: QuestionTerms,
+    *,
+    key: UUID | None = None,
+    actor: Actor,
+    now: datetime,
 ) -> ConsultationQuestion:
-    """Add a question."""
+    """Add a question, once for each key."""
+    if key and (existing := db.session.get(ConsultationQuestion, key)):
+        return existing
     require_draft(consultation)
     require_one_satisfaction(consultation, terms)
-    question = ConsultationQuestion(consultation_id=consultation.id, **asdict(terms))
+    question = ConsultationQuestion(
+        id=key or uuid7(), consultation_id=consultation.id, **asdict(terms)
+    )
     db.session.add(question)
     audit.record(ConsultationAuditAction.EDITED, consultation, actor=actor, now=now)
     return question

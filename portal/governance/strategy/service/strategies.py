@@ -6,6 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from sqlalchemy import func, select
+from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
@@ -103,9 +104,13 @@ def require_unfrozen(strategy: Strategy) -> None:
         raise Refused(reason)
 
 
-def begin_strategy(terms: StrategyTerms, *, actor: Actor, now: datetime) -> Strategy:
-    """Begin a version, with the aims and actions of the one in force."""
-    strategy = Strategy(number=next_version(), created_at=now, **asdict(terms))
+def begin_strategy(
+    terms: StrategyTerms, *, key: UUID | None = None, actor: Actor, now: datetime
+) -> Strategy:
+    """Begin a version, with the aims and actions of the one in force, once for each key."""
+    if key and (existing := db.session.get(Strategy, key)):
+        return existing
+    strategy = Strategy(id=key or uuid7(), number=next_version(), created_at=now, **asdict(terms))
     before = queries.strategy_in_force(actor=actor)
     if before:
         years = range(terms.first_year, terms.last_year + 1)
@@ -151,21 +156,27 @@ def edit(
     audit.record(StrategyAuditAction.EDITED, of, actor=actor, now=now)
 
 
-def add_aim(strategy: Strategy, terms: AimTerms, *, actor: Actor, now: datetime) -> StrategyAim:
-    """Add an aim."""
+def add_aim(
+    strategy: Strategy, terms: AimTerms, *, key: UUID | None = None, actor: Actor, now: datetime
+) -> StrategyAim:
+    """Add an aim, once for each key."""
+    if key and (existing := db.session.get(StrategyAim, key)):
+        return existing
     require_unfrozen(strategy)
-    aim = StrategyAim(strategy_id=strategy.id, **asdict(terms))
+    aim = StrategyAim(id=key or uuid7(), strategy_id=strategy.id, **asdict(terms))
     db.session.add(aim)
     audit.record(StrategyAuditAction.EDITED, strategy, actor=actor, now=now)
     return aim
 
 
 def add_action(
-    aim: StrategyAim, terms: ActionTerms, *, actor: Actor, now: datetime
+    aim: StrategyAim, terms: ActionTerms, *, key: UUID | None = None, actor: Actor, now: datetime
 ) -> StrategyAction:
-    """Add an action to an aim."""
+    """Add an action to an aim, once for each key."""
+    if key and (existing := db.session.get(StrategyAction, key)):
+        return existing
     require_unfrozen(aim.strategy)
-    action = StrategyAction(aim_id=aim.id, **asdict(terms))
+    action = StrategyAction(id=key or uuid7(), aim_id=aim.id, **asdict(terms))
     db.session.add(action)
     audit.record(StrategyAuditAction.EDITED, aim.strategy, actor=actor, now=now)
     return action

@@ -7,9 +7,9 @@ from flask_babel import gettext as _
 from portal.governance.blueprint import bp
 from portal.governance.strategy import policy, rules
 from portal.governance.strategy.forms.consultations import (
-    ConsultationForm,
     EditConsultationForm,
     EditQuestionForm,
+    NewConsultationForm,
     NewQuestionForm,
 )
 from portal.governance.strategy.presentation import charts
@@ -75,13 +75,14 @@ def consultation(consultation: Consultation) -> ResponseReturnValue:
 
 
 @bp.route("/consultations/new", methods=["GET", "POST"])
-@signed_in(may=policy.office, form=ConsultationForm)
-def make_consultation(form: ConsultationForm) -> ResponseReturnValue:
+@signed_in(may=policy.office, form=NewConsultationForm)
+def make_consultation(form: NewConsultationForm) -> ResponseReturnValue:
     """Draft a consultation."""
     if not form.accepted:
         return form.page("governance/consultations/edit.html", consultation=None)
+    key, actor, now = form.key.data, current_actor(), request_time()
     draft = service.make_consultation(
-        form.terms(), form.chosen_bodies(), actor=current_actor(), now=request_time()
+        form.terms(), form.chosen_bodies(), key=key, actor=actor, now=now
     )
     flash(_("The draft is kept. Write its questions next."), "good")
     return back_to(draft)
@@ -109,7 +110,8 @@ def add_consultation_question(
     """Add a question."""
     if not form.accepted:
         return form.page("governance/consultations/question.html", consultation=consultation)
-    service.add_question(consultation, form.terms(), actor=current_actor(), now=request_time())
+    key, actor, now = form.key.data, current_actor(), request_time()
+    service.add_question(consultation, form.terms(), key=key, actor=actor, now=now)
     flash(_("The question is there."), "good")
     return back_to(consultation)
 

@@ -13,7 +13,7 @@ from portal.governance.strategy.forms.strategies import (
     EditStrategyForm,
     MistakeForm,
     NewReviewForm,
-    StrategyForm,
+    NewStrategyForm,
 )
 from portal.governance.strategy.queries import strategies as queries
 from portal.governance.strategy.service import mistakes
@@ -86,12 +86,13 @@ def strategy_version(strategy: Strategy) -> ResponseReturnValue:
 
 
 @bp.route("/strategy/versions/new", methods=["GET", "POST"])
-@signed_in(may=policy.office, form=StrategyForm)
-def begin_strategy(form: StrategyForm) -> ResponseReturnValue:
+@signed_in(may=policy.office, form=NewStrategyForm)
+def begin_strategy(form: NewStrategyForm) -> ResponseReturnValue:
     """Begin a version with what is in force."""
     if not form.accepted:
         return form.page("governance/strategy/begin.html")
-    draft = service.begin_strategy(form.terms(), actor=current_actor(), now=request_time())
+    key, actor, now = form.key.data, current_actor(), request_time()
+    draft = service.begin_strategy(form.terms(), key=key, actor=actor, now=now)
     flash(_("The draft is kept. Only staff see it until you let it be read."), "good")
     return back_to(draft)
 

@@ -27,7 +27,8 @@ def add_aim(strategy: Strategy, form: NewAimForm) -> ResponseReturnValue:
     """Add an aim."""
     if not form.accepted:
         return form.page("governance/strategy/aim.html", strategy=strategy)
-    service.add_aim(strategy, form.terms(), actor=current_actor(), now=request_time())
+    key, actor, now = form.key.data, current_actor(), request_time()
+    service.add_aim(strategy, form.terms(), key=key, actor=actor, now=now)
     flash(_("The aim is there. Say next what is done for it."), "good")
     return back_to(strategy)
 
@@ -60,7 +61,8 @@ def add_strategy_action(aim: StrategyAim, form: NewActionForm) -> ResponseReturn
     """Add an action to an aim."""
     if not form.accepted:
         return form.page("governance/strategy/edit_action.html", aim=aim)
-    service.add_action(aim, form.terms(), actor=current_actor(), now=request_time())
+    key, actor, now = form.key.data, current_actor(), request_time()
+    service.add_action(aim, form.terms(), key=key, actor=actor, now=now)
     flash(_("The action is there."), "good")
     return back_to(aim.strategy)
 
