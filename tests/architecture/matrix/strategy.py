@@ -116,7 +116,7 @@ WAYS = {
         values=DRAFT, body={"body_id": "{board_row}", "decided_on": "2026-01-05"}
     ),
     "governance.adopt_strategy": To(values=DRAFT, body={"resolution_id": "{strategy_resolution}"}),
-    "governance.share_strategy": To(values=PRESENT),
+    "governance.share_strategy": To(values=PRESENT, body={"audience": "everybody"}),
     "governance.take_back_adoption": To(values=PRESENT, body={"reason": "The other draft was."}),
     "governance.take_back_adoption (draft)": To(values=DRAFT, body={"reason": "It is none."}),
     "governance.write_review": To(values=PRESENT, body={"text_en": "Good.", "year": "2026"}),

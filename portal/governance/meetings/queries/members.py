@@ -183,8 +183,10 @@ def select_votes_there(meeting: BodyMeeting) -> Select[int]:
         .correlate(None)
     )
     voting = select_voting_members(day_of(meeting)).where(Membership.organisation_id.in_(came))
-    with_vote = came.where(MEMBER_ID.in_(voting.with_only_columns(Membership.organisation_id)))
-    return select(func.count()).select_from(with_vote.subquery())
+    with_vote = voting.subquery()
+    return came.join(with_vote, with_vote.c.organisation_id == MEMBER_ID).with_only_columns(
+        func.count(MemberAttendance.id)
+    )
 
 
 @dataclass(frozen=True, kw_only=True)
