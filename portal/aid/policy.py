@@ -23,7 +23,8 @@ def manages_scheme(actor: Actor, _scheme: AidScheme) -> bool:
 
 def enters(actor: Actor, organisation: Organisation) -> bool:
     """The programme team, except for an organisation of their own."""
-    return manages_ledger(actor) and not actor.belongs_to(organisation.id)
+    own = actor.belongs_to(organisation.merged_into_id or organisation.id)
+    return manages_ledger(actor) and not own
 
 
 def declares(actor: Actor, organisation: Organisation) -> bool:

@@ -150,11 +150,15 @@ def rooms(organisation: Organisation, *, today: date) -> Sequence[SchemeRoom]:
     return [each for each in all_rooms if each.scheme.archived_at is None or each.used]
 
 
-def entries(organisation: Organisation, mark: str | None, *, actor: Actor) -> PageOfRows:
-    """Return lines of an organisation, also of what became a part of it, the newest first."""
-    together = select(Organisation.id).where(
+def select_with_parts(organisation: Organisation) -> Select[UUID]:
+    """Select an organisation and those that were merged into it."""
+    return select(Organisation.id).where(
         or_(Organisation.id == organisation.id, Organisation.merged_into_id == organisation.id)
     )
+
+
+def entries(organisation: Organisation, mark: str | None, *, actor: Actor) -> PageOfRows:
+    """Return lines of an organisation, also of what became a part of it, the newest first."""
     query = (
         AidEntry.visible_to(actor)
         .with_only_columns(
@@ -168,7 +172,7 @@ def entries(organisation: Organisation, mark: str | None, *, actor: Actor) -> Pa
         )
         .join(AidEntry.scheme)
         .outerjoin(AidNotice, AidNotice.entry_id == AidEntry.id)
-        .where(AidEntry.organisation_id.in_(together))
+        .where(AidEntry.organisation_id.in_(select_with_parts(organisation)))
     )  # fmt: skip
     return page(query, Order(AidEntry.granted_on, AidEntry.id, descending=True), mark, size=LINES)
 
@@ -179,7 +183,7 @@ def places_without_aid(organisation: Organisation) -> Sequence[Participation]:
     What the company is still to sign for is granted by its signature.
     """
     query = select(Participation).where(
-        Participation.organisation_id == organisation.id, has_no_aid()
+        Participation.organisation_id.in_(select_with_parts(organisation)), has_no_aid()
     )
     query = query.options(joinedload(Participation.cohort)).order_by(Participation.joined_on)
     return db.session.scalars(query.limit(50)).all()
@@ -196,10 +200,11 @@ def has_no_aid() -> ColumnElement[bool]:
 def places_without_worth(*, today: date) -> Select[UUID]:
     """Select the places that companies signed for and of which nobody entered what they are worth.
 
-    Whoever came by an application signed its offer.
+    Whoever came by an offer signed that; whoever was taken in has an agreement of its own.
     """
     recent = select(Cohort.id).where(Cohort.ends_on >= years_before(today, YEARS_ASKED_ABOUT))
-    signed = or_(Participation.application_id.is_not(None), Participation.signed_at.is_not(None))
+    by_offer = and_(Participation.application_id.is_not(None), Participation.agreement_id.is_(None))
+    signed = or_(by_offer, Participation.signed_at.is_not(None))
     query = select(Participation.id).where(Participation.cohort_id.in_(recent))
     return query.where(signed, has_no_aid())
 

@@ -211,8 +211,13 @@ def join_organisation(lines: Select[*tuple[Any, ...]]) -> Select[*tuple[Any, ...
 
 def organisation_of(entry: AidEntry) -> Organisation:
     """Return whose a line of the ledger is now."""
-    merged_into = entry.organisation.merged_into_id
-    return db.session.get_one(Organisation, merged_into) if merged_into else entry.organisation
+    return survivor_of(entry.organisation)
+
+
+def survivor_of(organisation: Organisation) -> Organisation:
+    """Return an organisation, or the one that it was merged into."""
+    merged_into = organisation.merged_into_id
+    return db.session.get_one(Organisation, merged_into) if merged_into else organisation
 
 
 def not_entered(grants: Iterable[PastedGrant], scheme: AidScheme) -> Sequence[PastedGrant]:

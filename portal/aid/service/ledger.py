@@ -197,6 +197,7 @@ def grant(
     lock_scheme(words.scheme)
     if here := written_under(words.key):
         return here
+    organisation = queries.survivor_of(organisation)
     require_new(organisation, value, words, granted_on=today(now=now))
     together = require_room(organisation, words.scheme, value, about=about, now=now)
     if others := queries.names_beside(organisation, together):
@@ -410,7 +411,7 @@ def require_room(
 
     Return who counts together with the company.
     """
-    on = today(now=now)
+    organisation, on = queries.survivor_of(organisation), today(now=now)
     room = queries.room(organisation.id, scheme, on=on, but=about)
     together = room.undertaking(on)
     if needs_history:

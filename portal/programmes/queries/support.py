@@ -134,6 +134,7 @@ def select_unused_aid(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]
         .join(Participation.organisation)
         .where(Cohort.manager_id == actor.id, Participation.aid_settled_at.is_(None))
         .where(Participation.state.in_(LEFT), grants.exists())
+        .where(actor.is_outside(Participation.organisation_id))
         .order_by(Participation.left_on, Participation.id)
         .limit(5)
     )  # fmt: skip

@@ -211,6 +211,7 @@ def move(
     if name == "resume":
         milestones.give_time_after_pause(participation, actor=actor, now=now)
     if participation.left_on is not None:
+        release_aid(participation)
         mentorings.end_all_of_company(participation, actor=actor, now=now)
     if name == "graduate":
         people = queries.company_to_notify(participation, now=now)

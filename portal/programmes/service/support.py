@@ -35,6 +35,7 @@ from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.programmes import who_runs
 from portal.programmes.queries.reminders import was_reminded
 from portal.programmes.queries.support import PlaceUse, UnusedAid
+from portal.programmes.rules.cohorts import not_in_cohort
 from portal.programmes.rules.support import SupportKind, share_out, support_lines, value_by_scheme
 from portal.programmes.service.locks import lock
 
@@ -200,6 +201,8 @@ def sign(participation: Participation, *, name: str, actor: Actor, now: datetime
     agreement = participation.agreement
     if participation.signed_at or agreement is None:
         raise Refused(NOTHING_TO_SIGN)
+    if gone := not_in_cohort(participation):
+        raise Refused(gone)
     company = participation.organisation
     lock_room(agreement)
     if reason := why_unfit(agreement, company, about=participation, now=now):

@@ -49,12 +49,13 @@ def sign_agreement(participation: Participation, form: SignForm) -> ResponseRetu
             return redirect(url_for(".participation", id=participation.id))
         flash(_("You cannot sign today. The place stays yours, and the team writes to you."))
         return redirect(url_for(".sign_agreement", id=participation.id))
+    is_open = participation.is_present and not participation.signed_at
     return form.page(
         "programmes/support/sign.html",
         participation=participation,
         unfit=service.why_not_signed(participation, now=request_time()),
         lines=support_lines(participation.agreement.support) if participation.agreement else [],
-        signs=policy.signs(current_actor(), participation) and not participation.signed_at,
+        signs=policy.signs(current_actor(), participation) and is_open,
     )
 
 

@@ -453,3 +453,37 @@ def test_hours_beyond_those_of_the_place_are_aid_of_their_own(
     more = session.scalar(select(AidEntry.id).where(AidEntry.cents == 200_00))
     browser.fill("aid.take_back", {"amount": "1 150", "reason": "One too many"}, id=more)
     assert "22 of 21" in browser.get("programmes.grant_hours", id=place.id).text
+
+
+def test_who_left_before_it_signed_signs_nothing_and_is_granted_nothing(
+    browser, session, founder, waiting
+):
+    answers = {"organisation": "Fjordlyd", "reason": "Twice."}
+    browser.fill("programmes.admit", answers, id=waiting.call.cohort.id)
+    place = session.scalars(select(Participation)).one()
+    browser.fill("programmes.end_participation", {"reason": "A mistake."}, id=place.id)
+    browser.sign_in(founder)
+    browser.send("programmes.sign_agreement", SIGNED, id=place.id, expect=409)
+    assert session.scalars(select(AidEntry)).all() == []
+    assert not browser.get("programmes.sign_agreement", id=place.id).select("main form")
+
+
+def test_nobody_is_asked_the_worth_of_a_place_that_was_left_unsigned(browser, session, waiting):
+    answers = {"organisation": "Fjordlyd", "reason": "From the waiting list."}
+    browser.fill("programmes.admit", answers, id=waiting.call.cohort.id)
+    place = session.scalars(select(Participation)).one()
+    browser.fill("programmes.leave_cohort", {"reason": "Moved."}, id=place.id)
+    assert "Enter what places were worth" not in browser.get("site.desk").text
+
+
+def test_who_graduates_without_having_signed_lets_its_room_go(
+    browser, session, make, company, staff
+):
+    make.AidScheme(key="small")
+    place = make.Participation(organisation=company, state=ParticipationState.ACTIVE)
+    browser.sign_in(staff)
+    browser.fill("programmes.write_agreement", {"text_en": "Work hard."}, id=place.cohort_id)
+    browser.fill("programmes.write_package", PACKAGE, id=place.cohort_id)
+    assert session.scalars(select(AidHold.cents)).all() == [3_000_00]
+    browser.send("programmes.move_participation", id=place.id, move="graduate")
+    assert session.scalars(select(AidHold.cents)).all() == []

@@ -6,6 +6,7 @@ from sqlalchemy import select
 from portal.core import clock
 from portal.models import AidEntry, AidKind, ExchangeRate, ParticipationState, SessionState
 from tests.factories import days
+from tests.feature.programmes.records import mails
 
 
 @pytest.fixture
@@ -166,3 +167,57 @@ def test_each_legal_basis_gets_back_what_was_not_used_of_its_own(
     browser.fill("programmes.settle_aid", {"reason": "Left"} | typed, id=place.id)
     lines = session.scalars(select(AidEntry).where(AidEntry.kind == AidKind.REVERSED))
     assert {line.scheme.key: line.cents for line in lines} == back
+
+
+@pytest.fixture
+def survivor(make, session, company, place):
+    """The company is a part of another now. Its place stayed: the other has one in the cohort."""
+    other = make.Organisation(display_name="Storlyd", slug="storlyd")
+    make.AidHistory(organisation_id=other.id)
+    company.merged_into_id = other.id
+    session.commit()
+    return other
+
+
+def test_more_hours_for_a_company_that_was_merged_count_with_the_one_that_was_kept(
+    browser, session, make, place, survivor
+):
+    head = make.colleague(survivor, "administrator")
+    scheme = session.scalars(select(AidEntry)).one().scheme
+    make.AidEntry(organisation=survivor, scheme=scheme, cents=296_900_00)
+    hours = {"number": "2", "declared": "y"}
+    refused = browser.fill("programmes.grant_hours", hours, id=place.id, expect=409)
+    assert "Storlyd has room for EUR 100 " in refused.text.replace("\u00a0", " ")
+    browser.fill("programmes.grant_hours", hours | {"number": "1"}, id=place.id)
+    assert mails(session)[-1] == (head.email, "Aid to Storlyd")
+
+
+def test_nobody_takes_back_aid_of_a_company_that_is_a_part_of_their_own(
+    browser, session, make, survivor
+):
+    own = make.staff("programmes")
+    make.Affiliation(person=own, organisation=survivor)
+    browser.sign_in(own)
+    entry = session.scalars(select(AidEntry)).one()
+    for page in ("aid.take_back", "aid.registered"):
+        browser.get(page, id=entry.id, expect=403)
+
+
+def test_the_worth_of_a_place_that_stayed_with_a_merged_company_can_be_entered(
+    browser, make, company, survivor
+):
+    old = make.Participation(organisation=company, signed_at=days(-9), signed_name="Kari Nes")
+    assert "Enter what places were worth: 1" in browser.get("site.desk").text
+    assert browser.get("aid.enter_earlier", slug="fjordlyd").select(f"[value='{old.id}']")
+
+
+def test_no_desk_asks_for_the_unused_aid_of_ones_own_company(
+    browser, session, make, company, place
+):
+    manager = make.staff("programmes")
+    place.cohort.manager = manager
+    make.Affiliation(person=manager, organisation=company)
+    leave_after_a_quarter(session, place)
+    browser.sign_in(manager)
+    browser.get("programmes.settle_aid", id=place.id, expect=403)
+    assert "not use of its aid" not in browser.get("site.desk").text
