@@ -22,6 +22,7 @@ from portal.models import (
     Organisation,
     Participation,
     Person,
+    PersonState,
     SessionState,
 )
 from portal.platform.auth.who import request_time
@@ -34,6 +35,11 @@ LONGEST = timedelta(days=1)
 #: How far ahead a desk looks, and how long desks and calendars keep what is over.
 COMING, LOOK_BACK = timedelta(days=14), timedelta(days=60)
 TAKES_TIME = MentorSession.state != SessionState.CANCELLED
+#: A free time of a mentor whose account is not blocked.
+BOOKABLE = and_(
+    MentorSession.state == SessionState.FREE,
+    MentorSession.mentor.has(Mentor.person.has(Person.state == PersonState.ACTIVE)),
+)
 #: Both the sessions that were held and those that were not: somebody has said so.
 REPORTED = (SessionState.HELD, SessionState.MISSED)
 #: Both sides have said something, and do not agree.
@@ -149,7 +155,7 @@ def free_and_unconfirmed(
     statement = select(MentorSession).where(
         MentorSession.mentor_id == mentor.id,
         or_(
-            (MentorSession.state == SessionState.FREE) & (MentorSession.starts_at > now),
+            BOOKABLE & (MentorSession.starts_at > now),
             MentorSession.state.in_((SessionState.BOOKED, *REPORTED)) & over,
         ),
     )
@@ -177,9 +183,7 @@ def last_agreed(mentor: Mentor, *, now: datetime) -> Mapping[UUID | None, str]:
 def free_sessions(mentor: Mentor, *, now: datetime) -> Sequence[MentorSession]:
     """Return the times that companies can book with a mentor."""
     statement = select(MentorSession).where(
-        MentorSession.mentor_id == mentor.id,
-        MentorSession.state == SessionState.FREE,
-        MentorSession.starts_at > now,
+        MentorSession.mentor_id == mentor.id, BOOKABLE, MentorSession.starts_at > now
     )
     return db.session.scalars(statement.order_by(MentorSession.starts_at).limit(MOST)).all()
 
@@ -188,7 +192,7 @@ def next_free(*, now: datetime) -> Mapping[UUID, datetime]:
     """Return when each mentor can be booked next."""
     statement = (
         select(MentorSession.mentor_id, func.min(MentorSession.starts_at))
-        .where(MentorSession.state == SessionState.FREE, MentorSession.starts_at > now)
+        .where(BOOKABLE, MentorSession.starts_at > now)
         .group_by(MentorSession.mentor_id)
     )
     return {mentor_id: starts_at for mentor_id, starts_at in db.session.execute(statement)}

@@ -30,6 +30,7 @@ from portal.models import (
     OrganisationService,
     Participation,
     Person,
+    PersonState,
     ServiceSide,
     SessionState,
     Tag,
@@ -244,7 +245,7 @@ def mentors_for(participation: Participation, *, now: datetime) -> Sequence[Ment
     statement = (
         select(Mentor)
         .join(Mentor.person)
-        .where(IS_MENTOR, Mentor.id.not_in(there))
+        .where(IS_MENTOR, Person.state == PersonState.ACTIVE, Mentor.id.not_in(there))
         .where(Mentor.person_id.not_in(of_the_company), Mentor.person_id.not_in(in_conflict))
         .options(*with_person_and_skills())
         .order_by(Person.name_key, Mentor.id)

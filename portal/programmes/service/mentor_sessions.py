@@ -9,7 +9,15 @@ from zoneinfo import ZoneInfo
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.models import Actor, Mentor, Mentoring, MentorSession, Participation, SessionState
+from portal.models import (
+    Actor,
+    Mentor,
+    Mentoring,
+    MentorSession,
+    Participation,
+    PersonState,
+    SessionState,
+)
 from portal.platform import audit, language, mail
 from portal.platform.audit import About
 from portal.platform.versions import require_version
@@ -39,6 +47,7 @@ COMPANY_BUSY = Sentence(N_("The company has another time with a mentor then. Cho
 AWAY = Sentence(N_("The mentor is away that day. Choose another."))
 TOO_LATE = Sentence(N_("Only times of the last two months can be added."))
 ENDED = Sentence(N_("This mentor does not follow the company any more."))
+OVER = Sentence(N_("This person is no mentor any more. Invite them again first."))
 #: How long afterwards an unplanned session can be entered.
 LATE = timedelta(days=60)
 
@@ -66,7 +75,7 @@ def open_hours(
     starts = [start for start in hours.starts(language.zone()) if start > now]
     if not starts:
         raise Mistake("day", PAST)
-    lock(mentor)
+    require_present(mentor)
     last = starts[-1] + timedelta(minutes=hours.minutes)
     taken = queries.taken_by_mentor(mentor, starts[0], last)
     free = [
@@ -81,6 +90,13 @@ def open_hours(
     about = About(internal=True)
     audit.record(MentorAction.HOURS_OPENED, mentor, actor=actor, now=now, about=about)
     return free, len(starts) - len(free)
+
+
+def require_present(mentor: Mentor) -> None:
+    """Lock a mentor, and refuse one who has ended."""
+    lock(mentor)
+    if mentor.ended_on is not None:
+        raise Refused(OVER)
 
 
 def local_day(moment: datetime) -> date:
@@ -111,7 +127,8 @@ def book(
     lock(session)
     if policy.comes(actor, session):
         raise Refused(BOOKED)
-    if session.state is not SessionState.FREE:
+    is_blocked = session.mentor.person.state is not PersonState.ACTIVE
+    if session.state is not SessionState.FREE or is_blocked:
         raise Mistake("topic", GONE)
     require_free_company(session, participation.organisation_id)
     with db.session.no_autoflush:  # constraints hold only after all changes

@@ -123,7 +123,7 @@ def end(mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
 
 def resume(mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
     """Let a mentor follow a company again that is back in its cohort. Times are booked anew."""
-    if mentoring.mentor.ended_on is None:
+    if mentoring.mentor in mentor_queries.mentors_for(mentoring.participation, now=now):
         mentoring.ended_on = None
         record(MentorAction.RESUMED, mentoring, actor=actor, now=now)
         people = company_to_notify(mentoring.participation, now=now)

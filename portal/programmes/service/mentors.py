@@ -10,7 +10,17 @@ from sqlalchemy import select
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.models import PORTAL, Actor, Mentor, Mentoring, MentorSkill, Person, Service, Tag
+from portal.models import (
+    PORTAL,
+    Actor,
+    Mentor,
+    Mentoring,
+    MentorSkill,
+    Person,
+    PersonState,
+    Service,
+    Tag,
+)
 from portal.platform import audit, mail, newcomers
 from portal.platform.audit import About
 from portal.platform.cluster import today
@@ -24,11 +34,12 @@ from portal.programmes.queries.cohorts import company_to_notify
 from portal.programmes.queries.mentorings import open_mentorings
 from portal.programmes.service import mentor_sessions, mentorings
 from portal.programmes.service.locks import lock
+from portal.programmes.service.mentor_sessions import require_present
 from portal.programmes.service.permissions import require
 
 ALREADY = Sentence(N_("This person is a mentor already."))
 PAST = Sentence(N_("That day is past. Choose a later one."))
-OVER = Sentence(N_("This person is no mentor any more. Invite them again first."))
+BLOCKED = Sentence(N_("This person’s account is blocked or closed."))
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -54,6 +65,8 @@ def invite(invited: Invited, *, actor: Actor, now: datetime) -> Mentor:
     """Ask somebody to be a mentor, by mail; who has not answered is asked again."""
     require(policy.runs_programmes(actor))
     person = find_or_make(invited, now=now)
+    if person.state is not PersonState.ACTIVE:
+        raise Mistake("email", BLOCKED)
     mentor = queries.mentor_of_person(person)
     if mentor is None:
         mentor = Mentor(person=person, hours_a_month=0, created_at=now)
@@ -113,13 +126,6 @@ def profile_values(mentor: Mentor) -> dict[str, object]:
     }
 
 
-def require_present(mentor: Mentor) -> None:
-    """Lock a mentor, and refuse one who has ended."""
-    lock(mentor)
-    if mentor.ended_on is not None:
-        raise Refused(OVER)
-
-
 def write(mentor: Mentor, profile: Profile) -> None:
     """Store a mentor's profile; unchanged skills keep their rows."""
     mentor.hours_a_month, mentor.about = profile.hours_a_month, profile.about
@@ -139,6 +145,8 @@ def go_away(mentor: Mentor, absence: Absence, *, actor: Actor, now: datetime) ->
     require_present(mentor)
     if absence.last and absence.last < today(now=now):
         raise Mistake("away_until", PAST)
+    if (mentor.away_from, mentor.away_until) == (absence.first, absence.last):  # sent twice
+        return
     mentor.away_from, mentor.away_until = absence.first, absence.last
     record(MentorAction.AWAY, mentor, actor=actor, now=now)
     if absence.first is None:

@@ -2,7 +2,7 @@
 
 from portal.core import clock
 from portal.extensions import db
-from portal.models import Person, SessionState
+from portal.models import Person, PersonState, SessionState
 from portal.platform import signals
 from portal.platform.database import transaction
 from tests.factories.base import days
@@ -26,3 +26,28 @@ def test_who_has_no_account_any_more_is_no_mentor(
     assert (founder.email, "Ola Berg is ") in [(to, said[:12]) for to, said in mails(session)]
     browser.sign_in(team)
     assert "Ola Berg is no mentor any more" in browser.get("site.desk").text
+
+
+def test_a_mentor_who_is_blocked_is_not_proposed(browser, mentor, place, ola, team):
+    ola.state = PersonState.BLOCKED
+    browser.sign_in(team)
+    page = browser.get("mentors.match", id=place.id)
+    assert "There is no mentor who could follow this company." in page.text
+
+
+def test_a_mentor_who_is_blocked_is_booked_by_nobody(browser, make, mentor, place, ola, founder):
+    free = make.MentorSession(mentor=mentor, starts_at=days(3))
+    ola.state = PersonState.BLOCKED
+    browser.sign_in(founder)
+    page = browser.send("mentors.book", {"topic": "Prices abroad"}, id=free.id, expect=422)
+    assert "This time is not free any more." in page.text
+    assert "no free time now" in browser.get("mentors.index").text
+    assert "No free time now." in browser.get("mentors.mentor", id=mentor.id).text
+
+
+def test_who_is_blocked_is_not_asked_to_be_a_mentor(browser, session, ola, team):
+    ola.state = PersonState.BLOCKED
+    browser.sign_in(team)
+    page = browser.fill("mentors.invite", {"email": ola.email, "language": "en"}, expect=422)
+    assert page.select_one("#email-error")
+    assert mails(session) == []

@@ -340,3 +340,18 @@ def test_a_mentor_who_is_away_is_not_proposed(browser, make, session, mentor, pl
     page = browser.get("mentors.match", id=place.id)
     assert not page.select("[name=mentor_id]")
     assert page.select_one(f"#other_id option[value='{mentor.id}']")
+
+
+def test_an_absence_that_is_sent_twice_is_told_once(browser, session, mentor, mentoring, ola):
+    browser.sign_in(ola)
+    away = {"away_from": days(1).date().isoformat(), "away_until": days(30).date().isoformat()}
+    for _time in range(2):
+        browser.fill("mentors.away", away, id=mentor.id)
+    assert len(mails(session)) == 1
+
+
+def test_who_is_no_mentor_any_more_opens_no_hours(browser, mentor, ola):
+    mentor.ended_on = days(0).date()
+    browser.sign_in(ola)
+    page = browser.send("mentors.open_hours", HOURS, id=mentor.id, expect=409)
+    assert "no mentor any more" in page.text

@@ -130,3 +130,14 @@ def test_companies_that_nobody_follows_stand_before_staff(browser, session, ment
     browser.sign_in(team)
     page = browser.get("mentors.index")
     assert page.select(f"a[href='/mentors/match/{place.id}']")
+
+
+def test_a_company_that_comes_back_gets_no_mentor_who_has_not_said_yes_again(
+    browser, mentor, mentoring, place, ola, team
+):
+    browser.sign_in(team)
+    browser.fill("programmes.leave_cohort", {"reason": "Moved."}, id=place.id)
+    browser.send("mentors.end", id=mentor.id)
+    browser.fill("mentors.invite", {"email": ola.email, "language": "en"})
+    browser.fill("programmes.readmit", {"reason": "They stay."}, id=place.id)
+    assert mentoring.ended_on is not None
