@@ -8,7 +8,7 @@ from portal.models import Cohort, FigureMoment, FigureRequest, Person
 from portal.platform import language, mail
 from portal.platform.mail import Letter
 from portal.programmes.mails.cohorts import why_staff
-from portal.programmes.queries.figure_requests import link_token
+from portal.programmes.queries.figure_requests import link_token, representative_token
 
 ANSWER = Sentence(N_("Answer"))
 ENTER = Sentence(N_("Enter what you learn"))
@@ -89,11 +89,16 @@ def colleague_letter(request: FigureRequest) -> Letter:
 
 
 def letters_to(request: FigureRequest, people: Iterable[Person], words: Words) -> Sequence[Letter]:
-    """Write to people of the company."""
+    """Write to people of the company. Of several, each gets a link that ends when they leave."""
     why = TAKES_PART if request.participation else APPLIED
-    button = (ANSWER, mail.link(link_path(request)))
     content = letter_content(request, words, why)
-    return [Letter(**mail.to(person), **content, button=button) for person in people]
+    paths = {person: f"/figures/{representative_token(request, person)}" for person in people}
+    if len(paths) == 1:
+        paths = dict.fromkeys(paths, link_path(request))
+    return [
+        Letter(**mail.to(person), **content, button=(ANSWER, mail.link(path)))
+        for person, path in paths.items()
+    ]
 
 
 def letter_content(request: FigureRequest, words: Words, why: str) -> dict[str, Any]:

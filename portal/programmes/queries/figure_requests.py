@@ -33,6 +33,7 @@ from portal.models import (
     Organisation,
     Participation,
     Person,
+    PersonState,
     PlannedFigure,
     Reminder,
     StaffRole,
@@ -42,7 +43,8 @@ from portal.models.base import is_one_of
 from portal.platform import cluster, tokens
 from portal.platform.auth.who import request_time
 from portal.programmes.audit_actions import FigureAction
-from portal.programmes.queries.organisations import people_of
+from portal.programmes.queries.cohorts import never_began
+from portal.programmes.queries.organisations import people_of, people_who_bind
 from portal.programmes.rules import figure_times as times
 from portal.programmes.rules.figure_times import FigureTime, Stay
 from portal.programmes.rules.register_figures import KNOWN
@@ -131,6 +133,26 @@ def link_token(request: FigureRequest, *, to_colleague: bool = False) -> str:
     return tokens.sign_id(request.id, purpose=purpose)
 
 
+def representative_purpose(person: Person) -> str:
+    """Return the signing purpose of a link that one of several representatives gets."""
+    return f"figures:representative:{person.id}"
+
+
+def representative_token(request: FigureRequest, person: Person) -> str:
+    """Return the signed token of a link that works while somebody represents the company."""
+    return tokens.sign_id(request.id, purpose=representative_purpose(person))
+
+
+def valid_purposes(request: FigureRequest) -> Iterator[str]:
+    """Yield the signing purposes of the links that work now; a blocked contact's does not."""
+    of_contact, *of_colleagues = link_purposes(request)
+    if request.contact is None or request.contact.state is PersonState.ACTIVE:
+        yield of_contact
+    yield from of_colleagues
+    for person in people_who_bind(request.organisation_id, now=request_time()):
+        yield representative_purpose(person)
+
+
 def request_by_link(token: str, *, actor: Actor | None) -> FigureRequest:
     """Return the request that a link's token names. Raises Missing.
 
@@ -142,7 +164,7 @@ def request_by_link(token: str, *, actor: Actor | None) -> FigureRequest:
     request = any_request(UUID(key))
     if actor and actor.belongs_to(request.organisation_id):
         return request
-    if not any(tokens.is_signed(token, purpose=each) for each in link_purposes(request)):
+    if not any(tokens.is_signed(token, purpose=each) for each in valid_purposes(request)):
         raise PassedOn(request.contact) if was_of_colleague(token, request) else Missing
     return request
 
@@ -218,7 +240,7 @@ def participations_to_ask(*, now: datetime) -> Sequence[UUID]:
         )
         .join(Participation.cohort)
         .where(Cohort.starts_on <= today, last > oldest)
-        .where(Cohort.state != CohortState.CANCELLED)
+        .where(Cohort.state != CohortState.CANCELLED, ~never_began())
     )  # fmt: skip
     rows = [(row.id, row.programme_id, times_of(row)) for row in db.session.execute(statement)]
     return find_due(rows, FigureRequest.participation_id, today=today)

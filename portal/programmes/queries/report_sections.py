@@ -9,7 +9,7 @@ from typing import Any
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import ColumnElement, Row, and_, case, exists, func, or_, select
+from sqlalchemy import ColumnElement, Row, and_, case, func, or_, select
 
 from portal.aid.queries.accounts import has_no_aid
 from portal.aid.queries.ledger import join_organisation
@@ -20,7 +20,6 @@ from portal.models import (
     AidScheme,
     Application,
     ApplicationState,
-    AuditEvent,
     BudgetLine,
     Call,
     Cohort,
@@ -41,6 +40,7 @@ from portal.models import (
 )
 from portal.platform import language
 from portal.platform.exchange_rates import KRONER
+from portal.programmes.queries.cohorts import never_began
 from portal.programmes.rules.cohorts import OPEN_MILESTONES
 from portal.programmes.rules.funder_reports import ReportNumber, ReportSection
 
@@ -198,14 +198,7 @@ def count_places_without_aid(programme: Programme, period: Period) -> int:
 
 def has_begun() -> Sequence[ColumnElement[bool]]:
     """Select places whose companies began; of one that left, the audit knows whether it had."""
-    never_began = exists().where(
-        AuditEvent.subject_type == Participation.__tablename__,
-        AuditEvent.subject_id == Participation.id,
-        AuditEvent.before == ParticipationState.ONBOARDING.value,
-        AuditEvent.after == Participation.state,
-        Participation.left_on.is_not(None),
-    )
-    return Participation.state != ParticipationState.ONBOARDING, ~never_began
+    return Participation.state != ParticipationState.ONBOARDING, ~never_began()
 
 
 def count_companies(places: Rows) -> int:

@@ -152,10 +152,16 @@ def not_reportable(request: FigureRequest, *, now: datetime) -> Sentence | None:
     return FIGURES_ARE_IN if is_final and is_answered(request) else None
 
 
+def without_consent(request: FigureRequest, *, now: datetime) -> Sentence | None:
+    """Say that an applicant does not agree to be asked any more, if it does not."""
+    application = request.application
+    return NOT_AGREED if application and application.figures_agreed_at is None else None
+
+
 def not_to_be_asked(request: FigureRequest, *, now: datetime) -> Sentence | None:
     """Say why a company cannot be asked again: its figures are in, or it did not agree to it."""
-    if request.application and request.application.figures_agreed_at is None:
-        return NOT_AGREED
+    if reason := without_consent(request, now=now):
+        return reason
     accepted = request.state is FigureRequestState.ACCEPTED
     has_figures = accepted and request.fate is not CompanyFate.UNREACHABLE
     return FIGURES_ARE_IN if has_figures and not request.is_entered else None

@@ -269,8 +269,9 @@ def reinstate_participation(
     move, before = ENDINGS[event.action], event.before or ""
     with db.session.no_autoflush:  # constraints hold only after all changes
         step = PARTICIPATION.undo(move, participation, before, actor=actor)
-        participation.left_on = None
-        figure_requests.count_as_during(participation, actor=actor, now=now)
+        left_on, participation.left_on = participation.left_on, None
+        if left_on and left_on < participation.cohort.ends_on:  # else its last day stays the same
+            figure_requests.count_as_during(participation, actor=actor, now=now)
         participation.reason = why_it_joined(participation)
         participation.save_reason(None)
     db.session.flush()

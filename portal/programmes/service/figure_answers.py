@@ -27,7 +27,7 @@ from portal.platform.versions import require_version
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.mails import figures as letters
 from portal.programmes.queries import figure_requests as queries
-from portal.programmes.rules.figure_times import OVER, SILENT_AFTER, STILL_ASKED
+from portal.programmes.rules.figure_times import OVER, SILENT_AFTER, STILL_ASKED, without_consent
 from portal.programmes.service.figure_requests import (
     ask_again,
     extend_deadline,
@@ -188,7 +188,7 @@ def ask_elsewhere(request: FigureRequest, *, now: datetime) -> None:
     )
     for each in db.session.scalars(others.with_for_update()):
         each.fate = None
-        if each.as_of > today(now=now) - STILL_ASKED:
+        if each.as_of > today(now=now) - STILL_ASKED and not without_consent(each, now=now):
             ask_again(each, actor=PORTAL, now=now)
 
 

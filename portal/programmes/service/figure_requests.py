@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Sequence
 from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import select, update
+from sqlalchemy import select
 
 from portal.core.errors import Refused
 from portal.core.wording import N_, Bilingual, Sentence
@@ -15,6 +15,7 @@ from portal.models import (
     Actor,
     Application,
     CompanyFate,
+    EmailAddress,
     FigureMoment,
     FigureRequest,
     FigureRequestState,
@@ -217,11 +218,16 @@ def hand_over(request: FigureRequest, address: str, *, now: datetime) -> None:
 
 def release_contact(person_id: UUID, organisation_id: UUID, *, now: datetime) -> None:
     """Invalidate the links of somebody who left a company."""
-    theirs = update(FigureRequest).where(
-        FigureRequest.contact_id == person_id, FigureRequest.organisation_id == organisation_id
+    addresses = set(db.session.scalars(select(EmailAddress.address).filter_by(person_id=person_id)))
+    linked = select(FigureRequest).where(
+        FigureRequest.organisation_id == organisation_id,
+        FigureRequest.state.in_(LINKED) | (FigureRequest.fate == CompanyFate.UNREACHABLE),
     )
-    released = {"contact_id": None, "version": FigureRequest.version + 1}
-    db.session.execute(theirs.where(FigureRequest.state.in_(LINKED)).values(released))
+    for request in db.session.scalars(linked.order_by(FigureRequest.id).with_for_update()):
+        if request.contact_id == person_id:
+            request.contact = None
+        colleagues = [each for each in request.contact_email.split() if each not in addresses]
+        request.contact_email = " ".join(colleagues)
 
 
 def stop_asking(application: Application, *, actor: Actor, now: datetime) -> None:

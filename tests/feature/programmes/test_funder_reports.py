@@ -437,3 +437,19 @@ def test_what_adds_up_is_explained_as_what_came_since_the_start(app, before, sai
     figure = ReportNumber(key="figure.loans", name={"en": "Loans"}, value=9_00, before=before)
     with app.test_request_context():
         assert explain_number(figure).startswith(said)
+
+
+def test_a_company_that_left_before_it_began_and_came_back_took_part(
+    app, browser, session, make, programme, staff
+):
+    cohort = make.Cohort(
+        programme=programme, held=1, starts_on=date(2025, 3, 1), ends_on=date(2025, 9, 1)
+    )
+    place = make.Participation(
+        cohort=cohort, joined_on=date(2025, 3, 1), state=ParticipationState.ONBOARDING
+    )
+    browser.fill("programmes.leave_cohort", {"reason": "Another was meant."}, id=place.id)
+    browser.fill("programmes.readmit", {"reason": "A mistake."}, id=place.id)
+    browser.send("programmes.move_participation", id=place.id, move="begin")
+    browser.fill("programmes.leave_cohort", {"reason": "Moved."}, id=place.id)
+    assert numbers(made(app, browser, session, programme))["companies.took_part"] == 1

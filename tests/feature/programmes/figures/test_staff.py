@@ -1,17 +1,24 @@
 """Staff choose figures, read what companies told, ask back, and put down what they learn."""
 
+import re
 from datetime import date
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import select, update
 
 from portal.models import (
+    Affiliation,
+    ApplicationState,
     AuditEvent,
     CompanyFate,
     Figure,
+    FigureMoment,
     FigureRequest,
     FigureRequestState,
     FigureRhythm,
+    OutgoingMail,
+    ParticipationState,
+    PersonState,
     PlannedFigure,
 )
 from portal.platform import signals
@@ -308,3 +315,127 @@ def test_a_cohort_that_goes_on_longer_is_asked_for_its_end_when_that_comes(
     assert [(row.moment.value, row.as_of) for row in rows] == [
         ("start", date(2026, 3, 2)), ("during", date(2026, 8, 31)), ("end", date(2026, 11, 30)),
     ]  # fmt: skip
+
+
+def test_a_cohort_that_is_brought_back_after_its_last_day_still_asks_for_its_end(
+    browser, session, later, asked, come_round, cohort, place, team, colleague
+):
+    later(2026, 9, 2)
+    come_round()
+    browser.sign_in(team)
+    ending = {"reason": "It is over.", f"company_{place.id.hex}": "finishes"}
+    browser.fill("programmes.end_cohort", ending, id=cohort.id, move="complete")
+    browser.sign_in(colleague)
+    browser.fill("programmes.reopen_cohort", {"reason": "It graduates."}, id=cohort.id)
+    come_round()
+    rows = session.scalars(select(FigureRequest).order_by(FigureRequest.as_of)).all()
+    assert [(row.moment.value, row.state) for row in rows] == [
+        ("start", STATES.OPEN), ("end", STATES.OPEN),
+    ]  # fmt: skip
+
+
+def test_a_company_that_left_before_it_began_is_not_asked_for_its_end_nor_afterwards(
+    browser, session, later, come_round, cohort, place, team
+):
+    place.state, cohort.held = ParticipationState.ONBOARDING, 1
+    come_round()
+    later(2026, 3, 5)
+    browser.sign_in(team)
+    browser.fill("programmes.end_participation", {"reason": "Another was meant."}, id=place.id)
+    for day in ((2026, 3, 6), (2027, 3, 6)):
+        later(*day)
+        come_round()
+    assert session.scalars(select(FigureRequest.moment)).all() == [FigureMoment.START]
+
+
+@pytest.fixture
+def of_applicant(make, company, founder):
+    """What the company is asked as an applicant to another programme who agreed to it."""
+    application = make.Application(
+        organisation=company, sent=True, state=ApplicationState.UNSUCCESSFUL,
+        lead_id=founder.id, figures_agreed_at=days(-400),
+    )  # fmt: skip
+    return make.FigureRequest(
+        organisation=company, participation=None, application=application,
+        moment=FigureMoment.AFTERWARDS, months=12, as_of=days(-1).date(),
+    )  # fmt: skip
+
+
+def test_an_applicant_who_took_its_consent_back_is_not_asked_back(
+    browser, session, of_applicant, founder, team
+):
+    of_applicant.state, of_applicant.answered_at = STATES.ANSWERED, days(0)
+    browser.sign_in(founder)
+    browser.send("programmes.take_back_figures", id=of_applicant.application_id)
+    browser.sign_in(team)
+    question = {"question": "300, or 3?"}
+    page = browser.send("programmes.ask_back", question, id=of_applicant.id, expect=409)
+    assert "This applicant does not agree to be asked." in page.text
+    assert mails(session) == []
+
+
+def test_a_closure_is_corrected_also_where_a_consent_was_taken_back_since(
+    browser, asked, link, of_applicant, founder
+):
+    browser.fill("figures.answer", {"fate": "closed"}, token=link)
+    browser.sign_in(founder)
+    browser.send("programmes.take_back_figures", id=of_applicant.application_id)
+    answers = {"fate": "trading", "figure_employees": "3"}
+    browser.fill("figures.answer", answers, token=link, correct=1)
+    assert asked.fate is CompanyFate.TRADING
+    assert (of_applicant.state, of_applicant.fate) == (STATES.WAIVED, None)
+
+
+def leave_company(app, session, person):
+    session.execute(
+        update(Affiliation).where(Affiliation.person_id == person.id).values(ends_at=days(0))
+    )
+    company_id = session.scalar(select(FigureRequest.organisation_id))
+    session.commit()
+    with app.app_context(), transaction():
+        signals.send(signals.AFFILIATION_ENDED, person.id, company_id, now=days(0))
+
+
+def test_a_colleague_who_took_over_and_left_the_company_has_no_link_and_gets_no_reminder(
+    app, browser, session, make, later, come_round, link, company, founder
+):
+    per = make.colleague(company, "member")
+    browser.fill("figures.hand_over", {"email": per.email}, token=link)
+    theirs = newest_link(session)
+    later(2026, 3, 20)
+    leave_company(app, session, per)
+    come_round()
+    assert [to for to, _subject in mails(session)] == [founder.email, per.email, founder.email]
+    browser.get("figures.answer", token=theirs, expect=404)
+
+
+@pytest.mark.parametrize("leaver", [0, 1])
+def test_of_two_representatives_the_one_who_leaves_loses_the_link_and_the_other_keeps_it(
+    app, browser, session, make, later, come_round, place, company, founder, leaver
+):
+    place.responsible = None
+    people = [founder, make.colleague(company, "administrator", name="Per Aas")]
+    come_round()
+    letters = dict(session.execute(select(OutgoingMail.recipient, OutgoingMail.text)).all())
+    links = [re.findall(r"/figures/(\S+)", letters[each.email])[0] for each in people]
+    for token in links:
+        browser.get("figures.answer", token=token)
+    later(2026, 3, 3)
+    leave_company(app, session, people[leaver])
+    browser.get("figures.answer", token=links[leaver], expect=404)
+    browser.get("figures.answer", token=links[1 - leaver])
+
+
+def test_who_is_blocked_opens_no_figures_by_their_link(browser, session, link, founder):
+    founder.state = PersonState.BLOCKED
+    session.commit()
+    browser.get("figures.answer", token=link, expect=404)
+
+
+def test_who_leaves_a_company_that_was_not_reached_opens_its_figures_no_longer(
+    app, browser, session, later, asked, link, founder
+):
+    asked.state, asked.fate = STATES.WAIVED, CompanyFate.UNREACHABLE
+    later(2026, 3, 3)
+    leave_company(app, session, founder)
+    browser.get("figures.answer", token=link, expect=404)
