@@ -250,6 +250,7 @@ LIVES = {
         },
         {
             "answer": {"fate": None},
+            "return": {"application": None},
             "ask_again": {"fate": CompanyFate.UNREACHABLE, "application": None},
         },
     ),
