@@ -7,10 +7,12 @@ from uuid import UUID
 
 from sqlalchemy import (
     CTE,
+    BigInteger,
     ColumnElement,
     Select,
     and_,
     case,
+    cast,
     func,
     null,
     or_,
@@ -353,7 +355,8 @@ def is_taken_back(entry: AidEntry, cents: int, reason: object, *, on: date) -> b
 
 def left_of(column: InstrumentedAttribute[int]) -> ColumnElement[int]:
     """Select what is left of the cents or the amount of a grant after what was taken back."""
-    came_back = select(func.coalesce(func.sum(getattr(Reversal, column.key)), 0))
+    total = cast(func.sum(getattr(Reversal, column.key)), BigInteger)  # a decimal on PostgreSQL
+    came_back = select(func.coalesce(total, 0))
     return column + came_back.where(Reversal.reverses_id == AidEntry.id).scalar_subquery()
 
 

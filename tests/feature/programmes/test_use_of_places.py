@@ -101,6 +101,7 @@ def test_a_place_without_a_desk_has_none_to_note_or_grant(browser, make, company
     browser.send("programmes.note_desk", {"months": "1"}, id=place.id, expect=409)
 
 
+@pytest.mark.both_databases
 def test_what_is_proposed_to_take_back_follows_use_where_it_is_known_and_else_the_days(
     browser, session, make, place
 ):
