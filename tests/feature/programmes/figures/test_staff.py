@@ -318,16 +318,16 @@ def test_a_cohort_that_goes_on_longer_is_asked_for_its_end_when_that_comes(
 
 
 def test_a_cohort_that_is_brought_back_after_its_last_day_still_asks_for_its_end(
-    browser, session, later, asked, come_round, cohort, place, team, colleague
+    browser, session, later, figure_request, run_jobs, cohort, place, team, colleague
 ):
     later(2026, 9, 2)
-    come_round()
+    run_jobs()
     browser.sign_in(team)
     ending = {"reason": "It is over.", f"company_{place.id.hex}": "finishes"}
     browser.fill("programmes.end_cohort", ending, id=cohort.id, move="complete")
     browser.sign_in(colleague)
     browser.fill("programmes.reopen_cohort", {"reason": "It graduates."}, id=cohort.id)
-    come_round()
+    run_jobs()
     rows = session.scalars(select(FigureRequest).order_by(FigureRequest.as_of)).all()
     assert [(row.moment.value, row.state) for row in rows] == [
         ("start", STATES.OPEN), ("end", STATES.OPEN),
@@ -335,16 +335,16 @@ def test_a_cohort_that_is_brought_back_after_its_last_day_still_asks_for_its_end
 
 
 def test_a_company_that_left_before_it_began_is_not_asked_for_its_end_nor_afterwards(
-    browser, session, later, come_round, cohort, place, team
+    browser, session, later, run_jobs, cohort, place, team
 ):
     place.state, cohort.held = ParticipationState.ONBOARDING, 1
-    come_round()
+    run_jobs()
     later(2026, 3, 5)
     browser.sign_in(team)
     browser.fill("programmes.end_participation", {"reason": "Another was meant."}, id=place.id)
     for day in ((2026, 3, 6), (2027, 3, 6)):
         later(*day)
-        come_round()
+        run_jobs()
     assert session.scalars(select(FigureRequest.moment)).all() == [FigureMoment.START]
 
 
@@ -375,14 +375,14 @@ def test_an_applicant_who_took_its_consent_back_is_not_asked_back(
 
 
 def test_a_closure_is_corrected_also_where_a_consent_was_taken_back_since(
-    browser, asked, link, of_applicant, founder
+    browser, figure_request, link, of_applicant, founder
 ):
     browser.fill("figures.answer", {"fate": "closed"}, token=link)
     browser.sign_in(founder)
     browser.send("programmes.take_back_figures", id=of_applicant.application_id)
     answers = {"fate": "trading", "figure_employees": "3"}
     browser.fill("figures.answer", answers, token=link, correct=1)
-    assert asked.fate is CompanyFate.TRADING
+    assert figure_request.fate is CompanyFate.TRADING
     assert (of_applicant.state, of_applicant.fate) == (STATES.WAIVED, None)
 
 
@@ -397,25 +397,25 @@ def leave_company(app, session, person):
 
 
 def test_a_colleague_who_took_over_and_left_the_company_has_no_link_and_gets_no_reminder(
-    app, browser, session, make, later, come_round, link, company, founder
+    app, browser, session, make, later, run_jobs, link, company, founder
 ):
     per = make.colleague(company, "member")
     browser.fill("figures.hand_over", {"email": per.email}, token=link)
     theirs = newest_link(session)
     later(2026, 3, 20)
     leave_company(app, session, per)
-    come_round()
+    run_jobs()
     assert [to for to, _subject in mails(session)] == [founder.email, per.email, founder.email]
     browser.get("figures.answer", token=theirs, expect=404)
 
 
 @pytest.mark.parametrize("leaver", [0, 1])
 def test_of_two_representatives_the_one_who_leaves_loses_the_link_and_the_other_keeps_it(
-    app, browser, session, make, later, come_round, place, company, founder, leaver
+    app, browser, session, make, later, run_jobs, place, company, founder, leaver
 ):
     place.responsible = None
     people = [founder, make.colleague(company, "administrator", name="Per Aas")]
-    come_round()
+    run_jobs()
     letters = dict(session.execute(select(OutgoingMail.recipient, OutgoingMail.text)).all())
     links = [re.findall(r"/figures/(\S+)", letters[each.email])[0] for each in people]
     for token in links:
@@ -433,9 +433,9 @@ def test_who_is_blocked_opens_no_figures_by_their_link(browser, session, link, f
 
 
 def test_who_leaves_a_company_that_was_not_reached_opens_its_figures_no_longer(
-    app, browser, session, later, asked, link, founder
+    app, browser, session, later, figure_request, link, founder
 ):
-    asked.state, asked.fate = STATES.WAIVED, CompanyFate.UNREACHABLE
+    figure_request.state, figure_request.fate = STATES.WAIVED, CompanyFate.UNREACHABLE
     later(2026, 3, 3)
     leave_company(app, session, founder)
     browser.get("figures.answer", token=link, expect=404)
