@@ -43,7 +43,7 @@ def test_a_manager_finds_it_sees_when_it_is_asked_and_reads_the_answer(
         assert question in entry.text
         assert not entry.select("input, select, button")
     portfolio = browser.get("programmes.cohort_figures", id=cohort.id)
-    assert counts(portfolio, name) == list(zip(states, "01000", "–––––", strict=True))
+    assert counts(portfolio, name) == list(zip(states, "01000", strict=True))
 
 
 @pytest.mark.both_databases
