@@ -27,6 +27,8 @@ from portal.models import (
     Delegate,
     EndReason,
     Event,
+    InitiativeContract,
+    InitiativePartner,
     Invitation,
     InvitationState,
     Membership,
@@ -90,6 +92,7 @@ def merge(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now:
         end_membership(membership, day, reason=EndReason.MERGED, actor=actor, now=now)
     replace(duplicate, actor=actor, now=now)
     successions.cancel_successions(Succession.organisation_id == duplicate.id, actor=actor, now=now)
+    unite_partners(survivor, duplicate)
     move_rows(survivor, duplicate)
     duplicate.merged_into_id, duplicate.listed = survivor.id, False
     if duplicate.number and not survivor.number:
@@ -114,6 +117,22 @@ def second_membership(survivor: Organisation, duplicate: Organisation) -> Member
     )
     live = {row.organisation_id: row for row in db.session.scalars(rows)}
     return live.get(duplicate.id) if survivor.id in live else None
+
+
+def unite_partners(survivor: Organisation, duplicate: Organisation) -> None:
+    """Leave one partner, with all contracts, where both have the same role in an initiative."""
+    partners = select(InitiativePartner).where(InitiativePartner.left_on.is_(None))
+    staying = {
+        (row.initiative_id, row.role): row.id
+        for row in db.session.scalars(partners.filter_by(organisation_id=survivor.id))
+    }
+    for twin in db.session.scalars(partners.filter_by(organisation_id=duplicate.id)).all():
+        if partner_id := staying.get((twin.initiative_id, twin.role)):
+            contracts = select(InitiativeContract).filter_by(partner_id=twin.id)
+            for contract in db.session.scalars(contracts):
+                contract.partner_id = partner_id
+            db.session.flush()
+            db.session.delete(twin)
 
 
 def move_rows(survivor: Organisation, duplicate: Organisation) -> None:

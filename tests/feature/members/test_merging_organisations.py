@@ -15,6 +15,7 @@ from portal.models import (
     ControlLink,
     Delegate,
     EndReason,
+    InitiativePartner,
     InvitationState,
     JoinRequest,
     Membership,
@@ -245,3 +246,16 @@ def test_annual_accounts_go_where_the_number_goes(session, make, merged, numbere
     owner = lost if numbered else kept
     assert (accounts.organisation_id, link.organisation_id) == (owner.id, owner.id)
     assert kept.number == ("389869481" if numbered else NUMBER)
+
+
+def test_two_partners_in_one_role_become_one_with_the_contracts_of_both(session, make, merged):
+    partner = make.InitiativePartner()
+    twin = make.InitiativePartner(initiative=partner.initiative)
+    make.InitiativePartner(
+        initiative=partner.initiative, organisation=twin.organisation, role="content"
+    )
+    contract = make.InitiativeContract(partner=twin)
+    merged(twin.organisation, partner.organisation)
+    roles = select(InitiativePartner.role).filter_by(organisation_id=partner.organisation_id)
+    assert sorted(session.scalars(roles)) == ["consortium", "content"]
+    assert contract.partner_id == partner.id
