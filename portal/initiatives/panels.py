@@ -105,7 +105,7 @@ def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
     """Return what waits for this person, and what they wait for: one statement."""
     if actor.verified:
         day = today(now=now)
-        for row in request_queries.desk_rows(actor=actor, today=day):
+        for row in request_queries.desk_rows(actor=actor, today=day, now=now):
             if row.whose == request_queries.CONTRACT:
                 yield contract_line(row, today=day)
             else:

@@ -61,7 +61,10 @@ def make_centre(demo: Demo, script: Entry, *, now: datetime) -> None:
     """Begin the centre with its partners and people, and offer what it and the office have."""
     actor, words = demo.actor(PROGRAMME_LEAD, now=now), script["initiative"]
     initiative = initiatives.make_initiative(
-        InitiativeWords(**texts(words, "name", "summary", "text")), actor=actor, now=now
+        InitiativeWords(**texts(words, "name", "summary", "text")),
+        key=uuid7(),
+        actor=actor,
+        now=now,
     )
     for entry in script["partner"]:
         key = entry.get("organisation")
@@ -72,7 +75,7 @@ def make_centre(demo: Demo, script: Entry, *, now: datetime) -> None:
             title, first, last = entry["contract"]
             day = demo.calendar.day
             terms = ContractTerms(title=title, starts_on=day(first), ends_on=day(last))
-            initiatives.add_contract(partner, terms, actor=actor, now=now)
+            initiatives.add_contract(partner, terms, key=uuid7(), actor=actor, now=now)
     for entry in script["person"]:
         colleague = Colleague(
             email=demo.person(entry["name"]).email, role=InitiativeRole.of(entry["role"]),
@@ -81,7 +84,7 @@ def make_centre(demo: Demo, script: Entry, *, now: datetime) -> None:
         initiatives.add_person(initiative, colleague, actor=actor, now=now)
     for entry in script["item"]:
         provider = None if entry.get("office") else initiative
-        catalogue.add_item(provider, terms_of(entry), actor=actor, now=now)
+        catalogue.add_item(provider, terms_of(entry), key=uuid7(), actor=actor, now=now)
 
 
 def terms_of(entry: Entry) -> ItemTerms:

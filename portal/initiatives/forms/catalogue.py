@@ -14,7 +14,7 @@ from portal.initiatives.queries import catalogue as queries
 from portal.initiatives.service.catalogue import ItemTerms
 from portal.models import AidScheme, CatalogueItem, HelpAudience, HelpKind, HelpUnit, VatCode
 from portal.platform.language import says
-from portal.web.forms.fields import MarkedText, OneLanguage, Trimmed, WholeField
+from portal.web.forms.fields import MarkedText, NewKey, OneLanguage, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
 from portal.web.money import Kroner
@@ -119,6 +119,8 @@ class ItemForm(Form):
 
 class NewItemForm(ItemForm):
     """Add an item to the catalogue."""
+
+    key = NewKey()
 
     @classmethod
     def about(cls, *_subjects: object) -> Self:

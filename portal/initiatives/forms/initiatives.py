@@ -17,7 +17,7 @@ from portal.initiatives.service.initiatives import Colleague, ContractTerms, Ini
 from portal.models import Initiative, InitiativeRole, PartnerRole
 from portal.platform import language
 from portal.platform.auth.who import current_actor, request_time
-from portal.web.forms.fields import DayField, MarkedText, OneLanguage, Trimmed
+from portal.web.forms.fields import DayField, MarkedText, NewKey, OneLanguage, Trimmed
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.uploads import UploadField
 from portal.web.forms.words import WordField, choices
@@ -60,6 +60,12 @@ def is_text(field: Any) -> bool:
     return str(field.name).endswith(("_en", "_nb"))
 
 
+class NewInitiativeForm(InitiativeForm):
+    """Begin an initiative."""
+
+    key = NewKey()
+
+
 class EditInitiativeForm(Edited, InitiativeForm):
     """Edit an existing initiative."""
 
@@ -80,6 +86,7 @@ class PartnerForm(BlankForm):
 class ContractForm(BlankForm):
     """What was agreed with a partner, and until when."""
 
+    key = NewKey()
     title = Trimmed(
         _("What is it about?"),
         [InputRequired(_("Write what the contract is about.")), LINE],

@@ -199,6 +199,13 @@ def contact_about(request: HelpRequest, *, now: datetime) -> Person | None:
     return next((person for person in people if person.id == id), next(iter(people), None))
 
 
+def company_contact(request: HelpRequest, *, now: datetime) -> Person | None:
+    """Return whom those who answer can write to in the company, unless the request is over."""
+    if request.state in (HelpState.DELIVERED, HelpState.WITHDRAWN):
+        return None
+    return next(iter(people_who_asked(request, now=now)), None)
+
+
 def last_answer(request: HelpRequest) -> AuditEvent | None:
     """Return by whom and when a request was answered last, or withdrawn."""
     answers = (
@@ -310,12 +317,12 @@ def contracts_to_renew(*, today: date) -> Select[InitiativeContract]:
     return query.order_by(InitiativeContract.id)
 
 
-def desk_rows(*, actor: Actor, today: date) -> Sequence[Row[*tuple[Any, ...]]]:
+def desk_rows(*, actor: Actor, today: date, now: datetime) -> Sequence[Row[*tuple[Any, ...]]]:
     """Return what waits for a person, and what they wait for: one statement for all of it.
 
     What was agreed and is still to be delivered comes last, whatever there is no room for.
     """
-    parts = [asked_of(actor, today=today), ending_contracts(actor, today=today)]
+    parts = [asked_of(actor, today=today, now=now), ending_contracts(actor, today=today)]
     if actor.organisation_ids:
         parts.append(asked_by(actor, today=today))
     lines = union_all(*parts).subquery()
@@ -344,16 +351,13 @@ def request_lines(
     )  # fmt: skip
 
 
-def asked_of(actor: Actor, *, today: date) -> Select[*tuple[Any, ...]]:
+def asked_of(actor: Actor, *, today: date, now: datetime) -> Select[*tuple[Any, ...]]:
     """Select what waits for an answer or for its delivery by this person, or for a silent company.
 
     The office finds its own there, that of initiatives without people who may answer, what others
     let wait for too long, and what waits for it to confirm earlier aid.
     """
-    silent = and_(
-        HelpRequest.state.in_((HelpState.QUESTIONED, HelpState.OFFERED)),
-        func.coalesce(HelpRequest.agreed_on, HelpRequest.asked_on) <= today - SILENT,
-    )
+    silent = is_silent(today=today, now=now)
     waits = and_(
         or_(HelpRequest.state.in_((HelpState.ASKED, HelpState.AGREED)), silent),
         actor.is_outside(HelpRequest.organisation_id),
@@ -366,8 +370,24 @@ def asked_of(actor: Actor, *, today: date) -> Select[*tuple[Any, ...]]:
     if not policy.office(actor):
         return query.where(waits, mine)
     late = and_(HelpRequest.state == HelpState.ASKED, HelpRequest.due_on < today)
-    manned = exists().where(*may_answer(CatalogueItem.initiative_id, HelpRequest.organisation_id))
+    manned = exists().where(
+        *may_answer(CatalogueItem.initiative_id, HelpRequest.organisation_id),
+        Person.id == InitiativePerson.person_id,
+        *is_notified(),
+    )
     return query.where(waits, or_(mine, ~manned, late, blocked))
+
+
+def is_silent(*, today: date, now: datetime) -> ColumnElement[bool]:
+    """Return the condition for a question or an offer that a company has left alone for long."""
+    written_lately = exists().where(
+        HelpMessage.request_id == HelpRequest.id, HelpMessage.created_at > now - SILENT
+    )
+    return and_(
+        HelpRequest.state.in_((HelpState.QUESTIONED, HelpState.OFFERED)),
+        func.coalesce(HelpRequest.agreed_on, HelpRequest.asked_on) <= today - SILENT,
+        or_(HelpRequest.state == HelpState.OFFERED, ~written_lately),
+    )
 
 
 def select_unknown_aid(*, today: date) -> Subquery:

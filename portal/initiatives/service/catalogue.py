@@ -51,12 +51,14 @@ class ItemTerms:
 
 
 def add_item(
-    initiative: Initiative | None, terms: ItemTerms, *, actor: Actor, now: datetime
+    initiative: Initiative | None, terms: ItemTerms, *, key: UUID, actor: Actor, now: datetime
 ) -> CatalogueItem:
-    """Offer something; without an initiative it is the office's."""
+    """Offer something, once under one key; without an initiative it is the office's."""
     if not policy.leads(actor, initiative):
         raise NotAllowed
-    item = CatalogueItem(initiative=initiative, created_at=now)
+    if existing := db.session.get(CatalogueItem, key):
+        return existing
+    item = CatalogueItem(id=key, initiative=initiative, created_at=now)
     write(item, terms)
     db.session.add(item)
     audit.record(InitiativeAction.ITEM_ADDED, item, actor=actor, now=now)

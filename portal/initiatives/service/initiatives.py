@@ -102,13 +102,17 @@ class Colleague:
     listed: bool = False
 
 
-def make_initiative(words: InitiativeWords, *, actor: Actor, now: datetime) -> Initiative:
-    """Begin an initiative that only its people and the programme team see."""
+def make_initiative(
+    words: InitiativeWords, *, key: UUID, actor: Actor, now: datetime
+) -> Initiative:
+    """Begin an initiative that only its people and the programme team see, once under one key."""
     if not policy.office(actor):
         raise NotAllowed
+    if existing := db.session.get(Initiative, key):
+        return existing
     base_slug = slug(words.name_en or words.name_nb) or "initiative"
     address = distinct(base_slug, RESERVED | queries.taken_slugs(base_slug))
-    row = Initiative(slug=address, created_at=now, **asdict(words))
+    row = Initiative(id=key, slug=address, created_at=now, **asdict(words))
     db.session.add(row)
     audit.record(InitiativeAction.MADE, row, actor=actor, now=now)
     return row
@@ -208,7 +212,9 @@ def add_partner(
 
 def end_partner(partner: InitiativePartner, *, actor: Actor, now: datetime) -> None:
     """Let a partner leave; its contracts stay."""
-    partner.left_on = partner.left_on or today(now=now)
+    if partner.left_on:
+        return
+    partner.left_on = today(now=now)
     about = audit.About(organisation_id=partner.organisation_id, note=partner.display_name)
     audit.record(
         InitiativeAction.PARTNER_LEFT, partner.initiative, actor=actor, now=now, about=about
@@ -216,10 +222,12 @@ def end_partner(partner: InitiativePartner, *, actor: Actor, now: datetime) -> N
 
 
 def add_contract(
-    partner: InitiativePartner, terms: ContractTerms, *, actor: Actor, now: datetime
+    partner: InitiativePartner, terms: ContractTerms, *, key: UUID, actor: Actor, now: datetime
 ) -> InitiativeContract:
-    """Add a contract with a partner."""
-    row = InitiativeContract(partner=partner, title=terms.title)
+    """Add a contract with a partner; what is sent twice under one key is added once."""
+    if existing := db.session.get(InitiativeContract, key):
+        return existing
+    row = InitiativeContract(id=key, partner=partner, title=terms.title)
     write_contract(row, terms, actor=actor)
     about = audit.About(note=terms.title, internal=True)
     action = InitiativeAction.CONTRACT_ADDED
@@ -325,7 +333,7 @@ def choose_stories(
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Say which news and events stand on the page of an initiative."""
+    """Say which news and events stand on the page of an initiative; what one cannot see stays."""
     own_articles = queries.newest_articles(initiative, actor=actor, now=now)
     own_events = queries.latest_events(initiative, actor=actor)
     stored_ids = {
@@ -334,11 +342,12 @@ def choose_stories(
     }
     require_version(initiative, version, theirs=stored_ids)
     bump_version(initiative)
-    for table, column, ids in (
-        (initiative_article, "article_id", articles),
-        (initiative_event, "event_id", events),
+    for table, column, ids, visible in (
+        (initiative_article, "article_id", articles, queries.articles(actor=actor, now=now)),
+        (initiative_event, "event_id", events, queries.events(actor=actor)),
     ):
-        db.session.execute(delete(table).where(table.c.initiative_id == initiative.id))
+        is_visible = table.c[column].in_(select(visible.subquery().c.id))
+        db.session.execute(delete(table).where(table.c.initiative_id == initiative.id, is_visible))
         if ids:
             rows = [{"initiative_id": initiative.id, column: id} for id in ids]
             db.session.execute(insert(table), rows)

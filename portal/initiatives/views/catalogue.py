@@ -112,7 +112,10 @@ def add(initiative: Initiative | None, form: NewItemForm) -> ResponseReturnValue
     """Add an item to the catalogue."""
     if not form.accepted:
         return form.page("initiatives/edit_item.html", item=None, initiative=initiative)
-    new_item = service.add_item(initiative, form.terms(), actor=current_actor(), now=request_time())
+    terms, key = form.terms(), form.key.data
+    new_item = service.add_item(
+        initiative, terms, key=key, actor=current_actor(), now=request_time()
+    )
     return show_saved(new_item)
 
 

@@ -13,7 +13,7 @@ from portal.initiatives.forms.initiatives import (
     EditContractForm,
     EditInitiativeForm,
     EditStoriesForm,
-    InitiativeForm,
+    NewInitiativeForm,
     PartnerForm,
 )
 from portal.initiatives.presentation import year_rows
@@ -59,12 +59,13 @@ def initiative(initiative: Initiative) -> ResponseReturnValue:
 
 
 @bp.route("/new", methods=["GET", "POST"])
-@signed_in(may=policy.office, form=InitiativeForm)
-def make(form: InitiativeForm) -> ResponseReturnValue:
+@signed_in(may=policy.office, form=NewInitiativeForm)
+def make(form: NewInitiativeForm) -> ResponseReturnValue:
     """Begin an initiative."""
     if not form.accepted:
         return form.page("initiatives/edit.html", initiative=None)
-    draft = service.make_initiative(form.words(), actor=current_actor(), now=request_time())
+    words, key = form.words(), form.key.data
+    draft = service.make_initiative(words, key=key, actor=current_actor(), now=request_time())
     flash(_("It is kept. Only its people and you see it until it is published."))
     return back_to(draft)
 
@@ -154,7 +155,8 @@ def add_contract(partner: InitiativePartner, form: ContractForm) -> ResponseRetu
     """Add a contract with a partner."""
     if not form.accepted:
         return form.page("initiatives/contract.html", partner=partner, contract=None)
-    service.add_contract(partner, form.terms(), actor=current_actor(), now=request_time())
+    terms, key = form.terms(), form.key.data
+    service.add_contract(partner, terms, key=key, actor=current_actor(), now=request_time())
     flash(_("Saved."))
     return back_to(partner.initiative)
 
@@ -186,8 +188,11 @@ def add_person(initiative: Initiative, form: ColleagueForm) -> ResponseReturnVal
 @allows(policy.leads_part, on=queries.person)
 def end_person(person: InitiativePerson) -> ResponseReturnValue:
     """Let somebody work in an initiative no more."""
-    service.end_person(person, actor=current_actor(), now=request_time())
+    actor = current_actor()
+    service.end_person(person, actor=actor, now=request_time())
     flash(_("Saved."))
+    if person.person_id == actor.id and not policy.office(actor):
+        return redirect(url_for(".index"))
     return back_to(person.initiative)
 
 

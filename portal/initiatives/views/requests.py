@@ -61,6 +61,7 @@ def render_request(help_request: HelpRequest, form: Form) -> tuple[str, int]:
     """Show a request, perhaps with what was wrong with what somebody sent on its page."""
     actor, now = current_actor(), request_time()
     ours, day = policy.speaks(actor, help_request), today(now=now)
+    find_contact = queries.contact_about if ours else queries.company_contact
     return form.page(
         "initiatives/request.html",
         help_request=help_request,
@@ -72,7 +73,7 @@ def render_request(help_request: HelpRequest, form: Form) -> tuple[str, int]:
         is_late=help_request.state is HelpState.ASKED and rules.is_late(help_request, day),
         unknown=None if ours else queries.unknown_aid(help_request, today=day),
         keeps_aid=policy.office(actor),
-        contact=queries.contact_about(help_request, now=now) if ours else None,
+        contact=find_contact(help_request, now=now),
     )
 
 

@@ -4,9 +4,10 @@ from datetime import date
 from io import BytesIO
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from portal.models import (
+    AuditEvent,
     CatalogueItem,
     HelpState,
     HelpUnit,
@@ -313,3 +314,49 @@ def test_one_catalogue_has_what_initiatives_and_the_office_offer_and_when_they_a
         ("The AI centre", "Hours with an expert", "an answer within 7 working days"),
         ("The office", "Advice", "an answer within 1 working day"),
     ]
+
+
+@pytest.mark.parametrize("model", [Initiative, CatalogueItem, InitiativeContract])
+def test_a_form_that_is_sent_twice_adds_one(browser, make, session, model):
+    partner = make.InitiativePartner()
+    terms = {"title": "Licences", "starts_on": "2020-01-01", "ends_on": "2040-01-01"}
+    endpoint, answers, address = {
+        Initiative: ("initiatives.make", {"name_en": "The lab"}, {}),
+        CatalogueItem: ("initiatives.add_office_item", {"name_en": "A course"}, {}),
+        InitiativeContract: ("initiatives.add_contract", terms, {"id": partner.id}),
+    }[model]
+    count = select(func.count()).select_from(model)
+    before = session.scalar(count)
+    browser.sign_in(make.staff("programmes"))
+    hidden = browser.get(endpoint, **address).select("main form input[type=hidden]")
+    answers |= {each["name"]: each["value"] for each in hidden}
+    for _press in range(2):
+        browser.fill(endpoint, answers, **address)
+    assert session.scalar(count) == before + 1
+
+
+def test_a_partner_leaves_once_however_often_that_is_sent(browser, make, session, lead):
+    partner = make.InitiativePartner(initiative=lead.initiative)
+    browser.sign_in(lead.person)
+    for _press in range(2):
+        browser.send("initiatives.end_partner", id=partner.id)
+    history = select(AuditEvent).where(AuditEvent.subject_id == lead.initiative.id)
+    assert len(session.scalars(history).all()) == 1
+
+
+def test_a_lead_who_steps_down_is_led_to_a_page_that_is_open_to_them(browser, lead):
+    browser.sign_in(lead.person)
+    browser.press("initiatives.manage", "Remove", slug=lead.initiative.slug)
+    browser.open("GET", browser.response.location)
+
+
+def test_news_that_a_lead_may_not_read_stays_when_they_choose_others(browser, make, lead):
+    for_members, public = make.story(audience="members"), make.story()
+    team, slug = make.staff("programmes"), lead.initiative.slug
+    browser.sign_in(team)
+    browser.fill("initiatives.stories", {"articles": str(for_members.id)}, slug=slug)
+    browser.sign_in(lead.person)
+    assert str(for_members.id) not in str(browser.get("initiatives.stories", slug=slug))
+    browser.fill("initiatives.stories", {"articles": str(public.id)}, slug=slug)
+    browser.sign_in(team)
+    assert len(browser.get("initiatives.initiative", slug=slug).select("a[href^='/news/']")) == 2

@@ -7,6 +7,7 @@ import pytest
 from sqlalchemy import func, select
 
 from portal.models import (
+    Affiliation,
     AidEntry,
     AidHold,
     BenefitUse,
@@ -14,6 +15,7 @@ from portal.models import (
     HelpState,
     MembershipPeriod,
     OutgoingMail,
+    PersonState,
 )
 from tests.feature.initiatives.request_steps import NOW, WISH, answer, ask, only
 
@@ -377,3 +379,35 @@ def test_what_is_to_be_delivered_hides_no_request_that_waits(browser, make, item
     waits = make.HelpRequest(item=item, organisation__display_name="Nordlys")
     browser.sign_in(expert.person, now=NOW)
     assert browser.get("site.desk").select_one(f"a[href$='/requests/{waits.id}']")
+
+
+def test_what_only_blocked_people_could_answer_is_on_the_desk_of_the_team(
+    browser, make, item, expert
+):
+    expert.person.state = PersonState.BLOCKED
+    make.HelpRequest(item=item)
+    browser.sign_in(make.staff("programmes"), now=NOW)
+    assert "asks for “Hours with an expert”" in browser.get("site.desk").text
+
+
+def test_a_company_has_two_weeks_from_the_question_to_write_back(browser, make, item, expert, at):
+    request = make.HelpRequest(item=item, asked_on=NOW.date() - timedelta(days=20))
+    answer(browser, request, expert.person, answer="question", text="How many are there?")
+    for days_later, is_silent in ((0, False), (13, False), (14, True)):
+        at(NOW + timedelta(days=days_later))
+        browser.sign_in(expert.person)
+        assert ("has not answered a question" in browser.get("site.desk").text) is is_silent
+
+
+def test_the_team_writes_to_who_binds_the_company_once_whoever_asked_has_left(
+    browser, make, session, member, item, expert
+):
+    ask(browser, make, member, item, role="member")
+    request, boss = only(session), make.colleague(member[0])
+    role = session.scalars(select(Affiliation).filter_by(person_id=request.asked_by_id)).one()
+    role.ends_at = NOW
+    browser.sign_in(expert.person, now=NOW)
+    page = browser.get("initiatives.help_request", id=request.id)
+    assert [link["href"] for link in page.select("main a[href^='mailto:']")] == [
+        f"mailto:{boss.email}"
+    ]
