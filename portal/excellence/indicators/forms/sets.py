@@ -23,7 +23,7 @@ from portal.excellence.indicators.sheets import (
 from portal.models import Indicator, IndicatorUnit
 from portal.platform.indicators import CALCULATIONS
 from portal.platform.language import NAMES, number, say, translate
-from portal.web.forms.fields import DayField, DisplayValue, Prose, Trimmed, WholeField
+from portal.web.forms.fields import DayField, DisplayValue, NewKey, Prose, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.uploads import UploadField
 
@@ -73,6 +73,7 @@ class SetForm(Form):
         render_kw={"rows": 10},
     )
     seen = HiddenField()
+    key = NewKey()
     indicators: Sequence[SheetIndicator] = ()
 
     @classmethod

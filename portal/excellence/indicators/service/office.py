@@ -99,10 +99,13 @@ def require_time(
     )
     if words.to_on:
         query = query.where(OfficePost.from_on < words.to_on)
-    at_once = [post for post in db.session.scalars(query) if post is not but]
-    others = [post for post in at_once if post.holder == holder]
-    if others and sum(post.percent for post in others) + words.percent > FULL_POST:
-        raise Mistake("percent", Sentence(TOO_MUCH, {"title": others[0].title}))
+    others = [
+        post for post in db.session.scalars(query) if post is not but and post.holder == holder
+    ]
+    for day in sorted(max(post.from_on, words.from_on) for post in others):  # when the sum rises
+        at_once = [post for post in others if post.from_on <= day < (post.to_on or date.max)]
+        if sum(post.percent for post in at_once) + words.percent > FULL_POST:
+            raise Mistake("percent", Sentence(TOO_MUCH, {"title": at_once[0].title}))
 
 
 def add_training(

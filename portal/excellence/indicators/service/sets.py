@@ -6,6 +6,7 @@ An earlier set stays: an assessment keeps the one that it is scored with.
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
+from uuid import UUID
 
 from sqlalchemy import exists, select
 
@@ -68,12 +69,14 @@ class IndicatorWords:
 
 
 def bring_set(
-    words: SetWords, rows: Sequence[SheetIndicator], *, actor: Actor, now: datetime
+    words: SetWords, rows: Sequence[SheetIndicator], *, key: UUID, actor: Actor, now: datetime
 ) -> IndicatorSet:
-    """Add a set of indicators; calculations and aims are carried over from their predecessors."""
+    """Add a set of indicators once under one key, with the calculations and aims of before."""
+    if existing := db.session.get(IndicatorSet, key):
+        return existing
     used_keys = set(db.session.scalars(select(IndicatorSet.key)))
     brought = IndicatorSet(
-        key=distinct(slug(words.name) or "indicators", used_keys), name=words.name,
+        id=key, key=distinct(slug(words.name) or "indicators", used_keys), name=words.name,
         source=words.source, valid_from=words.valid_from, official=words.official,
         most_points=words.most_points, pass_percent=words.pass_percent, created_at=now,
     )  # fmt: skip

@@ -35,7 +35,8 @@ def bring_set(form: SetForm) -> ResponseReturnValue:
     if not form.accepted:
         planned = plan(form.indicators) if form.seen.data else ()
         return form.page("excellence/indicators/bring_set.html", planned=planned)
-    service.bring_set(form.words(), form.indicators, actor=current_actor(), now=request_time())
+    words, key = form.words(), form.key.data
+    service.bring_set(words, form.indicators, key=key, actor=current_actor(), now=request_time())
     flash(_("The indicators are here. Values follow in a minute."))
     return redirect(url_for(".index"))
 

@@ -195,3 +195,12 @@ def test_a_document_that_runs_out_is_on_its_owners_desk(desk, make, session, off
     desk.fill("label.document", later, id=document.id)
     assert "Budget report" not in desk.get("site.desk").text
     assert session.scalar(select(Indicator.code)) == document.code
+
+
+def test_half_posts_that_follow_one_another_leave_room_for_another_half(desk, office):
+    post = {"person_id": office.id, "title": "Adviser", "percent": "50"}
+    desk.fill("label.add_post", post | {"from_on": "2025-01-01", "last_on": "2025-06-30"})
+    desk.fill("label.add_post", post | {"from_on": "2025-07-01", "last_on": ""})
+    beside = post | {"from_on": "2024-01-01", "last_on": ""}
+    desk.fill("label.add_post", beside | {"percent": "60"}, expect=422)
+    desk.fill("label.add_post", beside)

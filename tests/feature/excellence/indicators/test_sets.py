@@ -180,3 +180,13 @@ def test_minimums_stay_once_the_cluster_was_assessed_by_them(app, session, brows
     assert "so its units stay" in page.text
     browser.fill("label.edit_indicator", {"aim": "80"}, id=indicator.id)
     assert (indicator.minimum, indicator.aim) == (60_00, 80_00)
+
+
+def test_a_sheet_that_is_sent_twice_is_one_set(founded, session, browser, make):
+    browser.sign_in(make.staff("membership"))
+    words = {"name": "Indicators 2027", "language": "en", "lines": SHEET}
+    page = browser.fill("label.bring_set", words, expect=200)
+    hidden = {each["name"]: each["value"] for each in page.select("main form input[type=hidden]")}
+    for _press in range(2):
+        browser.fill("label.bring_set", words | hidden)
+    assert len(session.scalars(select(IndicatorSet).where(IndicatorSet.official)).all()) == 1
