@@ -11,7 +11,6 @@ from portal.excellence.assessments import policy, rules
 from portal.excellence.assessments.queries import assessments as queries
 from portal.excellence.assessments.queries import certificates, packs
 from portal.excellence.assessments.queries.desk import waiting_for
-from portal.excellence.assessments.service.assessments import midnight
 from portal.models import Actor, Assessment, AssessmentDocument, AssessmentPack
 from portal.platform.auth.who import request_time
 from portal.web import authentication, files, panels
@@ -110,9 +109,9 @@ def line_of(row: Any) -> Line:
     """Say what waits, and by when."""
     title, why, endpoint = LINES[row.kind]
     values = {"title": row.title, "day": row.day, "at": row.at and rules.own_day(row.at)}
-    due = midnight(row.day + timedelta(days=1)) if row.day else None
+    due = rules.midnight(row.day + timedelta(days=1)) if row.day else None
     if row.kind == "freeze":
-        due = midnight(rules.last_day_to_freeze(row.at) + timedelta(days=1))
+        due = rules.midnight(rules.last_day_to_freeze(row.at) + timedelta(days=1))
     elif row.kind == "question":
         due = row.at
     return Line(

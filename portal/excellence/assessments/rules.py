@@ -2,7 +2,8 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta
+from datetime import UTC, date, datetime, time, timedelta
+from zoneinfo import ZoneInfo
 
 from portal.core.wording import N_, Sentence
 from portal.models import Assessment, AssessmentState
@@ -94,6 +95,11 @@ def visit_days(assessment: Assessment) -> tuple[date | None, date | None]:
 def own_day(moment: datetime) -> date:
     """Return the day on which a moment is, where the cluster is."""
     return language.day_of(moment, language.zone())
+
+
+def midnight(day: date) -> datetime:
+    """Return when a day begins where the cluster is."""
+    return datetime.combine(day, time(), ZoneInfo(language.zone())).astimezone(UTC)
 
 
 def not_over(assessment: Assessment, *, now: datetime) -> Sentence | None:

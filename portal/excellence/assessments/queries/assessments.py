@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, func, or_, select
+from sqlalchemy import ColumnElement, Row, Select, func, or_, select
 from sqlalchemy.orm import contains_eager, defer, joinedload
 
 from portal.core.errors import present
@@ -25,6 +25,7 @@ from portal.models import (
     IndicatorSet,
     OfficePost,
     Person,
+    PersonState,
     StaffGrant,
     StaffRole,
     StoredFile,
@@ -207,11 +208,17 @@ def task(id: UUID, *, actor: Actor) -> AssessmentTask:
     return present(db.session.scalar(whole))
 
 
+def select_staff(*, now: datetime) -> Select[UUID]:
+    """Select who has a role in the staff and can sign in."""
+    granted = select(StaffGrant.person_id).where(*in_force(StaffGrant, now=now))
+    return select(Person.id).where(Person.id.in_(granted), Person.state == PersonState.ACTIVE)
+
+
 def colleagues(*, now: datetime, former: bool = False) -> Sequence[Row[UUID, str]]:
     """Return everybody who works for the cluster, by name; who did before too, if `former`."""
-    granted = select(StaffGrant.person_id)
-    theirs: ColumnElement[bool] = Person.id.in_(granted.where(*in_force(StaffGrant, now=now)))
+    theirs: ColumnElement[bool] = Person.id.in_(select_staff(now=now))
     if former:
+        granted = select(StaffGrant.person_id)
         theirs = or_(Person.id.in_(granted), Person.id.in_(select(OfficePost.person_id)))
     query = select(Person.id, Person.name).where(theirs)
     return db.session.execute(query.order_by(Person.name_key, Person.id).limit(MOST)).all()

@@ -22,6 +22,7 @@ from sqlalchemy import (
 from sqlalchemy.orm import InstrumentedAttribute, aliased
 
 from portal.excellence.assessments import policy, rules
+from portal.excellence.assessments.queries.assessments import select_staff
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -31,9 +32,7 @@ from portal.models import (
     AssessmentTask,
     EvidenceDocument,
     ExpertQuestion,
-    StaffGrant,
 )
-from portal.platform.auth.roles import in_force
 
 MOST = 30
 #: A document comes to the desk of its owner so long before it runs out.
@@ -42,11 +41,17 @@ Later = aliased(Assessment)
 
 
 def waiting_for(actor: Actor, *, now: datetime) -> Sequence[Row[*tuple[Any, ...]]]:
-    """Return tasks of somebody, and for the office what dates and experts ask of it."""
+    """Return tasks of somebody, and for the office what dates and experts ask of it.
+
+    Where there is no room for all, the tasks and documents that are due last are left out.
+    """
     parts = [own_tasks(actor, now=now), own_documents(actor, now=now)]
     if policy.office(actor):
         parts += office_parts(now=now)
-    return db.session.execute(union_all(*parts).limit(MOST)).all()
+    lines = union_all(*parts).subquery()
+    has_owner = lines.c.kind.in_(("task", "left", "runs_out", "to_find"))
+    query = select(lines).order_by(has_owner, lines.c.day, lines.c.id)
+    return db.session.execute(query.limit(MOST)).all()
 
 
 def is_up_to(
@@ -56,8 +61,7 @@ def is_up_to(
     own: ColumnElement[bool] = owner_id == actor.id
     if not policy.office(actor):
         return own
-    here = select(StaffGrant.person_id).where(*in_force(StaffGrant, now=now))
-    return own | owner_id.not_in(here)
+    return own | owner_id.not_in(select_staff(now=now))
 
 
 def own_tasks(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]]:

@@ -1,7 +1,7 @@
 """What the cluster did year by year, read from what the rooms keep of it."""
 
 from collections.abc import Sequence
-from datetime import UTC, date, datetime, time
+from datetime import date
 from typing import Any
 
 from sqlalchemy import (
@@ -20,6 +20,7 @@ from sqlalchemy import (
 from sqlalchemy.orm import aliased
 
 from portal.core.wording import N_
+from portal.excellence.assessments.rules import midnight
 from portal.extensions import db
 from portal.models import (
     AuditEvent,
@@ -115,7 +116,7 @@ def is_member(day: date) -> ColumnElement[bool]:
 def is_under_way(span: Span) -> ColumnElement[bool]:
     """Return the condition for an initiative that ran in a year, here or by a contract of it."""
     first, after = span
-    begins, ends = (datetime(each.year, 1, 1, tzinfo=UTC) for each in span)
+    begins, ends = (midnight(day) for day in span)
     initiative, running = Initiative.__tablename__, InitiativeState.RUNNING.value
     over_before = exists().where(
         Ended.subject_type == initiative,
@@ -140,8 +141,8 @@ def is_under_way(span: Span) -> ColumnElement[bool]:
         .where(~was_over)  # a contract may outlast what it was for
     )
     published = Initiative.state != InitiativeState.DRAFT  # one may be a draft again
-    ran_here = and_(published, Initiative.id.in_(ran.where(~over_before)))
-    return or_(ran_here, Initiative.id.in_(by_contract))
+    ran_here = Initiative.id.in_(ran.where(~over_before))
+    return and_(published, or_(ran_here, Initiative.id.in_(by_contract)))
 
 
 def within(column: Any, span: Span) -> ColumnElement[bool]:
@@ -152,5 +153,5 @@ def within(column: Any, span: Span) -> ColumnElement[bool]:
 
 def during(column: Any, span: Span, *, until: date) -> ColumnElement[bool]:
     """Return the condition for a moment in a year, if it is past."""
-    first, after = (datetime(each.year, 1, 1, tzinfo=UTC) for each in span)
-    return and_(column >= first, column < min(after, datetime.combine(until, time(), UTC)))
+    first, after = (midnight(day) for day in span)
+    return and_(column >= first, column < min(after, midnight(until)))

@@ -1,8 +1,7 @@
 """The life of an assessment: begun, its visit planned, perhaps given up."""
 
 from collections.abc import Sequence
-from datetime import UTC, date, datetime, time, timedelta
-from zoneinfo import ZoneInfo
+from datetime import date, datetime, timedelta
 
 from sqlalchemy import delete
 
@@ -24,7 +23,7 @@ from portal.models import (
     AssessmentState,
     Reminder,
 )
-from portal.platform import audit, language, mail
+from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.locks import lock
 
@@ -99,18 +98,13 @@ def plan_visit(
         raise Mistake("last", BACKWARDS)
     if last - first >= LONGEST_VISIT:
         raise Mistake("last", TOO_LONG)
-    ends_at = midnight(last + timedelta(days=1))
+    ends_at = rules.midnight(last + timedelta(days=1))
     if ends_at <= now:
         raise Mistake("last", PAST)
-    assessment.visit_starts_at, assessment.visit_ends_at = midnight(first), ends_at
+    assessment.visit_starts_at, assessment.visit_ends_at = rules.midnight(first), ends_at
     if rules.not_freezable(
         assessment, now=now
     ):  # too early to freeze now, so the reminder must be sent again
         remind = Reminder.subject_id == assessment.id, Reminder.rule == FREEZE
         db.session.execute(delete(Reminder).where(*remind))
     audit.record(AssessmentAction.VISIT_PLANNED, assessment, actor=actor, now=now)
-
-
-def midnight(day: date) -> datetime:
-    """Return when a day begins where the cluster is."""
-    return datetime.combine(day, time(), ZoneInfo(language.zone())).astimezone(UTC)

@@ -44,7 +44,10 @@ def copy_filed_documents(assessment: Assessment) -> Sequence[CopiedDocument]:
 
 
 def copy_earlier_documents(*, now: datetime) -> Sequence[CopiedDocument]:
-    """Copy the documents of an assessment that was given up, before the next one begins."""
+    """Copy the documents of an assessment that was given up, before the next one begins.
+
+    What was copied from the indicators when it was frozen is left out: freezing copies it anew.
+    """
     earlier, in_force = queries.last_given_up(), queries.set_in_force(rules.own_day(now))
     if earlier is None or in_force is None or queries.under_way():
         return ()
@@ -52,7 +55,7 @@ def copy_earlier_documents(*, now: datetime) -> Sequence[CopiedDocument]:
     return [
         CopiedDocument(indicator_id=later.id, title=row.title, upload=files.copy_file(row.file))
         for row in queries.documents(earlier)
-        if (later := goes_on.get(row.indicator_id))
+        if row.created_at != earlier.frozen_at and (later := goes_on.get(row.indicator_id))
     ]
 
 

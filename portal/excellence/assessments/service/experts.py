@@ -19,6 +19,8 @@ from portal.models import (
     AssessmentState,
     ExpertQuestion,
     ExpertScore,
+    Person,
+    PersonState,
 )
 from portal.platform import audit, mail, newcomers
 from portal.platform.auth.roles import helps_here, read_roles
@@ -32,6 +34,7 @@ HAS_ROLE = Sentence(
 )
 ENOUGH = Sentence(N_("Two experts assess the cluster already. End the part of one first."))
 OVER = Sentence(N_("This assessment is over."))
+NO_ACCOUNT = Sentence(N_("This person’s account is blocked or closed."))
 
 
 def invite(
@@ -43,11 +46,10 @@ def invite(
     lock(assessment)
     if assessment.state not in {AssessmentState.PREPARING, AssessmentState.FROZEN}:
         raise Refused(OVER)
+    if assessment.state_at(now=now) is AssessmentState.VISITED:
+        raise Refused(rules.VISIT_OVER)
     person = newcomers.find_or_make(invited, now=now)
-    roles = read_roles(person.id, now=now)
-    helps = db.session.scalar(select(helps_here(person.id, now=now)))
-    if roles.standings or roles.staff or roles.seats or helps:
-        raise Mistake("email", HAS_ROLE)
+    require_eligible(person, now=now)
     experts = queries.experts(assessment)
     own = next((expert for expert in experts if expert.person_id == person.id), None)
     if own and own.ended_at is None:
@@ -60,6 +62,16 @@ def invite(
     audit.record(AssessmentAction.EXPERT_INVITED, assessment, actor=actor, now=now)
     mail.queue(mails.invitation(expert, newcomers.link_for(person, mails.EVIDENCE, now=now)))
     return expert
+
+
+def require_eligible(person: Person, *, now: datetime) -> None:
+    """Require of an expert an account that is in use, and no role in the cluster."""
+    if person.state is not PersonState.ACTIVE:
+        raise Mistake("email", NO_ACCOUNT)
+    roles = read_roles(person.id, now=now)
+    helps = db.session.scalar(select(helps_here(person.id, now=now)))
+    if roles.standings or roles.staff or roles.seats or helps:
+        raise Mistake("email", HAS_ROLE)
 
 
 def end_part(expert: AssessmentExpert, *, actor: Actor, now: datetime) -> None:
@@ -127,11 +139,13 @@ def answer(
     """Answer what an expert asked. A better answer takes the place of the first, and is sent."""
     if not policy.prepares(actor, question):
         raise NotAllowed
+    assessment = question.expert.assessment
+    if assessment.state is AssessmentState.GIVEN_UP:
+        raise Refused(rules.GIVEN_UP)
     lock(question)
     require_version(question, version, theirs={"answer": question.answer})
     is_new = question.answer != text
     question.answer, question.answered_at, question.answered_by_id = text, now, actor.id
-    assessment = question.expert.assessment
     audit.record(AssessmentAction.QUESTION_ANSWERED, assessment, actor=actor, now=now)
     if is_new and question.expert.ended_at is None:
         mail.queue(mails.answer_letter(question))

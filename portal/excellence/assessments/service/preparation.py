@@ -156,6 +156,8 @@ def change_task(
     """Reword a task, move its day, or give it to somebody else; one that is done is given again."""
     if not policy.prepares(actor, task):
         raise NotAllowed
+    if task.assessment.state is AssessmentState.GIVEN_UP:
+        raise Refused(rules.GIVEN_UP)
     before, was_done = task.owner, task.done_at is not None
     require_version(task, version, theirs={name: getattr(task, name) for name in asdict(words)})
     is_new = words.owner_id != before.id

@@ -424,6 +424,35 @@ def test_what_has_run_out_shows_nothing_and_goes_to_no_expert(
     assert pack.content["questions"][2]["documents"] == []
 
 
+def test_what_is_filed_is_enclosed_once_after_frozen_evidence_was_given_up(
+    app, browser, session, ready, office, indicators
+):
+    filed(app, office, indicators[2].code)
+    browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
+    browser.send("assessments.give_up", {"reason": "The experts cannot come"}, id=ready.id)
+    browser.press("assessments.index", "Begin to get ready")
+    newer = session.scalars(select(Assessment).where(Assessment.id != ready.id)).one()
+    newer.visit_starts_at, newer.visit_ends_at = days(17), days(19)
+    browser.press("assessments.freeze", "Freeze the evidence", id=newer.id)
+    pack = session.scalars(select(AssessmentPack).filter_by(assessment_id=newer.id)).one()
+    assert [len(each["documents"]) for each in pack.content["questions"][1:3]] == [1, 1]
+
+
+def test_a_draft_with_a_contract_is_no_initiative_under_way(make, session, app):
+    make.InitiativeContract(partner__initiative__state="draft")
+    session.commit()
+    with app.test_request_context():
+        assert not results_by_year(days(0).date())["rows"]
+
+
+def test_a_year_of_results_begins_at_midnight_where_the_cluster_is(make, session, app):
+    night = datetime(2025, 12, 31, 23, 30, tzinfo=UTC)
+    make.Event(starts_at=night - timedelta(minutes=20), ends_at=night)
+    session.commit()
+    with app.test_request_context():
+        assert results_by_year(date(2026, 6, 1)) == {"years": [2026], "rows": [["fairs", [1]]]}
+
+
 def filed(app, owner, code, until=99):
     """File a document for an indicator, as the office does all year; return its file."""
     with app.app_context(), transaction():

@@ -9,6 +9,7 @@ from portal.models import (
     ExpertScore,
     OutgoingMail,
     Person,
+    PersonState,
 )
 from tests.architecture.sample_data.assessment import evidence
 from tests.factories.base import days
@@ -154,3 +155,37 @@ def test_pages_offer_them_nothing_that_is_closed(browser, make, expert, subtests
             assert links
             for link in links:
                 browser.open("GET", link, expect={200, 302})
+
+
+def test_nobody_with_a_blocked_account_is_invited(browser, make, office, frozen):
+    answers = {"email": make.Person(state=PersonState.BLOCKED).email}
+    page = browser.fill("assessments.invite_expert", answers, expect=422, id=frozen.id)
+    assert "blocked or closed" in page.select_one("#email-error").text
+
+
+def test_nobody_is_invited_to_a_visit_that_is_over(browser, office, frozen):
+    frozen.visit_starts_at, frozen.visit_ends_at = days(-3), days(-1)
+    answers = {"email": "late@esca.example", "name": "Ana Sousa"}
+    page = browser.fill("assessments.invite_expert", answers, expect=409, id=frozen.id)
+    assert "The visit is over" in page.text
+    assert "Invite an expert" not in browser.get("assessments.assessment", id=frozen.id).text
+
+
+def test_an_expert_gets_no_answer_once_the_assessment_is_given_up(
+    browser, session, make, office, expert, frozen
+):
+    question = make.ExpertQuestion(expert=expert)
+    browser.send("assessments.give_up", {"reason": "Too early"}, id=frozen.id)
+    browser.fill("assessments.answer", {"answer": "All of them."}, id=question.id, expect=409)
+    [letter] = letters_to(session, expert.person.email)
+    assert "does not take place" in letter.subject
+
+
+def test_many_tasks_hide_no_question_of_an_expert(browser, make, office, expert, frozen):
+    for _number in range(30):
+        make.AssessmentTask(assessment=frozen, owner=office, due_on=days(60).date())
+    make.AssessmentTask(assessment=frozen, owner=office, due_on=days(1).date(), title="Book a room")
+    question = make.ExpertQuestion(expert=expert)
+    desk = browser.get("site.desk")
+    assert desk.select_one(f"a[href$='/asked/{question.id}']")
+    assert "Book a room" in desk.text

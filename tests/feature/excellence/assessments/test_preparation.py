@@ -323,3 +323,11 @@ def test_a_new_round_that_came_to_nothing_hides_no_renewal(browser, make, indica
     assert "Get ready to renew the label" in browser.get("site.desk").text
     make.FrozenAssessment(indicator_set=chosen, state=AssessmentState.FAILED)
     assert "Get ready to renew the label" in browser.get("site.desk").text
+
+
+def test_no_task_of_what_was_given_up_is_given_again(browser, session, make, begun, office):
+    task = make.AssessmentTask(assessment=begun, owner=make.staff("editor"), done_at=days(-1))
+    browser.send("assessments.give_up", {"reason": "Too early"}, id=begun.id)
+    browser.fill("assessments.change_task", id=task.id, expect=409)
+    assert session.scalars(select(OutgoingMail)).all() == []
+    assert "give it again" not in browser.get("assessments.task", id=task.id).text

@@ -7,7 +7,7 @@ import pytest
 from PIL import Image
 from sqlalchemy import select
 
-from portal.models import AssessmentState, AssessmentTask, EvidenceDocument
+from portal.models import AssessmentState, AssessmentTask, EvidenceDocument, PersonState
 from tests.factories.base import days
 
 
@@ -182,3 +182,17 @@ def test_a_certificate_ends_after_it_begins(browser, office, visited):
     }  # fmt: skip
     page = browser.fill("assessments.certificate", words, expect=422, id=visited.id)
     assert "Choose a day after the first." in page.text
+
+
+def test_what_a_blocked_colleague_had_to_do_is_on_the_desk_of_the_office(
+    browser, make, office, visited
+):
+    blocked = make.staff("editor", state=PersonState.BLOCKED)
+    task = make.AssessmentTask(assessment=visited, owner=blocked)
+    assert browser.get("site.desk").select_one(f"a[href$='/tasks/{task.id}/change']")
+
+
+def test_a_blocked_colleague_gets_no_task(browser, make, office, visited):
+    make.staff("editor", state=PersonState.BLOCKED)
+    page = browser.get("assessments.recommend", id=visited.id)
+    assert [each["value"] for each in page.select("#owner_id option")] == [str(office.id)]
