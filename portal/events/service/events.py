@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import exists, select
+from sqlalchemy import delete, exists, select
 
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.slugs import distinct, slug
@@ -29,6 +29,7 @@ from portal.models import (
     Registration,
     TicketType,
     UnconfirmedRegistration,
+    initiative_event,
 )
 from portal.platform import audit, files
 from portal.platform.audit import About
@@ -325,6 +326,7 @@ def discard_event(event: Event, *, actor: Actor, now: datetime) -> None:
         ticket.quotas = []
         db.session.delete(ticket)
     event.tiers = []
+    db.session.execute(delete(initiative_event).where(initiative_event.c.event_id == event.id))
     db.session.flush()
     for quota in event.quotas:
         db.session.delete(quota)

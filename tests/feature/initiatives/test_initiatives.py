@@ -360,3 +360,12 @@ def test_news_that_a_lead_may_not_read_stays_when_they_choose_others(browser, ma
     browser.fill("initiatives.stories", {"articles": str(public.id)}, slug=slug)
     browser.sign_in(team)
     assert len(browser.get("initiatives.initiative", slug=slug).select("a[href^='/news/']")) == 2
+
+
+def test_an_event_of_it_that_is_a_draft_again_can_be_thrown_away(browser, make, lead):
+    event = make.Event()
+    browser.sign_in(lead.person)
+    browser.fill("initiatives.stories", {"events": str(event.id)}, slug=lead.initiative.slug)
+    event.state = "draft"
+    browser.sign_in(make.staff("events"))
+    browser.send("events.discard_event", slug=event.slug)
