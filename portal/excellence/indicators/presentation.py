@@ -7,7 +7,7 @@ from decimal import Decimal
 from itertools import groupby
 from typing import Any
 
-from portal.core.wording import N_, Bilingual
+from portal.core.wording import N_
 from portal.excellence.indicators.rules import Standing, standing
 from portal.models import Indicator, IndicatorReading, IndicatorUnit
 from portal.platform import language
@@ -98,19 +98,20 @@ def write_table(
         return ()
     titles = (definition.details, definition.numbers) if definition else (DETAILS, HOW_MANY)
     headings = [language.translate(each) for each in (N_("What"), *titles)]
-    filled = [place for place in range(len(headings)) if any(row[place] for row in rows)]
-    return [[row[place] for place in filled] for row in (headings, *rows)]
+    columns = zip(headings, *rows, strict=True)
+    return list(zip(*(column for column in columns if any(column[1:])), strict=True))
 
 
 def write_rows(listed: Mapping[str, Any], which: str = "counted") -> Sequence[Sequence[str]]:
     """Write the rows behind a value: what it is, and what is said of it."""
-    return [write_row(row) for row in listed.get(which, ())]
+    in_norwegian = language.current() == "nb"
+    return [write_row(row, in_norwegian=in_norwegian) for row in listed.get(which, ())]
 
 
-def write_row(row: Sequence[Any]) -> Sequence[str]:
+def write_row(row: Sequence[Any], *, in_norwegian: bool) -> Sequence[str]:
     """Write one row as its name, what it is, and its day or number."""
     en, nb, about, on, number = row
-    name = str(language.localized_text(Bilingual(en, nb)))
+    name = (nb or en) if in_norwegian else (en or nb)
     detail = language.translate(about) if about else ""
     day = language.day(date.fromisoformat(on)) if on else ""
     count = language.number(number) if number is not None else ""

@@ -32,7 +32,9 @@ class ExpertScoreForm(Form):
     def about(cls, question: FrozenQuestion) -> Self:
         """Begin with what the expert said before."""
         assessment = question.pack.assessment
-        scores = packs.own_scores(actor=current_actor(), assessment=assessment)
+        scores = packs.own_scores(
+            question.indicator_id, actor=current_actor(), assessment=assessment
+        )
         form = cls(obj=scores.get(question.indicator_id))
         form.most = assessment.indicator_set.most_points
         form.points.description = gettext("From 0 to %(most)s.", most=form.most)

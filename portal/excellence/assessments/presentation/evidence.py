@@ -32,10 +32,16 @@ class Evidence:
     value: str
     formula: str
     day: date | None
-    rows: Sequence[Sequence[str]]
+    calculation: str
+    listed: Mapping[str, Any]
     total: int
     note: str
     documents: Sequence[EnclosedDocument]
+
+    @property
+    def rows(self) -> Sequence[Sequence[str]]:
+        """The list behind its value, below its headings."""
+        return write_table(self.listed, self.calculation)
 
     @property
     def page(self) -> str:
@@ -70,7 +76,8 @@ def evidence_of(content: Mapping[str, Any], position: int) -> Evidence:
         value=write_value(value, question["unit"], calculation) if value is not None else "",
         formula=question["words"].get(f"formula_{language.current()}", ""),
         day=date.fromisoformat(question["as_of"]) if question["as_of"] else None,
-        rows=write_table(listed, calculation),
+        calculation=calculation,
+        listed=listed,
         total=next(iter(listed.get("totals", ())), 0),
         note=question["note"],
         documents=documents,

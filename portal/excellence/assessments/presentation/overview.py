@@ -4,7 +4,6 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import groupby
-from uuid import UUID
 
 from portal.excellence.assessments.queries import assessments as queries
 from portal.excellence.assessments.rules import Tally
@@ -88,7 +87,7 @@ def overview_of(assessment: Assessment) -> Overview:
     """Read how far an assessment is: four statements."""
     scores = queries.scores(assessment)
     readings = queries.newest_readings([score.indicator for score in scores])
-    own: Counter[UUID] = Counter(each.indicator_id for each in queries.documents(assessment))
+    own = queries.count_documents(assessment)
     frozen = assessment.frozen_at is not None  # what was filed then is among the own ones
     filed = () if frozen else queries.enclosed_documents([score.indicator for score in scores])
     by_code = Counter(document.code for document, _file in filed)

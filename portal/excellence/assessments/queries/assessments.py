@@ -1,5 +1,6 @@
 """Assessments as the office looks them up: what is asked, what is said of it, who does what."""
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 from uuid import UUID
@@ -9,7 +10,7 @@ from sqlalchemy.orm import contains_eager, defer, joinedload
 
 from portal.core.errors import present
 from portal.excellence.assessments.rules import own_day
-from portal.excellence.indicators.queries.indicators import is_newest
+from portal.excellence.indicators.queries.indicators import is_newest_of_indicators
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -135,8 +136,8 @@ def newest_readings(
     indicators: Sequence[Indicator], *, with_lists: bool = False
 ) -> Mapping[str, IndicatorReading]:
     """Return the newest value of each calculation that these indicators name."""
-    names = {indicator.calculation for indicator in indicators if indicator.calculation}
-    query = select(IndicatorReading).where(is_newest(names, date.max))
+    chosen = Indicator.id.in_([indicator.id for indicator in indicators])
+    query = select(IndicatorReading).where(is_newest_of_indicators(date.max, chosen))
     if not with_lists:
         query = query.options(defer(IndicatorReading.listed))
     return {reading.calculation: reading for reading in db.session.scalars(query)}
@@ -149,6 +150,12 @@ def documents(assessment: Assessment, *of: UUID) -> Sequence[AssessmentDocument]
         query = query.where(AssessmentDocument.indicator_id.in_(of))
     whole = query.options(joinedload(AssessmentDocument.file))
     return db.session.scalars(whole.order_by(AssessmentDocument.id).limit(MOST)).all()
+
+
+def count_documents(assessment: Assessment) -> Counter[UUID]:
+    """Count the documents of an assessment by indicator."""
+    query = select(AssessmentDocument.indicator_id).filter_by(assessment_id=assessment.id)
+    return Counter(db.session.scalars(query.limit(MOST)))
 
 
 def document(id: UUID, *, actor: Actor) -> AssessmentDocument:

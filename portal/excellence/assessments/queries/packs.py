@@ -97,9 +97,11 @@ def part_of(assessment: Assessment, *, actor: Actor) -> AssessmentExpert:
     return present(db.session.scalar(query))
 
 
-def own_scores(*, actor: Actor, assessment: Assessment) -> Mapping[UUID, ExpertScore]:
-    """Return what an expert said so far, by indicator."""
+def own_scores(*about: UUID, actor: Actor, assessment: Assessment) -> Mapping[UUID, ExpertScore]:
+    """Return what an expert said so far, by indicator: about all, or about some."""
     query = select(ExpertScore).join(ExpertScore.expert)
+    if about:
+        query = query.where(ExpertScore.indicator_id.in_(about))
     mine = query.where(
         AssessmentExpert.assessment_id == assessment.id, AssessmentExpert.person_id == actor.id
     )

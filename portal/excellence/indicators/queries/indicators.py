@@ -58,13 +58,13 @@ def indicator(id: UUID, *, actor: Actor) -> Indicator:
 
 
 def values(today: date) -> Mapping[str, Row[str, int | None, datetime, str | None]]:
-    """Return the value of each calculation on a day, when it was worked out, and what lacks."""
+    """Return the value of each indicator on a day, when it was worked out, and what lacks."""
     query = select(
         IndicatorReading.calculation,
         IndicatorReading.value,
         IndicatorReading.calculated_at,
         IndicatorReading.listed["lacks"].as_string().label("lacks"),
-    ).where(is_newest(indicators.CALCULATIONS, today))
+    ).where(is_newest_of_indicators(today))
     return {row.calculation: row for row in db.session.execute(query)}
 
 
@@ -96,6 +96,15 @@ def is_newest(keys: Collection[str], *days: date) -> ColumnElement[bool]:
     )
     last = before.order_by(Earlier.as_of.desc()).limit(1).scalar_subquery()
     return IndicatorReading.id.in_(select(last).select_from(key_rows.join(until, true())))
+
+
+def is_newest_of_indicators(day: date, *conditions: ColumnElement[bool]) -> ColumnElement[bool]:
+    """Return the condition for the readings that indicators had on a day: all, or some."""
+    before = select(Earlier.id).where(
+        Earlier.calculation == Indicator.calculation, Earlier.as_of <= day
+    )
+    last = before.order_by(Earlier.as_of.desc()).limit(1).scalar_subquery()
+    return IndicatorReading.id.in_(select(last).select_from(Indicator).where(*conditions))
 
 
 def history(calculation: str, today: date) -> Mapping[int, int | None]:

@@ -36,7 +36,8 @@ def work_out(app, session):
         jobs.read_indicators()
 
 
-def test_a_value_is_kept_with_the_day_from_which_it_is_so(app, session, member, at):
+def test_a_value_is_kept_with_the_day_from_which_it_is_so(app, session, make, member, at):
+    make.Indicator(calculation="business_share")
     member("Nordlys")
     work_out(app, session)
     at(NOW + timedelta(days=1))
