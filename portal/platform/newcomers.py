@@ -10,11 +10,12 @@ from sqlalchemy import select
 from portal.core.errors import Mistake
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.models import Person
+from portal.models import Person, PersonState
 from portal.platform import mail
 from portal.platform.first_links import first_link
 
 NAMELESS = Sentence(N_("We do not know this address. Write the name, too."))
+BLOCKED = Sentence(N_("This person’s account is blocked or closed."))
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -30,6 +31,8 @@ def find_or_make(invited: Invited, *, now: datetime) -> Person:
     """Return whose address it is; a newcomer gets an account without a password."""
     person = db.session.scalar(select(Person).where(Person.email == invited.email))
     if person is not None:
+        if person.state is not PersonState.ACTIVE:
+            raise Mistake("email", BLOCKED)
         return person
     if not invited.name:
         raise Mistake("name", NAMELESS)

@@ -17,7 +17,6 @@ from portal.models import (
     Mentoring,
     MentorSkill,
     Person,
-    PersonState,
     Service,
     Tag,
 )
@@ -39,7 +38,6 @@ from portal.programmes.service.permissions import require
 
 ALREADY = Sentence(N_("This person is a mentor already."))
 PAST = Sentence(N_("That day is past. Choose a later one."))
-BLOCKED = Sentence(N_("This person’s account is blocked or closed."))
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -65,8 +63,6 @@ def invite(invited: Invited, *, actor: Actor, now: datetime) -> Mentor:
     """Ask somebody to be a mentor, by mail; who has not answered is asked again."""
     require(policy.runs_programmes(actor))
     person = find_or_make(invited, now=now)
-    if person.state is not PersonState.ACTIVE:
-        raise Mistake("email", BLOCKED)
     mentor = queries.mentor_of_person(person)
     if mentor is None:
         mentor = Mentor(person=person, hours_a_month=0, created_at=now)

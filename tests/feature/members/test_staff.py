@@ -65,6 +65,13 @@ def test_a_new_colleague_is_invited_with_a_role(browser, session, admin, letters
     browser.fill("members.invite_staff", new, expect=422)
 
 
+def test_a_blocked_account_is_not_invited(browser, session, make, admin, letters):
+    nina = make.Person(state=PersonState.BLOCKED)
+    page = browser.fill("members.invite_staff", {"email": nina.email, "role": "editor"}, expect=422)
+    assert "blocked or closed" in page.select_one("#email-error").text
+    assert (live_roles(session, nina), letters(nina.email)) == ([], [])
+
+
 def test_the_last_administrator_of_the_portal_stays(browser, session, make, admin):
     row = session.scalar(select(StaffGrant))
     page = browser.send("members.end_grant", id=row.id, expect=409)

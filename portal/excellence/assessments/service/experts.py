@@ -20,7 +20,6 @@ from portal.models import (
     ExpertQuestion,
     ExpertScore,
     Person,
-    PersonState,
 )
 from portal.platform import audit, mail, newcomers
 from portal.platform.auth.roles import helps_here, read_roles
@@ -34,7 +33,6 @@ HAS_ROLE = Sentence(
 )
 ENOUGH = Sentence(N_("Two experts assess the cluster already. End the part of one first."))
 OVER = Sentence(N_("This assessment is over."))
-NO_ACCOUNT = Sentence(N_("This person’s account is blocked or closed."))
 
 
 def invite(
@@ -65,9 +63,7 @@ def invite(
 
 
 def require_eligible(person: Person, *, now: datetime) -> None:
-    """Require of an expert an account that is in use, and no role in the cluster."""
-    if person.state is not PersonState.ACTIVE:
-        raise Mistake("email", NO_ACCOUNT)
+    """Require of an expert that they have no role in the cluster."""
     roles = read_roles(person.id, now=now)
     helps = db.session.scalar(select(helps_here(person.id, now=now)))
     if roles.standings or roles.staff or roles.seats or helps:
