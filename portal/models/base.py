@@ -15,6 +15,7 @@ from sqlalchemy import (
     Dialect,
     Enum,
     MetaData,
+    SQLColumnExpression,
     String,
     Table,
     bindparam,
@@ -61,12 +62,14 @@ class PersonName(TypeDecorator[str]):
         return self.nameless() if value == "" else value
 
 
-def is_one_of(column: Any, words: Collection[Word]) -> ColumnElement[bool]:
+def is_one_of(column: SQLColumnExpression[object], words: Collection[Word]) -> ColumnElement[bool]:
     """Compare a column with several words, written out in the statement.
 
     For lists that go by a partial index: SQLite takes one of several words only if it sees them.
     """
-    written: BindParameter[Any] = bindparam(None, list(words), expanding=True, literal_execute=True)
+    written: BindParameter[list[Word]] = bindparam(
+        None, list(words), expanding=True, literal_execute=True
+    )
     compared: ColumnElement[bool] = column.in_(written)
     return compared
 
@@ -116,7 +119,7 @@ class Row(Base):
 
     @declared_attr.directive
     @classmethod
-    def __mapper_args__(cls) -> dict[str, Any]:
+    def __mapper_args__(cls) -> dict[str, object]:
         return {"version_id_col": cls.version}
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from typing import Any, ClassVar
+from typing import ClassVar
 from uuid import UUID
 
 from sqlalchemy import Index, bindparam, delete, event, insert, inspect
@@ -35,7 +35,7 @@ class Named(Row):
         """The list in which it is looked for."""
         return str(self.__tablename__)
 
-    def name_words(self) -> Iterator[dict[str, Any]]:
+    def name_words(self) -> Iterator[dict[str, str | UUID]]:
         """Yield the rows of its words."""
         texts = (getattr(self, name) for name in self.found_by)
         return name_words(texts, found_in=self.found_in, subject_id=self.id)
@@ -43,7 +43,7 @@ class Named(Row):
 
 def name_words(
     texts: Iterable[str | None], *, found_in: str, subject_id: UUID
-) -> Iterator[dict[str, Any]]:
+) -> Iterator[dict[str, str | UUID]]:
     """Yield the rows of the words in some texts, each word once."""
     for word in {word for text in texts if text for word in search_words(text)}:
         yield {"found_in": found_in, "word": word, "subject_id": subject_id}

@@ -32,7 +32,7 @@ POSTGRESQL_SETTINGS = {
 statements: ContextVar[int] = ContextVar("statements", default=0)
 
 
-def engine_options(url: str) -> dict[str, Any]:
+def engine_options(url: str) -> dict[str, object]:
     """Return how the engine connects: nobody waits for ever.
 
     Parameters stay out of the words of its errors, which end in the log.
@@ -105,7 +105,7 @@ def begin(*, writing: bool) -> None:
 
 
 def read_columns(
-    statement: Executable, values: Mapping[str, Any] | None = None
+    statement: Executable, values: Mapping[str, object] | None = None
 ) -> CursorResult[*tuple[Any, ...]]:
     """Run a statement that selects columns, for what every page reads.
 

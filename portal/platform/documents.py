@@ -16,7 +16,7 @@ from portal.platform import language
 log = logging.getLogger("portal.documents")
 
 
-def write_pdf(layout: str, title: str, content: Mapping[str, Any], *, at: datetime) -> bytes:
+def write_pdf(layout: str, title: str, content: Mapping[str, object], *, at: datetime) -> bytes:
     """Set a document in the reader's language; the same content and moment give the same file.
 
     Its type has Latin, Greek and Cyrillic letters. What somebody wrote in others shows boxes there,

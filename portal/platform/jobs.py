@@ -72,7 +72,7 @@ def job(
 
 def enqueue(
     name: str,
-    arguments: Mapping[str, Any] | None = None,
+    arguments: Mapping[str, object] | None = None,
     *,
     key: str | None = None,
     run_at: datetime | None = None,
@@ -86,7 +86,7 @@ def enqueue(
 
 
 def enqueue_all(
-    wanted: Sequence[tuple[str, Mapping[str, Any], str | None]],
+    wanted: Sequence[tuple[str, Mapping[str, object], str | None]],
     *,
     run_at: datetime | None = None,
     urgent: bool = False,
@@ -183,7 +183,7 @@ def retry_later(claimed: ClaimedJob, error: str) -> None:
         release(claimed, run_at=now + pause, error=error)
 
 
-def release(claimed: ClaimedJob, **values: Any) -> None:
+def release(claimed: ClaimedJob, **values: object) -> None:
     """Give back a job that is still ours; a lease that ran out has passed it to somebody else."""
     with transaction():
         ours = update(Job).where(Job.id == claimed.id, Job.lease == claimed.lease)

@@ -222,7 +222,7 @@ def quote(quotation: Quotation | str) -> str:
     return OtherLanguage.make(f"{text} ({marked_text})", current(), text.html + f" ({marked_text})")
 
 
-def localized_text(row: Any, field: str = "") -> str:
+def localized_text(row: object, field: str = "") -> str:
     """Return a text that is kept in both languages, in the reader's, else in the other.
 
     One in the other language says so on a page.

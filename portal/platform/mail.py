@@ -8,7 +8,7 @@ from email.headerregistry import Address
 from email.message import EmailMessage
 from email.policy import EmailPolicy
 from pathlib import Path
-from typing import Any
+from typing import NotRequired, TypedDict
 from urllib.parse import urlsplit
 from uuid import UUID
 
@@ -66,7 +66,17 @@ class Letter:
     entry: CalendarEntry | None = None
 
 
-def to(person: Person | Actor) -> Mapping[str, Any]:
+class Recipient(TypedDict):
+    """The part of a letter that says whom it goes to. A guest has no account and no zone."""
+
+    address: str
+    language: str
+    name: str
+    zone: NotRequired[str]
+    person_id: NotRequired[UUID]
+
+
+def to(person: Person | Actor) -> Recipient:
     """Return the part of a letter that says whom it goes to."""
     return {
         "address": person.email,
@@ -86,7 +96,7 @@ def queue(*letters: Letter) -> None:
     """Leave letters for the worker, each in its reader's language, with the deed they announce."""
     db.session.flush()  # they may be to people, or about things, that this deed makes
     sender = cluster.profile()
-    wanted: dict[bool, list[tuple[str, Mapping[str, Any], str]]] = {True: [], False: []}
+    wanted: dict[bool, list[tuple[str, Mapping[str, object], str]]] = {True: [], False: []}
     for letter in letters:
         if letter.address.endswith((ERASED, MERGED)):
             continue

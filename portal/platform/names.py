@@ -1,10 +1,10 @@
 """Rows of a list by what was typed: the beginning of any word of a name, an address or a number."""
 
 from collections.abc import Callable
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Select, and_, false, literal, select
+from sqlalchemy.orm import InstrumentedAttribute
 
 from portal.core.alphabet import LAST, search_words
 from portal.extensions import db
@@ -19,7 +19,7 @@ LONGEST, MOST_WORDS = 100, 6
 
 def are_called(
     typed: str,
-    key: Any,
+    key: InstrumentedAttribute[UUID],
     *,
     found_in: str,
     is_of: Callable[[Select[UUID]], ColumnElement[bool]] | None = None,

@@ -1,9 +1,8 @@
 """Giving somebody a task by their address, whether or not they have an account."""
 
-from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
+from typing import TypedDict
 
 from sqlalchemy import select
 
@@ -51,7 +50,14 @@ def link_for(person: Person, page: str, *, now: datetime) -> str:
     return mail.link(page)
 
 
-def lead_to(person: Person, page: str, label: Sentence, *, now: datetime) -> Mapping[str, Any]:
+class Lead(TypedDict):
+    """A letter's button, and whether whoever reads the letter could sign in by it."""
+
+    button: mail.Link
+    secret: bool
+
+
+def lead_to(person: Person, page: str, label: Sentence, *, now: datetime) -> Lead:
     """Return the part of a letter that leads to a page of ours, also a newcomer."""
     link = link_for(person, page, now=now)
     return {"button": (label, link), "secret": link != mail.link(page)}

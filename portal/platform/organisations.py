@@ -3,7 +3,6 @@
 import re
 from collections.abc import Sequence
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Row, Select, func, or_, select
@@ -48,7 +47,7 @@ def similar_names(text: str) -> Sequence[str]:
     return db.session.scalars(shortest.limit(3)).all()
 
 
-def people_of(organisation_id: UUID, *, now: datetime) -> Sequence[Row[*tuple[Any, ...]]]:
+def people_of(organisation_id: UUID, *, now: datetime) -> Sequence[Row[UUID, str, AffiliationRole]]:
     """Return the ids and names of those who belong to an organisation now, and their roles."""
     found = select_affiliated(organisation_id, now=now).where(Person.state == PersonState.ACTIVE)
     columns = found.with_only_columns(Person.id, Person.name, Affiliation.role)

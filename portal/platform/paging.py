@@ -52,8 +52,8 @@ class Order:
 class Place:
     """Where a page begins: after the row with this value and key, or before it."""
 
-    value: Any
-    key: Any
+    value: object
+    key: object
     back: bool
 
 
@@ -128,7 +128,7 @@ def is_beyond(place: Place, order: Order, *, descending: bool) -> ColumnElement[
     return here < there if descending else here > there
 
 
-def make_mark(row: Any, order: Order, *, back: bool) -> str:
+def make_mark(row: object, order: Order, *, back: bool) -> str:
     """Write down a place in a list as text that fits in an address."""
     value = getattr(row, order.column.key)
     kind, plain = "is", value
@@ -150,7 +150,7 @@ def read_mark(mark: str | None, order: Order) -> Place | None:
     try:
         text = base64.urlsafe_b64decode(mark + "=" * (-len(mark) % 4))
         kind, value, key, back = json.loads(text)
-        readers: dict[str, Callable[[str], Any]] = {
+        readers: dict[str, Callable[[str], object]] = {
             "at": moment,
             "on": date.fromisoformat,
             "id": UUID,

@@ -12,6 +12,7 @@ from uuid import UUID
 from sqlalchemy import (
     ColumnElement,
     Select,
+    SQLColumnExpression,
     String,
     cast,
     delete,
@@ -88,18 +89,18 @@ class DataCategory:
     belongs_to: Condition
     on_erasure: Erasure
     reason: str
-    keys: tuple[Any, ...] = ()
-    exported: tuple[Any, ...] = ()
+    keys: tuple[SQLColumnExpression[object], ...] = ()
+    exported: tuple[SQLColumnExpression[object], ...] = ()
     joined: Joins = lambda rows: rows
-    cleared: Mapping[str, Any] = field(default_factory=dict)
+    cleared: Mapping[str, object] = field(default_factory=dict)
 
-    def rows(self, subject: DataSubject) -> Iterator[dict[str, Any]]:
+    def rows(self, subject: DataSubject) -> Iterator[dict[str, object]]:
         """Read what a copy has of somebody, row by row."""
         wanted = self.joined(select(*self.exported).select_from(self.model))
         for row in db.session.execute(wanted.where(self.belongs_to(subject))).mappings():
             yield dict(row)
 
-    def count(self, subject: DataSubject) -> Select[*tuple[Any, ...]]:
+    def count(self, subject: DataSubject) -> Select[str, int]:
         """Select how many rows there are, at most so many."""
         some = select(literal(1)).select_from(self.model).where(self.belongs_to(subject))
         return select(literal(self.key), func.count()).select_from(some.limit(MOST).subquery())
@@ -130,17 +131,17 @@ def register(*categories: DataCategory) -> None:
     CATEGORIES.update({category.key: category for category in categories})
 
 
-def by_person(*columns: Any) -> Condition:
+def by_person(*columns: SQLColumnExpression[object]) -> Condition:
     """Return what finds the rows that name somebody in one of these columns."""
     return lambda subject: or_(*(column == subject.id for column in columns))
 
 
-def by_address(column: Any) -> Condition:
+def by_address(column: SQLColumnExpression[object]) -> Condition:
     """Return what finds the rows that hold an address of somebody."""
     return lambda subject: column.in_(subject.addresses)
 
 
-def mentioned_in(*columns: Any) -> Condition:
+def mentioned_in(*columns: SQLColumnExpression[object]) -> Condition:
     """Return what finds the rows whose texts, or lists of texts, mention somebody.
 
     By their name or one of their addresses.
@@ -168,7 +169,7 @@ def erased_address(id: UUID) -> str:
     return f"{id.hex}@{ERASED}"
 
 
-def erased_address_of(key: Any) -> ColumnElement[str]:
+def erased_address_of(key: SQLColumnExpression[object]) -> ColumnElement[str]:
     """Return the same as an expression of a statement, for many rows at once."""
     return func.replace(cast(key, String), "-", "") + f"@{ERASED}"
 

@@ -14,7 +14,7 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime, time
 from io import BytesIO, StringIO
 from itertools import islice
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 from unicodedata import normalize
 
 from portal.core.alphabet import name_key
@@ -23,6 +23,9 @@ from portal.core.errors import Refused
 from portal.core.legible import legible
 from portal.core.wording import N_, Sentence
 from portal.platform.workbook_size import TooLarge, check_part
+
+if TYPE_CHECKING:
+    from openpyxl.cell.read_only import ReadOnlyCell
 
 MOST_ROWS, MOST_COLUMNS = 20_000, 400
 #: The headings stand somewhere in the first rows; above them are titles and dates of printing.
@@ -143,7 +146,7 @@ class ReadSheet:
     """
 
     title: str
-    rows: Iterable[Sequence[Any]]
+    rows: Iterable[Sequence[object]]
     hides_rows: bool = False
     unsolved: Sequence[Formula] = ()
     others: Sequence[str] = ()
@@ -208,7 +211,7 @@ def is_misnamed(content: bytes, name: str) -> bool:
     return bool(content) and not content.startswith(ZIP) and name.lower().endswith(".xlsx")
 
 
-def number_rows(raw: Iterable[Sequence[Any]]) -> Iterator[tuple[int, Sequence[str]]]:
+def number_rows(raw: Iterable[Sequence[object]]) -> Iterator[tuple[int, Sequence[str]]]:
     """Number the rows and keep those that hold anything, without empty cells at their ends."""
     count = 0
     for number, row in enumerate(raw, start=1):
@@ -245,7 +248,7 @@ def drop_empty_columns(rows: Rows, count_known: CountKnown) -> Rows:
     return [(n, [cells[at] for at in positions if at < len(cells)]) for n, cells in rows]
 
 
-def cell_text(cell: Any) -> str:
+def cell_text(cell: object) -> str:
     """Write a cell as a person would have typed it: whole numbers without a point, days as days."""
     if cell is None:
         return ""
@@ -376,13 +379,13 @@ def find_unsolved(written: bytes, *, solves_later: bool) -> Iterator[Formula]:
             yield Formula(found["cell"].decode(), int(found["row"]), column)
 
 
-def list_score(rows: Iterable[Sequence[Any]]) -> tuple[int, int]:
+def list_score(rows: Iterable[Sequence[object]]) -> tuple[int, int]:
     """Count what makes a sheet a list: rows with several cells, and then rows at all."""
     filled = [len(row) - row.count(None) for row in rows]
     return sum(number > 1 for number in filled), sum(number > 0 for number in filled)
 
 
-def shown_value(cell: Any) -> Any:
+def shown_value(cell: "ReadOnlyCell") -> object:
     """Return what a cell shows: of 0.8 in a column of percent, “80 %”."""
     value = cell.value
     if isinstance(value, int | float) and not isinstance(value, bool) and "%" in cell.number_format:
@@ -390,12 +393,12 @@ def shown_value(cell: Any) -> Any:
     return value
 
 
-def sheet_rows(sheet: Any, merged: Merged) -> Iterator[Sequence[Any]]:
+def sheet_rows(sheet: Any, merged: Merged) -> Iterator[Sequence[object]]:
     """Read a sheet as wide as a list may be, and one column more, whatever it says of its size."""
     from openpyxl.cell.read_only import EMPTY_CELL  # noqa: PLC0415 - as above
 
     sheet.reset_dimensions()
-    above = dict[int, tuple[int, Any]]()
+    above = dict[int, tuple[int, object]]()
     count, gap = 0, None  # rows that are left out, perhaps a million, are all the same one
     every = sheet.iter_rows(max_row=LAST_ROW, max_col=MOST_COLUMNS + 1)
     for number, cells in enumerate(every, start=1):
@@ -425,7 +428,9 @@ def find_merged(written: bytes) -> Merged:
     return found
 
 
-def fill_merged(row: list[Any], number: int, above: Mapping[int, tuple[int, Any]]) -> Sequence[Any]:
+def fill_merged(
+    row: list[object], number: int, above: Mapping[int, tuple[int, object]]
+) -> Sequence[object]:
     """Write in a row what it shares with one above: the first of merged cells alone holds it."""
     for column, (last, value) in above.items():
         if number <= last and row[column] is None:

@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any
 
 from portal.core.wording import N_, Bilingual, InZone, Sentence
 from portal.events.presentation.calendars import delegate_entry
@@ -70,7 +69,7 @@ def about(delegate: Delegate, **more: object) -> dict[str, object]:
     return values | more
 
 
-def reader(delegate: Delegate) -> Mapping[str, Any]:
+def reader(delegate: Delegate) -> mail.Recipient:
     """Return whom a letter to a delegate goes to, whether we know them or not."""
     if delegate.person is not None:
         return {**mail.to(delegate.person), "address": delegate.email}

@@ -12,6 +12,7 @@ from sqlalchemy import (
     ForeignKey,
     Index,
     Select,
+    SQLColumnExpression,
     UniqueConstraint,
     and_,
     exists,
@@ -157,7 +158,9 @@ class Recusal(Row):
     person: Mapped[Person] = relationship(foreign_keys=person_id)
 
 
-def stepped_out_of(item_id: Any, *, actor: Actor) -> ColumnElement[bool]:
+def stepped_out_of(
+    item_id: SQLColumnExpression[UUID | None], *, actor: Actor
+) -> ColumnElement[bool]:
     """Return what is true of an item, by a column with its id, that somebody stepped out of."""
     return exists().where(Recusal.item_id == item_id, Recusal.person_id == actor.id)
 
@@ -393,7 +396,9 @@ class WrittenProcedure(Row):
         return cls.known_to(actor).where(~left)
 
     @classmethod
-    def left_by(cls, resolution_id: Any, *, actor: Actor) -> ColumnElement[bool]:
+    def left_by(
+        cls, resolution_id: SQLColumnExpression[UUID], *, actor: Actor
+    ) -> ColumnElement[bool]:
         """Return what is true of a resolution in writing that somebody stepped out of."""
         answers = WrittenAnswer.of_those_who_left(actor).join(
             cls, cls.id == WrittenAnswer.procedure_id

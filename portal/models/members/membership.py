@@ -13,6 +13,7 @@ from sqlalchemy import (
     ForeignKey,
     Index,
     Select,
+    SQLColumnExpression,
     exists,
     false,
     or_,
@@ -161,7 +162,9 @@ class MembershipPeriod(Row):
 LaterPeriod = aliased(MembershipPeriod)
 
 
-def counts_now(today: Any, grace_since: Any) -> Sequence[ColumnElement[bool]]:
+def counts_now(
+    today: date | SQLColumnExpression[date], grace_since: date | SQLColumnExpression[date]
+) -> Sequence[ColumnElement[bool]]:
     """Return what is true of a membership and a period of it that count today, grace included."""
     return (
         or_(Membership.ends_on.is_(None), Membership.ends_on > today),

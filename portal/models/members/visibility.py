@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Enum, ForeignKey, case, literal, null
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import InstrumentedAttribute, Mapped, mapped_column
 
 from portal.core.vocabulary import Word
 from portal.core.wording import N_
@@ -89,12 +88,12 @@ class PersonVisibility(Row):
     phone: Mapped[Reach] = mapped_column(reach_of(Field.PHONE), default=DEFAULTS[Field.PHONE])
 
 
-CHOSEN: Mapping[Field, Any] = {
+CHOSEN: Mapping[Field, InstrumentedAttribute[Reach | None]] = {
     Field.NAME: PersonVisibility.name,
     Field.EMAIL: PersonVisibility.email,
     Field.PHONE: PersonVisibility.phone,
 }
-COLUMNS: Mapping[Field, Any] = {
+COLUMNS: Mapping[Field, InstrumentedAttribute[str]] = {
     Field.NAME: Person.name,
     Field.EMAIL: Person.email,
     Field.PHONE: Person.phone,
@@ -117,7 +116,7 @@ def may_see_detail(field: Field, chosen: Reach | None, *, viewer: Viewer) -> boo
     return (chosen or DEFAULTS[field]) in LETS[viewer][field]
 
 
-def visible_column(field: Field, *, viewer: Viewer) -> ColumnElement[Any]:
+def visible_column(field: Field, *, viewer: Viewer) -> ColumnElement[str | None]:
     """Return a detail as a column: nothing where this viewer may not see it."""
     return case((lets(field, viewer=viewer), COLUMNS[field]), else_=null())
 

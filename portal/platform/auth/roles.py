@@ -15,6 +15,7 @@ from sqlalchemy import (
     ColumnElement,
     CompoundSelect,
     Row,
+    SQLColumnExpression,
     bindparam,
     exists,
     literal,
@@ -73,7 +74,7 @@ class Roles:
 
 
 def in_force(
-    grant: type[Affiliation] | type[StaffGrant], *, now: Any
+    grant: type[Affiliation] | type[StaffGrant], *, now: datetime | SQLColumnExpression[datetime]
 ) -> Sequence[ColumnElement[bool]]:
     """Return what is true of a dated grant at a moment in which it counts."""
     return (grant.starts_at <= now, (grant.ends_at.is_(None)) | (grant.ends_at > now))
@@ -86,7 +87,12 @@ def represents_member(
     return represents_member_on(cluster.counting_days(now=now), person_id, now=now)
 
 
-def represents_member_on(days: tuple[Any, Any], person_id: Any, *, now: Any) -> ColumnElement[bool]:
+def represents_member_on(
+    days: tuple[date | SQLColumnExpression[date], date | SQLColumnExpression[date]],
+    person_id: UUID | SQLColumnExpression[UUID],
+    *,
+    now: datetime | SQLColumnExpression[datetime],
+) -> ColumnElement[bool]:
     """Return the same, given the days that decide whose membership counts."""
     return exists().where(
         Affiliation.person_id == person_id,
@@ -97,7 +103,9 @@ def represents_member_on(days: tuple[Any, Any], person_id: Any, *, now: Any) -> 
     )
 
 
-def helps_here(person_id: Any, *, now: Any) -> ColumnElement[bool]:
+def helps_here(
+    person_id: UUID | SQLColumnExpression[UUID], *, now: datetime | SQLColumnExpression[datetime]
+) -> ColumnElement[bool]:
     """Return what is true of a mentor, a reviewer, or somebody who works in an initiative."""
     reads = (
         select(Reviewer.id)

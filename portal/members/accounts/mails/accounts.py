@@ -40,8 +40,9 @@ def verify(person: Person, token: str, *, after: str = "") -> Letter:
 
 def account_exists(person: Person, after: str = "", *, address: str) -> Letter:
     """Tell somebody that their address has an account, when it is used to sign up again."""
+    recipient: mail.Recipient = {**mail.to(person), "address": address}
     return Letter(
-        **{**mail.to(person), "address": address},
+        **recipient,
         subject=Sentence(N_("You already have an account")),
         paragraphs=(
             Sentence(N_("Hello %(name)s,"), {"name": person.name}),
@@ -58,8 +59,9 @@ def account_exists(person: Person, after: str = "", *, address: str) -> Letter:
 
 def reset(person: Person, token: str, after: str = "", *, address: str) -> Letter:
     """Let somebody choose a new password, by the address of theirs that they gave."""
+    recipient: mail.Recipient = {**mail.to(person), "address": address}
     return Letter(
-        **{**mail.to(person), "address": address},
+        **recipient,
         subject=Sentence(N_("Choose a new password")),
         paragraphs=(
             Sentence(N_("Hello %(name)s,"), {"name": person.name}),

@@ -1,7 +1,6 @@
 """Letters about addresses."""
 
 from collections.abc import Iterable
-from typing import Any
 
 from portal.core.wording import N_, Sentence
 from portal.members.accounts.mails.accounts import next_parameter
@@ -17,7 +16,7 @@ NOT_YOU = Sentence(
 )
 
 
-def recipient_at(person: Person, address: str) -> dict[str, Any]:
+def recipient_at(person: Person, address: str) -> mail.Recipient:
     """Return whom a letter goes to, at one of their addresses."""
     return {**mail.to(person), "address": address}
 

@@ -15,8 +15,9 @@ IDENTITIES = "/account/identities"
 
 def link(person: Person, address: str, token: str, *, after: str) -> Letter:
     """Let somebody sign in by a button, in the browser in which they asked."""
+    recipient: mail.Recipient = {**mail.to(person), "address": address}
     return Letter(
-        **{**mail.to(person), "address": address},
+        **recipient,
         subject=Sentence(N_("Your link to sign in")),
         paragraphs=(
             Sentence(N_("Hello %(name)s,"), {"name": person.name}),

@@ -1,17 +1,15 @@
 """The letter to a new colleague in the office."""
 
-from collections.abc import Mapping
-from typing import Any
-
 from portal.core.wording import N_, Sentence
 from portal.models import Person, StaffRole
 from portal.platform import mail
 from portal.platform.mail import Letter
+from portal.platform.newcomers import Lead
 
 ROLE_GIVEN = Sentence(N_("You get this e-mail because an administrator gave you a role here."))
 
 
-def role_given(person: Person, role: StaffRole, lead: Mapping[str, Any]) -> Letter:
+def role_given(person: Person, role: StaffRole, lead: Lead) -> Letter:
     """Tell somebody that they work for the cluster here, and lead them in."""
     return Letter(
         **mail.to(person),
