@@ -32,7 +32,7 @@ __all__ = [
 ]
 
 Guard = Callable[[View], GuardedView]
-Finder = Callable[..., Any]
+Finder = Callable[..., object]
 
 NOT_YOURS = Sentence(N_("You do not have permission to see this page."))
 
@@ -115,7 +115,7 @@ def sees(
     `even_barred` are those of `signed_in`.
     """
 
-    def enter(**address: Any) -> tuple[Any]:
+    def enter(**address: object) -> tuple[object]:
         if public:
             require_cluster()
             return (on(*address.values(), actor=find_actor_if_known()),)
@@ -149,7 +149,7 @@ def allows(
     only who may do it is looked at again before it is done.
     """
 
-    def permit(subject: Any) -> tuple[Any]:
+    def permit(subject: object) -> tuple[object]:
         actor = require_actor(even_barred=even_barred)
         if not may(actor, subject):
             raise NotAllowed(NOT_YOURS)
@@ -157,7 +157,7 @@ def allows(
             require_fresh_proof(actor)
         return (subject,)
 
-    def enter(**address: Any) -> tuple[Any]:
+    def enter(**address: object) -> tuple[object]:
         return permit(on(*address.values(), actor=require_actor(even_barred=even_barred)))
 
     again = permit if once else None

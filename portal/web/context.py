@@ -4,7 +4,6 @@ import re
 from collections.abc import Callable
 from datetime import date, datetime, timedelta
 from html import unescape
-from typing import Any
 
 from flask import Flask, current_app, has_request_context, request
 from flask_babel import ngettext
@@ -65,7 +64,7 @@ def init_app(app: Flask) -> None:
     app.context_processor(surroundings)
 
 
-def surroundings() -> dict[str, Any]:
+def surroundings() -> dict[str, object]:
     """Return what a page knows of its reader; a stranger's page touches no session.
 
     A letter that a job writes is no page, and knows nothing but what it is given.

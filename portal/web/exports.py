@@ -6,7 +6,6 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime
 from decimal import Decimal
 from io import BytesIO, StringIO
-from typing import Any
 from zoneinfo import ZoneInfo
 
 from flask import Response
@@ -26,7 +25,7 @@ LONGEST_CELL = 32_000
 #: In pixels: a long sentence does not push the columns beside it out of sight.
 WIDEST_COLUMN = 420
 
-Rows = Iterable[Sequence[Any]]
+Rows = Iterable[Sequence[object]]
 
 
 class PhoneNumber(str):
@@ -105,7 +104,7 @@ def as_xlsx(
     return buffer.getvalue()
 
 
-def cell_value(cell: Any) -> Any:
+def cell_value(cell: object) -> str | float | date:
     """Return what a cell of a workbook holds."""
     if isinstance(cell, datetime):
         return cell.astimezone(ZoneInfo(language.zone())).replace(tzinfo=None)
@@ -115,7 +114,7 @@ def cell_value(cell: Any) -> Any:
     return text if len(text) <= LONGEST_CELL else f"{text[:LONGEST_CELL]}…"
 
 
-def as_text(cell: Any) -> str:
+def as_text(cell: object) -> str:
     """Return a cell as text, a number as a Norwegian spreadsheet reads it."""
     if cell is None:
         return ""
@@ -126,7 +125,7 @@ def as_text(cell: Any) -> str:
     return cell.isoformat() if isinstance(cell, date) else str(cell)
 
 
-def csv_text(cell: Any) -> str:
+def csv_text(cell: object) -> str:
     """Return a cell of a CSV file, so that a spreadsheet takes text for text."""
     if isinstance(cell, PhoneNumber) and FIGURES.fullmatch(cell):
         return in_pairs(cell)

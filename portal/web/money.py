@@ -1,5 +1,6 @@
 """The field that asks for an amount of money."""
 
+from collections.abc import Sequence
 from decimal import Decimal
 from typing import Any
 
@@ -32,7 +33,7 @@ class Kroner(DisplayValue, Trimmed):
         """Return an amount as people write it."""
         return f"{Decimal(ore) / 100:f}" if ore % 100 else str(ore // 100)
 
-    def process_formdata(self, valuelist: Any) -> None:
+    def process_formdata(self, valuelist: Sequence[str]) -> None:
         """Read the amount. Raises ValueError for what is none, or may be two."""
         text = valuelist[0].strip() if valuelist else ""
         self.data = None

@@ -46,7 +46,7 @@ class Panel:
 
     template: str
     rank: int
-    context: Mapping[str, Any]
+    context: Mapping[str, object]
 
 
 class Lines(Protocol):

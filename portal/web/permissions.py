@@ -4,7 +4,6 @@ import inspect
 import re
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any
 
 from flask import Flask
 
@@ -46,9 +45,9 @@ def page_access(app: Flask) -> list[PageAccess]:
     return sorted(found)
 
 
-def audience(view: Callable[..., Any]) -> str:
+def audience(view: Callable[..., object]) -> str:
     """Say for whom a page is: what its policy says of itself, or who may see its subject."""
-    guard: Any = guard_of(view)
+    guard: object = guard_of(view)
     if guard is everyone:
         return N_("Everybody")
     if guard is signed_in:
@@ -60,11 +59,11 @@ def audience(view: Callable[..., Any]) -> str:
     return N_("Everybody who is signed in and may see what it is about")
 
 
-def is_policy(guard: Any) -> bool:
+def is_policy(guard: object) -> bool:
     """Tell whether a guard is a predicate about people, and not what finds a subject."""
     return ".policy" in f"{getattr(guard, '__module__', '')}."
 
 
-def summary(described: Any) -> str:
+def summary(described: object) -> str:
     """Return the first line of a docstring."""
     return (inspect.getdoc(described) or "").partition("\n")[0]

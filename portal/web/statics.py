@@ -8,6 +8,7 @@ from importlib.resources import files as resources
 from pathlib import Path
 from typing import Any
 from wsgiref.headers import Headers
+from wsgiref.types import WSGIEnvironment
 
 from flask import Flask, current_app
 from whitenoise import WhiteNoise
@@ -22,7 +23,7 @@ HASHED = re.compile(r"(/static/.+)\.[0-9a-f]{12}(\.\w+)\Z")
 FOR_EVER = "public, max-age=31536000, immutable"
 AN_HOUR = 3600
 
-Start = Callable[..., Any]
+Start = Callable[..., object]
 
 
 class Statics(WhiteNoise):  # type: ignore[misc]  # no type hints
@@ -32,7 +33,7 @@ class Statics(WhiteNoise):  # type: ignore[misc]  # no type hints
         self.compressed = compressed
         super().__init__(*arguments, **options)
 
-    def get_static_file(self, path: str, url: str, stat_cache: Any = None) -> StaticFile:
+    def get_static_file(self, path: str, url: str, stat_cache: object = None) -> StaticFile:
         """Find the small copies of a file by its content, not beside it."""
         if not Path(path).exists():
             raise MissingFileError(path)
@@ -43,7 +44,7 @@ class Statics(WhiteNoise):  # type: ignore[misc]  # no type hints
         encodings = compressed.places(Path(path), self.compressed)
         return StaticFile(path, headers.items(), encodings=encodings)
 
-    def __call__(self, environ: dict[str, Any], start_response: Start) -> Iterable[bytes]:
+    def __call__(self, environ: WSGIEnvironment, start_response: Start) -> Iterable[bytes]:
         """Serve a static file, or leave the request to the portal."""
         hashed = HASHED.match(str(environ.get("PATH_INFO", "")))
         if hashed:
@@ -56,7 +57,7 @@ class Statics(WhiteNoise):  # type: ignore[misc]  # no type hints
 def for_ever(start_response: Start) -> Start:
     """Let what is served be kept for ever: another content would have another name."""
 
-    def start_cached(status: str, headers: list[tuple[str, str]], *rest: Any) -> Any:
+    def start_cached(status: str, headers: list[tuple[str, str]], *rest: object) -> object:
         if status[:3] in {"200", "304"}:
             headers = [pair for pair in headers if pair[0].lower() != "cache-control"]
             headers.append(("Cache-Control", FOR_EVER))

@@ -7,7 +7,6 @@ codes and files are never kept.
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
-from typing import Any
 from uuid import UUID
 
 from flask import current_app, request, session
@@ -72,7 +71,7 @@ def reader_of_form() -> str | None:
         return None
 
 
-def fields_of(form: Any, *kinds: type[Field]) -> Iterable[str]:
+def fields_of(form: object, *kinds: type[Field]) -> Iterable[str]:
     """Name the fields of some kinds that the class of a form has."""
     for name in dir(form) if isinstance(form, type) else ():
         found = getattr(form, name, None)
@@ -80,7 +79,7 @@ def fields_of(form: Any, *kinds: type[Field]) -> Iterable[str]:
             yield name
 
 
-def form_class() -> Any:
+def form_class() -> object:
     """Return the class of the form that stands at the address of this request, if there is one."""
     view = current_app.view_functions.get(request.endpoint or "")
     return getattr(view, "__form__", None)

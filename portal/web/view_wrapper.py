@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from functools import wraps
-from typing import Any
 
 from flask import Response, flash, make_response, request
 from flask.typing import ResponseReturnValue
@@ -23,15 +22,15 @@ View = Callable[..., ResponseReturnValue]
 GuardedView = Callable[..., Response]
 MakeForm = type[Form]
 #: Permits once more, given what was found before, and returns that.
-Again = Callable[..., tuple[Any, ...]]
+Again = Callable[..., tuple[object, ...]]
 
 
 def wrap_view(
     page: View,
-    enter: Callable[..., tuple[Any, ...]],
+    enter: Callable[..., tuple[object, ...]],
     *,
-    guard: Any,
-    form: Any,
+    guard: object,
+    form: MakeForm | None,
     again: Again | None = None,
     fresh: bool = False,
     even_barred: bool = False,
@@ -48,7 +47,7 @@ def wrap_view(
     """
 
     @wraps(page)
-    def guarded_view(**address: Any) -> Response:
+    def guarded_view(**address: object) -> Response:
         visit = Visit(page, enter, address, again=again)
         try:
             response = visit.read(form)
@@ -72,14 +71,14 @@ class Visit:
     def __init__(
         self,
         page: View,
-        enter: Callable[..., tuple[Any, ...]],
-        address: dict[str, Any],
+        enter: Callable[..., tuple[object, ...]],
+        address: dict[str, object],
         *,
         again: Again | None,
     ) -> None:
         self.page, self.enter, self.address, self.again = page, enter, address, again
         self.form: Form | None = None
-        self.seen: tuple[Any, ...] = ()
+        self.seen: tuple[object, ...] = ()
 
     def read(self, form: MakeForm | None) -> Response | None:
         """Look, permit and read the form; return the page unless there is something to write."""
@@ -104,7 +103,7 @@ class Visit:
             return None
         return self.answer(subjects)
 
-    def show_again(self, subjects: tuple[Any, ...]) -> Response:
+    def show_again(self, subjects: tuple[object, ...]) -> Response:
         """Show the form filled in with what was sent, unread, for its writer to send it."""
         if find_actor():
             flash(
@@ -114,7 +113,7 @@ class Visit:
         unsent_forms.forget_shown()
         return response
 
-    def hold_back(self, form: Form, refusal: TooOften, subjects: tuple[Any, ...]) -> Response:
+    def hold_back(self, form: Form, refusal: TooOften, subjects: tuple[object, ...]) -> Response:
         """Say on the form how long to wait; a deed without a page of its own says so elsewhere."""
         if request.url_rule is None or "GET" not in (request.url_rule.methods or ()):
             raise refusal
@@ -153,7 +152,7 @@ class Visit:
         form.refuse(refusal)
         return self.answer(subjects)
 
-    def answer(self, subjects: tuple[Any, ...]) -> Response:
+    def answer(self, subjects: tuple[object, ...]) -> Response:
         """Ask the page."""
         arguments = subjects if self.form is None else (*subjects, self.form)
         return make_response(self.page(*arguments))

@@ -10,6 +10,7 @@ from markupsafe import Markup
 from uuid_utils.compat import uuid7
 from wtforms import Field, HiddenField, IntegerField, StringField, TextAreaField
 from wtforms.fields import DateField
+from wtforms.form import BaseForm
 from wtforms.validators import ValidationError
 
 from portal.core.amounts import read_number
@@ -31,7 +32,7 @@ class DisplayValue(Field):  # type: ignore[misc]  # WTForms has no type hints
         """Return what stands in the box."""
         raise NotImplementedError
 
-    def __call__(self, **attributes: Any) -> Markup:
+    def __call__(self, **attributes: object) -> Markup:
         """Render the box."""
         box: Markup = super().__call__(**{"value": self.display_value()} | attributes)
         return box
@@ -100,7 +101,7 @@ class Prose(TextAreaField):  # type: ignore[misc]  # WTForms has no type hints
 class MarkedText(Prose):
     """A text that is shown with its lists, quotations and links."""
 
-    def post_validate(self, form: Any, validation_stopped: bool) -> None:
+    def post_validate(self, form: BaseForm, validation_stopped: bool) -> None:
         """Refuse lists that stand in each other deeper than anybody reads them.
 
         Only a text that is not too long is looked through.
@@ -115,10 +116,10 @@ class MarkedText(Prose):
 class OneLanguage:
     """Require a text in one of our languages, of a field such as `title_en` and its siblings."""
 
-    def __init__(self, message: Any) -> None:
+    def __init__(self, message: LazyString | str) -> None:
         self.message = message
 
-    def __call__(self, form: Any, field: Any) -> None:
+    def __call__(self, form: BaseForm, field: Field) -> None:
         """Refuse where the text is in no language; who reads another sees the one there is."""
         stem = field.name.rpartition("_")[0]
         if not any(form[f"{stem}_{each}"].data for each in LANGUAGES):

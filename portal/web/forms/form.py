@@ -11,7 +11,8 @@ from flask_wtf import FlaskForm
 from flask_wtf.file import FileField
 from markupsafe import Markup, escape
 from werkzeug.datastructures import CombinedMultiDict, MultiDict
-from wtforms import PasswordField, SelectField
+from wtforms import Field, PasswordField, SelectChoice, SelectField
+from wtforms.fields.core import UnboundField
 from wtforms.i18n import messages_path
 from wtforms.widgets import HiddenInput, Select
 
@@ -32,7 +33,7 @@ class ShortSelect(Select):  # type: ignore[misc]  # WTForms has no type hints
     """Writes a plain option in one go: of countries and time zones there are hundreds."""
 
     @classmethod
-    def render_option(cls, choice: Any, **kwargs: object) -> Any:
+    def render_option(cls, choice: SelectChoice, **kwargs: object) -> Any:
         """Write one option."""
         if kwargs or choice.render_kw or choice.selected or isinstance(choice.value, bool):
             return super().render_option(choice, **kwargs)
@@ -48,7 +49,7 @@ SAVED_MEANWHILE = _(
     " once more if it is still right."
 )
 #: Stands for what the browser sent, which a form reads unless it is given something else.
-SENT: Any = object()
+SENT = object()
 
 
 class Form(FlaskForm):  # type: ignore[misc]  # Flask-WTF has no type hints
@@ -66,11 +67,13 @@ class Form(FlaskForm):  # type: ignore[misc]  # Flask-WTF has no type hints
 
         csrf = False  # CSRFProtect looks at every request that changes something, with form or not
 
-        def get_translations(self, _form: Any) -> Any:
+        def get_translations(self, _form: "Form") -> NullTranslations:
             """Return what WTForms says by itself, in the reader's language."""
             return words_of_wtforms(language.current())
 
-        def bind_field(self, form: "Form", unbound_field: Any, options: Any) -> Any:
+        def bind_field(
+            self, form: "Form", unbound_field: UnboundField, options: dict[str, object]
+        ) -> Field:
             """Bind a field; one that offers choices says in our words what can be wrong."""
             field = super().bind_field(form, unbound_field, options)
             if isinstance(field, SelectField):
@@ -78,7 +81,7 @@ class Form(FlaskForm):  # type: ignore[misc]  # Flask-WTF has no type hints
                 field.invalid_value_message = field.invalid_value_message or NOT_OFFERED
             return field
 
-        def render_field(self, field: Any, render_kw: Mapping[str, object]) -> Any:
+        def render_field(self, field: Field, render_kw: Mapping[str, object]) -> Any:
             """Write a field; an option, which holds no other element, names its own language."""
             for choice in getattr(field, "choices", None) or ():
                 label = getattr(choice, "label", "")
@@ -109,7 +112,7 @@ class Form(FlaskForm):  # type: ignore[misc]  # Flask-WTF has no type hints
             files = MultiDict((name, file) for name, file in sent if name in wanted)
             return CombinedMultiDict((files, typed))
 
-    def __init__(self, formdata: Any = SENT, **kwargs: Any) -> None:
+    def __init__(self, formdata: object = SENT, **kwargs: Any) -> None:
         super().__init__(formdata=formdata, **kwargs)
 
     @classmethod
@@ -152,7 +155,7 @@ class Form(FlaskForm):  # type: ignore[misc]  # Flask-WTF has no type hints
         if "edited_version" in self:
             self["edited_version"].data = clash.version
 
-    def page(self, template: str, **context: Any) -> tuple[str, int]:
+    def page(self, template: str, **context: object) -> tuple[str, int]:
         """Render the form; with mistakes it comes back as 422, after a clash as 409."""
         status = 409 if self.theirs else 422 if self.errors else 200
         return render_template(template, form=self, **context), status
@@ -169,7 +172,7 @@ class BlankForm(Form):
     """A form that begins empty, whatever it is about."""
 
     @classmethod
-    def about(cls, *_subject: object, **_kwargs: object) -> Self:
+    def about(cls, *_subject: Any, **_kwargs: Any) -> Self:
         """Begin with nothing."""
         return cls()
 

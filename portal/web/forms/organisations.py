@@ -9,6 +9,7 @@ from wtforms.validators import InputRequired, Optional, ValidationError
 from portal.models import Organisation
 from portal.platform.organisations import find_organisation, similar_names
 from portal.web.forms.fields import Label, Trimmed
+from portal.web.forms.form import Form
 
 #: No name that is looked up needs more of it in a sentence.
 SHOWN = 80
@@ -26,7 +27,7 @@ class OrganisationField(Trimmed):
         required = InputRequired(_("Write which organisation you mean."))
         super().__init__(label, [Optional() if optional else required], **more)
 
-    def post_validate(self, form: Any, validation_stopped: bool) -> None:
+    def post_validate(self, form: Form, validation_stopped: bool) -> None:
         """Look the organisation up, so that a slip is told at the field."""
         if self.errors or not self.data:
             return

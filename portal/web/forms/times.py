@@ -100,7 +100,7 @@ class ZonedForm(Form):
 
     zone = SelectField(_("Time zone"), choices=zone_choices)
 
-    def process(self, formdata: Any = None, obj: Any = None, **kwargs: Any) -> None:
+    def process(self, formdata: object = None, obj: object = None, **kwargs: Any) -> None:
         """Find the zone before any time is read."""
         sent = self.meta.wrap_formdata(self, formdata) or {}
         zone = self.find_zone(sent, obj)
@@ -109,7 +109,7 @@ class ZonedForm(Form):
                 field.zone = lambda: zone
         super().process(formdata, obj, **kwargs)
 
-    def find_zone(self, sent: Mapping[str, str], stored: Any) -> str:
+    def find_zone(self, sent: Mapping[str, str], stored: object) -> str:
         """Return the zone whose clock the times are of."""
         chosen = sent.get("zone")
         return chosen if chosen in zones() else getattr(stored, "zone", None) or language.zone()
