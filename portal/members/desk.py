@@ -2,15 +2,15 @@
 
 from collections.abc import Collection, Iterator, Sequence
 from datetime import date, datetime, timedelta
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Select, exists, func, literal, or_, select, union_all
+from sqlalchemy import Row, exists, func, literal, or_, select, union_all
 
 from portal.extensions import db
 from portal.members.accounts import policy
 from portal.members.accounts.queries import mfa_resets
 from portal.members.accounts.queries.email_owners import select_proven
+from portal.members.desk_query import DeskTask, TaskQuery
 from portal.members.imports import queries as import_queries
 from portal.members.memberships.queries import (
     pending_applications,
@@ -54,7 +54,7 @@ ALONE = timedelta(days=30)
 MOST = 10
 
 
-def tasks(*, actor: Actor, now: datetime) -> Sequence[Any]:
+def tasks(*, actor: Actor, now: datetime) -> Sequence[DeskTask]:
     """Return what waits for this person: kind, id, name, slug and since when or until when."""
     parts = [*tasks_of_staff(actor, now=now), *own_tasks(actor, now=now)]
     if not parts:
@@ -62,7 +62,7 @@ def tasks(*, actor: Actor, now: datetime) -> Sequence[Any]:
     return db.session.execute(union_all(*map(first_of, parts))).all()
 
 
-def tasks_of_staff(actor: Actor, *, now: datetime) -> Iterator[Select[*tuple[Any, ...]]]:
+def tasks_of_staff(actor: Actor, *, now: datetime) -> Iterator[TaskQuery]:
     """Select what waits for administrators, and for staff who look after membership."""
     if policy.administrator(actor):
         yield mfa_resets.select_tasks(actor.id)
@@ -85,7 +85,7 @@ def tasks_of_staff(actor: Actor, *, now: datetime) -> Iterator[Select[*tuple[Any
         yield import_queries.select_to_invite(now=now)
 
 
-def first_steps(person_id: UUID, *, now: datetime) -> Iterator[Select[*tuple[Any, ...]]]:
+def first_steps(person_id: UUID, *, now: datetime) -> Iterator[TaskQuery]:
     """Select what a new portal still lacks: kinds of membership, other staff, members.
 
     Whoever has let no colleague in for a while runs the portal alone.
@@ -106,7 +106,7 @@ def first_steps(person_id: UUID, *, now: datetime) -> Iterator[Select[*tuple[Any
         ).where(~statement)
 
 
-def own_tasks(actor: Actor, *, now: datetime) -> Iterator[Select[*tuple[Any, ...]]]:
+def own_tasks(actor: Actor, *, now: datetime) -> Iterator[TaskQuery]:
     """Select what waits for somebody in their organisations, and for themselves."""
     administered = [
         standing.organisation_id
@@ -127,12 +127,12 @@ def own_tasks(actor: Actor, *, now: datetime) -> Iterator[Select[*tuple[Any, ...
                 yield without_organisation(actor.id, now=now)
 
 
-def first_of(part: Select[*tuple[Any, ...]]) -> Select[*tuple[Any, ...]]:
+def first_of(part: TaskQuery) -> TaskQuery:
     """Take the first of one kind; SQLite wants a limit inside a union wrapped."""
     return select(part.limit(MOST).subquery())
 
 
-def select_unconfirmed(person_id: UUID) -> Select[*tuple[Any, ...]]:
+def select_unconfirmed(person_id: UUID) -> TaskQuery:
     """Select the organisations that nobody confirmed, the oldest first: not one's own."""
     own = select(Affiliation.organisation_id).where(
         Affiliation.person_id == person_id, Affiliation.ends_at.is_(None)
@@ -154,7 +154,7 @@ def select_unconfirmed(person_id: UUID) -> Select[*tuple[Any, ...]]:
     )
 
 
-def enquiries() -> Select[*tuple[Any, ...]]:
+def enquiries() -> TaskQuery:
     """Select the enquiries that nobody took, the oldest first."""
     return (
         select(
@@ -171,7 +171,7 @@ def enquiries() -> Select[*tuple[Any, ...]]:
 
 def join_requests(
     organisation_ids: Collection[UUID] | None = None,
-) -> Select[*tuple[Any, ...]]:
+) -> TaskQuery:
     """Select the requests to join some organisations, or any, the oldest first."""
     rows = (
         select(
@@ -191,7 +191,7 @@ def join_requests(
     return rows.where(JoinRequest.organisation_id.in_(organisation_ids))
 
 
-def own_join_requests(person_id: UUID) -> Select[*tuple[Any, ...]]:
+def own_join_requests(person_id: UUID) -> TaskQuery:
     """Select where somebody asked to join, and has no answer."""
     return (
         select(
@@ -207,7 +207,7 @@ def own_join_requests(person_id: UUID) -> Select[*tuple[Any, ...]]:
     )
 
 
-def without_organisation(person_id: UUID, *, now: datetime) -> Select[*tuple[Any, ...]]:
+def without_organisation(person_id: UUID, *, now: datetime) -> TaskQuery:
     """Select somebody who came for no other reason than to bring an organisation, and has not."""
     has_request = exists().where(
         JoinRequest.person_id == person_id, JoinRequest.state == RequestState.OPEN
@@ -221,7 +221,7 @@ def without_organisation(person_id: UUID, *, now: datetime) -> Select[*tuple[Any
     ).where(Person.id == person_id, ~has_request, ~helps_here(person_id, now=now))
 
 
-def invitations(person_id: UUID, *, now: datetime) -> Select[*tuple[Any, ...]]:
+def invitations(person_id: UUID, *, now: datetime) -> TaskQuery:
     """Select the invitations that wait for somebody with an address."""
     return (
         select(
@@ -241,7 +241,9 @@ def invitations(person_id: UUID, *, now: datetime) -> Select[*tuple[Any, ...]]:
     )
 
 
-def last_periods(*, actor: Actor, until: date, now: datetime) -> Sequence[Any]:
+def last_periods(
+    *, actor: Actor, until: date, now: datetime
+) -> Sequence[Row[str, str, date, bool]]:
     """Return the memberships of this person's organisations that run out by a day."""
     last_day = func.max(MembershipPeriod.to_on)
     has_request = exists().where(

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Iterator
 from datetime import date, datetime, time, timedelta
-from typing import Any
 from zoneinfo import ZoneInfo
 
 from flask import url_for
@@ -10,6 +9,7 @@ from flask import url_for
 from portal.core.wording import N_, Sentence
 from portal.members import desk
 from portal.members.accounts.queries import mfa_resets
+from portal.members.desk_query import DeskTask
 from portal.members.imports import queries as import_queries
 from portal.members.memberships.queries import (
     pending_applications,
@@ -44,7 +44,7 @@ def confirm_address() -> Line:
     )
 
 
-def no_organisation(_task: Any) -> Line:
+def no_organisation(_task: DeskTask) -> Line:
     """Invite somebody to register their organisation."""
     return Line(
         title=Sentence(N_("Register your organisation")),
@@ -53,7 +53,7 @@ def no_organisation(_task: Any) -> Line:
     )
 
 
-def join_request_line(task: Any) -> Line:
+def join_request_line(task: DeskTask) -> Line:
     """Point to a request to join."""
     words = {"name": task.name, "organisation": task.slug}
     return Line(
@@ -65,7 +65,7 @@ def join_request_line(task: Any) -> Line:
     )
 
 
-def asked_to_join_line(task: Any) -> Line:
+def asked_to_join_line(task: DeskTask) -> Line:
     """Tell somebody that the organisation which they asked to join has not answered."""
     return Line(
         title=Sentence(N_("You asked to join %(name)s"), {"name": task.name}),
@@ -77,7 +77,7 @@ def asked_to_join_line(task: Any) -> Line:
     )
 
 
-def privacy_request_line(task: Any) -> Line:
+def privacy_request_line(task: DeskTask) -> Line:
     """Point staff to what somebody asks about their own data."""
     return Line(
         title=Sentence(N_("Answer %(name)s, who asks about their own data"), {"name": task.name}),
@@ -88,7 +88,7 @@ def privacy_request_line(task: Any) -> Line:
     )
 
 
-def invitation_line(task: Any) -> Line:
+def invitation_line(task: DeskTask) -> Line:
     """Point somebody to an invitation."""
     return Line(
         title=Sentence(N_("You are invited to join %(name)s"), {"name": task.name}),
@@ -99,7 +99,7 @@ def invitation_line(task: Any) -> Line:
     )
 
 
-def succession_line(task: Any) -> Line:
+def succession_line(task: DeskTask) -> Line:
     """Point to a role that needs somebody new."""
     slug, _break, organisation = task.slug.partition("\n")
     words = {"who": task.name, "organisation": organisation}
@@ -112,7 +112,7 @@ def succession_line(task: Any) -> Line:
     )
 
 
-def identity_proposal_line(task: Any) -> Line:
+def identity_proposal_line(task: DeskTask) -> Line:
     """Point staff to a change that an organisation proposes."""
     return Line(
         title=Sentence(N_("%(name)s asks for another name or number"), {"name": task.name}),
@@ -123,7 +123,7 @@ def identity_proposal_line(task: Any) -> Line:
     )
 
 
-def application_line(task: Any) -> Line:
+def application_line(task: DeskTask) -> Line:
     """Point staff to an application for membership that waits for their answer."""
     return Line(
         title=Sentence(N_("%(name)s applies for membership"), {"name": task.name}),
@@ -134,7 +134,7 @@ def application_line(task: Any) -> Line:
     )
 
 
-def renewals_line(task: Any) -> Line:
+def renewals_line(task: DeskTask) -> Line:
     """Point staff to the members whose next year nobody has entered."""
     title = N_("Renew one membership") if task.slug == "1" else N_("Renew %(number)s memberships")
     first = date.fromisoformat(task.name)
@@ -146,10 +146,12 @@ def renewals_line(task: Any) -> Line:
     )
 
 
-def own_application_line(title: str, why: str, *, waits: bool, due: bool) -> Callable[[Any], Line]:
+def own_application_line(
+    title: str, why: str, *, waits: bool, due: bool
+) -> Callable[[DeskTask], Line]:
     """Return what points people to the application of their organisation in one state."""
 
-    def line(task: Any) -> Line:
+    def line(task: DeskTask) -> Line:
         """Make the line of one application."""
         gaps = {"name": task.name, "day": day_of(task.at)}
         return Line(
@@ -199,7 +201,7 @@ GOING = {
 }
 
 
-def domain_offer_line(task: Any) -> Line:
+def domain_offer_line(task: DeskTask) -> Line:
     """Offer somebody new to ask for a place where they have an address."""
     return Line(
         title=Sentence(N_("Ask to join %(name)s"), {"name": task.name}),
@@ -209,10 +211,10 @@ def domain_offer_line(task: Any) -> Line:
     )
 
 
-def line_for(title: str, why: str, endpoint: str, *, by: str = "id") -> Callable[[Any], Line]:
+def line_for(title: str, why: str, endpoint: str, *, by: str = "id") -> Callable[[DeskTask], Line]:
     """Return what points to one thing that waits, found by its id or by the organisation’s slug."""
 
-    def line(task: Any) -> Line:
+    def line(task: DeskTask) -> Line:
         """Make the line of one thing."""
         return Line(
             title=Sentence(title, {"name": task.name, "domain": task.name}),
@@ -225,7 +227,7 @@ def line_for(title: str, why: str, endpoint: str, *, by: str = "id") -> Callable
     return line
 
 
-def first_step(title: str, why: str, endpoint: str) -> Callable[[Any], Line]:
+def first_step(title: str, why: str, endpoint: str) -> Callable[[DeskTask], Line]:
     """Return what points a new administrator to something that the portal needs first."""
     return lambda task: Line(
         title=Sentence(title), why=Sentence(why), endpoint=endpoint, since=task.at

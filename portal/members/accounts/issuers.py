@@ -97,7 +97,7 @@ class Attempt:
         """Read an attempt from the browser's session."""
         return cls(**values) if isinstance(values, dict) else None
 
-    def to_session(self) -> dict[str, Any]:
+    def to_session(self) -> dict[str, object]:
         """Return the attempt as the browser's session stores it."""
         return asdict(self)
 

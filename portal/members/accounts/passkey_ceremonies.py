@@ -10,7 +10,7 @@ from base64 import urlsafe_b64decode, urlsafe_b64encode
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Any
+from typing import TYPE_CHECKING, Any, Protocol
 from urllib.parse import urlsplit
 from uuid import UUID
 
@@ -19,6 +19,9 @@ from flask import current_app, request, session
 from portal.config import is_loopback
 from portal.core.wording import N_, Sentence
 from portal.platform import limits, throttle, tokens
+
+if TYPE_CHECKING:
+    from webauthn.helpers.structs import PublicKeyCredentialDescriptor
 
 CHALLENGE = "challenge"
 LOCAL = "localhost"
@@ -37,6 +40,13 @@ class InvalidCredential(Exception):
     def __init__(self, reason: Sentence = UNFIT) -> None:
         super().__init__(reason.text)
         self.reason = reason
+
+
+class StoredCredential(Protocol):
+    """What a browser is told of a passkey that somebody has."""
+
+    credential_id: str
+    transports: list[str]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -115,8 +125,8 @@ def consume_challenge(challenge: bytes) -> None:
 
 
 def creation_options(
-    person_id: UUID, *, email: str, name: str, passkeys: Sequence[Any], now: datetime
-) -> dict[str, Any]:
+    person_id: UUID, *, email: str, name: str, passkeys: Sequence[StoredCredential], now: datetime
+) -> dict[str, object]:
     """Return the options to create a passkey: discoverable, with user verification."""
     import webauthn  # noqa: PLC0415 - heavy, and needed where passkeys are, only
     from webauthn.helpers import structs  # noqa: PLC0415 - as above
@@ -139,7 +149,9 @@ def creation_options(
     return options_as_dict(webauthn.options_to_json(options))
 
 
-def request_options(passkeys: Sequence[Any] = (), *, now: datetime) -> dict[str, Any]:
+def request_options(
+    passkeys: Sequence[StoredCredential] = (), *, now: datetime
+) -> dict[str, object]:
     """Return the options to sign in; without `passkeys` the browser offers all it has."""
     import webauthn  # noqa: PLC0415 - as above
     from webauthn.helpers import structs  # noqa: PLC0415 - as above
@@ -154,7 +166,7 @@ def request_options(passkeys: Sequence[Any] = (), *, now: datetime) -> dict[str,
     return options_as_dict(webauthn.options_to_json(options))
 
 
-def credential_descriptor(row: Any) -> Any:
+def credential_descriptor(row: StoredCredential) -> "PublicKeyCredentialDescriptor":
     """Return the descriptor of a passkey for a browser."""
     from webauthn.helpers import structs  # noqa: PLC0415 - as above
 

@@ -37,7 +37,7 @@ def headings() -> list[str]:
     return [translate(field.label) for field in EVERY_FIELD]
 
 
-def export_rows(*, actor: Actor) -> Iterator[list[Any]]:
+def export_rows(*, actor: Actor) -> Iterator[list[object]]:
     """Return a row for each person in each organisation, with the organisation's membership."""
     names = names_of_tiers()
     for row in db.session.execute(select_export(actor=actor)).mappings():
@@ -78,7 +78,7 @@ def select_export(*, actor: Actor) -> Select[*tuple[Any, ...]]:
     )  # fmt: skip
 
 
-def cell_text(value: Any) -> Any:
+def cell_text(value: object) -> object:
     """Write a word in the reader's language; leave everything else to the download."""
     return translate(value.label) if isinstance(value, Word) else value
 
@@ -95,7 +95,7 @@ def names_of_tiers() -> dict[str, str]:
     return {code: name if every[name.casefold()] == 1 else code for code, name in own.items()}
 
 
-def refused_cells(of: MemberImport) -> Iterator[list[Any]]:
+def refused_cells(of: MemberImport) -> Iterator[list[object]]:
     """Return the rows that were not written, each with its number and what is wrong with it."""
     above = organisations_above(of)
     for row in refused_rows(of):

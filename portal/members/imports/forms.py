@@ -291,7 +291,7 @@ class ColumnsForm(Form):
         """Tell whether a column or an answer says something of all rows."""
         return key in columns or bool(self[key].data)
 
-    def add_error(self, name: str, reason: Any) -> None:
+    def add_error(self, name: str, reason: str) -> None:
         """Refuse the form with an error at a field."""
         self.accepted = False
         self[name].errors = [reason]
@@ -309,13 +309,13 @@ class ColumnsForm(Form):
         """Return the column of each field that was chosen."""
         return {key: column for column, key in enumerate(self.chosen_fields()) if key}
 
-    def defaults(self) -> Mapping[str, Any]:
+    def defaults(self) -> Mapping[str, object]:
         """Return what is taken where the list says nothing, and how it is read."""
         names = ("tier", "alike", "kind", "size", "country", "role", "language", "listed", "days",
                  "sizes", "unnamed", "left_out")  # fmt: skip
         first = self.from_on.data
         tier_codes = {key: self[name].data for key, name in self.tier_words.items()}
-        answers: dict[str, Any] = {"sizes": self.meaning, "tiers": tier_codes}
+        answers: dict[str, object] = {"sizes": self.meaning, "tiers": tier_codes}
         answers |= {name: self[name].data for name in names if name in self}
         return answers | {"from_on": first.isoformat() if first else ""}
 

@@ -2,14 +2,14 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Select, exists, false, func, literal, or_, select
+from sqlalchemy import Row, Select, exists, false, func, literal, or_, select
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
 from portal.extensions import db
+from portal.members.desk_query import TaskQuery
 from portal.members.imports.reader.layout import ABOVE, NAMING, find_people_below
 from portal.models import (
     Actor,
@@ -87,7 +87,7 @@ def marked_organisations(row: MemberImport) -> Mapping[str, tuple[str, RegisterM
     }
 
 
-def first_rows(row: MemberImport, header: int) -> Sequence[Any]:
+def first_rows(row: MemberImport, header: int) -> Sequence[Row[int, list[str]]]:
     """Return the heading row and some after it, to match columns by."""
     statement = select(ImportRow.number, ImportRow.cells).where(
         ImportRow.import_id == row.id, ImportRow.number >= header
@@ -159,7 +159,7 @@ def select_uninvited() -> Select[Person]:
     )
 
 
-def select_to_invite(*, now: datetime) -> Select[*tuple[Any, ...]]:
+def select_to_invite(*, now: datetime) -> TaskQuery:
     """Select the newest list whose people nobody has invited yet, for a month."""
     waits = select_uninvited().where(Person.created_at > now - ASKED_TO_INVITE).exists()
     return (
@@ -189,7 +189,7 @@ def organisation_of(person: Person) -> Organisation:
     return db.session.scalars(rows.where(*mine).order_by(Affiliation.id).limit(1)).one()
 
 
-def select_to_confirm(person_id: UUID) -> Select[*tuple[Any, ...]]:
+def select_to_confirm(person_id: UUID) -> TaskQuery:
     """Select the lists that a colleague confirmed, and that take a second person."""
     return (
         select(

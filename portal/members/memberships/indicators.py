@@ -3,8 +3,9 @@
 from collections import Counter
 from collections.abc import Sequence
 from typing import Any
+from uuid import UUID
 
-from sqlalchemy import Select, case, func, or_, select
+from sqlalchemy import CompoundSelect, Select, case, func, or_, select
 
 from portal.core.wording import N_
 from portal.extensions import db
@@ -46,7 +47,7 @@ def members(at: AsOf, *columns: Any) -> Select[Any]:
     )
 
 
-def agreements(at: AsOf) -> Sequence[tuple[str, Any]]:
+def agreements(at: AsOf) -> Sequence[tuple[str, Select[UUID | None] | CompoundSelect[UUID]]]:
     """Return the proofs that a member committed itself, and select who has each.
 
     What bound a membership that ended binds nobody who came back.

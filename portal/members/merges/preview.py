@@ -33,7 +33,7 @@ Clash = Mapping[str, Any]
 T = TypeVar("T", Person, Organisation)
 
 
-def preview_merge(survivor: T, duplicate: T) -> dict[str, Any]:
+def preview_merge(survivor: T, duplicate: T) -> dict[str, object]:
     """Return how many rows point to the duplicate, by column, and where the two clash."""
     if isinstance(survivor, Person):
         clashes = clashes_of_people(survivor, duplicate)

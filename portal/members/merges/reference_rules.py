@@ -5,7 +5,7 @@ keys to who did something (`…by_id`) have none: they always stay as history.
 """
 
 from collections.abc import Mapping
-from typing import Any
+from uuid import UUID
 
 from sqlalchemy import (
     Column,
@@ -200,7 +200,7 @@ TABLE_LABELS: Mapping[str, str] = {
 }
 
 
-def columns_to(row: Mergeable) -> list[Column[Any]]:
+def columns_to(row: Mergeable) -> list[Column[UUID]]:
     """Return every column that points to people, or to organisations."""
     return [
         key.parent
@@ -230,7 +230,7 @@ def apply_rules(
         table, theirs = column.table, column == duplicate.id
         rule = RULES.get(str(column))
         if rule is ReferenceRule.MOVES:
-            values: dict[str, Any] = {column.name: survivor.id}
+            values: dict[str, object] = {column.name: survivor.id}
             if "version" in table.c:
                 values["version"] = table.c.version + 1
             moves = update(table).where(theirs, ~stay.get(table.name, false()))

@@ -4,7 +4,6 @@ import logging
 import time
 from collections.abc import Callable
 from datetime import date, datetime, timedelta
-from typing import Any
 
 from sqlalchemy.orm import InstrumentedAttribute
 
@@ -107,7 +106,7 @@ def ask_figures() -> None:
 
 def ask_each(
     due_at: InstrumentedAttribute[datetime],
-    ask: Callable[[str], Any],
+    ask: Callable[[str], object],
     *,
     store: Callable[..., None],
 ) -> None:

@@ -6,7 +6,6 @@ from contextlib import suppress
 from datetime import date, datetime, timedelta
 from enum import Enum
 from io import BytesIO
-from typing import Any
 from uuid import UUID
 from zipfile import ZIP_DEFLATED, ZipFile
 
@@ -49,7 +48,7 @@ TOO_LARGE = Sentence(
     N_("These files are too large to enclose. Fetch them where you uploaded them:")
 )
 
-Rows = Sequence[Mapping[str, Any]]
+Rows = Sequence[Mapping[str, object]]
 
 
 def request_export(*, actor: Actor, now: datetime) -> PersonalExport:
@@ -120,12 +119,12 @@ def enclose_rows(archive: ZipFile, holding: DataCategory, whose: DataSubject) ->
         archive.writestr(f"{holding.key}.csv", as_csv([list(rows[0]), *cells]))
 
 
-def readable(row: Mapping[str, Any]) -> dict[str, Any]:
+def readable(row: Mapping[str, object]) -> dict[str, object]:
     """Return a row as JSON takes it."""
     return {name: plain(value) for name, value in row.items()}
 
 
-def plain(value: Any) -> Any:
+def plain(value: object) -> object:
     """Return a value as JSON takes it."""
     if isinstance(value, datetime | date):
         return value.isoformat()

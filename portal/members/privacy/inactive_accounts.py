@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Select, delete, exists, func, or_, select
@@ -61,13 +60,13 @@ def belongs_nowhere(*, now: datetime) -> Sequence[ColumnElement[bool]]:
     )
 
 
-def select_inactive(*, now: datetime) -> Select[*tuple[Any, ...]]:
+def select_inactive(*, now: datetime) -> Select[UUID]:
     """Select who was not here for two years and was not asked since."""
     not_asked = ASKED.is_(None) | (ASKED < LAST_HERE)
     return select(Person.id).where(*belongs_nowhere(now=now), not_asked).order_by(Person.id)
 
 
-def select_unanswered(*, now: datetime) -> Select[*tuple[Any, ...]]:
+def select_unanswered(*, now: datetime) -> Select[UUID]:
     """Select who was asked, and has not been here since."""
     return (
         select(Person.id)

@@ -2,11 +2,12 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from functools import cached_property
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import func, select
+from sqlalchemy import Row, func, select
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
@@ -29,7 +30,7 @@ class Factors:
     """The second factors that somebody has, without their secrets."""
 
     passkeys: Sequence[Any]
-    app: Any | None
+    app: Row[UUID, datetime | None] | None
     codes: int
     untried: int
 

@@ -1,16 +1,16 @@
 """Requests to reset lost second factors, for the desks of administrators."""
 
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Select, literal, select
+from sqlalchemy import literal, select
 
+from portal.members.desk_query import TaskQuery
 from portal.models import FactorRemoval, Person
 
 LOST = "lost"
 
 
-def select_tasks(person_id: UUID) -> Select[*tuple[Any, ...]]:
+def select_tasks(person_id: UUID) -> TaskQuery:
     """Select the requests that wait for an administrator, the oldest first: not one's own."""
     return (
         select(

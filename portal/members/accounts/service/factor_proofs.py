@@ -1,11 +1,11 @@
 """Second factors in use: at the second step of signing in, and for re-authentication."""
 
+from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import insert, update
+from sqlalchemy import Update, insert, update
 
 from portal.core.errors import Mistake, Refused, present
 from portal.core.wording import N_, Sentence
@@ -105,7 +105,7 @@ def consume_passkey(proof: FactorProof, *, now: datetime) -> None:
         raise Refused(CHANGED)
 
 
-CONSUMERS: dict[FactorKind | None, Any] = {
+CONSUMERS: dict[FactorKind | None, Callable[..., None]] = {
     None: consume_password,
     FactorKind.APP: consume_app_code,
     FactorKind.RECOVERY: consume_recovery_code,
@@ -113,7 +113,7 @@ CONSUMERS: dict[FactorKind | None, Any] = {
 }
 
 
-def updates_one_row(statement: Any) -> bool:
+def updates_one_row(statement: Update) -> bool:
     """Run a conditional update and tell whether it matched its row."""
     options = {"synchronize_session": False}
     return bool(db.session.execute(statement, execution_options=options).rowcount)  # type: ignore[attr-defined]  # a CursorResult, typed as Result

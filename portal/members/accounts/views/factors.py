@@ -1,7 +1,5 @@
 """What somebody signs in with: one page that shows it, and those that change it."""
 
-from typing import Any
-
 from flask import flash, redirect, render_template, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
@@ -113,7 +111,7 @@ def qr_code(form: AppForm) -> str:
     served = cluster.profile()
     name = served.name if served else passkey_ceremonies.relying_party_id()
     account = current_actor().email
-    drawn: Any = segno.make(
+    drawn: segno.QRCode = segno.make(
         one_time_codes.provisioning_uri(form.secret, account=account, issuer=name), error="m"
     )
     return str(drawn.svg_data_uri(scale=5, border=4, dark="#000", light="#fff"))

@@ -13,7 +13,7 @@ from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Select, select
-from sqlalchemy.orm import selectinload
+from sqlalchemy.orm import InstrumentedAttribute, selectinload
 
 from portal.core.alphabet import name_key, organisation_key
 from portal.extensions import db
@@ -206,7 +206,9 @@ def add_memberships(companies: dict[UUID, OrganisationRecord]) -> None:
             company.invoices = {name: getattr(row, name) for name in INVOICE_FIELDS}
 
 
-def in_parts(rows: Select[*tuple[Any, ...]], column: Any, values: Iterable[Any]) -> Iterator[Any]:
+def in_parts(
+    rows: Select[*tuple[Any, ...]], column: InstrumentedAttribute[object], values: Iterable[object]
+) -> Iterator[Any]:
     """Read the rows whose column holds one of some values, so many at once."""
     left = iter(values)
     while part := list(islice(left, PART)):

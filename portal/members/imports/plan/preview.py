@@ -35,7 +35,7 @@ def store_findings(row: ImportRow, findings: Sequence[Finding]) -> None:
     ]
 
 
-def to_json(value: object) -> Any:
+def to_json(value: object) -> object:
     """Return a sentence, or what stands in a gap of one, as JSON."""
     if isinstance(value, Sentence):
         return {

@@ -63,12 +63,12 @@ class Plan:
         """Add an error at a field."""
         self.findings.append(Finding(field=key, reason=reason, typed=typed))
 
-    def add_step(self, verdict: ImportVerdict, text: str, **values: Any) -> None:
+    def add_step(self, verdict: ImportVerdict, text: str, **values: object) -> None:
         """Add a step to the preview, and raise the verdict to its own."""
         self.verdict = max(self.verdict or verdict, verdict, key=WEIGHT.index)
         self.steps.append(Sentence(text, values))
 
-    def add_change(self, whose: str, key: str, before: Any, *, after: Any) -> None:
+    def add_change(self, whose: str, key: str, before: object, *, after: object) -> None:
         """Add the step that changes a field."""
         values = {
             "field": Sentence(LABELS[key]),
@@ -78,13 +78,13 @@ class Plan:
         self.add_step(ImportVerdict.CHANGED, CHANGED if before else FILLED, whose=whose, **values)
 
 
-def in_sentence(value: Any) -> Any:
+def in_sentence(value: object) -> object:
     """Return a value as it stands in a sentence: a word of ours by its label."""
     label = getattr(value, "label", None)
     return Sentence(label) if label else value
 
 
-def differs(key: str, before: Any, after: Any) -> bool:
+def differs(key: str, before: object, after: object) -> bool:
     """Tell whether two values of a field differ by more than their spelling."""
     spelling: Callable[[str], str] = SPELLINGS.get(key, str)
     return spelling(str(before)) != spelling(str(after))

@@ -4,7 +4,6 @@ import logging
 import time
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
-from typing import Any
 
 from portal.core.alphabet import organisation_key
 from portal.members.imports.reader.values import NORWAY, Values
@@ -77,7 +76,7 @@ def register_facts(company: RegisteredCompany | None) -> dict[str, str]:
     return {name: str(value) for name, value in values.items() if value}
 
 
-def added_facts(row: Values) -> Mapping[str, Any]:
+def added_facts(row: Values) -> Mapping[str, object]:
     """Return what the register tells that a row leaves empty."""
     words = {"kind": OrganisationKind, "size": SizeClass}
     return {

@@ -1,6 +1,6 @@
 """Forms for those who bind a member: give notice, ask for another year or another kind."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Any, Self
 
 from flask_babel import gettext
@@ -67,7 +67,7 @@ class AskForm(Form):
             form.takes.data = TierRequestTakes.NEXT_PERIOD
         return form
 
-    every_tier: Any = ()
+    every_tier: Sequence[MembershipTier] = ()
 
     def moments(self, *, running: object) -> Iterator[SelectChoice]:
         """Yield the choices for the start: at once only where a period runs."""

@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import and_, exists, or_, select, tuple_
+from sqlalchemy import Row, and_, exists, or_, select, tuple_
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
@@ -53,7 +53,7 @@ def application(id: UUID, *, actor: Actor) -> MembershipApplication:
     )
 
 
-def messages(id: UUID) -> Sequence[Any]:
+def messages(id: UUID) -> Sequence[Row[bool, str, datetime, str]]:
     """Return what was asked and answered, the first first."""
     rows = (
         select(JoiningMessage.from_us, JoiningMessage.text, JoiningMessage.at, Person.name)

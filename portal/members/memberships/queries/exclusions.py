@@ -1,11 +1,10 @@
 """Exclusions that were proposed, and who hears of what becomes of a membership."""
 
 from collections.abc import Sequence
-from datetime import datetime
-from typing import Any
+from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, select
+from sqlalchemy import ColumnElement, Row, select
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
@@ -36,7 +35,7 @@ def exclusion(id: UUID, *, actor: Actor) -> Exclusion:
     return present(db.session.scalar(rows.options(organisation, joinedload(Exclusion.proposed_by))))
 
 
-def proposed_exclusions(*, actor: Actor) -> Sequence[Any]:
+def proposed_exclusions(*, actor: Actor) -> Sequence[Row[UUID, datetime, date, str, str]]:
     """Return the exclusions that wait for a second person, the oldest first."""
     rows = (
         Exclusion.visible_to(actor)

@@ -1,11 +1,11 @@
 """What waits on desks about becoming a member: parts of the one statement that reads a desk."""
 
 from collections.abc import Collection
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Select, String, case, cast, literal, or_, select
+from sqlalchemy import String, case, cast, literal, or_, select
 
+from portal.members.desk_query import TaskQuery
 from portal.models import (
     OPEN_JOINING,
     Affiliation,
@@ -18,7 +18,7 @@ from portal.models.base import is_one_of
 DECIDE = "decide"
 
 
-def select_to_decide(person_id: UUID) -> Select[*tuple[Any, ...]]:
+def select_to_decide(person_id: UUID) -> TaskQuery:
     """Select what somebody of the staff has to answer: theirs, nobody's, or what needs a second.
 
     What was promised first comes first. Nobody decides about an organisation of their own.
@@ -45,7 +45,7 @@ def select_to_decide(person_id: UUID) -> Select[*tuple[Any, ...]]:
     )
 
 
-def select_own(organisation_ids: Collection[UUID]) -> Select[*tuple[Any, ...]]:
+def select_own(organisation_ids: Collection[UUID]) -> TaskQuery:
     """Select the applications that somebody's organisations have going; the kind is the state."""
     state = MembershipApplication.state
     at = case(

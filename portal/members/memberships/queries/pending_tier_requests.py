@@ -1,16 +1,16 @@
 """What members ask for about their membership, on the desk of staff."""
 
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Select, literal, or_, select
+from sqlalchemy import literal, or_, select
 
+from portal.members.desk_query import TaskQuery
 from portal.models import Affiliation, Membership, Organisation, TierRequest, TierRequestState
 
 WISH = "wish"
 
 
-def select_to_answer(person_id: UUID) -> Select[*tuple[Any, ...]]:
+def select_to_answer(person_id: UUID) -> TaskQuery:
     """Select what members ask for, the oldest first: of those who stay, and not of one's own."""
     own = select(Affiliation.organisation_id).where(
         Affiliation.person_id == person_id, Affiliation.ends_at.is_(None)

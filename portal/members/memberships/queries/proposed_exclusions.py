@@ -1,16 +1,16 @@
 """Exclusions on the desk of staff: those that a second person decides."""
 
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Select, literal, select
+from sqlalchemy import literal, select
 
+from portal.members.desk_query import TaskQuery
 from portal.models import Exclusion, ExclusionState, Membership, Organisation
 
 EXCLUDE = "exclude"
 
 
-def select_to_decide(person_id: UUID) -> Select[*tuple[Any, ...]]:
+def select_to_decide(person_id: UUID) -> TaskQuery:
     """Select the exclusions that somebody else proposed, the oldest first."""
     return (
         select(

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Any
+from uuid import UUID
 
 from sqlalchemy import (
     BindParameter,
@@ -126,7 +127,7 @@ def is_registered(today: ColumnElement[date], *, over_at: datetime) -> ColumnEle
     return or_(ShownPeriod.from_on <= today, Membership.approved_at < over_at)
 
 
-def shown_period(today: ColumnElement[date]) -> ColumnElement[Any]:
+def shown_period(today: ColumnElement[date]) -> ColumnElement[UUID]:
     """Select the period that says how a membership stood: the latest begun, else the first."""
     latest = select(BegunPeriod.id).where(
         BegunPeriod.membership_id == Membership.id, BegunPeriod.from_on <= today
@@ -138,7 +139,7 @@ def shown_period(today: ColumnElement[date]) -> ColumnElement[Any]:
     )
 
 
-def first_for_membership(rows: Select[Any]) -> ScalarSelect[Any]:
+def first_for_membership(rows: Select[UUID]) -> ScalarSelect[UUID]:
     """Take the first row for each membership."""
     return rows.limit(1).correlate(Membership).scalar_subquery()
 
@@ -191,7 +192,7 @@ def index_condition(
     return (conditions[status],) if status in conditions else ()
 
 
-def select_suspended(today: ColumnElement[date]) -> Select[Any]:
+def select_suspended(today: ColumnElement[date]) -> Select[UUID]:
     """Select the memberships that may have been suspended on a day."""
     rests = union_all(
         select(Membership.id.label("id")).where(Membership.suspended_from <= today),

@@ -23,6 +23,7 @@ from sqlalchemy.orm import InstrumentedAttribute, aliased, joinedload
 
 from portal.core.errors import present
 from portal.extensions import db
+from portal.members.desk_query import TaskQuery
 from portal.models import (
     Actor,
     Membership,
@@ -92,7 +93,7 @@ def memberships_to_renew(
     return db.session.execute(rows.order_by(Membership.number).limit(most)).all()
 
 
-def select_due(*, now: datetime) -> Select[*tuple[Any, ...]]:
+def select_due(*, now: datetime) -> TaskQuery:
     """Count, for the desk, the last periods that nobody renewed: over, or in the next weeks.
 
     Members that gave notice, have lapsed or are suspended are none of them. `name` is the first day

@@ -3,12 +3,13 @@
 from collections.abc import Sequence
 from datetime import date, datetime, time, timedelta
 from typing import Any
+from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import Select, or_, select
+from sqlalchemy import Row, Select, or_, select
 
 from portal.extensions import db
-from portal.models import Affiliation, AffiliationRole, Organisation, Person, StaffGrant
+from portal.models import Affiliation, AffiliationRole, Organisation, Person, StaffGrant, StaffRole
 from portal.platform import language
 from portal.platform.paging import Order, PageOfRows, page
 
@@ -57,7 +58,7 @@ def roles_for_export(day: date, role: AffiliationRole | None) -> Sequence[Any]:
     return db.session.execute(rows.limit(MOST)).all()
 
 
-def select_grants(day: date) -> Select[*tuple[Any, ...]]:
+def select_grants(day: date) -> Select[UUID, datetime, str, StaffRole]:
     """Select who had a role in the staff when a day was over."""
     over_at = end_of_day(day)
     return (
@@ -75,7 +76,7 @@ def staff(day: date, mark: str | None) -> PageOfRows:
     return page(select_grants(day), NEWEST_GRANT, mark)
 
 
-def grants_for_export(day: date) -> Sequence[Any]:
+def grants_for_export(day: date) -> Sequence[Row[UUID, datetime, str, StaffRole]]:
     """Return who had a role in the staff on a day for a spreadsheet."""
     rows = select_grants(day).order_by(StaffGrant.starts_at)
     return db.session.execute(rows.limit(MOST)).all()

@@ -2,10 +2,9 @@
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 
 from portal.extensions import db
 from portal.members.memberships.audit_actions import MembershipApplicationAction
@@ -27,7 +26,7 @@ REMIND = timedelta(days=14)
 MOST = 500
 
 
-def due_applications(*conditions: Any) -> Sequence[UUID]:
+def due_applications(*conditions: ColumnElement[bool]) -> Sequence[UUID]:
     """Return the applications of which something is true, in order."""
     found = select(MembershipApplication.id).where(*conditions).order_by(MembershipApplication.id)
     return db.session.scalars(found.limit(MOST)).all()

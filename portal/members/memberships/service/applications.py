@@ -2,7 +2,6 @@
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Any
 
 from sqlalchemy import select
 
@@ -127,7 +126,7 @@ def write(
     )
 
 
-def stored_draft(row: MembershipApplication) -> dict[str, Any]:
+def stored_draft(row: MembershipApplication) -> dict[str, str]:
     """Return what is kept of a draft, by field of the form."""
     return {
         "tier": str(row.tier_id),

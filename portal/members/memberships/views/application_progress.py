@@ -2,7 +2,6 @@
 
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 
 from portal.core.wording import N_, Sentence
 from portal.members.memberships.rules.applications import is_late
@@ -44,7 +43,7 @@ def what_next(row: MembershipApplication, *, now: datetime) -> Sentence:
     """Say what happens next, and whose turn it is."""
     if row.promised_at and is_late(row.promised_at, row.state, now=now):
         return Sentence(LATE, {"promised": today(now=row.promised_at)})
-    gaps: dict[str, Any] = {
+    gaps: dict[str, object] = {
         "organisation": row.organisation.display_name,
         "answer_by": row.answer_by and today(now=row.answer_by),
         "until": row.deferred_until,

@@ -84,7 +84,7 @@ def headings() -> list[str]:
     ]
 
 
-def cells(row: Any) -> list[Any]:
+def cells(row: Any) -> list[object]:
     """Put a row into the reader's language."""
     return [
         row.reference,

@@ -1,7 +1,6 @@
 """The pages of those who apply: begin, write, send, see where it stands, answer, withdraw."""
 
 from datetime import date
-from typing import Any
 
 from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
@@ -27,7 +26,7 @@ from portal.members.memberships.service import applications as applications_serv
 from portal.members.memberships.views.application_progress import stages, what_next
 from portal.members.memberships.workflow import JOINING
 from portal.members.organisations.queries.organisations import today
-from portal.models import JoiningState, MembershipApplication
+from portal.models import JoiningState, MembershipApplication, TierPrice
 from portal.platform import audit
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 
@@ -78,7 +77,7 @@ def joining(row: MembershipApplication) -> ResponseReturnValue:
     )
 
 
-def price_of(row: MembershipApplication) -> Any:
+def price_of(row: MembershipApplication) -> MembershipApplication | TierPrice | None:
     """Return what a year costs: as it was when it was sent, else as it is today."""
     if row.state is not JoiningState.DRAFT:
         return row if row.price_ore is not None else None

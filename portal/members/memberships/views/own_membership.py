@@ -1,7 +1,7 @@
 """A membership as its own people see it: how it stands, what it brings, asking, leaving."""
 
+from collections.abc import Sequence
 from datetime import date
-from typing import Any
 
 from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
@@ -23,7 +23,14 @@ from portal.members.memberships.service import tier_requests as tier_requests_se
 from portal.members.organisations import policy as organisations_policy
 from portal.members.organisations.queries import organisations
 from portal.members.organisations.rules import memberships
-from portal.models import Membership, MembershipStatus, TierRequest
+from portal.models import (
+    Membership,
+    MembershipPeriod,
+    MembershipStatus,
+    Organisation,
+    TierPrice,
+    TierRequest,
+)
 from portal.platform import cluster
 from portal.web.access import allows, current_actor, request_time, sees
 from portal.web.forms.form import Form
@@ -36,7 +43,7 @@ def redirect_to_membership(membership: Membership) -> ResponseReturnValue:
 
 @bp.get("/organisations/<slug>/membership")
 @sees(on=organisations.own_organisation)
-def membership(organisation: Any) -> ResponseReturnValue:
+def membership(organisation: Organisation) -> ResponseReturnValue:
     """Show an organisation's membership: how it stands, what it brings, what was used of it."""
     row, status = organisations.membership_status(
         organisation.id, actor=current_actor(), now=request_time()
@@ -54,7 +61,7 @@ def membership(organisation: Any) -> ResponseReturnValue:
     )
 
 
-def dates(row: Any, *, status: MembershipStatus | None) -> dict[str, Any]:
+def dates(row: Membership, *, status: MembershipStatus | None) -> dict[str, object]:
     """Return what a page tells of a membership; of one that lapsed, until when it may come back."""
     today = organisations.today(now=request_time())
     over = max((period.to_on for period in row.periods), default=today)
@@ -76,17 +83,17 @@ def dates(row: Any, *, status: MembershipStatus | None) -> dict[str, Any]:
     }
 
 
-def price_on(row: Any, period: Any, day: date) -> Any:
+def price_on(row: Membership, period: MembershipPeriod, day: date) -> TierPrice | None:
     """Return what a year of the kind of a period costs a member on a day, if that is set."""
     return price_for(prices.prices_of(period.tier_id), row.organisation.size, today=day)
 
 
-def benefits_on(row: Any, day: date) -> Any:
+def benefits_on(row: Membership, day: date) -> Sequence[object]:
     """Return what a membership brings on a day: nothing once it has ended."""
     return () if row.ends_on and row.ends_on <= day else benefits.promised_benefits(row, today=day)
 
 
-def permissions(row: Any, organisation: Any) -> dict[str, bool]:
+def permissions(row: Membership, organisation: Organisation) -> dict[str, bool]:
     """Return what this person may do with a membership."""
     actor, today = current_actor(), organisations.today(now=request_time())
     live = row.ends_on is None or row.ends_on > today

@@ -69,7 +69,7 @@ def export_register() -> ResponseReturnValue:
     return exports.download(kind, name, member_rows(rows), more_sheets=beside)
 
 
-def member_rows(rows: Sequence[Any]) -> Iterator[list[Any]]:
+def member_rows(rows: Sequence[Any]) -> Iterator[list[object]]:
     """Put the register into the reader's language, below its headings."""
     yield [
         *(_("Number"), _("Member organisation"), _("Kind")),
@@ -81,7 +81,7 @@ def member_rows(rows: Sequence[Any]) -> Iterator[list[Any]]:
         yield [*first_cells, _(status.label), row.from_on, last]
 
 
-def count_rows(rows: Sequence[Any]) -> Iterator[list[Any]]:
+def count_rows(rows: Sequence[Any]) -> Iterator[list[object]]:
     """Count the rows of a register by tier and status."""
     yield [_("Kind"), _("Status"), _("Members")]
     found = Counter((says(row, "name"), row.status) for row in rows)
@@ -89,7 +89,7 @@ def count_rows(rows: Sequence[Any]) -> Iterator[list[Any]]:
         yield [tier, _(MembershipStatus.of(status).label), count]
 
 
-def grants(day: date) -> Iterator[list[Any]]:
+def grants(day: date) -> Iterator[list[object]]:
     """List the staff of a day."""
     yield [_("Name"), _("Role"), _("Since")]
     for row in role_register.grants_for_export(day):

@@ -103,7 +103,7 @@ def line_headings() -> list[str]:
     ]
 
 
-def line_cells(row: Any) -> list[Any]:
+def line_cells(row: Any) -> list[object]:
     """Put a line into the reader's language. Who is not renewed has no price."""
     renewed = row.verdict is RenewalVerdict.RENEW and row.outcome is not RenewalOutcome.SKIPPED
     costs = renewed and row.price_ore is not None

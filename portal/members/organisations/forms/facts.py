@@ -3,7 +3,7 @@
 from typing import Any
 
 from flask_babel import lazy_gettext as _
-from wtforms import SelectField, SelectMultipleField, URLField
+from wtforms import Field, SelectField, SelectMultipleField, URLField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, Length, Optional, StopValidation
 
@@ -84,7 +84,7 @@ class FactsFields:
         _("Logo"), description=_("PNG, JPEG, WebP or HEIC, at most 20 megabytes and 50 megapixels.")
     )
 
-    def validate_website(self, field: Any) -> None:
+    def validate_website(self, field: Field) -> None:
         """Accept only a web address."""
         if field.data and not is_web_address(field.data):
             raise StopValidation(_("Write the whole address, beginning with https://."))

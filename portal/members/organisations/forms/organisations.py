@@ -5,7 +5,7 @@ from typing import Any, Self
 
 from flask import request
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, RadioField, SelectField
+from wtforms import BooleanField, Field, RadioField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, StopValidation
 
@@ -65,7 +65,7 @@ class NumberForm(Form):
         form.number.data = form.number.data or looked_for
         return form
 
-    def validate_number(self, field: Any) -> None:
+    def validate_number(self, field: Field) -> None:
         """Check the number as its register would."""
         kind = self.number_kind.data
         if not isinstance(kind, NumberKind):
@@ -167,7 +167,7 @@ class OrganisationForm(Edited, FactsFields, Form):
     shows_people = BooleanField(_("Show the names and titles of our people"))
 
     @classmethod
-    def about(cls, organisation: Organisation) -> Any:
+    def about(cls, organisation: Organisation) -> Self:
         """Fill in what is kept."""
         tag_keys = [tag.key for tag in organisation.tags]
         form = cls.prefill(organisation, tag_keys)
@@ -185,7 +185,7 @@ class OrganisationForm(Edited, FactsFields, Form):
             throttling.count_letter_to_staff(current_actor().id)
 
     @classmethod
-    def prefill(cls, organisation: Any, tags: list[str]) -> Any:
+    def prefill(cls, organisation: Organisation, tags: list[str]) -> Self:
         """Make the form with the tags by their keys."""
         names = (
             *organisations_service.Facts.__annotations__,

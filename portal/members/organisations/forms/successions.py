@@ -1,11 +1,10 @@
 """The form about who takes over."""
 
-from typing import Any
 from uuid import UUID
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, EmailField, SelectField
+from wtforms import BooleanField, EmailField, Field, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import Email, Length, Optional, StopValidation
 
@@ -49,7 +48,7 @@ class SuccessorForm(Form):
         ]
         return form
 
-    def validate_successor(self, field: Any) -> None:
+    def validate_successor(self, field: Field) -> None:
         """Require either a colleague or an address, not both."""
         if bool(field.data) == bool(self.email.data):
             raise StopValidation(_("Choose a colleague, or write an address to invite."))

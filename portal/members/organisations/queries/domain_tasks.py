@@ -1,16 +1,16 @@
 """What desks say of domains: whose domain waits for staff, and where newcomers may belong."""
 
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Select, exists, literal, select
+from sqlalchemy import exists, literal, select
 
+from portal.members.desk_query import TaskQuery
 from portal.models import Affiliation, EmailAddress, JoinRequest, Organisation, OrganisationDomain
 
 OFFER, LOOK_AT = "offer", "look at domain"
 
 
-def select_offers(person_id: UUID) -> Select[*tuple[Any, ...]]:
+def select_offers(person_id: UUID) -> TaskQuery:
     """Select the organisations whose domain somebody has an address at, unless they asked there."""
     theirs = select(EmailAddress.domain).where(
         EmailAddress.person_id == person_id, EmailAddress.verified_at.is_not(None)
@@ -41,7 +41,7 @@ def select_offers(person_id: UUID) -> Select[*tuple[Any, ...]]:
     )
 
 
-def select_unverified() -> Select[*tuple[Any, ...]]:
+def select_unverified() -> TaskQuery:
     """Select the domains of confirmed organisations that wait for staff, the oldest first."""
     return (
         select(

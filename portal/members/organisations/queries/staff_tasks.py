@@ -7,6 +7,7 @@ from uuid import UUID
 from sqlalchemy import Select, func, literal, select
 from sqlalchemy.orm import aliased
 
+from portal.members.desk_query import TaskQuery
 from portal.models import (
     Affiliation,
     AffiliationRole,
@@ -32,7 +33,7 @@ LostOrganisation = aliased(Organisation)
 
 def select_successions(
     organisation_ids: Collection[UUID] | None = None,
-) -> Select[*tuple[Any, ...]]:
+) -> TaskQuery:
     """Select the roles that need somebody new, in some organisations or in all."""
     rows = (
         select(
@@ -52,7 +53,7 @@ def select_successions(
     return rows.where(Succession.organisation_id.in_(organisation_ids))
 
 
-def select_proposals() -> Select[*tuple[Any, ...]]:
+def select_proposals() -> TaskQuery:
     """Select the changes that staff must look at, the oldest first."""
     return (
         select(
@@ -68,7 +69,7 @@ def select_proposals() -> Select[*tuple[Any, ...]]:
     )
 
 
-def select_register_news() -> Select[*tuple[Any, ...]]:
+def select_register_news() -> TaskQuery:
     """Select the companies of which their register says something new, the oldest first."""
     return (
         select(
@@ -84,7 +85,7 @@ def select_register_news() -> Select[*tuple[Any, ...]]:
     )
 
 
-def select_merges(person_id: UUID) -> Select[*tuple[Any, ...]]:
+def select_merges(person_id: UUID) -> TaskQuery:
     """Select what another of the staff proposed to bring together, the oldest first."""
     return (
         select(
@@ -128,7 +129,7 @@ def people_to_name(organisation_id: UUID) -> dict[str, list[Any]]:
     return {part: [row for row in rows if row.part == part] for part in parts}
 
 
-def select_administrators(organisation_id: UUID) -> Select[*tuple[Any, ...]]:
+def select_administrators(organisation_id: UUID) -> Select[UUID, str]:
     """Select the first administrators of an organisation by name."""
     return (
         select(Person.id, Person.name)

@@ -4,12 +4,20 @@ from collections.abc import Sequence
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import Row, select
 from sqlalchemy.orm import aliased, joinedload
 
 from portal.core.errors import present
 from portal.extensions import db
-from portal.models import Actor, Affiliation, Organisation, Person, PersonState, Succession
+from portal.models import (
+    Actor,
+    Affiliation,
+    AffiliationRole,
+    Organisation,
+    Person,
+    PersonState,
+    Succession,
+)
 from portal.platform.paging import Order, PageOfRows, page
 
 NEWEST = Order(Affiliation.starts_at, Affiliation.id, descending=True)
@@ -27,7 +35,7 @@ def succession(slug: str, id: UUID, *, actor: Actor) -> Succession:
     return present(db.session.scalar(rows))
 
 
-def colleagues(row: Succession) -> Sequence[Any]:
+def colleagues(row: Succession) -> Sequence[Row[UUID, str, AffiliationRole, str]]:
     """Return who could take over: the others who belong to the organisation now."""
     statement = (
         select(Person.id, Person.name, Affiliation.role, Affiliation.title)

@@ -2,10 +2,19 @@
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, case, delete, exists, func, or_, select, update
+from sqlalchemy import (
+    ColumnElement,
+    SQLColumnExpression,
+    case,
+    delete,
+    exists,
+    func,
+    or_,
+    select,
+    update,
+)
 from sqlalchemy.orm import InstrumentedAttribute
 
 from portal.extensions import db
@@ -84,7 +93,7 @@ def store_accounts(
         remove(CompanyAccounts, organisation_id)
     row = insert(CompanyAccounts)
     same = row.excluded.currency == CompanyAccounts.currency
-    changes: dict[str, Any] = {
+    changes: dict[str, SQLColumnExpression[object]] = {
         name: row.excluded[name] for name in ("asked_at", "first_on", "liquidation", "currency")
     }
     for name in FIGURES:

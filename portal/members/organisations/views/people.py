@@ -1,7 +1,5 @@
 """Who belongs to an organisation: invitations, requests, roles."""
 
-from typing import Any
-
 from flask import flash, make_response, redirect, render_template, request, session, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
@@ -25,7 +23,7 @@ from portal.web.forms.form import Form
 
 @bp.get("/organisations/<slug>/people")
 @sees(on=organisations.own_organisation)
-def people(organisation: Any) -> ResponseReturnValue:
+def people(organisation: Organisation) -> ResponseReturnValue:
     """List who belongs to an organisation, who is invited, and who asks."""
     actor = current_actor()
     manages = policy.manages_people(actor, organisation)

@@ -2,11 +2,15 @@
 
 from typing import Any
 
+from sqlalchemy.orm import InstrumentedAttribute
+
 from portal.members.privacy.personal_data.reasons import ENDS
 from portal.platform.personal_data import DataCategory, Erasure, by_person
 
 
-def deleted_with_account(key: str, label: str, model: Any, *columns: Any) -> DataCategory:
+def deleted_with_account(
+    key: str, label: str, model: Any, *columns: InstrumentedAttribute[object]
+) -> DataCategory:
     """Return a category that is found by person id, exported, and deleted on erasure."""
     return DataCategory(
         key=key,

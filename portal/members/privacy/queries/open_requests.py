@@ -1,17 +1,17 @@
 """What waits for staff of what people ask about their own data."""
 
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Select, literal, select
+from sqlalchemy import literal, select
 
+from portal.members.desk_query import TaskQuery
 from portal.models import Person, PrivacyRequest, PrivacyState
 from portal.models.base import is_one_of
 
 OWED = "owed"
 
 
-def select_open_requests(person_id: UUID) -> Select[*tuple[Any, ...]]:
+def select_open_requests(person_id: UUID) -> TaskQuery:
     """Select the requests of others that have no answer yet, those that are late first."""
     return (
         select(

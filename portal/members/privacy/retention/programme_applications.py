@@ -75,7 +75,7 @@ def select_ended(*, now: datetime) -> Select[UUID]:
     return statement.where(*conditions, or_(false(), *over)).order_by(Application.id)
 
 
-def ended_before(months: int, *, now: datetime) -> Any:
+def ended_before(months: int, *, now: datetime) -> ColumnElement[bool]:
     """Return what is true of applications whose last day is over: see `Application.kept_until`."""
     first_kept = datetime.combine(months_after(now.date(), -months), time(), UTC)
     return and_(

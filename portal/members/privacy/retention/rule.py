@@ -8,7 +8,8 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any, Protocol
 
-from sqlalchemy import Select, delete, func, or_, select, update
+from sqlalchemy import ColumnElement, Select, delete, func, or_, select, update
+from sqlalchemy.orm import InstrumentedAttribute
 
 from portal.core.wording import N_
 from portal.extensions import db
@@ -22,7 +23,7 @@ MOST = 100_000
 class Due(Protocol):
     """What selects the keys of the rows that are due."""
 
-    def __call__(self, *, now: datetime) -> Select[*tuple[Any, ...]]:
+    def __call__(self, *, now: datetime) -> Select[object]:
         """Select them, as they are due at a moment."""
 
 
@@ -46,17 +47,23 @@ class Rule:
     nightly: bool = False
 
 
-def older_than(*columns: Any, than: timedelta) -> Callable[[datetime], Any]:
+def older_than(
+    *columns: InstrumentedAttribute[datetime | None], than: timedelta
+) -> Callable[[datetime], ColumnElement[bool]]:
     """Return what is true of rows one of whose moments was longer ago."""
     return lambda now: or_(*(column < now - than for column in columns))
 
 
-def due_selector(key: Any, *so: Any, when: Callable[[datetime], Any]) -> Due:
+def due_selector(
+    key: InstrumentedAttribute[object],
+    *so: ColumnElement[bool],
+    when: Callable[[datetime], ColumnElement[bool]],
+) -> Due:
     """Return what selects the keys of the rows that are due."""
     return lambda *, now: select(key).where(*so, when(now)).order_by(key)
 
 
-def remove(key: Any) -> Clear:
+def remove(key: InstrumentedAttribute[object]) -> Clear:
     """Return what deletes rows by their keys."""
 
     def clear(keys: Sequence[Any], *, now: datetime) -> None:
@@ -66,7 +73,7 @@ def remove(key: Any) -> Clear:
     return clear
 
 
-def empty(key: Any, **values: Any) -> Clear:
+def empty(key: InstrumentedAttribute[object], **values: object) -> Clear:
     """Return what empties columns of rows by their keys."""
 
     def clear(keys: Sequence[Any], *, now: datetime) -> None:
@@ -80,7 +87,13 @@ NOT_NEEDED = N_("Kept no longer than it is needed (GDPR, article 5 no. 1 e).")
 
 
 def expiring_rows(
-    key: str, column: Any, *moments: Any, than: timedelta, label: str, after: str, because: str
+    key: str,
+    column: InstrumentedAttribute[object],
+    *moments: InstrumentedAttribute[datetime | None],
+    than: timedelta,
+    label: str,
+    after: str,
+    because: str,
 ) -> Rule:
     """Return the rule about rows that are removed some time after they are over, every night."""
     return Rule(
