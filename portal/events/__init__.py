@@ -1,7 +1,6 @@
 """Market events: what there is to attend, and who has a place."""
 
 from collections.abc import Callable
-from typing import Any
 
 from flask import Flask
 
@@ -31,7 +30,7 @@ def init_app(app: Flask) -> None:
 
 
 #: What templates call to write of events.
-FILTERS: dict[str, Callable[..., Any]] = {
+FILTERS: dict[str, Callable[..., object]] = {
     "capped_count": tickets.write_count,
     "country": events.country,
     "days_until": events.days_until,

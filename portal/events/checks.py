@@ -6,10 +6,19 @@ Whatever these checks find is a fault of the portal.
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, case, exists, func, or_, select, tuple_
+from sqlalchemy import (
+    ColumnElement,
+    Select,
+    SQLColumnExpression,
+    case,
+    exists,
+    func,
+    or_,
+    select,
+    tuple_,
+)
 from sqlalchemy.orm import aliased
 
 from portal.core.wording import N_, Sentence
@@ -263,7 +272,7 @@ def waiting_list_checks(*, now: datetime) -> Iterator[Check]:
     yield Check(7, about, served.where(*at_once, passes_somebody(step)))
 
 
-def passes_somebody(step: Any) -> ColumnElement[bool]:
+def passes_somebody(step: type[DelegateHistory]) -> ColumnElement[bool]:
     """Return the condition that a step passed somebody who waited longer for the same places.
 
     Who never waited has no number: everybody who did was before them.
@@ -287,7 +296,9 @@ def passes_somebody(step: Any) -> ColumnElement[bool]:
     )
 
 
-def share_a_quota(ticket_id: Any, other_id: Any) -> ColumnElement[bool]:
+def share_a_quota(
+    ticket_id: SQLColumnExpression[UUID], other_id: SQLColumnExpression[UUID]
+) -> ColumnElement[bool]:
     """Return whether two tickets take places from the same quota."""
     mine, theirs = ticket_quota.alias(), ticket_quota.alias()
     both = exists().where(

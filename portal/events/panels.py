@@ -113,7 +113,7 @@ def desk_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
             yield from lines_of_ends(row, now=now)
 
 
-def event_values(event: Any, **more: object) -> dict[str, object]:
+def event_values(event: object, **more: object) -> dict[str, object]:
     """Return the placeholder values of a desk line about an event."""
     return {"event": Bilingual.of(event, "title"), **more}
 
@@ -191,7 +191,7 @@ def staff_line(words: tuple[str, str], row: Any, *, number: int, state: Delegate
     )
 
 
-PLACES: tuple[tuple[list[Any], Any], ...] = (
+PLACES: tuple[tuple[list[Any], object], ...] = (
     (panels.DESK, desk_lines),
     (panels.DESK_PANELS, beside_desk),
     (panels.HOME, on_home),

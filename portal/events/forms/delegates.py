@@ -1,13 +1,13 @@
 """What is asked about one delegate, and about several of them."""
 
 from collections.abc import Collection, Sequence
-from typing import Any, Self
+from typing import Self
 from uuid import UUID
 
 from flask import request
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, SelectField, SelectMultipleField, SubmitField, TelField
+from wtforms import BooleanField, Field, SelectField, SelectMultipleField, SubmitField, TelField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, Length, Optional
 from wtforms.widgets import CheckboxInput, ListWidget
@@ -29,7 +29,7 @@ from portal.events.forms.fields import (
 from portal.events.forms.registrations import count_letters, name_aided
 from portal.events.queries import delegates as queries
 from portal.events.queries.eligibility import withheld_tickets
-from portal.events.queries.registrations import colleagues
+from portal.events.queries.registrations import Colleague, colleagues
 from portal.events.queries.tickets import tickets_of
 from portal.events.service.delegates import Substitute
 from portal.models import Delegate, DelegateState, Event
@@ -78,7 +78,7 @@ class SubstituteForm(Form):
     email = email_field(_("E-mail"), Optional())
     title = Trimmed(_("Job title"), validators=[LINE], render_kw=OFF)
     phone = phone_field()
-    colleagues: dict[str, Any]
+    colleagues: dict[str, Colleague]
 
     @classmethod
     def about(cls, delegate: Delegate) -> Self:
@@ -107,7 +107,7 @@ class SubstituteForm(Form):
             refusal = Mistake("who", refusal.reason)
         super().refuse(refusal)
 
-    def add_error(self, field: Any, message: Sentence) -> None:
+    def add_error(self, field: Field, message: Sentence) -> None:
         """Say what is wrong with one answer."""
         field.errors = [language.say(message)]
         self.accepted = False
@@ -231,7 +231,7 @@ class ChosenForm(Form):
         form.offer(delegates)
         return form
 
-    def offer(self, delegates: Sequence[Any]) -> None:
+    def offer(self, delegates: Sequence[Delegate]) -> None:
         """Offer these delegates; at first all of them are chosen."""
         self.ids.choices = [SelectChoice(row.id, self.choice_label(row)) for row in delegates]
         if not self.is_submitted():
@@ -239,7 +239,7 @@ class ChosenForm(Form):
         elif self.ids.data is None:
             self.ids.data = []
 
-    def choice_label(self, row: Any) -> str:
+    def choice_label(self, row: Delegate) -> str:
         """Return a delegate's name with organisation and state: names alone may be alike."""
         state = language.tell(row.state.label)
         values = {"name": row.name, "organisation": row.organisation_name, "state": state}

@@ -1,6 +1,6 @@
 """What staff fill in about an event."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 from typing import Any, Self
@@ -24,7 +24,7 @@ from portal.events import rules, zones
 from portal.events.presentation.events import countries
 from portal.events.queries import events as queries
 from portal.events.service.events import EventTerms, Picture, Relocation
-from portal.models import Event, EventState
+from portal.models import Event, EventState, MembershipTier, Person
 from portal.platform import language
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.fields import MarkedText, OneLanguage, Prose, Trimmed, WholeField
@@ -68,7 +68,7 @@ class TimeAndPlaceForm(ZonedForm):
         validators=[SUMMARY],
     )
 
-    def process(self, formdata: Any = None, obj: Any = None, **kwargs: Any) -> None:
+    def process(self, formdata: object = None, obj: Any = None, **kwargs: object) -> None:
         """Name the countries; a zone that follows from the place is shown as doing so."""
         if "country" in self:
             names = countries(language.current()).items()
@@ -77,7 +77,7 @@ class TimeAndPlaceForm(ZonedForm):
         if obj and not self.is_submitted() and obj.zone == zones.zone_of(obj.country, obj.place):
             self.zone.data = ""
 
-    def find_zone(self, sent: Mapping[str, str], stored: Any) -> str:
+    def find_zone(self, sent: Mapping[str, str], stored: object) -> str:
         """Return the zone that was chosen, else that of the place."""
         if sent.get("zone") == "" and "country" in sent:
             zone = zones.zone_of(sent["country"], sent.get("place", ""))
@@ -252,7 +252,9 @@ class EventForm(TimeAndPlaceForm, PictureFields):
         in_order = {name: fields[name] for name in ON_THE_PAGE if name in fields}
         return iter((in_order | fields).values())
 
-    def offer_choices(self, contact: Any, current_tiers: Any = ()) -> None:
+    def offer_choices(
+        self, contact: Person | None, current_tiers: Sequence[MembershipTier] = ()
+    ) -> None:
         """Offer the team as contacts, whoever is the contact now, and the kinds of membership."""
         people = [(row.id, row.name) for row in queries.team(now=request_time())]
         if contact is not None and contact.id not in {id for id, _name in people}:

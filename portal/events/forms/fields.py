@@ -11,6 +11,7 @@ from wtforms.validators import Email, Length
 from portal.core.addresses import email_address
 from portal.core.wording import N_, Sentence
 from portal.events.presentation.tickets import price, room
+from portal.events.queries.registrations import Colleague
 from portal.events.queries.tickets import Availability
 from portal.models import TicketType
 from portal.platform import language
@@ -37,7 +38,7 @@ def email_field(label: Label, *validators: Validator, **more: Any) -> EmailField
     )
 
 
-def colleague_choices(people: Sequence[Any]) -> list[SelectChoice]:
+def colleague_choices(people: Sequence[Colleague]) -> list[SelectChoice]:
     """Return colleagues to choose from, or somebody whom we do not know."""
     others = SelectChoice("", _("Choose, or write a name"))
     return [others, *(SelectChoice(str(each.id), each.name) for each in people)]

@@ -1,6 +1,6 @@
 """What people fill in who come by themselves: who they are, and no more."""
 
-from typing import Any, Self
+from typing import Self
 
 from flask import request
 from flask_babel import lazy_gettext as _
@@ -37,7 +37,7 @@ class GuestForm(Form):
     may_write = True
 
     @classmethod
-    def about(cls, *subjects: Any) -> Self:
+    def about(cls, *subjects: Event) -> Self:
         """Offer the tickets that cost nothing."""
         event: Event = subjects[0]
         form = cls()

@@ -34,6 +34,7 @@ from portal.events.forms.fields import (
 )
 from portal.events.queries import registrations as queries
 from portal.events.queries.eligibility import withheld_tickets
+from portal.events.queries.registrations import Colleague
 from portal.events.queries.tickets import free_tickets, tickets_of
 from portal.events.service.registrations import REGISTERED, Attendee, Booking
 from portal.models import Actor, Event, Standing, TicketType
@@ -77,7 +78,7 @@ class PeopleForm(Form):
     #: Whether there may be several rows: each says then whose it is.
     several = True
     number: int
-    colleagues: dict[str, Any]
+    colleagues: dict[str, Colleague]
     tickets: Sequence[TicketType]
     #: What is for members, and so not for this organisation.
     withheld: Sequence[TicketType]
@@ -89,7 +90,7 @@ class PeopleForm(Form):
     def of(
         cls,
         event: Event,
-        people: Sequence[Any],
+        people: Sequence[Colleague],
         *,
         number: int,
         every: bool,
@@ -119,7 +120,7 @@ class PeopleForm(Form):
             form.client_token.data = tokens.fresh()
         return form
 
-    def offer(self, people: Sequence[Any], tickets: list[SelectChoice]) -> None:
+    def offer(self, people: Sequence[Colleague], tickets: list[SelectChoice]) -> None:
         """Offer these colleagues and tickets in every row."""
         choices = {"who": colleague_choices(people), "ticket_id": tickets}
         for field in self:
@@ -130,7 +131,7 @@ class PeopleForm(Form):
                     field.choices = choices[about[2]]
 
     @classmethod
-    def row_fields(cls, *, people: bool) -> dict[str, Any]:
+    def row_fields(cls, *, people: bool) -> dict[str, Field]:
         """Return what is asked about one person, who may be among people that we know."""
         fields = {
             "name": Trimmed(_("Name"), [LINE], render_kw=OFF),
@@ -249,7 +250,7 @@ def with_rows(
     kind: type[PeopleForm], number: int, *, people: bool, referred: bool, declared: bool
 ) -> type[PeopleForm]:
     """Make, once, the form with so many rows; making a class costs more than filling one in."""
-    fields: dict[str, Any] = {} if referred else {"purchase_reference": None}
+    fields: dict[str, Field | None] = {} if referred else {"purchase_reference": None}
     if not declared:
         fields["declares"] = None
     for row in range(number):
@@ -358,7 +359,7 @@ class OneselfForm(RegisterForm):
         return form
 
     @classmethod
-    def row_fields(cls, *, people: bool) -> dict[str, Any]:
+    def row_fields(cls, *, people: bool) -> dict[str, Field]:
         """Ask for the ticket."""
         return {"ticket_id": SelectField(_("Ticket"))}
 

@@ -1,6 +1,8 @@
 """What staff fill in about tickets and the quotas that they take places from."""
 
-from typing import Any, Self
+from collections.abc import Sequence
+from typing import Self
+from uuid import UUID
 
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, SelectField, SelectMultipleField
@@ -12,7 +14,7 @@ from portal.aid.queries.ledger import all_schemes, schemes
 from portal.events.forms.events import as_id
 from portal.events.queries.tickets import quotas_of
 from portal.events.service.tickets import QuotaTerms, TicketTerms
-from portal.models import AidScheme, Event, TicketType, VatCode
+from portal.models import AidScheme, Event, Quota, TicketType, VatCode
 from portal.platform import language
 from portal.web.forms.fields import OneLanguage, Prose, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
@@ -118,7 +120,7 @@ class TicketForm(Form):
     aid_basis = SelectField(_("Legal basis of the aid"), default="")
 
     def offer_choices(
-        self, event_id: Any, current_quotas: Any = (), basis: AidScheme | None = None
+        self, event_id: UUID, current_quotas: Sequence[Quota] = (), basis: AidScheme | None = None
     ) -> None:
         """Offer quotas, kinds of tax, and legal bases, also the `basis` that a ticket has."""
         quotas = quotas_of(event_id)

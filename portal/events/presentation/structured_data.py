@@ -3,7 +3,6 @@
 from collections.abc import Mapping
 from datetime import datetime
 from decimal import Decimal
-from typing import Any
 from zoneinfo import ZoneInfo
 
 from portal.events.queries.tickets import Availability
@@ -15,10 +14,10 @@ SCHEMA = "https://schema.org/"
 
 def event_data(
     event: Event, tickets: Mapping[TicketType, Availability], *, url: str, of: str, base: str
-) -> dict[str, Any]:
+) -> dict[str, object]:
     """Return the data of a public event; `of` is who holds it, `base` the portal's address."""
     picture = f"{base}/files/{event.picture_id}" if event.picture_id else None
-    data: dict[str, Any] = {
+    data: dict[str, object] = {
         "@context": "https://schema.org",
         "@type": "BusinessEvent",
         "@id": url,
@@ -49,7 +48,7 @@ def local(moment: datetime, zone: str) -> str:
     return str(moment.astimezone(ZoneInfo(zone)).isoformat(timespec="seconds"))
 
 
-def status(event: Event) -> dict[str, Any]:
+def status(event: Event) -> dict[str, str]:
     """Say whether an event takes place as it was announced."""
     if event.state is EventState.CANCELLED:
         return {"eventStatus": f"{SCHEMA}EventCancelled"}
@@ -59,7 +58,7 @@ def status(event: Event) -> dict[str, Any]:
     return {"eventStatus": f"{SCHEMA}EventScheduled"}
 
 
-def location(event: Event) -> dict[str, Any]:
+def location(event: Event) -> dict[str, object]:
     """Say where an event is."""
     address = {
         "@type": "PostalAddress",
@@ -73,7 +72,7 @@ def location(event: Event) -> dict[str, Any]:
 
 def offer_data(
     event: Event, ticket: TicketType, places: Availability, *, url: str
-) -> dict[str, Any]:
+) -> dict[str, object]:
     """Say what a ticket costs and whether there is one."""
     free = places.has_room and ticket.on_sale
     return {

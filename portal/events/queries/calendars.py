@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import or_, select
@@ -67,7 +66,7 @@ def places_of(person_id: UUID, *, now: datetime) -> Sequence[Delegate]:
     return db.session.scalars(query).all()
 
 
-def former_places_of(person_id: UUID, *, now: datetime) -> Sequence[Any]:
+def former_places_of(person_id: UUID, *, now: datetime) -> Sequence[tuple[FormerDelegate, Event]]:
     """Return the places that somebody had and a colleague has now, each once, with its event."""
     since = now - KEPT
     query = (

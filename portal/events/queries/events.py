@@ -2,10 +2,9 @@
 
 from collections.abc import Sequence
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Select, select
+from sqlalchemy import Row, Select, select
 from sqlalchemy.orm import defer, joinedload, selectinload
 
 from portal.core.errors import present
@@ -129,7 +128,7 @@ def tiers() -> Sequence[MembershipTier]:
     return db.session.scalars(query).all()
 
 
-def team(*, now: datetime) -> Sequence[Any]:
+def team(*, now: datetime) -> Sequence[Row[UUID, str]]:
     """Return the ids and names of the people who look after events at this moment."""
     granted = select(StaffGrant.person_id).where(
         StaffGrant.role.in_((StaffRole.EVENTS, StaffRole.ADMINISTRATOR)),

@@ -2,10 +2,10 @@
 
 from collections.abc import Sequence
 from datetime import datetime
-from typing import Any
+from typing import Protocol
 from uuid import UUID
 
-from sqlalchemy import exists, func, select
+from sqlalchemy import Row, exists, func, select
 from sqlalchemy.orm import contains_eager, joinedload
 
 from portal.core.errors import present
@@ -30,6 +30,16 @@ from portal.platform.auth.roles import in_force
 from portal.platform.paging import Order, PageOfRows, page
 
 
+class Colleague(Protocol):
+    """A row of `colleagues`: somebody of an organisation who can be registered."""
+
+    id: UUID
+    name: str
+    email: str
+    phone: str
+    title: str
+
+
 def registration(id: UUID, *, actor: Actor) -> Registration:
     """Return what was registered in one go. Raises Missing otherwise."""
     query = Registration.visible_to(actor).where(Registration.id == id)
@@ -37,7 +47,7 @@ def registration(id: UUID, *, actor: Actor) -> Registration:
     return present(db.session.scalar(query.options(*whole)))
 
 
-def people(registration: Registration) -> Sequence[Any]:
+def people(registration: Registration) -> Sequence[Row[Delegate, int]]:
     """Return the delegates of a registration, each with how many wait before them."""
     query = (
         select(Delegate, people_ahead())
@@ -67,7 +77,7 @@ def own_delegates(
     return page(query, Order(Event.starts_at, Delegate.id, descending=past), mark)
 
 
-def colleagues(organisation_id: UUID, event: Event, *, now: datetime) -> Sequence[Any]:
+def colleagues(organisation_id: UUID, event: Event, *, now: datetime) -> Sequence[Colleague]:
     """Return who belongs to an organisation now, and is not registered for an event yet.
 
     With what its representatives may see of them.

@@ -115,7 +115,7 @@ def quota_numbers(event_id: UUID) -> Sequence[Any]:
     return db.session.execute(query).all()
 
 
-def number_in(state: DelegateState) -> ScalarSelect[Any]:
+def number_in(state: DelegateState) -> ScalarSelect[int]:
     """Count the delegates in a state who need a quota, whatever their ticket, up to many."""
     query = (
         select(Delegate.id)

@@ -1,7 +1,5 @@
 """How many wait before somebody."""
 
-from typing import Any
-
 from sqlalchemy import ScalarSelect, select
 from sqlalchemy.orm import aliased
 
@@ -13,7 +11,7 @@ from portal.platform.paging import select_count
 MOST_COUNTED = 1000
 
 
-def people_ahead() -> ScalarSelect[Any]:
+def people_ahead() -> ScalarSelect[int]:
     """Count, for each delegate of a statement, who waits longer for one of the same quotas."""
     earlier, own, others = aliased(Delegate), ticket_quota.alias(), ticket_quota.alias()
     sharing = (

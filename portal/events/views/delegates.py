@@ -70,7 +70,7 @@ def delegate(delegate: Delegate) -> ResponseReturnValue:
     )
 
 
-def where_it_stands(delegate: Delegate, *, now: datetime) -> dict[str, Any]:
+def where_it_stands(delegate: Delegate, *, now: datetime) -> dict[str, object]:
     """Say why somebody waits if they do, and whether a free place could be offered to them now."""
     waits = delegate.state is DelegateState.WAITLISTED
     ahead = ahead_of(delegate) if waits else 0
@@ -170,10 +170,10 @@ def correct(delegate: Delegate, form: DetailsForm) -> ResponseReturnValue:
     return about(form, delegate, "correct", fits=delegate.state in ACTIVE_STATES)
 
 
-def about(form: Any, delegate: Delegate, page: str, *, fits: bool) -> ResponseReturnValue:
+def about(form: Form, delegate: Delegate, page: str, *, fits: bool) -> ResponseReturnValue:
     """Show a form about a delegate, or why there is nothing to fill in."""
     closed: Sentence | None = rules.not_held(delegate.event, now=request_time())
-    return form.page(  # type: ignore[no-any-return]  # of a form, which has no hints
+    return form.page(
         f"events/delegates/{page}.html",
         delegate=delegate,
         event=delegate.event,
@@ -291,7 +291,9 @@ def delegates(event: Event) -> ResponseReturnValue:
     )
 
 
-def ends(event: Event, filters: DelegateFilter, page: PageOfRows, *, total: int) -> dict[str, Any]:
+def ends(
+    event: Event, filters: DelegateFilter, page: PageOfRows, *, total: int
+) -> dict[str, object]:
     """Return what stands below the list: how many there are, and the pages before and after."""
 
     def to(mark: str | None) -> str | None:
@@ -319,7 +321,7 @@ def export_delegates(event: Event) -> ResponseReturnValue:
     return download(kind, f"{name}-{event.slug}", file_rows(event, rows))
 
 
-def file_rows(event: Event, rows: Sequence[Any]) -> Iterator[Sequence[Any]]:
+def file_rows(event: Event, rows: Sequence[Any]) -> Iterator[Sequence[object]]:
     """Write the headings and one row for each delegate."""
     yield [
         _("Name"), _("E-mail"), _("Phone"), _("Job title"), _("Organisation"), _("Ticket"),

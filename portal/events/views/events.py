@@ -73,7 +73,7 @@ def event(event: Event) -> ResponseReturnValue:
 
 def structured_data(
     event: Event, tickets: Mapping[TicketType, Availability]
-) -> dict[str, Any] | None:
+) -> dict[str, object] | None:
     """Return what search engines read of an event; of a draft, nothing."""
     if event.state is EventState.DRAFT:
         return None
