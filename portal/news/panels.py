@@ -6,6 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from flask import url_for
+from sqlalchemy import Row
 
 from portal.core.wording import N_, Sentence
 from portal.models import Actor, ArticleRevision, ArticleState, Organisation
@@ -47,7 +48,7 @@ def task_lines(*, actor: Actor, now: datetime) -> Iterator[Line]:
         yield from (awaited_line(row) for row in articles.unanswered_proposals(actor=actor))
 
 
-def review_line(row: Any) -> Line:
+def review_line(row: Row[UUID, ArticleState, datetime, str, str]) -> Line:
     """Point an editor to a proposal, or to an article in review."""
     proposed = row.state is ArticleState.PROPOSED
     values = {"title": row.title, "organisation": row.organisation or ""}
@@ -61,7 +62,7 @@ def review_line(row: Any) -> Line:
     )
 
 
-def awaited_line(row: Any) -> Line:
+def awaited_line(row: Row[UUID, datetime, str]) -> Line:
     """Tell a proposer that the editors have not answered yet."""
     return Line(
         title=Sentence(N_("Your news: “%(title)s”"), {"title": row.title}),
@@ -99,7 +100,7 @@ def in_sitemap(*, now: datetime) -> Iterable[str]:
         yield f"{home}/{slug}"  # url_for is too slow for so many
 
 
-PLACES: tuple[tuple[list[Any], Any], ...] = (
+PLACES: tuple[tuple[list[Any], object], ...] = (
     (panels.DESK, task_lines),
     (panels.HOME, on_home),
     (panels.ORGANISATION, of_organisation),

@@ -22,7 +22,7 @@ FIGURES = ("turnover", "operating_result", "result", "equity", "assets")
 class SampleRegisters(BaseAdapter):
     """Answers as the registers do, about invented companies."""
 
-    def send(self, request: PreparedRequest, **_kwargs: Any) -> Response:  # type: ignore[override]
+    def send(self, request: PreparedRequest, **_kwargs: object) -> Response:  # type: ignore[override]
         """Answer a question."""
         parts = urlsplit(request.url or "")
         path, question = str(parts.path).strip("/"), parse_qs(str(parts.query))
@@ -40,7 +40,7 @@ class SampleRegisters(BaseAdapter):
         """Hold nothing open."""
 
 
-def answer(path: str, question: Mapping[str, list[str]]) -> Any:
+def answer(path: str, question: Mapping[str, list[str]]) -> object:
     """Return the document at a path, or None."""
     register, _slash, rest = path.partition("/")
     kind, _slash, key = rest.partition("/")
@@ -68,7 +68,7 @@ def companies() -> dict[str, dict[str, Any]]:
     return {row[0]: company(row) | ended.get(row[0], {}) for row in content()["companies"]}
 
 
-def hits(question: Mapping[str, list[str]]) -> Any:
+def hits(question: Mapping[str, list[str]]) -> object:
     """Return the companies with any of some words in their names, or with some numbers."""
     known = companies()
     if "navn" in question:
@@ -79,7 +79,7 @@ def hits(question: Mapping[str, list[str]]) -> Any:
     return {"_embedded": {"enheter": [known[number] for number in wanted if number in known]}}
 
 
-def company(row: Sequence[Any]) -> dict[str, Any]:
+def company(row: Sequence[Any]) -> dict[str, object]:
     """Write a company of the file as the register does."""
     number, name, form, address, postcode, town, employees, founded = row
     known = {"antallAnsatte": employees} if employees else {}
@@ -99,7 +99,7 @@ def company(row: Sequence[Any]) -> dict[str, Any]:
     }
 
 
-def accounts(number: str) -> Any:
+def accounts(number: str) -> object:
     """Return the last years of a company, counted from this one; None where it filed nothing."""
     last = clock.now().year - 1
     return [
@@ -110,7 +110,7 @@ def accounts(number: str) -> Any:
     ] or None
 
 
-def year(of: int, figures: Sequence[int | str], *, kind: str, currency: str) -> dict[str, Any]:
+def year(of: int, figures: Sequence[int | str], *, kind: str, currency: str) -> dict[str, object]:
     """Write the accounts of a year as the register does: what there is not is absent."""
     thousands = dict(zip(FIGURES, figures, strict=True))
     known = {name: value * 1000 for name, value in thousands.items() if isinstance(value, int)}
@@ -131,7 +131,7 @@ def year(of: int, figures: Sequence[int | str], *, kind: str, currency: str) -> 
     }
 
 
-def group(number: str) -> Any:
+def group(number: str) -> object:
     """Return the whole group of a company from its top; None where it is in none."""
     links = content()["groups"]
     top = number
@@ -141,7 +141,7 @@ def group(number: str) -> Any:
     return found if "children" in found else None
 
 
-def node(number: str, link: dict[str, Any]) -> dict[str, Any]:
+def node(number: str, link: dict[str, object]) -> dict[str, object]:
     """Write a company of a group, and those below it."""
     below = [
         node(

@@ -152,7 +152,7 @@ def best_documents(
 
 def newest(
     condition: ColumnElement[bool], *, name: str, in_title: bool, most: int
-) -> Select[*tuple[Any, ...]]:
+) -> Select[int, int]:
     """Select the newest documents of which something is true.
 
     PostgreSQL guesses how rare a word is. If it planned for the few that are shown, it would read

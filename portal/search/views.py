@@ -1,7 +1,6 @@
 """The page on which people search."""
 
 from collections.abc import Sequence
-from typing import Any
 
 from flask import Blueprint, render_template, request
 from flask.typing import ResponseReturnValue
@@ -44,7 +43,7 @@ def results() -> ResponseReturnValue:
     )
 
 
-def highlight_results(question: Question, results: Sequence[Result]) -> list[dict[str, Any]]:
+def highlight_results(question: Question, results: Sequence[Result]) -> list[dict[str, str]]:
     """Return what is shown of each result, with the words marked that match."""
     return [
         {

@@ -1,7 +1,7 @@
 """What the page of components shows: every part in every state, with invented content."""
 
 from datetime import UTC, date, datetime, timedelta
-from typing import Any, ClassVar
+from typing import ClassVar
 
 from flask_babel import lazy_gettext as _
 from wtforms import (
@@ -80,7 +80,7 @@ class SampleForm(Form):
 class Samples:
     """The same form fresh, with mistakes, and after somebody else was first."""
 
-    answers: ClassVar[dict[str, Any]] = {
+    answers: ClassVar[dict[str, object]] = {
         "name": "Nordlys Graphics",
         "problem": "Sports producers spend hours finding the one shot they need.",
         "markets": ["no", "nordic"],
@@ -112,7 +112,7 @@ class Samples:
         return form
 
 
-def samples() -> dict[str, Any]:
+def samples() -> dict[str, object]:
     """Return everything that the page needs."""
     now = datetime.now(UTC)
     return {

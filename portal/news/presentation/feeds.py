@@ -11,7 +11,6 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from email.utils import format_datetime
 from html import escape
-from typing import Any
 from uuid import UUID
 from xml.etree.ElementTree import Element, SubElement, register_namespace, tostring
 
@@ -180,7 +179,7 @@ def as_json(feed: Feed) -> bytes:
     return json.dumps(content, ensure_ascii=False, indent=1).encode()
 
 
-def json_item(entry: FeedEntry) -> Mapping[str, Any]:
+def json_item(entry: FeedEntry) -> Mapping[str, object]:
     """Write one story as JSON Feed; what there is nothing of is left out."""
     content = {
         "id": entry.urn,

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from typing import Any
+from uuid import UUID
 
 from flask import current_app, url_for
 from sqlalchemy import Row
@@ -70,7 +71,7 @@ def feed(subject: Subject, home: str, url: str, *, actor: Actor | None) -> Feed:
 
 def as_schema(
     story: Row[*tuple[Any, ...]],
-    tags: Sequence[Row[*tuple[Any, ...]]],
+    tags: Sequence[Row[UUID, str, str, str]],
     related: Sequence[Organisation],
 ) -> Mapping[str, object]:
     """Return a story as a schema.org NewsArticle; what there is nothing of is left out."""

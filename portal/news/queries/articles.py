@@ -3,7 +3,6 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Row, or_, select
@@ -233,7 +232,7 @@ def former_slug(slug: str) -> ArticleSlug | None:
     return db.session.scalar(select(ArticleSlug).where(ArticleSlug.slug == slug))
 
 
-def waiting_for_editors() -> Sequence[Row[*tuple[Any, ...]]]:
+def waiting_for_editors() -> Sequence[Row[UUID, ArticleState, datetime, str, str]]:
     """Return what waits for an editor: proposals and articles in review, the longest first."""
     query = (
         select(
@@ -249,7 +248,7 @@ def waiting_for_editors() -> Sequence[Row[*tuple[Any, ...]]]:
     return db.session.execute(query).all()
 
 
-def unanswered_proposals(*, actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
+def unanswered_proposals(*, actor: Actor) -> Sequence[Row[UUID, datetime, str]]:
     """Return what this person's organisations wait for an answer to."""
     query = (
         select(Article.id, Article.edited_at, ArticleRevision.title)

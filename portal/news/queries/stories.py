@@ -146,7 +146,7 @@ def story(slug: str, *, actor: Actor | None) -> Row[*tuple[Any, ...]] | Teaser |
     return MovedStory(present(db.session.scalar(moved)))
 
 
-def tags_of(*ids: UUID) -> Mapping[UUID, Sequence[Row[*tuple[Any, ...]]]]:
+def tags_of(*ids: UUID) -> Mapping[UUID, Sequence[Row[UUID, str, str, str]]]:
     """Return the tags of some articles, by article."""
     rows = (
         select(article_tag.c.article_id, Tag.key, Tag.label_en, Tag.label_nb)
@@ -154,7 +154,7 @@ def tags_of(*ids: UUID) -> Mapping[UUID, Sequence[Row[*tuple[Any, ...]]]]:
         .where(article_tag.c.article_id.in_(ids))
         .order_by(Tag.key)
     )
-    by_article: dict[UUID, list[Row[*tuple[Any, ...]]]] = {id: [] for id in ids}
+    by_article: dict[UUID, list[Row[UUID, str, str, str]]] = {id: [] for id in ids}
     for row in db.session.execute(rows):
         by_article[row.article_id].append(row)
     return by_article

@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
 from uuid_utils.compat import uuid7
@@ -155,7 +154,7 @@ def is_same_text(revision: ArticleRevision, text: Text) -> bool:
     )
 
 
-def text_values(revision: ArticleRevision) -> dict[str, Any]:
+def text_values(revision: ArticleRevision) -> dict[str, object]:
     """Return what a version says, by field of the form."""
     names = ("title", "standfirst", "body", "alternative", "decorative", "credit")
     return {name: getattr(revision, name) for name in names}
@@ -180,7 +179,7 @@ def edit_details(
     audit.record(NewsAction.SETTLED, article, actor=actor, now=now)
 
 
-def detail_values(article: Article) -> dict[str, Any]:
+def detail_values(article: Article) -> dict[str, object]:
     """Return the details of an article, by form field."""
     return {
         "slug": article.slug,

@@ -1,7 +1,5 @@
 """Feeds: what is public for everybody, and with a secret what its owner may read."""
 
-from typing import Any
-
 from flask import Response, current_app, flash, redirect, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
@@ -108,7 +106,7 @@ def private_feed(reader_and_kind: tuple[Actor, str]) -> ResponseReturnValue:
 def own_feed(form: Form) -> ResponseReturnValue:
     """Show whether somebody has a private feed; give it a new secret, which is shown once."""
     actor, now = current_actor(), request_time()
-    places: list[Any] = []
+    places: list[str] = []
     if form.accepted:
         token = service.renew_feed(actor=actor, now=now)
         places = [absolute_url(".private_feed", token=token, kind=kind) for kind in WRITERS]

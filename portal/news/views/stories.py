@@ -15,7 +15,7 @@ from portal.web.access import everyone, find_actor_if_known, request_time, sees
 EVERYTHING = Subject()
 
 
-def render_list(subject: Subject, endpoint: str, **place: Any) -> ResponseReturnValue:
+def render_list(subject: Subject, endpoint: str, **place: object) -> ResponseReturnValue:
     """Show a page of stories about something."""
     actor = find_actor_if_known()
     return render_template(
