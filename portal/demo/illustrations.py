@@ -3,7 +3,7 @@
 import math
 import random
 from io import BytesIO
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from portal.demo.content import read
 from portal.demo.pictures import Pen
@@ -11,6 +11,7 @@ from portal.platform import files
 from portal.platform.files import Upload
 
 if TYPE_CHECKING:
+    from PIL.Image import Image
     from PIL.ImageDraw import ImageDraw
 
 #: A scene is described on a sheet of this size and drawn twice as large as it is shown.
@@ -82,7 +83,7 @@ class Brush(Pen):
             self.draw.ellipse(self.box(*place, dice.uniform(0.2, 0.55)), fill=colour)
 
 
-def illustration(name: str) -> Any:
+def illustration(name: str) -> "Image":
     """Draw a scene."""
     from PIL import Image, ImageDraw  # noqa: PLC0415 - heavy, and only the demo draws
 

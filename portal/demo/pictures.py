@@ -2,13 +2,14 @@
 
 import math
 from io import BytesIO
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from portal.demo.content import read
 from portal.platform import files
 from portal.platform.files import Upload
 
 if TYPE_CHECKING:
+    from PIL.Image import Image
     from PIL.ImageDraw import ImageDraw
 
 #: Drawn at twice the size and made smaller, so that edges are smooth.
@@ -80,7 +81,7 @@ class Pen:
             self.draw.ellipse(self.box(x, y, width / 2), fill=colour)
 
 
-def logo(mark: str, palette: str) -> Any:
+def logo(mark: str, palette: str) -> "Image":
     """Draw a logo: its mark in the middle of a square."""
     from PIL import Image, ImageDraw  # noqa: PLC0415 - heavy, and only the demo draws
 

@@ -3,10 +3,9 @@
 import re
 from collections.abc import Sequence
 from datetime import date, datetime
-from typing import Any
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import Connection, Date, RowMapping, Table, bindparam, select, text, update
+from sqlalchemy import Connection, Date, RowMapping, Table, Update, bindparam, select, text, update
 
 from portal.core.errors import Refused
 from portal.core.slugs import slug
@@ -127,7 +126,7 @@ def reschedule_fairs(connection: Connection, *, today: date) -> None:
 
 
 def rewrite_rows(
-    connection: Connection, table: Table, change: Any, *, values: Sequence[dict[str, Any]]
+    connection: Connection, table: Table, change: Update, *, values: Sequence[dict[str, object]]
 ) -> None:
     """Change rows, also of a table whose rows are never changed."""
     triggers = table.info.get("append_only")

@@ -6,7 +6,7 @@ Order matters: what happened first has the smaller key and stands lower in every
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Any, TypeVar
+from typing import TypeVar
 from uuid import UUID
 
 from flask_sqlalchemy.session import Session
@@ -33,6 +33,7 @@ from portal.models import (
     Participation,
     Person,
     Programme,
+    QuestionKind,
     StaffGrant,
     Tag,
 )
@@ -41,6 +42,8 @@ from portal.platform.files import Upload
 
 #: Does a step: takes the demo, what was scheduled with it, and the moment as `now`.
 Step = Callable[..., None]
+#: A question's key, its kind, and the stored code of each option by its code in the script.
+DemoQuestion = tuple[str, QuestionKind, dict[str, str]]
 R = TypeVar("R", bound=Base)
 
 #: What the rights of people are read from.
@@ -54,7 +57,7 @@ class ScheduledStep:
     at: datetime
     number: int
     step: Step = field(compare=False)
-    arguments: tuple[Any, ...] = field(compare=False)
+    arguments: tuple[object, ...] = field(compare=False)
 
 
 @dataclass
@@ -77,11 +80,11 @@ class Demo:
     delegates: dict[tuple[str, str], Delegate] = field(default_factory=dict)
     articles: dict[str, Article] = field(default_factory=dict)
     bodies: dict[str, Body] = field(default_factory=dict)
-    questions: dict[str, dict[str, Any]] = field(default_factory=dict)
+    questions: dict[str, dict[str, DemoQuestion]] = field(default_factory=dict)
     uploads: dict[str, Upload] = field(default_factory=dict)
     actors: dict[str, Actor] = field(default_factory=dict)
 
-    def add(self, at: datetime, step: Step, *arguments: Any) -> None:
+    def add(self, at: datetime, step: Step, *arguments: object) -> None:
         """Schedule a step. What would lie in the future has not happened and is left out."""
         if at <= self.now:
             self.steps.append(ScheduledStep(at, len(self.steps), step, arguments))
@@ -116,7 +119,7 @@ class RightsWatch:
 
     actors: dict[str, Actor]
 
-    def __call__(self, session: Session | scoped_session[Any], *_: object) -> None:
+    def __call__(self, session: Session | scoped_session[Session], *_: object) -> None:
         """Look at what is about to be written."""
         if any(isinstance(row, RIGHTS) for row in (*session.new, *session.dirty)):
             self.actors.clear()

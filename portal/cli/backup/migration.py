@@ -5,13 +5,13 @@ from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any
 
 from alembic.script import ScriptDirectory
 from alembic.util import CommandError
 from flask import Flask, current_app
 from flask_migrate import upgrade
-from sqlalchemy import CHAR, Engine, MetaData, Table, Uuid, event
+from sqlalchemy import CHAR, Engine, Inspector, MetaData, Table, Uuid, event
+from sqlalchemy.engine.interfaces import ReflectedColumn
 
 from portal import create_app
 from portal.cli.backup import rows
@@ -76,7 +76,7 @@ def _tables(engine: Engine, manifest: Manifest) -> dict[str, Table]:
     return dict(metadata.tables)
 
 
-def _detect_ids(_inspector: Any, _table: Table, column: Any) -> None:
+def _detect_ids(_inspector: Inspector, _table: Table, column: ReflectedColumn) -> None:
     """SQLite keeps ids as 32 letters and says no more of them; nothing else of ours is so long."""
     if isinstance(column["type"], CHAR) and column["type"].length == 32:
         column["type"] = Uuid()

@@ -66,7 +66,7 @@ def load(connection: Connection, table: Table, saved: SavedTable) -> None:
         connection.execute(insert(table), batch)
 
 
-def read(table: Table, saved: SavedTable) -> Iterator[dict[str, Any]]:
+def read(table: Table, saved: SavedTable) -> Iterator[dict[str, object]]:
     """Yield what to insert for each line. Raises ValueError for what the table would refuse."""
     named = [table.columns[name] for name in saved.columns]
     for line in saved.lines:
@@ -80,7 +80,7 @@ def _stored_column(column: Column[Any]) -> ColumnElement[Any]:
     return type_coerce(column, String()) if shown else column
 
 
-def _to_json(value: Any) -> Any:
+def _to_json(value: object) -> object:
     if isinstance(value, Enum):
         return value.value
     if isinstance(value, date):  # a datetime is one too
@@ -92,7 +92,7 @@ def _to_json(value: Any) -> Any:
     return value
 
 
-def _from_json(column: Column[Any], value: Any) -> Any:
+def _from_json(column: Column[Any], value: Any) -> object:
     kind = column.type
     if isinstance(kind, JSON):  # None is a value in JSON; where a row may have none, it has none
         return null() if value is None and column.nullable else value

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from datetime import datetime, timedelta
-from typing import Any
+from uuid import UUID
 
 from portal.demo import fairs
 from portal.demo.content import Entry, folder, organisation_entry, texts
@@ -22,6 +22,7 @@ from portal.events.service.events import EventTerms
 from portal.extensions import db
 from portal.models import (
     PORTAL,
+    Actor,
     Delegate,
     Event,
     MembershipTier,
@@ -81,7 +82,7 @@ def make_event(demo: Demo, script: Entry, *, now: datetime) -> None:
         demo.tickets[entry["key"], ticket["key"]] = row.id
 
 
-def ticket_terms(ticket: Entry, quotas: dict[str, Any]) -> tickets.TicketTerms:
+def ticket_terms(ticket: Entry, quotas: dict[str, UUID]) -> tickets.TicketTerms:
     """Return what a ticket is called, costs, and takes places from."""
     price = ticket.get("price")
     return tickets.TicketTerms(
@@ -180,21 +181,21 @@ def delegate_step(action: Callable[..., None]) -> Callable[..., None]:
 
 
 def expire_offer(
-    _demo: Demo, delegate: Delegate, _entry: Entry, *, actor: Any, now: datetime
+    _demo: Demo, delegate: Delegate, _entry: Entry, *, actor: Actor, now: datetime
 ) -> None:
     """Let the portal end an offer that nobody answered."""
     waiting_list.expire_offer(delegate, now=now)
 
 
 def move_delegate(
-    _demo: Demo, delegate: Delegate, entry: Entry, *, actor: Any, now: datetime
+    _demo: Demo, delegate: Delegate, entry: Entry, *, actor: Actor, now: datetime
 ) -> None:
     """Withdraw, accept, decline or approve."""
     getattr(delegates, entry["do"])(delegate, actor=actor, now=now)
 
 
 def refuse_delegate(
-    _demo: Demo, delegate: Delegate, entry: Entry, *, actor: Any, now: datetime
+    _demo: Demo, delegate: Delegate, entry: Entry, *, actor: Actor, now: datetime
 ) -> None:
     """Reject or cancel, with a reason."""
     action = getattr(delegates, entry["do"])
@@ -202,7 +203,7 @@ def refuse_delegate(
 
 
 def substitute_delegate(
-    demo: Demo, delegate: Delegate, entry: Entry, *, actor: Any, now: datetime
+    demo: Demo, delegate: Delegate, entry: Entry, *, actor: Actor, now: datetime
 ) -> None:
     """Let a colleague come instead."""
     organisation = next(
@@ -217,7 +218,7 @@ def substitute_delegate(
 
 
 def change_ticket(
-    demo: Demo, delegate: Delegate, entry: Entry, *, actor: Any, now: datetime
+    demo: Demo, delegate: Delegate, entry: Entry, *, actor: Actor, now: datetime
 ) -> None:
     """Give somebody another ticket."""
     key = next(key for key, row in demo.events.items() if row.id == delegate.event_id)

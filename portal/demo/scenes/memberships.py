@@ -1,7 +1,7 @@
 """Benefits and their use, changes of tier, notice, exclusion and readmission."""
 
 from datetime import datetime
-from typing import Any
+from uuid import UUID
 
 from sqlalchemy import select
 
@@ -107,7 +107,7 @@ def reverse_use(demo: Demo, entry: Entry, *, now: datetime) -> None:
     benefits.reverse_use(line, actor=demo.actor(OFFICE, now=now), now=now)
 
 
-def benefit_of(membership_id: Any, key: str, *, now: datetime) -> Benefit:
+def benefit_of(membership_id: UUID, key: str, *, now: datetime) -> Benefit:
     """Return a benefit of the kind that a membership was of on a day."""
     return db.session.scalars(
         select(Benefit)

@@ -2,11 +2,10 @@
 
 from collections.abc import Mapping
 from datetime import datetime, timedelta
-from typing import Any
 
 from portal.demo.content import Entry, read, texts
 from portal.demo.staff import PROGRAMME_LEAD
-from portal.demo.steps import Demo, one
+from portal.demo.steps import Demo, DemoQuestion, one
 from portal.extensions import db
 from portal.models import Call, CompanyFact, ProgrammeKind, Question, QuestionKind
 from portal.programmes.queries import questions as question_queries
@@ -112,7 +111,7 @@ def write_questions(demo: Demo, entry: Entry, call: Call, *, now: datetime) -> N
     form = question_queries.newest_form(call, actor=actor)
     if form is None:
         raise RuntimeError("A new call has a draft of its questions")
-    by_key: dict[str, Any] = {}
+    by_key: dict[str, DemoQuestion] = {}
     for page in read(f"forms/{entry['form']}")["section"]:
         section = questions.add_section(form, **texts(page, "title"), actor=actor, now=now)
         for script in page["question"]:
@@ -128,7 +127,7 @@ def write_questions(demo: Demo, entry: Entry, call: Call, *, now: datetime) -> N
     demo.questions[entry["form"]] = by_key
 
 
-def question_terms(script: Entry, earlier: Mapping[str, Any]) -> questions.QuestionWords:
+def question_terms(script: Entry, earlier: Mapping[str, DemoQuestion]) -> questions.QuestionWords:
     """Return what one question asks, perhaps only of those who said yes to an earlier one."""
     options, source = script.get("options", ()), script.get("if_yes")
     return questions.QuestionWords(
