@@ -9,11 +9,13 @@ from flask import request
 from flask_babel import gettext
 from wtforms import (
     BooleanField,
+    Field,
     HiddenField,
 )
 from wtforms.validators import Optional
 
 from portal.core.errors import Clash, Mistake
+from portal.core.wording import Sentence
 from portal.models import Answer, Question, QuestionKind, StoredFile
 from portal.platform.files import Upload
 from portal.platform.language import say
@@ -34,7 +36,7 @@ def name_of(key: str) -> str:
     return f"answer_{key}"
 
 
-def fingerprint(value: Any) -> str:
+def fingerprint(value: object) -> str:
     """Return a short hash of an answer, to detect whether it was edited."""
     return sha256(repr(value).encode()).hexdigest()[:12]
 
@@ -64,7 +66,7 @@ class AnswersForm(Form):
                 field.errors = [say(reason)]
                 self.accepted = False
 
-    def answer_error(self, question: Question, value: Any) -> Any:
+    def answer_error(self, question: Question, value: object) -> Sentence | None:
         """Return what keeps an answer from being saved, if anything."""
         return rules.format_error(question, value)
 
@@ -111,7 +113,7 @@ class PageForm(AnswersForm):
     """
 
     whole: ClassVar[Sequence[Question]] = ()
-    saved: ClassVar[Mapping[str, Any]] = {}
+    saved: ClassVar[Mapping[str, object]] = {}
 
     @cached_property
     def applicable_keys(self) -> Container[str]:
@@ -139,7 +141,7 @@ class SectionForm(PageForm):
         form: Self = type(cls.__name__, (cls,), parts)(data=initial_values(questions, answers))
         return form
 
-    def answer_error(self, question: Question, value: Any) -> Any:
+    def answer_error(self, question: Question, value: object) -> Sentence | None:
         """Also check the word limit; skip questions that do not apply."""
         if question.key not in self.applicable_keys:
             return None
@@ -175,9 +177,9 @@ def fields_of(
     questions: Iterable[Question],
     answers: Mapping[str, Answer],
     files: Mapping[str, StoredFile],
-) -> dict[str, Any]:
+) -> dict[str, Field]:
     """Return the fields of a section: the questions, and which answers were on the screen."""
-    fields: dict[str, Any] = {}
+    fields: dict[str, Field] = {}
     for question in questions:
         name, answer = name_of(question.key), answers.get(question.key)
         fields[name] = field_for(question)
@@ -198,7 +200,9 @@ def as_read(question: Question, value: Any) -> Any:
     return answer_values.read(question, value)
 
 
-def initial_values(questions: Iterable[Question], answers: Mapping[str, Answer]) -> dict[str, Any]:
+def initial_values(
+    questions: Iterable[Question], answers: Mapping[str, Answer]
+) -> dict[str, object]:
     """Return the initial data of the fields."""
     return {
         name_of(question.key): answers[question.key].value
@@ -234,7 +238,7 @@ class AnswerForm(AnswersForm):
         """Adopt the stored version, to return it to the script."""
         self.version.data = saved.version
 
-    def refusal(self) -> tuple[dict[str, Any], int]:
+    def refusal(self) -> tuple[dict[str, object], int]:
         """Tell the script why nothing was saved: a clash with both texts, or a mistake."""
         if self.theirs:
             theirs = self.theirs["value"]

@@ -1,12 +1,13 @@
 """Forms to assign reviews, and to enter an agreed score."""
 
-from typing import Any, Self
+from typing import Self
 
 from flask_babel import lazy_gettext as _
 from wtforms import HiddenField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
+from portal.models import Application
 from portal.programmes.forms.programmes import as_id
 from portal.programmes.queries import reviews as queries
 from portal.web.forms.fields import Prose, WholeField
@@ -28,7 +29,7 @@ class GiveForm(BlankForm):
     )  # fmt: skip
 
     @classmethod
-    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
+    def about(cls, *subjects: Application, **_kwargs: object) -> Self:
         """Offer those who read in the stage that the application has reached."""
         form, application = cls(), subjects[0]
         reviewers = [

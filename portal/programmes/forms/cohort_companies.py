@@ -1,6 +1,6 @@
 """What staff do for several companies of a cohort at once: write to them, give them a milestone."""
 
-from typing import Any, Self
+from typing import Self
 from uuid import UUID
 
 from flask import request
@@ -90,7 +90,7 @@ class CompanyLetterForm(ChosenCompaniesForm):
         }
 
 
-def by_language(*texts: Any) -> Bilingual:
+def by_language(*texts: str | None) -> Bilingual:
     """Return what was written in the language of the page, and once more in the other."""
     in_order = [text or "" for text in texts]
     return Bilingual(*(reversed(in_order) if language.current() == "nb" else in_order))

@@ -50,7 +50,7 @@ class EndCohortForm(ReasonInBothLanguages):
     @classmethod
     def about(cls, ending: CohortEnding) -> Self:
         """Ask about each company that takes part."""
-        fields: dict[str, Any] = {"ending": ending}
+        fields: dict[str, object] = {"ending": ending}
         for company in ending.parts.companies:
             fields[f"company_{company.id.hex}"] = outcome_field(company, move=ending.move)
             if company.owes_figures:

@@ -1,6 +1,6 @@
 """What is asked about companies in a cohort and their milestones."""
 
-from typing import Any, Self
+from typing import Self
 from uuid import UUID
 
 from flask_babel import gettext
@@ -9,7 +9,7 @@ from wtforms import BooleanField, RadioField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, Length, Optional
 
-from portal.models import Milestone, Participation, Person
+from portal.models import Cohort, Milestone, Participation, Person
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import localized_text
 from portal.programmes.forms.applications import ForOrganisationForm
@@ -43,7 +43,7 @@ class AdmitForm(ReasonInBothLanguages, ForOrganisationForm):
     )
 
     @classmethod
-    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
+    def about(cls, *subjects: Cohort, **_kwargs: object) -> Self:
         """Propose today, and ask for the day only where the cohort has begun before."""
         cohort, today = subjects[0], request_time().date()
         form = cls(data={"joined_on": today})
@@ -139,7 +139,7 @@ class EndForm(TerminationForm):
     )
 
     @classmethod
-    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
+    def about(cls, *subjects: Participation, **_kwargs: object) -> Self:
         """Offer the waiting list to a company that keeps its place there, and to undo a mistake."""
         form, application = cls(), subjects[0].application
         if not is_untouched(subjects[0]):
@@ -265,7 +265,7 @@ class DropForm(ReasonInBothLanguages, BlankForm):
     together = BooleanField()
 
     @classmethod
-    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
+    def about(cls, *subjects: Milestone, **_kwargs: object) -> Self:
         """Offer to drop what came at the same time, such as the same for a whole cohort."""
         form = cls()
         if number := len(planned_together(subjects[0])):

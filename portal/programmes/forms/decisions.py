@@ -1,11 +1,11 @@
 """What staff fill in to decide on an application."""
 
 from collections.abc import Mapping
-from typing import Any, ClassVar, Self
+from typing import ClassVar, Self
 from uuid import UUID
 
 from flask_babel import lazy_gettext as _
-from wtforms import HiddenField, RadioField
+from wtforms import Field, HiddenField, RadioField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
@@ -35,7 +35,7 @@ class ChecklistForm(Form):
     def about(cls, application: Application) -> Self:
         """Ask about every term of the call, with what was said of it so far."""
         checklist = queries.checklist(application)
-        fields: dict[str, Any] = {"checklist": checklist}
+        fields: dict[str, object] = {"checklist": checklist}
         for item in checklist.items:
             fields |= fields_of(item)
         form: Self = type("ChecklistForm", (cls,), fields)()
@@ -55,7 +55,7 @@ class ChecklistForm(Form):
         }
 
 
-def fields_of(item: ChecklistItem) -> dict[str, Any]:
+def fields_of(item: ChecklistItem) -> dict[str, Field]:
     """Return the two fields that ask about one term."""
     name, check = item.criterion.id.hex, item.check
     both = [SelectChoice("yes", _("Meets it")), SelectChoice("no", _("Does not"))]

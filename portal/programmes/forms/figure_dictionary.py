@@ -1,11 +1,11 @@
 """What staff fill in about the dictionary of figures, and when a programme asks for which."""
 
 from collections.abc import Mapping, Sequence
-from typing import Any, ClassVar, Self
+from typing import ClassVar, Self
 from uuid import UUID
 
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, SelectField
+from wtforms import BooleanField, Field, SelectField
 from wtforms.validators import Length
 
 from portal.models import (
@@ -56,7 +56,7 @@ class FigureForm(Form):
     )
 
     @classmethod
-    def about(cls, *subjects: Any) -> Self:
+    def about(cls, *subjects: object) -> Self:
         """Offer units, periods and ways to add up."""
         form: Self = super().about(*subjects)
         form.unit.choices = choices(FigureUnit)
@@ -81,7 +81,7 @@ class EditFigureForm(Edited, FigureForm):
     """Edit an existing figure."""
 
 
-def fields_of(figure: Figure) -> dict[str, Any]:
+def fields_of(figure: Figure) -> dict[str, Field]:
     """Return the fields that say when a figure is asked."""
     fields = (
         BooleanField(_("At the start")),
@@ -113,7 +113,7 @@ class PlanForm(Form):
         return form
 
     @property
-    def rows(self) -> Sequence[tuple[Figure, Sequence[Any]]]:
+    def rows(self) -> Sequence[tuple[Figure, Sequence[Field]]]:
         """The figures with their fields."""
         return [(each, [self[field_name(each, part)] for part in PARTS]) for each in self.figures]
 

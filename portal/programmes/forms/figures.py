@@ -6,7 +6,7 @@ from typing import Any, ClassVar, Self
 
 from flask import request
 from flask_babel import lazy_gettext as _
-from wtforms import EmailField, SelectField
+from wtforms import EmailField, Field, SelectField
 from wtforms.validators import DataRequired, Email, Length
 
 from portal.core.addresses import email_address
@@ -161,7 +161,7 @@ class FiguresForm(Form):
         return [fate for fate in CompanyFate if fate is not CompanyFate.UNREACHABLE]
 
     @property
-    def figures(self) -> Sequence[tuple[SheetEntry, Any]]:
+    def figures(self) -> Sequence[tuple[SheetEntry, Field]]:
         """The figures with their fields, in order."""
         return [(each, self[name_of(each)]) for each in self.sheet.entries]
 
@@ -195,7 +195,7 @@ class FiguresForm(Form):
         sentences = [AS_BEFORE, nothing_new and NOTHING_NEW, still_empty and STILL_EMPTY]
         return " ".join(translate(text) for text in sentences if text)
 
-    def ask_what_was_meant(self, entry: SheetEntry, field: Any) -> None:
+    def ask_what_was_meant(self, entry: SheetEntry, field: Field) -> None:
         """Ask once about an amount that is a thousand times another; the answer counts."""
         unit, before, text = entry.figure.unit, entry.before, MEANT
         if before is None and entry.from_register:
@@ -340,7 +340,7 @@ class HandOverForm(BlankForm):
     figure_request: FigureRequest
 
     @classmethod
-    def about(cls, *subjects: Any, **_options: object) -> Self:
+    def about(cls, *subjects: FigureRequest, **_options: object) -> Self:
         """Remember which company's link is sent on."""
         form = cls()
         form.figure_request = subjects[0]

@@ -9,7 +9,7 @@ from wtforms.validators import InputRequired, Length, NumberRange
 
 from portal.aid.forms import Sum
 from portal.core.wording import N_, Sentence
-from portal.models import Programme
+from portal.models import BudgetLine, Programme
 from portal.platform import language
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
@@ -101,7 +101,7 @@ class ExpenseForm(BlankForm):
     other_year = BooleanField(_("It was paid in another year, and belongs to this line"))
 
     @classmethod
-    def about(cls, *subjects: Any, **kwargs: object) -> Self:
+    def about(cls, *subjects: BudgetLine, **kwargs: object) -> Self:
         """Begin with nothing, and remember the year that the line is for."""
         form = super().about(*subjects, **kwargs)
         form.year = subjects[0].year

@@ -1,6 +1,6 @@
 """What is filled in about times for talks."""
 
-from typing import Any, Self
+from typing import Self
 
 from flask_babel import lazy_gettext as _
 from wtforms import RadioField
@@ -66,7 +66,7 @@ class TakeTimeForm(BlankForm):
     )
 
     @classmethod
-    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
+    def about(cls, *subjects: Application, **_kwargs: object) -> Self:
         """Offer what is free, on the clock of the call."""
         form = cls()
         application: Application = subjects[0]

@@ -1,12 +1,13 @@
 """What staff fill in to decide on several applications at once."""
 
 from collections.abc import Mapping
-from typing import Any, Self
+from typing import Self
 from uuid import UUID
 
 from flask import request
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
+from sqlalchemy import Row
 from wtforms import RadioField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, ValidationError
@@ -117,14 +118,14 @@ def is_below(address: Mapping[str, str]) -> bool:
     return address.get("tick") == "below"
 
 
-def is_ticked(row: Any, cut: Cut, *, below: bool) -> bool:
+def is_ticked(row: Row[UUID, str, float | None], cut: Cut, *, below: bool) -> bool:
     """Tell whether an application stands on the side of the line that was asked for."""
     if below:
         return row.score is not None and row.id not in cut.above | cut.tied
     return row.id in cut.above
 
 
-def label_of(row: Any, cut: Cut) -> str:
+def label_of(row: Row[UUID, str, float | None], cut: Cut) -> str:
     """Name an application with its score, and say that it is tied at the line."""
     if row.score is None:
         return str(row.applicant_name)

@@ -26,7 +26,7 @@ from portal.programmes.rules.mentor_sessions import (
 )
 from portal.programmes.service.mentor_reports import Notes
 from portal.programmes.service.mentor_sessions import Appointment
-from portal.web.forms.fields import DayField, Prose, Trimmed
+from portal.web.forms.fields import DayField, Label, Prose, Trimmed
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.times import ClockField, ZonedField
 
@@ -38,7 +38,7 @@ HELD = "held"
 SENSIBLE = NumberRange(min=5, max=480, message=_("Write a number from 5 to 480."))
 
 
-def minutes_field(label: Any) -> MinutesField:
+def minutes_field(label: Label) -> MinutesField:
     """Ask how long a time is."""
     return MinutesField(
         label,
@@ -175,7 +175,7 @@ class CancelSessionForm(BlankForm):
     reopen = BooleanField(_("Another company can book this time"))
 
     @classmethod
-    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
+    def about(cls, *subjects: MentorSession, **_kwargs: object) -> Self:
         """Ask the mentor whether the time stays open; what a company gives back does."""
         session: MentorSession = subjects[0]
         form = cls()

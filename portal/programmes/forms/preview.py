@@ -1,7 +1,8 @@
 """The questions of a call as an applicant will meet them: to try them, and nothing is kept."""
 
-from typing import Any, Self
+from typing import Self
 
+from portal.core.wording import Sentence
 from portal.models import Question, QuestionKind
 from portal.platform.language import say
 from portal.programmes.forms.answers import PageForm, name_of
@@ -34,7 +35,7 @@ class PreviewForm(PageForm):
                 field.errors = [say(reason)]
                 self.accepted = False
 
-    def answer_error(self, question: Question, value: Any) -> Any:
+    def answer_error(self, question: Question, value: object) -> Sentence | None:
         """Say what would keep an answer from being sent, if it is asked."""
         return (
             rules.submission_error(question, value)

@@ -1,6 +1,6 @@
 """What staff fill in about programmes, cohorts and agreements."""
 
-from typing import Any, Self
+from typing import Self
 from uuid import UUID
 
 from flask_babel import lazy_gettext as _
@@ -56,7 +56,7 @@ class ProgrammeForm(Form):
     )
 
     @classmethod
-    def about(cls, *subjects: Any) -> Self:
+    def about(cls, *subjects: object) -> Self:
         """Offer the kinds of programme that there are."""
         form: Self = super().about(*subjects)
         form.kind.choices = choices(ProgrammeKind)
@@ -105,7 +105,7 @@ class CohortForm(Form):
     manager_id = SelectField(_("Who runs it"), coerce=as_id)
 
     @classmethod
-    def about(cls, *subjects: Any) -> Self:
+    def about(cls, *subjects: object) -> Self:
         """Offer the team as managers; a manager who has left it stays as a choice."""
         form: Self = super().about(*subjects)
         form.manager_id.choices = with_present(team_choices(), subjects[0], "manager")
@@ -156,7 +156,7 @@ class AgreementForm(Form):
         return cls(obj=latest, data={"edited_version": latest.number if latest else 0})
 
 
-def with_present(offered: list[SelectChoice], subject: Any, role: str) -> list[SelectChoice]:
+def with_present(offered: list[SelectChoice], subject: object, role: str) -> list[SelectChoice]:
     """Return the people offered, and whoever has the role now even if no longer of the team."""
     present = getattr(subject, role, None)
     if present is None or any(choice.value == present.id for choice in offered):

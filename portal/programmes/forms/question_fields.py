@@ -43,9 +43,9 @@ class DayInput(DateInput):  # type: ignore[misc]  # WTForms has no type hints
     """A day, typed or chosen from the browser's calendar, and kept as it was typed."""
 
 
-def field_for(question: Question) -> Any:
+def field_for(question: Question) -> Field:
     """Return the field that asks a question."""
-    kwargs = {
+    kwargs: dict[str, object] = {
         "label": says(question, "label"),
         "description": says(question, "help"),
         "validators": [RequiredToSend()] if question.required else [Optional()],
@@ -53,12 +53,12 @@ def field_for(question: Question) -> Any:
     return FIELDS[question.kind](question, kwargs)
 
 
-def short(_question: Question, kwargs: dict[str, Any]) -> Any:
+def short(_question: Question, kwargs: dict[str, object]) -> StringField:
     """Ask for a line."""
     return StringField(**kwargs)
 
 
-def long(_question: Question, kwargs: dict[str, Any]) -> Any:
+def long(_question: Question, kwargs: dict[str, object]) -> TextAreaField:
     """Ask for a text."""
     return TextAreaField(**kwargs)
 
@@ -91,34 +91,34 @@ def write_number(question: Question, value: str) -> str:
     return written if answer_values.read(question, written) == value else value
 
 
-def number(question: Question, kwargs: dict[str, Any]) -> Any:
+def number(question: Question, kwargs: dict[str, object]) -> NumberField:
     """Ask for a number."""
     return NumberField(
         question, **kwargs, render_kw={"inputmode": "decimal", "autocomplete": "off"}
     )
 
 
-def day(_question: Question, kwargs: dict[str, Any]) -> Any:
+def day(_question: Question, kwargs: dict[str, object]) -> StringField:
     """Ask for a day."""
     return StringField(**kwargs, widget=DayInput())
 
 
-def link(_question: Question, kwargs: dict[str, Any]) -> Any:
+def link(_question: Question, kwargs: dict[str, object]) -> StringField:
     """Ask for the address of a page."""
     return StringField(**kwargs, widget=URLInput())
 
 
-def email(_question: Question, kwargs: dict[str, Any]) -> Any:
+def email(_question: Question, kwargs: dict[str, object]) -> StringField:
     """Ask for an e-mail address."""
     return StringField(**kwargs, widget=EmailInput())
 
 
-def phone(_question: Question, kwargs: dict[str, Any]) -> Any:
+def phone(_question: Question, kwargs: dict[str, object]) -> StringField:
     """Ask for a telephone number."""
     return StringField(**kwargs, widget=TelInput())
 
 
-def single(question: Question, kwargs: dict[str, Any]) -> Any:
+def single(question: Question, kwargs: dict[str, object]) -> SelectField:
     """Ask for one of several; what need not be answered can be unanswered again."""
     chosen = options(question)
     if not question.required or len(chosen) >= MANY:
@@ -128,13 +128,13 @@ def single(question: Question, kwargs: dict[str, Any]) -> Any:
     return kind(**kwargs, choices=chosen, validate_choice=False)
 
 
-def multiple(question: Question, kwargs: dict[str, Any]) -> Any:
+def multiple(question: Question, kwargs: dict[str, object]) -> SelectMultipleField:
     """Ask for as many of several as apply."""
     boxes = {"widget": ListWidget(prefix_label=False), "option_widget": CheckboxInput()}
     return SelectMultipleField(**kwargs, **boxes, choices=options(question), validate_choice=False)
 
 
-def yes_or_no(question: Question, kwargs: dict[str, Any]) -> Any:
+def yes_or_no(question: Question, kwargs: dict[str, object]) -> RadioField:
     """Ask for a yes or a no, neither of which is chosen beforehand."""
     both = [SelectChoice("yes", _("Yes")), SelectChoice("no", _("No"))]
     if not question.required:
@@ -142,7 +142,7 @@ def yes_or_no(question: Question, kwargs: dict[str, Any]) -> Any:
     return RadioField(**kwargs, choices=both, validate_choice=False)
 
 
-def upload(_question: Question, kwargs: dict[str, Any]) -> Any:
+def upload(_question: Question, kwargs: dict[str, object]) -> UploadField:
     """Ask for a file, and say which."""
     kinds = gettext("PDF, Word, Excel, PowerPoint or a picture, at most 20 megabytes.")
     return UploadField(**kwargs | {"description": f"{kwargs['description']} {kinds}".strip()})
@@ -184,7 +184,7 @@ class RowsField(Field):  # type: ignore[misc]  # WTForms has no type hints
         return [texts[at : at + width] for at in range(0, len(texts), width)]
 
 
-def rows(question: Question, kwargs: dict[str, Any]) -> Any:
+def rows(question: Question, kwargs: dict[str, object]) -> RowsField:
     """Ask for rows of a table."""
     more = gettext("Leave out what you do not need. More rows appear when you save.")
     help = f"{kwargs['description']} {more}".strip()

@@ -1,6 +1,6 @@
 """What staff fill in to have an applicant correct some sections."""
 
-from typing import Any, Self
+from typing import Self
 
 from flask_babel import lazy_gettext as _
 from wtforms import SelectMultipleField
@@ -41,7 +41,7 @@ class ReopenForm(ReasonInBothLanguages, ZonedForm):
     )
 
     @classmethod
-    def about(cls, application: Application, **_kwargs: Any) -> Self:
+    def about(cls, application: Application, **_kwargs: object) -> Self:
         """Offer the pages that the application was sent with."""
         form = cls(obj=application.call)
         pages = sections_of(application)

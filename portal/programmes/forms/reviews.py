@@ -1,10 +1,10 @@
 """What reviewers fill in, and staff about reviewers."""
 
-from typing import Any, ClassVar, Self
+from typing import ClassVar, Self
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, RadioField, SelectMultipleField
+from wtforms import BooleanField, Field, RadioField, SelectMultipleField
 from wtforms.fields import SelectChoice
 from wtforms.validators import (
     InputRequired,
@@ -154,8 +154,8 @@ class ReviewForm(Edited, Form):
         """Ask about each thing that is scored, with what was given so far."""
         scores = {score.criterion_id: score for score in review.scores}
         is_in = review.state is ReviewState.SUBMITTED
-        fields: dict[str, Any] = {"criteria": review.stage.criteria, "is_in": is_in}
-        data: dict[str, Any] = {"note": review.note, "feedback": review.feedback}
+        fields: dict[str, object] = {"criteria": review.stage.criteria, "is_in": is_in}
+        data: dict[str, object] = {"note": review.note, "feedback": review.feedback}
         for criterion in review.stage.criteria:
             name, score = criterion.id.hex, scores.get(criterion.id)
             fields |= fields_of(criterion)
@@ -189,7 +189,7 @@ class ReviewForm(Edited, Form):
         return Opinion(scores=scores, note=self.note.data or "", feedback=self.feedback.data or "")
 
 
-def fields_of(criterion: RubricCriterion) -> dict[str, Any]:
+def fields_of(criterion: RubricCriterion) -> dict[str, Field]:
     """Return the two fields about one thing that is scored."""
     name = criterion.id.hex
     return {

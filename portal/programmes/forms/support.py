@@ -1,10 +1,10 @@
 """What is asked about what a place brings, and about signing for it."""
 
 from collections.abc import Sequence
-from typing import Any, Self
+from typing import Self
 
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, FieldList, FormField, SelectField
+from wtforms import BooleanField, Field, FieldList, FormField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import (
     InputRequired,
@@ -36,7 +36,7 @@ SAVED_MEANWHILE = _(
 )
 
 
-def require_quantity(line: Any, field: Any) -> None:
+def require_quantity(line: Form, field: Field) -> None:
     """Require a quantity where the rest of a line is filled in."""
     if field.raw_data and field.raw_data[0].strip():
         return
@@ -46,7 +46,7 @@ def require_quantity(line: Any, field: Any) -> None:
     raise StopValidation
 
 
-def require_worth(line: Any, field: Any) -> None:
+def require_worth(line: Form, field: Field) -> None:
     """Require a value for each unit, or the aid would go unrecorded."""
     if line.quantity.data and field.data is None and not field.errors:
         raise ValidationError(str(_("Write what one is worth. 0 is an answer, too.")))

@@ -98,7 +98,7 @@ def call_line(
     words: tuple[str, str, str],
     number: int,
     *,
-    to: tuple[str, dict[str, Any]],
+    to: tuple[str, dict[str, object]],
     waits: bool,
 ) -> Line:
     """Return a line about a call whose promised day comes nearer."""

@@ -63,7 +63,7 @@ def cohorts_of_organisation(
     )
 
 
-PLACES: tuple[tuple[list[Any], Any], ...] = (
+PLACES: tuple[tuple[list[Any], object], ...] = (
     (panels.HOME, open_calls),
     (panels.SITEMAP, addresses),
     (panels.ORGANISATION, cohorts_of_organisation),

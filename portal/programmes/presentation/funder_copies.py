@@ -91,10 +91,10 @@ def name_sender() -> str:
 
 def write_workbook(
     report: FunderReport, earlier: Mapping[str, Sequence[Shares]]
-) -> tuple[Sequence[Sequence[Any]], Mapping[str, Sequence[Sequence[Any]]]]:
+) -> tuple[Sequence[Sequence[object]], Mapping[str, Sequence[Sequence[object]]]]:
     """Return the sheets of the funder's copy: the numbers, then the lists and the code book."""
     sections = sections_of(report)
-    first: list[Sequence[Any]] = [
+    first: list[Sequence[object]] = [
         [translate(heading) for heading in
          (N_("Section"), N_("What"), N_("At the start"), N_("Value"), N_("Unit"), N_("Covers"))],
         *rows_about(report),
@@ -106,7 +106,7 @@ def write_workbook(
             first.append([translate(SECTIONS[section.key]), name_number(number), *cells])
             book.append([name_number(number), explain_number(number)])
     first += [[translate(N_("Method and gaps")), gap] for gap in describe_gaps(report)]
-    sheets: dict[str, Sequence[Sequence[Any]]] = {
+    sheets: dict[str, Sequence[Sequence[object]]] = {
         translate(SECTIONS[section.key])[:31]: [headings(section), *list_rows(section)]
         for section in map(for_funder, sections)
         if section.key in FOR_FUNDERS
@@ -116,7 +116,7 @@ def write_workbook(
     return first, sheets | {translate(N_("Code book")): book}
 
 
-def rows_about(report: FunderReport) -> Sequence[Sequence[Any]]:
+def rows_about(report: FunderReport) -> Sequence[Sequence[object]]:
     """Return what the first sheet says before the numbers: whose report it is, and of what time."""
     facts = (
         (N_("Sender"), name_sender()),
@@ -134,7 +134,7 @@ def rows_about(report: FunderReport) -> Sequence[Sequence[Any]]:
 
 def rows_of_changes(
     report: FunderReport, changes: Sequence[ChangedNumber]
-) -> Sequence[Sequence[Any]]:
+) -> Sequence[Sequence[object]]:
     """Return the sheet of what has changed in the last report."""
     days = days_of_last(report)
     last = N_("Last report, for %(first)s to %(last)s") if days else N_("Last report")
@@ -147,7 +147,7 @@ def rows_of_changes(
     ]  # fmt: skip
 
 
-def cells_of(number: ReportNumber) -> Sequence[Any]:
+def cells_of(number: ReportNumber) -> Sequence[object]:
     """Return a number as a spreadsheet counts with it: at the start, now, its unit, its reach."""
     if number.value is None or (number.name and not number.who):
         return "", write_number(number), ""
@@ -212,7 +212,7 @@ def document_part(
     return part | {"columns": columns_in_document(for_funder(section))} if has_list else part
 
 
-def columns_in_document(section: ReportSection) -> Sequence[Mapping[str, Any]]:
+def columns_in_document(section: ReportSection) -> Sequence[Mapping[str, object]]:
     """Return the columns of a list; what is empty all the way down is left out."""
     columns = zip(section.columns, headings(section), *document_rows(section), strict=True)
     return [

@@ -244,7 +244,7 @@ def write_coverage(number: ReportNumber, *, exactly: bool = True) -> str:
     return translate(COVERED_AT_LEAST, counted=max(FEWEST, requested - FEWEST + 1), asked=requested)
 
 
-def write_cell(column: str, value: Any) -> Any:
+def write_cell(column: str, value: Any) -> object:
     """Put a cell of a list into words; numbers and days stay what they are."""
     if isinstance(value, Mapping):
         return choose(value)
@@ -262,7 +262,7 @@ def headings(section: ReportSection) -> Sequence[str]:
     return [translate(COLUMNS[column]) for column in section.columns]
 
 
-def list_rows(section: ReportSection) -> Sequence[Sequence[Any]]:
+def list_rows(section: ReportSection) -> Sequence[Sequence[object]]:
     """Return a section's list in words."""
     return [
         [write_cell(column, value) for column, value in zip(section.columns, row, strict=True)]

@@ -36,7 +36,7 @@ def cohort_session(id: UUID, *, actor: Actor) -> CohortSession:
     return present(db.session.scalar(whole))
 
 
-def same_session(cohort: Cohort, **words: Any) -> CohortSession | None:
+def same_session(cohort: Cohort, **words: object) -> CohortSession | None:
     """Return a session of the cohort with exactly these values, if any."""
     statement = select(CohortSession).filter_by(cohort_id=cohort.id, cancelled_at=None, **words)
     return db.session.scalar(statement.limit(1))

@@ -73,7 +73,7 @@ def companies(cohort: Cohort, *, mark: str | None, actor: Actor) -> PageOfRows:
     return page(rows, Order(Organisation.name_key, Participation.id), mark)
 
 
-def other_companies(cohort: Cohort, *, actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
+def other_companies(cohort: Cohort, *, actor: Actor) -> Sequence[Row[str, str]]:
     """Return the names of the other companies in a cohort that this person may see."""
     statement = (
         Organisation.visible_to(actor)

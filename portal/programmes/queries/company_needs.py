@@ -57,7 +57,7 @@ UNANSWERED = (FigureRequestState.OPEN, FigureRequestState.RETURNED)
 FOLLOWED = and_(Participation.state.in_(PRESENT), Cohort.state == CohortState.RUNNING)
 OwnAnswer = aliased(FigureRequest)
 
-Days = Mapping[Need, ColumnElement[Any]]
+Days = Mapping[Need, ColumnElement[date]]
 
 
 def urgency(days: Days) -> ColumnElement[str]:
@@ -96,7 +96,7 @@ def first_day_in_cohort() -> ColumnElement[date]:
     return case((joined_later, Participation.joined_on), else_=Cohort.starts_on)
 
 
-def first_milestone(*conditions: ColumnElement[bool]) -> ColumnElement[Any]:
+def first_milestone(*conditions: ColumnElement[bool]) -> ColumnElement[date]:
     """Return the first day on which one of a company's milestones of some kind was due."""
     first_due = select(func.min(Milestone.due_on)).where(
         Milestone.participation_id == Participation.id, *conditions
@@ -104,7 +104,7 @@ def first_milestone(*conditions: ColumnElement[bool]) -> ColumnElement[Any]:
     return first_due.correlate(Participation).scalar_subquery()
 
 
-def first_day_owed(*conditions: ColumnElement[bool]) -> ColumnElement[Any]:
+def first_day_owed(*conditions: ColumnElement[bool]) -> ColumnElement[date]:
     """Return the first day by which a company owes figures."""
     owed = select(func.min(FigureRequest.due_on)).where(
         FigureRequest.participation_id == Participation.id,
@@ -114,7 +114,7 @@ def first_day_owed(*conditions: ColumnElement[bool]) -> ColumnElement[Any]:
     return owed.correlate(Participation).scalar_subquery()
 
 
-def closed_since() -> ColumnElement[Any]:
+def closed_since() -> ColumnElement[date]:
     """Return since when its figures or the register say that a company is closed or bankrupt."""
     by_figures = select(func.min(FigureRequest.as_of)).where(
         FigureRequest.participation_id == Participation.id,
@@ -154,7 +154,7 @@ def signs(actor: Actor) -> Mapping[Sign, Select[Any]]:
     }
 
 
-def last_own_answer() -> ColumnElement[Any]:
+def last_own_answer() -> ColumnElement[datetime]:
     """Return when a company last answered a request itself: older requests need not be read."""
     answered_at = select(func.max(OwnAnswer.answered_at)).where(
         OwnAnswer.participation_id == Participation.id,
@@ -164,7 +164,7 @@ def last_own_answer() -> ColumnElement[Any]:
     return func.coalesce(answered_at.correlate(Participation).scalar_subquery(), never)
 
 
-def figures_reported_at() -> ColumnElement[Any]:
+def figures_reported_at() -> ColumnElement[datetime]:
     """Return when a company told its figures last.
 
     What staff enter is accepted at once, and tells of them and not of the company.
@@ -186,7 +186,7 @@ def latest(moments: Select[Any]) -> ScalarSelect[Any]:
     return newest.correlate(Participation).scalar_subquery()
 
 
-def silent_since(last: date, *, actor: Actor) -> ColumnElement[Any]:
+def silent_since(last: date, *, actor: Actor) -> ColumnElement[date]:
     """Return since when nothing is heard of a company, if that is since a day or longer."""
     days = [
         select(func.date(latest(moments), type_=Date).label("day"))
@@ -198,7 +198,7 @@ def silent_since(last: date, *, actor: Actor) -> ColumnElement[Any]:
     return select(heard_on).having(heard_on <= last).scalar_subquery()
 
 
-def mentor_hours() -> Mapping[str, ColumnElement[Any]]:
+def mentor_hours() -> Mapping[str, ColumnElement[int]]:
     """Return the minutes with mentors that both sides confirmed, and the hours agreed on."""
     going_on = Mentoring.participation_id == Participation.id, Mentoring.ended_on.is_(None)
     agreed = select(func.sum(Mentoring.hours)).where(*going_on)

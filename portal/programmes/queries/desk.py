@@ -148,7 +148,7 @@ def select_cohorts_to_move(actor: Actor, *, now: datetime) -> Select[*tuple[Any,
     )  # fmt: skip
 
 
-def select_cohorts_of_nobody(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]] | None:
+def select_cohorts_of_nobody(actor: Actor, *, now: datetime) -> Select[UUID, str, str, str] | None:
     """Select the cohorts that go on and whose manager runs no programmes any more."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None
@@ -164,7 +164,7 @@ def select_cohorts_of_nobody(actor: Actor, *, now: datetime) -> Select[*tuple[An
     )
 
 
-def select_calls_of_nobody(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]] | None:
+def select_calls_of_nobody(actor: Actor, *, now: datetime) -> Select[UUID, str, str, str] | None:
     """Select the calls that go on and whose contact runs no programmes any more."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None

@@ -3,7 +3,6 @@
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Row, select
@@ -85,7 +84,9 @@ def own_figures(place: Participation | Application, *, actor: Actor | None) -> O
     return OwnFigures(curves, waiting, link_token(waiting) if waiting and may_answer else "")
 
 
-def own_rows(place: Participation | Application) -> Sequence[Row[*tuple[Any, ...]]]:
+def own_rows(
+    place: Participation | Application,
+) -> Sequence[Row[FigureRequest, FigureValue, Figure]]:
     """Return every request of a company with every value, in order of time."""
     key = (
         FigureRequest.participation_id
@@ -129,7 +130,9 @@ def values_of_others(
     }
 
 
-def make_curve(figure: Figure, rows: Sequence[Any], others: Sequence[int]) -> Curve:
+def make_curve(
+    figure: Figure, rows: Sequence[Row[FigureRequest, FigureValue, Figure]], others: Sequence[int]
+) -> Curve:
     """Return a figure with its newest points, and where the others are."""
     newest = rows[-POINTS:]
     large = figure.unit is FigureUnit.MONEY and any(

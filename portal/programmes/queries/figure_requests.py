@@ -9,7 +9,7 @@ from typing import Any
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Row, Select, and_, case, exists, func, or_, select
-from sqlalchemy.orm import aliased, joinedload
+from sqlalchemy.orm import InstrumentedAttribute, aliased, joinedload
 from sqlalchemy.orm.interfaces import ORMOption
 
 from portal.core.dates import months_after
@@ -288,7 +288,10 @@ def applications_to_ask(*, now: datetime) -> Sequence[UUID]:
 
 
 def find_due(
-    rows: Iterable[tuple[UUID, UUID, Iterator[FigureTime]]], key: Any, *, today: date
+    rows: Iterable[tuple[UUID, UUID, Iterator[FigureTime]]],
+    key: InstrumentedAttribute[UUID | None],
+    *,
+    today: date,
 ) -> Sequence[UUID]:
     """Return those of some companies that are to be asked now, as many as one run deals with."""
     programme_plans, earlier = plans(), defaultdict(list)

@@ -3,7 +3,6 @@
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Row, func, select
@@ -33,7 +32,7 @@ MOST = 200
 
 def undecided_applications(
     stage: CallStage, *, among: Collection[UUID] | None = None, actor: Actor
-) -> Sequence[Row[*tuple[Any, ...]]]:
+) -> Sequence[Row[UUID, str, float | None]]:
     """Return the applications in a stage for which nothing is prepared, the best first.
 
     `among` leaves only some. One more than `MOST` says that there are others.

@@ -3,12 +3,12 @@
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from fractions import Fraction
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Row, Select, and_, func, or_, select
+from sqlalchemy import Row, Select, SQLColumnExpression, and_, func, or_, select
 from sqlalchemy.orm import joinedload, selectinload
 from sqlalchemy.orm.interfaces import ORMOption
 
@@ -31,6 +31,7 @@ from portal.models import (
     Participation,
     Person,
     PersonState,
+    Service,
     ServiceSide,
     SessionState,
     Tag,
@@ -81,7 +82,7 @@ def own_mentor(*, actor: Actor) -> Mentor:
     return present(db.session.scalar(statement.options(joinedload(Mentor.person))))
 
 
-def find_own_mentor(*, actor: Actor) -> Row[*tuple[Any, ...]] | None:
+def find_own_mentor(*, actor: Actor) -> Row[UUID, datetime | None] | None:
     """Return under which id somebody is a mentor, or is asked to be one, and since when."""
     statement = select(Mentor.id, Mentor.accepted_at).where(
         Mentor.person_id == actor.id, Mentor.ended_on.is_(None)
@@ -124,7 +125,7 @@ def loads(*, now: datetime, mentor: Mentor | None = None) -> Mapping[UUID, Load]
     }
 
 
-def select_active_mentorings(mentor: Mentor | None) -> Select[*tuple[Any, ...]]:
+def select_active_mentorings(mentor: Mentor | None) -> Select[UUID, int, date, date]:
     """Select what mentors have agreed on with companies, and until when."""
     statement = (
         select(Mentoring.mentor_id, Mentoring.hours, Mentoring.began_on, Cohort.ends_on)
@@ -164,7 +165,7 @@ def monthly_load(mentor: Mentor, *, but: Mentoring | None = None) -> Fraction:
     )
 
 
-def in_running_cohorts(*columns: Any) -> Select[*tuple[Any, ...]]:
+def in_running_cohorts(*columns: SQLColumnExpression[object]) -> Select[*tuple[Any, ...]]:
     """Select something of the companies that take part in a cohort now, from cohort to company."""
     running = select(Cohort.id).where(Cohort.state.in_((CohortState.PLANNED, CohortState.RUNNING)))
     return (
@@ -174,7 +175,7 @@ def in_running_cohorts(*columns: Any) -> Select[*tuple[Any, ...]]:
     )
 
 
-def services_not_covered() -> Sequence[Row[*tuple[Any, ...]]]:
+def services_not_covered() -> Sequence[Row[Service, int]]:
     """Return what companies in cohorts look for and no mentor helps with, the most wanted first."""
     covered = select(MentorSkill.skill).join(Mentor, Mentor.id == MentorSkill.mentor_id)
     demand = func.count(Participation.organisation_id.distinct()).label("companies")
@@ -192,7 +193,7 @@ def services_not_covered() -> Sequence[Row[*tuple[Any, ...]]]:
     return db.session.execute(statement.limit(20)).all()
 
 
-def trades_not_covered() -> Sequence[Row[*tuple[Any, ...]]]:
+def trades_not_covered() -> Sequence[Row[UUID, str, str, int]]:
     """Return the trades of companies in cohorts that no mentor knows, the most common first."""
     covered = select(mentor_tag.c.tag_id).join(Mentor, Mentor.id == mentor_tag.c.mentor_id)
     demand = func.count(Participation.organisation_id.distinct()).label("companies")

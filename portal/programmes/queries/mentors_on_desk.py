@@ -2,6 +2,7 @@
 
 from datetime import datetime, timedelta
 from typing import Any
+from uuid import UUID
 
 from sqlalchemy import (
     BigInteger,
@@ -73,7 +74,9 @@ def select_unconfirmed_hours(actor: Actor, *, now: datetime) -> Select[*tuple[An
     )  # fmt: skip
 
 
-def select_disputed_hours(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]] | None:
+def select_disputed_hours(
+    actor: Actor, *, now: datetime
+) -> Select[UUID, datetime, str, str] | None:
     """Select the hours in cohorts of this person of which the two sides say different things."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None

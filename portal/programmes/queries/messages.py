@@ -38,7 +38,7 @@ class Conversation:
     page: PageOfRows
 
     @property
-    def messages(self) -> Sequence[Any]:
+    def messages(self) -> Sequence[ApplicationMessage]:
         """One page of it, the newest last."""
         return self.page.rows[::-1]
 

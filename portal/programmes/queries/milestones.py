@@ -51,7 +51,7 @@ def any_milestone(id: UUID) -> Milestone:
     )
 
 
-def open_milestone(participation: Participation, **words: Any) -> Milestone | None:
+def open_milestone(participation: Participation, **words: object) -> Milestone | None:
     """Return an open milestone of the company with exactly these values, if any."""
     theirs = select(Milestone).filter_by(participation_id=participation.id, **words)
     return db.session.scalar(theirs.where(Milestone.state.in_(EDITABLE)).limit(1))

@@ -8,6 +8,7 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
+from uuid import UUID
 
 from sqlalchemy import (
     CTE,
@@ -15,6 +16,7 @@ from sqlalchemy import (
     FromClause,
     ScalarSelect,
     Select,
+    SQLColumnExpression,
     Subquery,
     and_,
     case,
@@ -83,7 +85,7 @@ def select_companies(scope: Scope, *, actor: Actor) -> Subquery:
     return union_all(participants, applicants).subquery("company")
 
 
-def select_requests(scope: Scope, company: FromClause) -> Select[Any]:
+def select_requests(scope: Scope, company: FromClause) -> Select[UUID]:
     """Select the requests to the company of the enclosing statement."""
     in_scope = case((company.c.turned_down, is_of_applicant(scope)), else_=is_of_participant(scope))
     own = FigureRequest.organisation_id == company.c.organisation_id
@@ -95,18 +97,18 @@ def is_due(today: date) -> ColumnElement[bool]:
     return or_(FigureRequest.state.not_in(UNANSWERED), FigureRequest.due_on < today)
 
 
-def earliest(requests: Select[Any]) -> ScalarSelect[Any]:
+def earliest(requests: Select[UUID]) -> ScalarSelect[UUID]:
     """Take the first of some requests."""
     return requests.order_by(FigureRequest.as_of, FigureRequest.id).limit(1).scalar_subquery()
 
 
-def newest(requests: Select[Any]) -> ScalarSelect[Any]:
+def newest(requests: Select[UUID]) -> ScalarSelect[UUID]:
     """Take the last of some requests."""
     backwards = requests.order_by(FigureRequest.as_of.desc(), FigureRequest.id.desc())
     return backwards.limit(1).scalar_subquery()
 
 
-def select_comparable_requests(scope: Scope, company: FromClause, *, until: date) -> Select[Any]:
+def select_comparable_requests(scope: Scope, company: FromClause, *, until: date) -> Select[UUID]:
     """Select the requests to a company, up to a day, that count for the enclosing figure.
 
     A figure that adds up would count twice where two cohorts ask about the same months: once the
@@ -183,7 +185,7 @@ def select_first_and_last(
     return pairs.cte("pair").prefix_with("MATERIALIZED")  # else each use runs the subqueries again
 
 
-def answer_columns(request: Any) -> Sequence[ColumnElement[Any]]:
+def answer_columns(request: type[FigureRequest]) -> Sequence[SQLColumnExpression[object]]:
     """Return the value of an answer, the company's state, and which accounts a turnover is from."""
     note = case((FigureValue.source == FigureSource.REGISTER, FigureValue.source_note))
     accounts = case((Figure.key == TURNOVER, current_value(note, request)))

@@ -3,7 +3,16 @@
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, ScalarSelect, Select, and_, case, or_, select
+from sqlalchemy import (
+    ColumnElement,
+    ScalarSelect,
+    Select,
+    SQLColumnExpression,
+    and_,
+    case,
+    or_,
+    select,
+)
 
 from portal.models import (
     Application,
@@ -57,7 +66,9 @@ def is_in_scope(scope: Scope) -> ColumnElement[bool]:
     return or_(is_of_participant(scope), is_of_applicant(scope))
 
 
-def current_value(column: Any, request: Any) -> ScalarSelect[Any]:
+def current_value(
+    column: SQLColumnExpression[object], request: type[FigureRequest]
+) -> ScalarSelect[Any]:
     """Select a column of the last correction, in a request, of the enclosing statement's figure."""
     return (
         select(column)
@@ -69,7 +80,7 @@ def current_value(column: Any, request: Any) -> ScalarSelect[Any]:
     )
 
 
-def valid_hundredths(request: Any) -> ScalarSelect[Any]:
+def valid_hundredths(request: type[FigureRequest]) -> ScalarSelect[int | None]:
     """Select that value, or NULL where staff asked back or a register speaks of a sold company."""
     is_sold = and_(request.fate == CompanyFate.SOLD, FigureValue.source == FigureSource.REGISTER)
     is_void = or_(request.state == FigureRequestState.RETURNED, is_sold)

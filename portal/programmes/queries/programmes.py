@@ -131,7 +131,7 @@ def select_programme_team(*columns: Any, now: datetime) -> Select[*tuple[Any, ..
     return select(*columns).where(Person.id.in_(granted), Person.state == PersonState.ACTIVE)
 
 
-def programme_team(*, now: datetime) -> Sequence[Row[*tuple[Any, ...]]]:
+def programme_team(*, now: datetime) -> Sequence[Row[UUID, str]]:
     """Return the ids and names of the people who run programmes at this moment."""
     people = select_programme_team(Person.id, Person.name, now=now)
     return db.session.execute(people.order_by(Person.name, Person.id)).all()

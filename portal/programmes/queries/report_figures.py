@@ -2,10 +2,9 @@
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import Row, select
 
 from portal.extensions import db
 from portal.models import (
@@ -74,7 +73,7 @@ def report_number(
     )
 
 
-def participants(programme: Programme) -> Mapping[UUID, Any]:
+def participants(programme: Programme) -> Mapping[UUID, Row[UUID, str, UUID | None]]:
     """Return the companies in the order of their first requests, with their last participation."""
     statement = (
         select(Organisation.id, Organisation.display_name, FigureRequest.participation_id)

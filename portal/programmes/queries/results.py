@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Select, and_, func, or_, select
@@ -105,7 +104,7 @@ def names(stage: CallStage, *, actor: Actor) -> Mapping[UUID, str]:
     return {id: name for id, name in db.session.execute(statement)}
 
 
-def in_stage(stage: CallStage, *, actor: Actor) -> Select[Any]:
+def in_stage(stage: CallStage, *, actor: Actor) -> Select[Application]:
     """Select the applications that reached a stage, but for those of one's own organisation."""
     return (
         Application.visible_to(actor)

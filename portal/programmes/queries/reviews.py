@@ -8,6 +8,7 @@ from uuid import UUID
 
 from sqlalchemy import ColumnElement, Row, Select, and_, func, or_, select
 from sqlalchemy.orm import joinedload, selectinload
+from sqlalchemy.orm.interfaces import ORMOption
 
 from portal.core.errors import present
 from portal.extensions import db
@@ -47,7 +48,7 @@ def reviewer(id: UUID, *, actor: Actor) -> Reviewer:
     return present(db.session.scalar(statement.options(*with_stage())))
 
 
-def with_stage() -> Sequence[Any]:
+def with_stage() -> Sequence[ORMOption]:
     """Return how a reviewer is loaded with the stage, its call and who they are."""
     call = joinedload(Reviewer.stage).joinedload(CallStage.call)
     return (call.joinedload(Call.contact), joinedload(Reviewer.person))
@@ -181,7 +182,7 @@ def own_review(id: UUID, *, actor: Actor) -> Review:
     return present(db.session.scalar(statement.options(*whole)))
 
 
-def answers_shown(review: Review) -> Mapping[str, Any]:
+def answers_shown(review: Review) -> Mapping[str, object]:
     """Return what a reviewer reads: section by section, without what is closed to blind ones."""
     sections = [
         (section, [each for each in section.questions if is_open(each, review)])

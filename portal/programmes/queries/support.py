@@ -101,7 +101,7 @@ class UnusedAid:
         return sum(grant.unused for grant in self.grants)
 
 
-def select_agreements_to_sign(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]] | None:
+def select_agreements_to_sign(actor: Actor, *, now: datetime) -> Select[UUID, str, str, str] | None:
     """Select the places that companies of this person have without an offer, to be signed."""
     if not actor.represented_ids:
         return None

@@ -243,7 +243,7 @@ def frozen_answers(questions: Iterable[Question], values: Mapping[str, Any]) -> 
     return {question.key: values.get(question.key) for question in applicable}
 
 
-def checksum(answers: Mapping[str, Any]) -> str:
+def checksum(answers: Mapping[str, object]) -> str:
     """Return the SHA-256 of answers in canonical JSON."""
     text = json.dumps(answers, sort_keys=True, separators=(",", ":"), ensure_ascii=False)
     return sha256(text.encode()).hexdigest()

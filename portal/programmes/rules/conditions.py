@@ -2,7 +2,6 @@
 
 from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
 
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.models import Question, QuestionKind
@@ -32,7 +31,7 @@ class Condition:
         """What stands above the question that depends on it."""
         return Sentence(N_("Only if %(condition)s"), {"condition": self.answer})
 
-    def is_met(self, value: Any) -> bool:
+    def is_met(self, value: object) -> bool:
         """Tell whether an answer is the one that is meant, or holds it."""
         return self.code in (value if isinstance(value, list) else [value])
 
@@ -61,7 +60,7 @@ def conditions(questions: Iterable[Question]) -> Mapping[str, Condition]:
 
 
 def applicable_questions(
-    questions: Sequence[Question], values: Mapping[str, Any]
+    questions: Sequence[Question], values: Mapping[str, object]
 ) -> Sequence[Question]:
     """Return the questions that are asked of whoever gave these answers."""
     by_key = conditions(questions)

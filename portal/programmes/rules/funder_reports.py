@@ -53,7 +53,7 @@ class ReportSection:
     rows: Sequence[Sequence[Any]] = ()
     records: Sequence[str] = ()
 
-    def as_dict(self) -> dict[str, Any]:
+    def as_dict(self) -> dict[str, object]:
         """Return the section in its stored form."""
         return asdict(self)
 

@@ -4,7 +4,6 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime
 from difflib import SequenceMatcher
 from itertools import zip_longest
-from typing import Any
 
 from portal.core.slugs import distinct, slug
 from portal.core.wording import N_, Bilingual, Sentence
@@ -61,7 +60,7 @@ def nothing_asked(sections: Sequence[Section]) -> Sentence | None:
     return None
 
 
-def too_few_options(kind: QuestionKind, options: Sequence[Any]) -> Sentence | None:
+def too_few_options(kind: QuestionKind, options: Sequence[object]) -> Sentence | None:
     """Say that there is nothing to choose between, if so."""
     if kind in CHOICES and len(options) < FEWEST_OPTIONS:
         return Sentence(N_("Write at least two options, each on its own line."))

@@ -5,7 +5,6 @@ Files are copied by the worker: no transaction waits for the store.
 
 from collections.abc import Iterable
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import select, update
@@ -48,7 +47,7 @@ def fill_in(application: Application) -> None:
             add_answer(application, question.key, value, sent_at=sent_at)
 
 
-def add_answer(application: Application, key: str, value: Any, *, sent_at: datetime) -> None:
+def add_answer(application: Application, key: str, value: object, *, sent_at: datetime) -> None:
     """Add a prefilled answer, dated when the earlier application was sent."""
     answer = Answer(
         application_id=application.id, key=key, value=value, source=FactSource.APPLICATION,

@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping
 from datetime import date, datetime
-from typing import Any
 from uuid import UUID
 
 from portal.core.errors import Mistake, NotAllowed, Refused
@@ -108,7 +107,7 @@ def finish(report_id: UUID, *, now: datetime) -> None:
     REPORT.make("finish", report, actor=PORTAL, now=now)
 
 
-def compare_with_last(report: FunderReport, *, now: datetime) -> dict[str, Any]:
+def compare_with_last(report: FunderReport, *, now: datetime) -> dict[str, object]:
     """Return what differs today from the last report that was handed over."""
     last = queries.last_handed_over(report)
     if last is None:
@@ -190,7 +189,12 @@ def plan_spending(
 
 
 def edit_budget_line(
-    line: BudgetLine, words: Mapping[str, Any], *, version: int | None, actor: Actor, now: datetime
+    line: BudgetLine,
+    words: Mapping[str, object],
+    *,
+    version: int | None,
+    actor: Actor,
+    now: datetime,
 ) -> None:
     """Change the `title`, `year` and `amount` of a budget line."""
     if not policy.runs(actor, line.programme):

@@ -2,7 +2,6 @@
 
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 
 from sqlalchemy import update
 
@@ -276,7 +275,7 @@ def options_of(question: Question, words: QuestionWords) -> list[dict[str, str]]
     )
 
 
-def field_values(question: Question) -> dict[str, Any]:
+def field_values(question: Question) -> dict[str, object]:
     """Return a question as form data, to show in an edit conflict."""
     values = {name: getattr(question, name) for name in PLAIN_FIELDS}
     for language in ("en", "nb"):

@@ -4,7 +4,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
-from typing import Any
 from uuid import UUID
 
 from flask import flash, redirect, request, url_for
@@ -135,7 +134,7 @@ def section_urls(questionnaire: Questionnaire) -> Mapping[UUID, str]:
     }
 
 
-def sidebar(questionnaire: Questionnaire, *, number: int) -> dict[str, Any]:
+def sidebar(questionnaire: Questionnaire, *, number: int) -> dict[str, object]:
     """Return what stands beside step `number`: the steps, how far it is, and who else edits."""
     me, application = current_actor().id, questionnaire.application
     people = people_of(application.organisation_id, now=request_time())
@@ -155,11 +154,11 @@ def first_incomplete(questionnaire: Questionnaire) -> int:
     return next(numbers, 1)
 
 
-def steps(questionnaire: Questionnaire, *, current: int) -> Sequence[dict[str, Any]]:
+def steps(questionnaire: Questionnaire, *, current: int) -> Sequence[dict[str, object]]:
     """Return the sections and the last check, each with how far it is."""
     id = questionnaire.application.id
     incomplete = {lack.question.section_id for lack in questionnaire.progress.lacks}
-    by_number: dict[int, dict[str, Any]] = {
+    by_number: dict[int, dict[str, object]] = {
         number: {
             "label": says(each, "title"),
             "href": url_for(".section", id=id, position=number),

@@ -22,7 +22,7 @@ Checklist = tuple[Sequence[Criterion], Mapping[tuple[UUID, UUID], bool]]
 
 def table_of(
     rows: Sequence[Any], questions: Sequence[Question], checklist: Checklist, *, base: str
-) -> Iterator[Sequence[Any]]:
+) -> Iterator[Sequence[object]]:
     """Write a heading and one row for each application."""
     versions_by_key = by_key(questions)
     criteria, ticks = checklist
@@ -41,7 +41,7 @@ def headings() -> Sequence[str]:
     ]  # fmt: skip
 
 
-def application_cells(row: Any) -> Sequence[Any]:
+def application_cells(row: Any) -> Sequence[object]:
     """Return what is known of the application itself."""
     decision = ""
     if row.decision:
@@ -74,7 +74,7 @@ def labels(versions_by_key: Mapping[str, Mapping[UUID, Question]]) -> Sequence[s
     ]
 
 
-def codebook(questions: Sequence[Question]) -> Iterator[Sequence[Any]]:
+def codebook(questions: Sequence[Question]) -> Iterator[Sequence[object]]:
     """Write what each column of answers stands for: a heading and one row for each question."""
     yield [
         _("Key"), _("Question in English"), _("Question in Norwegian"), _("Kind of answer"),
@@ -88,7 +88,7 @@ def codebook(questions: Sequence[Question]) -> Iterator[Sequence[Any]]:
 
 def table_sheets(
     rows: Sequence[Any], questions: Sequence[Question]
-) -> Mapping[str, Iterator[Sequence[Any]]]:
+) -> Mapping[str, Iterator[Sequence[object]]]:
     """Return a sheet for each question that is answered with a table, by its number and key."""
     numbered = enumerate(by_key(questions).items(), 1)
     return {
@@ -100,7 +100,7 @@ def table_sheets(
 
 def rows_of_tables(
     rows: Sequence[Any], versions: Mapping[UUID, Question]
-) -> Iterator[Sequence[Any]]:
+) -> Iterator[Sequence[object]]:
     """Write a heading and each row that applicants wrote in their tables, with whose it is."""
     columns: dict[str, str] = {}
     for version in versions.values():
@@ -126,7 +126,7 @@ def yes_or_no(met: bool | None) -> str:
     return str(_("Yes") if met else _("No"))
 
 
-def answer_cell(row: Any, versions: Mapping[UUID, Question], *, base: str) -> Any:
+def answer_cell(row: Any, versions: Mapping[UUID, Question], *, base: str) -> object:
     """Return one answer as people read it in a spreadsheet."""
     question = versions.get(row.form_version_id)
     if question is None or question.key not in row.answers:
@@ -135,7 +135,7 @@ def answer_cell(row: Any, versions: Mapping[UUID, Question], *, base: str) -> An
     return NOT_ANSWERED if value in (None, "", []) else value_cell(question, value, base=base)
 
 
-def value_cell(question: Question, value: Any, *, base: str) -> Any:
+def value_cell(question: Question, value: Any, *, base: str) -> object:
     """Return what was answered: numbers and days as such, all else as text."""
     if question.kind in {QuestionKind.SINGLE, QuestionKind.MULTIPLE}:
         return choice_labels(question, value if isinstance(value, list) else [value])
@@ -165,7 +165,7 @@ def row_text(question: Question, row: Mapping[str, str]) -> str:
     return ", ".join(f"{label}: {text}" for label, text in cells if text)
 
 
-def as_number(value: Any) -> Any:
+def as_number(value: str) -> float | str:
     """Return a number as one, so that a spreadsheet can add it up."""
     try:
         return float(value) if "." in str(value) else int(value)

@@ -1,6 +1,5 @@
 """Pages of those who apply: beginning, one's own applications, where one stands, withdrawing."""
 
-from typing import Any
 from uuid import UUID
 
 from flask import flash, redirect, render_template, request, url_for
@@ -129,7 +128,7 @@ def application(application: Application) -> ResponseReturnValue:
     )
 
 
-def next_steps(application: Application) -> dict[str, Any]:
+def next_steps(application: Application) -> dict[str, object]:
     """Return where an applicant goes on whose application did not lead to a place."""
     again, now = application.state in rules.WITHOUT_PLACE, request_time()
     open_calls = public.other_open_calls(application.call, now=now) if again else []
@@ -138,7 +137,7 @@ def next_steps(application: Application) -> dict[str, Any]:
     return {"may_try_again": again, "open_calls": open_calls, "talk": talk}
 
 
-def draft_context(application: Application) -> dict[str, Any]:
+def draft_context(application: Application) -> dict[str, object]:
     """Return what the page of a draft tells: how far it is, and who works on it."""
     questionnaire = answer_queries.questionnaire_of(application)
     return {
@@ -149,7 +148,7 @@ def draft_context(application: Application) -> dict[str, Any]:
     }
 
 
-def answers_context(application: Application) -> dict[str, Any]:
+def answers_context(application: Application) -> dict[str, object]:
     """Return what was sent; of a draft that never was, what was written."""
     if application.revision is None:
         questionnaire = answer_queries.questionnaire_of(application)
@@ -162,7 +161,7 @@ def answers_context(application: Application) -> dict[str, Any]:
     return {"sections": sections, "values": values, "files": files}
 
 
-def sent_context(application: Application) -> dict[str, Any]:
+def sent_context(application: Application) -> dict[str, object]:
     """Return what was sent and, for the applicant's own people, how to correct it."""
     if not policy.edits(current_actor(), application):
         return answers_context(application)

@@ -88,7 +88,7 @@ def export_applications(call: Call) -> ResponseReturnValue:
 
 def rows_of_file(
     call: Call, rows: Sequence[Any], questions: Sequence[Question]
-) -> Iterable[Sequence[Any]]:
+) -> Iterable[Sequence[object]]:
     """Return the rows of the file, the headings first."""
     actor, base = current_actor(), str(current_app.config["BASE_URL"])
     criteria, ticks = call_queries.criteria(call), queries.checks_of(call, actor=actor)
@@ -97,7 +97,7 @@ def rows_of_file(
 
 def pager_context(
     call: Call, filters: ApplicationFilter, page: PageOfRows, *, total: int
-) -> dict[str, Any]:
+) -> dict[str, object]:
     """Return what stands below the list: how many there are, and the pages before and after."""
 
     def to(mark: str | None) -> str | None:

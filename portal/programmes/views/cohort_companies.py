@@ -1,7 +1,6 @@
 """What staff do with the companies of a cohort: write to them, give milestones, take a file."""
 
 from collections.abc import Iterator, Sequence
-from typing import Any
 
 from flask import flash, redirect, request, url_for
 from flask.typing import ResponseReturnValue
@@ -33,7 +32,7 @@ def export_companies(cohort: Cohort) -> ResponseReturnValue:
     return exports.download(kind, "companies", company_rows(lines))
 
 
-def company_rows(lines: Sequence[CompanyLine]) -> Iterator[Sequence[Any]]:
+def company_rows(lines: Sequence[CompanyLine]) -> Iterator[Sequence[object]]:
     """Yield the headings, and a row for each company."""
     yield [
         _("Company"), _("State"), _("Why it needs somebody"), _("Figures owed since"),

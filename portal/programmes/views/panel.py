@@ -1,7 +1,6 @@
 """What a panel needs when it meets: an agenda that becomes the minutes, and the scores."""
 
 from collections.abc import Iterator, Sequence
-from typing import Any
 
 from flask import render_template, request
 from flask.typing import ResponseReturnValue
@@ -38,7 +37,7 @@ def export_scores(stage: CallStage) -> ResponseReturnValue:
     return download(kind, f"{name}-{stage.call.slug}", rows_of(stage, reviews))
 
 
-def rows_of(stage: CallStage, reviews: Sequence[Review]) -> Iterator[Sequence[Any]]:
+def rows_of(stage: CallStage, reviews: Sequence[Review]) -> Iterator[Sequence[object]]:
     """Write a heading and a row for each review."""
     labels = [str(says(each, "label")) for each in stage.criteria]
     reason = _("Why")

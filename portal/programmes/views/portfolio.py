@@ -109,7 +109,7 @@ def file_rows(
     requests: Sequence[Any],
     figures: Sequence[Figure],
     values: Mapping[tuple[UUID, str], queries.Value],
-) -> Iterator[Sequence[Any]]:
+) -> Iterator[Sequence[object]]:
     """Write a heading and one row for each time at which a company was asked."""
     names = [str(says(figure, "name")) for figure in figures]
     yield [

@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from datetime import datetime
-from typing import Any
 
 from flask import render_template, request
 from flask.typing import ResponseReturnValue
@@ -59,7 +58,7 @@ def own_application(call: Call, *, actor: Actor | None) -> Application | None:
     return call_queries.own_application(call, acting.organisation_id, actor=actor)
 
 
-def check_of(call: Call, criteria: Sequence[Criterion]) -> dict[str, Any]:
+def check_of(call: Call, criteria: Sequence[Criterion]) -> dict[str, object]:
     """Return what the terms say of the numbers in the address, and which other calls fit them."""
     measures = terms.required_measures(criteria)
     typed = {each: request.args.get(each.value, "")[:20].strip() for each in measures}

@@ -59,7 +59,7 @@ def read_choice(text: str, cut: CutResult | None) -> str:
 
 def pager_context(
     stage: CallStage, page: PageOfRows, *, selection: str, places: int | None
-) -> dict[str, Any]:
+) -> dict[str, object]:
     """Return the pages before and after, of the same list."""
 
     def to(mark: str | None) -> str | None:
