@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, Protocol
+from uuid import UUID
 
 from sqlalchemy import (
     ColumnElement,
@@ -37,12 +38,27 @@ TYPES: dict[str, Any] = {
     "number": Integer(),
     "at": Moment(),
 }
+#: Selects the columns of a `DeskRow`, in their order.
+DeskQuery = Select[UUID, str, str, str, str, str, int, datetime]
+
+
+class DeskRow(Protocol):
+    """A row of a `DeskQuery`. A column that its query leaves out is None."""
+
+    id: UUID
+    slug: str
+    name_en: str
+    name_nb: str
+    text: str
+    whose: str
+    number: int
+    at: datetime
 
 
 class Rows(Protocol):
     """A query for the rows of one kind of desk line."""
 
-    def __call__(self, *, actor: Actor, now: datetime) -> Select[Any] | None:
+    def __call__(self, *, actor: Actor, now: datetime) -> DeskQuery | None:
         """Select the rows through `columns`, or nothing where this person has none."""
 
 
@@ -52,7 +68,7 @@ class Part:
 
     key: str
     rows: Rows
-    line: Callable[[Any], Line]
+    line: Callable[[DeskRow], Line]
 
 
 PARTS: dict[str, Part] = {}
@@ -63,7 +79,7 @@ def add(*parts: Part) -> None:
     PARTS.update({part.key: part for part in parts})
 
 
-def columns(**expressions: Any) -> Sequence[ColumnElement[Any]]:
+def columns(**expressions: object) -> Sequence[ColumnElement[Any]]:
     """Return the columns of a row in their order; those that are not given are empty."""
     empty = {name: cast(null(), kind) for name, kind in TYPES.items() if name not in expressions}
     typed_columns = {name: type_coerce(column, TYPES[name]) for name, column in expressions.items()}

@@ -1,9 +1,8 @@
 """What the label asks about bodies, the strategy, and how satisfied members are."""
 
 from collections.abc import Sequence
-from typing import Any
 
-from sqlalchemy import ColumnElement, Select, case, func, or_, select
+from sqlalchemy import ColumnElement, Row, Select, case, func, or_, select
 
 from portal.core.dates import months_after
 from portal.core.wording import N_, Bilingual
@@ -53,7 +52,7 @@ YEARLY_MONTHS = 15
 MEETINGS = 2
 
 
-def bodies(at: AsOf, *kinds: BodyKind) -> Sequence[Any]:
+def bodies(at: AsOf, *kinds: BodyKind) -> Sequence[Row[Body, int, bool]]:
     """Return the bodies of some kinds, with how often each met in a year, or its members voted.
 
     The last column is whether anybody has a vote: in the assembly every member does.

@@ -2,9 +2,8 @@
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
-from typing import Any
 
-from sqlalchemy import ColumnElement, Select, and_, exists, false, func, or_, select, true
+from sqlalchemy import ColumnElement, and_, exists, false, func, or_, select, true
 from sqlalchemy.orm import aliased
 
 from portal.core.wording import N_, Bilingual, Sentence
@@ -12,7 +11,7 @@ from portal.governance.bodies import policy
 from portal.governance.bodies.queries.electorate import was_member
 from portal.governance.bodies.queries.seats import not_over
 from portal.governance.bodies.rules import SINGLE
-from portal.governance.desk_query import Part, columns
+from portal.governance.desk_query import DeskQuery, DeskRow, Part, columns
 from portal.models import (
     Actor,
     Body,
@@ -47,7 +46,7 @@ def gives_seats(actor: Actor) -> bool:
     return policy.office(actor) or any(actor.leads(id) for id in actor.body_ids)
 
 
-def ending_terms(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def ending_terms(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the seats whose term ends soon and that have no successor yet."""
     if not gives_seats(actor):
         return None
@@ -76,7 +75,7 @@ def is_followed() -> ColumnElement[bool]:
     )
 
 
-def ending_term(row: Any) -> Line:
+def ending_term(row: DeskRow) -> Line:
     """Point to a seat whose term ends soon."""
     values = {"name": row.text, "body": Bilingual.of(row, "name"), "day": row.at}
     return Line(
@@ -103,7 +102,7 @@ def is_filled_then() -> ColumnElement[bool]:
     return and_(Body.size.is_not(None), *takes_room, full)
 
 
-def ended_terms(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def ended_terms(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the expired seats that were neither renewed, handed on nor ended.
 
     Where a body has a set number of seats, those that are empty say so.
@@ -118,7 +117,7 @@ def ended_terms(*, actor: Actor, now: datetime) -> Select[Any] | None:
     return query.where(*ran_out, *undecided, *uncounted, is_managed_by(actor))
 
 
-def ended_term(row: Any) -> Line:
+def ended_term(row: DeskRow) -> Line:
     """Point to a seat whose term ran out, until somebody says what follows."""
     values = {"name": row.text, "body": Bilingual.of(row, "name")}
     return Line(
@@ -131,7 +130,7 @@ def ended_term(row: Any) -> Line:
     )  # fmt: skip
 
 
-def former_members(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def former_members(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the seats of organisations whose membership is over, for the office to decide."""
     if not policy.office(actor):
         return None
@@ -142,7 +141,7 @@ def former_members(*, actor: Actor, now: datetime) -> Select[Any] | None:
     return query.where(*seat_counts(now=now), for_members, was_member(now=now))
 
 
-def former_member(row: Any) -> Line:
+def former_member(row: DeskRow) -> Line:
     """Point to the body in which somebody sits for an organisation that is no member any more."""
     values = {"name": row.text, "organisation": row.whose, "body": Bilingual.of(row, "name")}
     return Line(
@@ -155,7 +154,7 @@ def former_member(row: Any) -> Line:
     )  # fmt: skip
 
 
-def inactive_seats(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def inactive_seats(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the seats that are inactive because the holder is not in the organisation."""
     if not gives_seats(actor):
         return None
@@ -166,7 +165,7 @@ def inactive_seats(*, actor: Actor, now: datetime) -> Select[Any] | None:
     return query.where(*is_current, ~belongs_there(now=now), is_managed_by(actor))
 
 
-def inactive_seat(row: Any) -> Line:
+def inactive_seat(row: DeskRow) -> Line:
     """Point to the body that has an inactive seat."""
     values = {"name": row.text, "organisation": row.whose, "body": Bilingual.of(row, "name")}
     return Line(
@@ -179,7 +178,7 @@ def inactive_seat(row: Any) -> Line:
     )  # fmt: skip
 
 
-def bodies_without_chair(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def bodies_without_chair(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the bodies that had a chair, and have none."""
     if not gives_seats(actor):
         return None
@@ -189,7 +188,7 @@ def bodies_without_chair(*, actor: Actor, now: datetime) -> Select[Any] | None:
     return query.where(chair, ~chair.where(follows))
 
 
-def body_without_chair(row: Any) -> Line:
+def body_without_chair(row: DeskRow) -> Line:
     """Point to a body that nobody leads."""
     return Line(
         title=Sentence(N_("“%(body)s” has no chair"), {"body": Bilingual.of(row, "name")}),
@@ -200,7 +199,7 @@ def body_without_chair(row: Any) -> Line:
     )
 
 
-def own_ending_terms(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def own_ending_terms(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the own seats whose term ends soon, where others give seats."""
     if not actor.seats:
         return None
@@ -208,7 +207,7 @@ def own_ending_terms(*, actor: Actor, now: datetime) -> Select[Any] | None:
     return query.where(*ends_soon(now=now), BodySeat.person_id == actor.id, ~is_managed_by(actor))
 
 
-def own_ending_term(row: Any) -> Line:
+def own_ending_term(row: DeskRow) -> Line:
     """Tell somebody in time that they leave, unless they are given another term."""
     return Line(
         title=Sentence(N_("Your term in “%(body)s” ends"), {"body": Bilingual.of(row, "name")}),
@@ -220,7 +219,7 @@ def own_ending_term(row: Any) -> Line:
     )
 
 
-def left_seats(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def left_seats(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the seats that wait for a successor of somebody who left."""
     own = BodySeat.organisation_id.in_(actor.represented_ids) & Body.kind.in_(policy.GROUPS)
     if not gives_seats(actor) and not actor.represented_ids:
@@ -230,7 +229,7 @@ def left_seats(*, actor: Actor, now: datetime) -> Select[Any] | None:
     return query.where(BodySeat.awaits_successor, or_(is_managed_by(actor), own))
 
 
-def left_seat(row: Any) -> Line:
+def left_seat(row: DeskRow) -> Line:
     """Point to a seat that somebody left."""
     values = {"name": row.text, "body": Bilingual.of(row, "name")}
     return Line(
@@ -242,7 +241,7 @@ def left_seat(row: Any) -> Line:
     )
 
 
-def empty_seats(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def empty_seats(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the bodies that have fewer people with a vote than seats.
 
     A seat that is handed on, and not over yet, is that of whoever follows.
@@ -261,7 +260,7 @@ def empty_seats(*, actor: Actor, now: datetime) -> Select[Any] | None:
     return query.where(*appointed, Body.size > occupied, is_managed_by(actor))
 
 
-def empty_seat(row: Any) -> Line:
+def empty_seat(row: DeskRow) -> Line:
     """Point to a body with empty seats."""
     values = {"number": row.number, "body": Bilingual.of(row, "name")}
     return Line(
@@ -273,7 +272,7 @@ def empty_seat(row: Any) -> Line:
     )
 
 
-def seat_requests(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def seat_requests(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the open requests for a seat."""
     if not gives_seats(actor):
         return None
@@ -283,7 +282,7 @@ def seat_requests(*, actor: Actor, now: datetime) -> Select[Any] | None:
     return query.where(*conditions).order_by(SeatRequest.created_at)
 
 
-def seat_request(row: Any) -> Line:
+def seat_request(row: DeskRow) -> Line:
     """Point to somebody who would like a seat."""
     values = {"name": row.text, "body": Bilingual.of(row, "name")}
     return Line(
@@ -295,14 +294,14 @@ def seat_request(row: Any) -> Line:
     )
 
 
-def unread_rules(*, actor: Actor, now: datetime) -> Select[Any]:
+def unread_rules(*, actor: Actor, now: datetime) -> DeskQuery:
     """Select the own seats that do not count before the rules on competition are accepted."""
     query = select(*columns(id=BodySeat.id, at=BodySeat.starts_at, **OF_BODY))
     mine = (BodySeat.person_id == actor.id, BodySeat.rules_id.is_(None), Body.rivals)
     return query.join_from(BodySeat, Body).where(*mine, not_over(now=now))
 
 
-def unread_rule(row: Any) -> Line:
+def unread_rule(row: DeskRow) -> Line:
     """Point somebody to the rules that they have to accept."""
     values = {"body": Bilingual.of(row, "name")}
     return Line(

@@ -154,7 +154,7 @@ class SuccessorForm(InvitationFields):
     )  # fmt: skip
 
     @classmethod
-    def about(cls, *subjects: Any) -> Self:
+    def about(cls, *subjects: BodySeat) -> Self:
         """Begin with a whole term, from today or from the day after the one that ends.
 
         Who follows somebody that left has the rest of their term.
@@ -194,7 +194,7 @@ class NextTermForm(SuccessorForm):
     seat: BodySeat
 
     @classmethod
-    def about(cls, *subjects: Any) -> SuccessorForm:
+    def about(cls, *subjects: BodySeat) -> SuccessorForm:
         """Require an e-mail address if the previous holder has left."""
         if subjects[0].awaits_successor:
             return SuccessorForm.about(*subjects)
@@ -232,7 +232,7 @@ class AppointForm(SuccessorForm):
         """Default to a whole term, and offer the seats that can have a deputy."""
         body: Body = subjects[0]
         first = today()
-        defaults: dict[str, Any] = {"starts_on": first, "ends_on": last_day_of_term(body, first)}
+        defaults: dict[str, object] = {"starts_on": first, "ends_on": last_day_of_term(body, first)}
         if body.kind is BodyKind.ASSEMBLY:
             defaults["role"] = SeatRole.CHAIR
         form = cls(data=defaults)
@@ -284,7 +284,7 @@ class RulesForm(Form):
     )
 
     @classmethod
-    def about(cls, *_subjects: Any) -> Self:
+    def about(cls, *_subjects: object) -> Self:
         """Show the rules as they stand."""
         form = cls()
         form.shown.standing = standing_rules()

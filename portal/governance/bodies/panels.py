@@ -50,7 +50,7 @@ def in_sitemap(*, now: datetime) -> Iterable[str]:
         yield url_for("governance.body", slug=body.slug)
 
 
-PLACES: tuple[tuple[list[Any], Any], ...] = (
+PLACES: tuple[tuple[list[Any], object], ...] = (
     (panels.DESK, desk_query.lines),
     (panels.ORGANISATION, of_organisation),
     (panels.SITEMAP, in_sitemap),

@@ -2,16 +2,15 @@
 
 from collections.abc import Callable
 from datetime import date, datetime, timedelta
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, String, case, cast, exists, extract, func, select
+from sqlalchemy import ColumnElement, String, case, cast, exists, extract, func, select
 
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.governance import desk_query
 from portal.governance.bodies.queries.seats import has_left
 from portal.governance.bodies.rules import DAY, first_moment
-from portal.governance.desk_query import Part, columns
+from portal.governance.desk_query import DeskQuery, DeskRow, Part, columns
 from portal.governance.meetings import policy
 from portal.governance.meetings.queries.approval import IS_DISPUTED
 from portal.governance.meetings.queries.calendars import is_called
@@ -88,7 +87,7 @@ def init_app() -> None:
 
 def line(
     title: str, why: str, endpoint: str, *, over: bool = False, waits: bool = True
-) -> Callable[[Any], Line]:
+) -> Callable[[DeskRow], Line]:
     """Return a function that makes a desk line of a row; with `over`, its moment is past."""
     return lambda row: Line(
         title=Sentence(title, {"title": row.text}),
@@ -101,7 +100,7 @@ def line(
     )
 
 
-def follow_ups(*, actor: Actor, now: datetime) -> Select[Any]:
+def follow_ups(*, actor: Actor, now: datetime) -> DeskQuery:
     """Select the open follow-ups of resolutions that the actor owns, and did not step out of."""
     day = cast(FollowUp.due_on, String)
     query = select(*columns(**OF_RESOLUTION, slug=day))
@@ -114,7 +113,7 @@ def follow_ups(*, actor: Actor, now: datetime) -> Select[Any]:
     )
 
 
-def follow_up(row: Any) -> Line:
+def follow_up(row: DeskRow) -> Line:
     """Point to an open follow-up."""
     zone = language.zone()
     by = first_moment(date.fromisoformat(row.slug) + DAY, zone=zone) if row.slug else None
@@ -127,7 +126,7 @@ def follow_up(row: Any) -> Line:
     )
 
 
-def left_follow_ups(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def left_follow_ups(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the follow-ups whose owner has left or stepped out, for those who reassign them."""
     led = led_by(actor)
     if not led and not policy.office(actor):
@@ -146,7 +145,7 @@ def left_follow_ups(*, actor: Actor, now: datetime) -> Select[Any] | None:
     return gone if policy.office(actor) else gone.where(Resolution.body_id.in_(led))
 
 
-def left_follow_up(row: Any) -> Line:
+def left_follow_up(row: DeskRow) -> Line:
     """Point to a follow-up that needs a new owner."""
     return Line(
         title=Sentence(N_("Choose who sees to “%(title)s”"), {"title": Bilingual.of(row, "name")}),
@@ -156,7 +155,7 @@ def left_follow_up(row: Any) -> Line:
     )
 
 
-def meetings_to_come(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def meetings_to_come(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the meetings that somebody is called to."""
     if not actor.seats:
         return None
@@ -180,14 +179,14 @@ def count_answers(actor: Actor) -> ColumnElement[int]:
     return counts[0] + counts[1]
 
 
-def meeting_to_come(row: Any) -> Line:
+def meeting_to_come(row: DeskRow) -> Line:
     """Point to a meeting, and ask those who have not answered whether they come."""
     read = N_("You have said whether you come. Here are the agenda and the papers.")
     why = read if row.number else N_("Read the papers, and say whether you come.")
     return line(N_("Meeting: %(title)s"), why, "governance.meeting", waits=False)(row)
 
 
-def meetings_under_way(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def meetings_under_way(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the meetings that are not over yet, but for those of which one writes the minutes.
 
     Who joins late, or looks for a paper, finds them here.
@@ -204,7 +203,7 @@ def meetings_under_way(*, actor: Actor, now: datetime) -> Select[Any] | None:
     )
 
 
-def minutes_to_approve(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def minutes_to_approve(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the minutes that await approval by the actor or a member they represent.
 
     Those were there: the person with a vote, the member whoever spoke for it.
@@ -232,13 +231,13 @@ def minutes_to_approve(*, actor: Actor, now: datetime) -> Select[Any] | None:
     )
 
 
-def minutes_that_wait(row: Any) -> Line:
+def minutes_that_wait(row: DeskRow) -> Line:
     """Point to minutes that wait to be approved."""
     why = N_("You were there.") if row.number else N_("Your organisation was there.")
     return line(N_("Approve the minutes: %(title)s"), why, "governance.minutes", over=True)(row)
 
 
-def proposals_to_answer(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def proposals_to_answer(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the proposals in writing that somebody with a vote has not answered."""
     if not any(seat.votes for seat in actor.seats):
         return None
@@ -268,7 +267,7 @@ def led_by(actor: Actor) -> list[UUID]:
     return [id for id in actor.body_ids if actor.leads(id)]
 
 
-def proposals_to_count(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def proposals_to_count(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the proposals that wait, for those who lead the body, to say what they replace."""
     if not (led := led_by(actor)):
         return None
@@ -283,7 +282,7 @@ def proposals_to_count(*, actor: Actor, now: datetime) -> Select[Any] | None:
     )
 
 
-def meetings_without_minutes(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def meetings_without_minutes(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the meetings that have begun, of the bodies that somebody leads."""
     if not (led := led_by(actor)):
         return None
@@ -293,7 +292,7 @@ def meetings_without_minutes(*, actor: Actor, now: datetime) -> Select[Any] | No
     )
 
 
-def minutes_to_correct(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def minutes_to_correct(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the minutes in which somebody asks for a correction, for those who lead the body."""
     if not (led := led_by(actor)):
         return None
@@ -302,7 +301,7 @@ def minutes_to_correct(*, actor: Actor, now: datetime) -> Select[Any] | None:
     )
 
 
-def minutes_to_finalise(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def minutes_to_finalise(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the minutes that everybody had time to read, for those who lead the body."""
     if not (led := led_by(actor)):
         return None

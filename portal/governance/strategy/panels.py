@@ -2,16 +2,15 @@
 
 from collections.abc import Iterable
 from datetime import date, datetime, time, timedelta
-from typing import Any
 from zoneinfo import ZoneInfo
 
 from flask import url_for
-from sqlalchemy import Select, String, case, cast, exists, func, literal, select
+from sqlalchemy import String, case, cast, exists, func, literal, select
 
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.governance import desk_query
 from portal.governance.bodies.queries.seats import has_left
-from portal.governance.desk_query import Part, columns
+from portal.governance.desk_query import DeskQuery, DeskRow, Part, columns
 from portal.governance.strategy import policy, rules
 from portal.governance.strategy.queries import strategies as queries
 from portal.models import (
@@ -37,7 +36,7 @@ FOR_COMPANY = N_("For %(company)s. It takes a few minutes, and you hear what bec
 TITLE = {"name_en": Consultation.title_en, "name_nb": Consultation.title_nb}
 
 
-def unsent_responses(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def unsent_responses(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the actor's unsent responses to open consultations."""
     if not (actor.standings or actor.seats):
         return None
@@ -56,7 +55,7 @@ def unsent_responses(*, actor: Actor, now: datetime) -> Select[Any] | None:
     )
 
 
-def unsent_response(row: Any) -> Line:
+def unsent_response(row: DeskRow) -> Line:
     """Ask for an answer before the last day is over."""
     return Line(
         title=Sentence(N_("Tell us what you think: “%(title)s”"), title_values(row)),
@@ -73,12 +72,12 @@ def end_of(last_day: str) -> datetime:
     return datetime.combine(after, time(), ZoneInfo(language.zone()))
 
 
-def title_values(row: Any) -> dict[str, object]:
+def title_values(row: DeskRow) -> dict[str, object]:
     """Return the title of a row for a sentence."""
     return {"title": Bilingual.of(row, "name")}
 
 
-def closed_consultations(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def closed_consultations(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the closed consultations whose outcomes are not published yet."""
     if not policy.office(actor):
         return None
@@ -95,7 +94,7 @@ def closed_consultations(*, actor: Actor, now: datetime) -> Select[Any] | None:
     )
 
 
-def closed_consultation(row: Any) -> Line:
+def closed_consultation(row: DeskRow) -> Line:
     """Point the office to thoughts that wait for an answer, or to a consultation without any."""
     heard = N_("It is closed, and members wait to hear.")
     silent = N_("It is closed, and nobody answered. Publish that, and it is over.")
@@ -108,7 +107,7 @@ def closed_consultation(row: Any) -> Line:
     )
 
 
-def silent_actions(*, actor: Actor, now: datetime) -> Select[Any]:
+def silent_actions(*, actor: Actor, now: datetime) -> DeskQuery:
     """Select the actor's actions in force that have no recent progress report."""
     cutoff = rules.local_day(now=now) - UPDATE_EVERY
     of_action = StrategyReading.action_id == func.coalesce(
@@ -132,7 +131,7 @@ def silent_actions(*, actor: Actor, now: datetime) -> Select[Any]:
     )
 
 
-def left_actions(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def left_actions(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the actions in force that nobody answers for, since whoever did has left."""
     if not policy.office(actor):
         return None
@@ -142,7 +141,7 @@ def left_actions(*, actor: Actor, now: datetime) -> Select[Any] | None:
     return whole.where(Strategy.state == StrategyState.ADOPTED, has_left(now=now))
 
 
-def left_action(row: Any) -> Line:
+def left_action(row: DeskRow) -> Line:
     """Point to an action that needs somebody else to answer for it."""
     return Line(
         title=Sentence(N_("Choose who answers for “%(title)s”"), title_values(row)),
@@ -152,7 +151,7 @@ def left_action(row: Any) -> Line:
     )
 
 
-def missing_reviews(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def missing_reviews(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the strategy in force while the last year has no review."""
     if not policy.office(actor):
         return None
@@ -162,7 +161,7 @@ def missing_reviews(*, actor: Actor, now: datetime) -> Select[Any] | None:
     return query.where(in_force, queries.waits_for_review(last_year))
 
 
-def missing_review(row: Any) -> Line:
+def missing_review(row: DeskRow) -> Line:
     """Ask the office what a year brought."""
     return Line(
         title=Sentence(N_("Write the review of %(year)s"), {"year": str(row.number)}),
@@ -172,7 +171,7 @@ def missing_review(row: Any) -> Line:
     )
 
 
-def silent_action(row: Any) -> Line:
+def silent_action(row: DeskRow) -> Line:
     """Ask whoever answers for an action how far it is."""
     return Line(
         title=Sentence(N_("How far is “%(title)s”?"), title_values(row)),

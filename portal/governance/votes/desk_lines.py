@@ -1,12 +1,11 @@
 """Votes that wait for somebody: to be cast, or to be certified."""
 
 from datetime import datetime
-from typing import Any
 
-from sqlalchemy import Select, exists, or_, select
+from sqlalchemy import exists, or_, select
 
 from portal.core.wording import N_, Bilingual, Sentence
-from portal.governance.desk_query import Part, columns
+from portal.governance.desk_query import DeskQuery, DeskRow, Part, columns
 from portal.governance.votes import policy
 from portal.governance.votes.queries.ballots import select_unseated
 from portal.models import (
@@ -25,7 +24,7 @@ from portal.web.panels import Line
 OF_BALLOT = {"id": Ballot.id, "name_en": Ballot.title_en, "name_nb": Ballot.title_nb}
 
 
-def votes_to_cast(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def votes_to_cast(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the open votes that the organisations of somebody have not used."""
     if not (actor.standings or actor.seats):
         return None
@@ -50,7 +49,7 @@ def votes_to_cast(*, actor: Actor, now: datetime) -> Select[Any] | None:
     )
 
 
-def vote_to_cast(row: Any) -> Line:
+def vote_to_cast(row: DeskRow) -> Line:
     """Point to a vote that an organisation has not used."""
     values = {"title": Bilingual.of(row, "name"), "organisation": row.text}
     return Line(
@@ -62,7 +61,7 @@ def vote_to_cast(row: Any) -> Line:
     )
 
 
-def votes_to_certify(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def votes_to_certify(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the votes that are over, and that somebody could certify."""
     led = [id for id in actor.body_ids if actor.leads(id)]
     if not policy.office(actor) and not led:
@@ -77,7 +76,7 @@ def votes_to_certify(*, actor: Actor, now: datetime) -> Select[Any] | None:
     return query if policy.office(actor) else query.where(Ballot.body_id.in_(led))
 
 
-def vote_to_certify(row: Any) -> Line:
+def vote_to_certify(row: DeskRow) -> Line:
     """Point to a vote whose protocol is to be certified."""
     return Line(
         title=Sentence(N_("Certify the vote on “%(title)s”"), {"title": Bilingual.of(row, "name")}),
@@ -88,7 +87,7 @@ def vote_to_certify(row: Any) -> Line:
     )
 
 
-def elected_without_seat(*, actor: Actor, now: datetime) -> Select[Any] | None:
+def elected_without_seat(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select who was elected to a body that had no empty seat."""
     if not policy.office(actor):
         return None
@@ -97,7 +96,7 @@ def elected_without_seat(*, actor: Actor, now: datetime) -> Select[Any] | None:
     return select_unseated(now=now).with_only_columns(*row_columns)
 
 
-def elected_person(row: Any) -> Line:
+def elected_person(row: DeskRow) -> Line:
     """Point to the body in which somebody is to get a seat."""
     values = {"name": row.text, "body": Bilingual.of(row, "name")}
     return Line(

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Mapping
 from datetime import datetime
-from typing import Any
 
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
@@ -43,7 +42,7 @@ def write_protocol(ballot: Ballot, *, now: datetime) -> bytes:
     return write_pdf("report", title, content, at=ballot.certified_at or now)
 
 
-def result_part(ballot: Ballot, result: Result, turnout: Turnout) -> Mapping[str, Any]:
+def result_part(ballot: Ballot, result: Result, turnout: Turnout) -> Mapping[str, object]:
     """Return the part with the numbers."""
     numbers = [[name_option(option), str(votes)] for option, votes in result.votes.items()]
     numbers += [
@@ -65,7 +64,7 @@ def result_part(ballot: Ballot, result: Result, turnout: Turnout) -> Mapping[str
     return {"heading": translate(N_("Result")), "numbers": entries}
 
 
-def voters_part(ballot: Ballot) -> Iterator[Mapping[str, Any]]:
+def voters_part(ballot: Ballot) -> Iterator[Mapping[str, object]]:
     """Yield the part that names who voted how; a secret vote has none."""
     if ballot.secret:
         return

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
+from uuid import UUID
 
 from sqlalchemy import and_, case, func, or_, select
 from sqlalchemy.orm import aliased, joinedload
@@ -127,7 +127,7 @@ def members_of_assembly(mark: str | None, *, now: datetime) -> PageOfRows:
     return paging.page(query, Order(Organisation.name_key, Organisation.id), mark, size=50)
 
 
-def representatives(members: PageOfRows, *, now: datetime) -> dict[Any, list[str]]:
+def representatives(members: PageOfRows, *, now: datetime) -> dict[UUID, list[str]]:
     """Return the names of those who represent these members, by organisation."""
     roles = (AffiliationRole.REPRESENTATIVE, AffiliationRole.ADMINISTRATOR)
     query = (
@@ -140,7 +140,7 @@ def representatives(members: PageOfRows, *, now: datetime) -> dict[Any, list[str
         )
         .order_by(func.lower(Person.name), Person.id)
     )
-    names: dict[Any, list[str]] = {row.id: [] for row in members.rows}
+    names: dict[UUID, list[str]] = {row.id: [] for row in members.rows}
     for organisation_id, name in db.session.execute(query):
         names[organisation_id].append(name)
     return names

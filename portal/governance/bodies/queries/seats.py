@@ -2,10 +2,9 @@
 
 from collections.abc import Sequence
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, exists, or_, select, union
+from sqlalchemy import ColumnElement, Row, Select, exists, or_, select, union
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
@@ -89,7 +88,7 @@ def has_left(*, now: datetime) -> ColumnElement[bool]:
     return or_(Person.state == PersonState.CLOSED, ~(sits | works))
 
 
-def people_in_charge(*, now: datetime) -> Sequence[Any]:
+def people_in_charge(*, now: datetime) -> Sequence[Row[UUID, str]]:
     """Return who can answer for an action or a resolution: staff, and whoever sits in a body."""
     concerned = union(
         select(StaffGrant.person_id).where(*in_force(StaffGrant, now=now)),

@@ -1,7 +1,5 @@
 """The list of bodies, the page of each, and what its chair and staff do there."""
 
-from typing import Any
-
 from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
@@ -59,7 +57,7 @@ def body(body: Body) -> ResponseReturnValue:
     )
 
 
-def rights(body: Body, *, actor: Actor | None) -> dict[str, Any]:
+def rights(body: Body, *, actor: Actor | None) -> dict[str, object]:
     """Return what a visitor may do on the page of a body, and who asks for a seat there."""
     if actor is None:
         return dict.fromkeys(

@@ -7,6 +7,7 @@ from uuid import UUID
 from flask import request
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
+from sqlalchemy import Row
 from wtforms import HiddenField
 from wtforms.fields import SelectChoice
 from wtforms.validators import Length
@@ -38,7 +39,7 @@ class AttendanceForm(BlankForm):
     came: set[UUID] = set()
 
     @classmethod
-    def about(cls, *subjects: Any, **_kwargs: object) -> "AttendanceForm":
+    def about(cls, *subjects: BodyMeeting, **_kwargs: object) -> "AttendanceForm":
         """Offer everybody who has a seat, and of the members' assembly a page of members, too."""
         meeting: BodyMeeting = subjects[0]
         form = MembersForm.of_page(meeting) if member_queries.of_members(meeting) else cls()
@@ -138,7 +139,7 @@ def read_ids(words: str | None) -> set[UUID]:
     return {id for id in map(as_id, (words or "").split()) if id}
 
 
-def name_member(row: Any) -> str:
+def name_member(row: Row[UUID, str, str, Presence | None]) -> str:
     """Return the name of a member, and what it answered when it was called."""
     name: str = row.display_name
     if row.presence in {Presence.COMING, Presence.APOLOGIES}:

@@ -12,14 +12,14 @@ from wtforms.validators import DataRequired, Length, Optional
 
 from portal.models import Body, BodyKind, GovernanceAudience, Resolution
 from portal.platform.language import localized_text
-from portal.web.forms.fields import DayField, MarkedText, Prose, Trimmed
+from portal.web.forms.fields import DayField, MarkedText, Prose, Trimmed, Validator
 from portal.web.forms.words import WordField, choices
 
 LINE = Length(max=160, message=_("Write at most 160 characters."))
 TEXT = Length(max=10_000, message=_("Write at most 10,000 characters."))
 
 
-def as_id(value: Any) -> UUID | None:
+def as_id(value: object) -> UUID | None:
     """Parse the id of a choice; an invalid one counts as no choice."""
     try:
         return value if isinstance(value, UUID) else UUID(str(value))
@@ -60,7 +60,7 @@ def audience_field() -> SelectField:
     )
 
 
-def owner_field(*validators: Any) -> SelectField:
+def owner_field(*validators: Validator) -> SelectField:
     """Ask who sees to what is resolved."""
     return SelectField(_("Who sees to it?"), validators, coerce=as_id)
 

@@ -20,7 +20,7 @@ from portal.governance.meetings.forms.fields import (
 from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.service.items import ItemWords
 from portal.governance.meetings.service.meetings import MeetingFacts
-from portal.models import AgendaItem, AgendaPurpose, BodyMeeting
+from portal.models import AgendaItem, AgendaPurpose, BodyMeeting, Person
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.fields import NewKey, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
@@ -90,7 +90,7 @@ class EnterMeetingForm(MeetingFields, CalledField, BlankForm):
     key = NewKey()
 
     @classmethod
-    def about(cls, *_subjects: Any, **_kwargs: object) -> Self:
+    def about(cls, *_subjects: object, **_kwargs: object) -> Self:
         """Ask about what is past."""
         form = cls()
         form.starts_at.label.text = gettext("When did it begin?")
@@ -199,7 +199,7 @@ class StepOutForm(BlankForm):
     )
 
     @classmethod
-    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
+    def about(cls, *subjects: AgendaItem, **_kwargs: object) -> Self:
         """Offer those who lead the body everybody who has a seat."""
         item: AgendaItem = subjects[0]
         form, actor = cls(), current_actor()
@@ -218,6 +218,6 @@ class StepOutForm(BlankForm):
         return person_id
 
 
-def people_at(meeting: BodyMeeting) -> list[Any]:
+def people_at(meeting: BodyMeeting) -> list[Person]:
     """Return who has a seat at a meeting."""
     return [place.seat.person for place in queries.places(meeting, now=request_time())]

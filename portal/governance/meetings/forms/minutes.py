@@ -1,12 +1,12 @@
 """What is written in minutes, and about resolutions."""
 
 from collections.abc import Iterable, Sequence
-from typing import Any, Self
+from typing import Self
 from uuid import UUID
 
 from flask import request
 from flask_babel import lazy_gettext as _
-from wtforms import HiddenField, RadioField, SelectField
+from wtforms import Field, HiddenField, RadioField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, StopValidation
 
@@ -92,15 +92,15 @@ class OwnerForm(Form):
 class VoteOfReason:
     """Require a vote from whoever has a reason recorded."""
 
-    def __call__(self, form: Any, field: Any) -> None:
+    def __call__(self, form: Form, field: Field) -> None:
         """Look at both answers."""
         if not field.data and form[f"{field.name}_why"].data:
             raise StopValidation(_("Choose how they voted, too."))
 
 
-def vote_fields(seats: Iterable[BodySeat]) -> dict[str, Any]:
+def vote_fields(seats: Iterable[BodySeat]) -> dict[str, Field]:
     """Ask, for each who had a vote, how they voted and why, if the minutes are to say so."""
-    fields: dict[str, Any] = {}
+    fields: dict[str, Field] = {}
     for seat in seats:
         name = name_vote(seat.id)
         fields[name] = SelectField(
@@ -139,7 +139,7 @@ class ResolutionForm(BlankForm):
     due_on = due_field()
 
     @classmethod
-    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
+    def about(cls, *subjects: AgendaItem, **_kwargs: object) -> Self:
         """Begin with the proposal, or with what is to be replaced."""
         item: AgendaItem = subjects[0]
         there = votes_on(item, now=request_time())
@@ -185,7 +185,7 @@ class ResolutionForm(BlankForm):
                 self[name].data, self[f"{name}_why"].data = vote.choice, vote.comment
 
     @property
-    def vote_questions(self) -> Sequence[tuple[Any, Any]]:
+    def vote_questions(self) -> Sequence[tuple[Field, Field]]:
         """Return, for each who had a vote, the questions how they voted and why."""
         names = [name_vote(seat.id) for seat in self.there.seats]
         return [(self[name], self[f"{name}_why"]) for name in names]

@@ -1,12 +1,12 @@
 """Form fields for the earlier resolution that an adopted proposal replaces."""
 
-from typing import Any, Self
+from typing import Self
 
 from flask_babel import lazy_gettext as _
 
 from portal.governance.meetings.forms.fields import replaces_field, resolution_choices
 from portal.governance.meetings.queries import resolutions as queries
-from portal.models import Body, Resolution
+from portal.models import Ballot, Body, Resolution, WrittenProcedure
 from portal.platform.auth.who import current_actor
 from portal.web.forms.form import Form
 
@@ -28,7 +28,7 @@ class ReplacedForm(Form):
     replaces_id = replaces_field(_("What it was to replace holds no more."))
 
     @classmethod
-    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
+    def about(cls, *subjects: Ballot | WrittenProcedure, **_kwargs: object) -> Self:
         """Offer what is in force instead; without an answer the proposal stays as it was put."""
         form, old = cls(obj=subjects[0]), subjects[0].replaces
         latest = queries.latest_in_place_of(old) if old else None

@@ -20,7 +20,7 @@ from portal.governance.meetings.forms.replacement import Replacing
 from portal.governance.meetings.queries import written as queries
 from portal.governance.meetings.service.resolutions import ResolutionWords
 from portal.governance.meetings.service.written import Proposal
-from portal.models import Body, ResolutionOutcome, WrittenChoice
+from portal.models import Body, ResolutionOutcome, WrittenChoice, WrittenProcedure
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.fields import NewKey
 from portal.web.forms.form import BlankForm
@@ -53,7 +53,7 @@ class ProposalForm(Replacing, BlankForm):
     due_on = due_field()
 
     @classmethod
-    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
+    def about(cls, *subjects: Body, **_kwargs: object) -> Self:
         """Offer the people of the body as those who see to it."""
         body: Body = subjects[0]
         form = cls()
@@ -94,7 +94,7 @@ class AnswerForm(BlankForm):
     comment = words_field(_("Do you want to add anything?"))
 
     @classmethod
-    def about(cls, *subjects: Any, **_kwargs: object) -> Self:
+    def about(cls, *subjects: WrittenProcedure, **_kwargs: object) -> Self:
         """Begin with what they answered before."""
         form = cls()
         answer = queries.own_answer(subjects[0], actor=current_actor())

@@ -45,7 +45,9 @@ def of_members(meeting: BodyMeeting) -> bool:
     return meeting.body.kind is BodyKind.ASSEMBLY
 
 
-def select_members(meeting: BodyMeeting, *, now: datetime) -> Select[*tuple[Any, ...]]:
+def select_members(
+    meeting: BodyMeeting, *, now: datetime
+) -> Select[UUID, str, str, Presence | None]:
     """Select who is a member on the day of a meeting, with what was answered for each."""
     answer = (MemberAttendance.organisation_id == Organisation.id) & (
         MemberAttendance.meeting_id == meeting.id
@@ -58,7 +60,9 @@ def select_members(meeting: BodyMeeting, *, now: datetime) -> Select[*tuple[Any,
     )
 
 
-def own_members(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Sequence[Row[Any]]:
+def own_members(
+    meeting: BodyMeeting, *, actor: Actor, now: datetime
+) -> Sequence[Row[UUID, str, str, Presence | None]]:
     """Return the members for which somebody comes, with what was answered for them."""
     if not of_members(meeting):
         return ()
@@ -113,7 +117,7 @@ def read_answers(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Member
     )
 
 
-def who_comes(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Mapping[str, Any]:
+def who_comes(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Mapping[str, object]:
     """Return what the page of a meeting says of who comes, and of the reader among them."""
     places = people_at(meeting, now=now)
     mine = next((each for each in places if each.seat.person_id == actor.id), None)
@@ -124,7 +128,7 @@ def who_comes(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Mapping[s
     return {"answers": answers, "mine": own, "quorum": answers.quorum}
 
 
-def whom_to_call(meeting: BodyMeeting, *, now: datetime) -> Mapping[str, Any]:
+def whom_to_call(meeting: BodyMeeting, *, now: datetime) -> Mapping[str, object]:
     """Return the people who get a letter about a meeting; of the assembly, how many they are."""
     if not of_members(meeting):
         return {"people": people_expected(meeting, now=now)}

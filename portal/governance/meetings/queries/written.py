@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Select, select
@@ -39,7 +38,7 @@ def procedure(id: UUID, *, actor: Actor) -> WrittenProcedure:
     return present(db.session.scalar(query.options(*whole)))
 
 
-def same_procedure(values: Mapping[str, Any], *, now: datetime) -> WrittenProcedure | None:
+def same_procedure(values: Mapping[str, object], *, now: datetime) -> WrittenProcedure | None:
     """Return what was proposed a moment ago just like this, if it is open."""
     query = select(WrittenProcedure).filter_by(state=WrittenState.OPEN, **values)
     return db.session.scalar(query.where(WrittenProcedure.created_at > now - SENT_AGAIN).limit(1))

@@ -3,7 +3,6 @@
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import select
@@ -81,7 +80,7 @@ def propose(
         raise Refused(VOTE)
     lock(body)
     words = proposal.words
-    values: dict[str, Any] = {
+    values: dict[str, object] = {
         "body_id": body.id, "title": words.title, "text": proposal.reasons,
         "proposal": words.text, "audience": words.audience, "closes_at": proposal.closes_at,
         "owner_id": words.owner_id, "due_on": words.due_on, "replaces_id": proposal.replaces_id,

@@ -1,7 +1,7 @@
 """What staff fill in about a consultation, its questions, and what became of thoughts."""
 
 from itertools import zip_longest
-from typing import Any, Self
+from typing import Self
 from uuid import UUID
 
 from flask import request
@@ -64,7 +64,7 @@ class ConsultationForm(TextsForm):
     offered: dict[UUID, Body]
 
     @classmethod
-    def about(cls, *subjects: Any) -> Self:
+    def about(cls, *subjects: Consultation) -> Self:
         """Offer the bodies that there are."""
         form: Self = super().about(*subjects)
         form.audience.choices = [

@@ -4,7 +4,7 @@ from typing import Any, ClassVar, Self
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, RadioField, SubmitField
+from wtforms import BooleanField, Field, RadioField, SubmitField
 from wtforms.fields import SelectChoice
 from wtforms.validators import Length, StopValidation
 
@@ -12,7 +12,7 @@ from portal.core.wording import Bilingual
 from portal.governance.strategy.service.responses import ResponseData, field_of, saved_answers
 from portal.models import ConsultationQuestion, ConsultationQuestionKind, ConsultationResponse
 from portal.platform.language import localized_text
-from portal.web.forms.fields import Prose
+from portal.web.forms.fields import Prose, Validator
 from portal.web.forms.form import EditedVersion, Form
 
 #: What each number of a rating says, whatever is asked: how good something is, or how important.
@@ -24,7 +24,7 @@ class AnsweredToSend:
 
     field_flags: ClassVar[dict[str, bool]] = {"required": True}
 
-    def __call__(self, form: Any, field: Any) -> None:
+    def __call__(self, form: Any, field: Field) -> None:
         """Look at what was typed or chosen."""
         if any(str(value).strip() for value in field.raw_data or ()):
             return
@@ -35,7 +35,7 @@ class AnsweredToSend:
 class OptionalAnswer:
     """Let a question be left out."""
 
-    def __call__(self, _form: Any, field: Any) -> None:
+    def __call__(self, _form: Form, field: Field) -> None:
         """Stop validation for an empty field."""
         if not any(str(value).strip() for value in field.raw_data or ()):
             field.errors = []
@@ -52,10 +52,10 @@ def options_of(question: ConsultationQuestion) -> list[SelectChoice]:
     ]
 
 
-def field_for(question: ConsultationQuestion) -> Any:
+def field_for(question: ConsultationQuestion) -> Field:
     """Return the field that asks a question."""
     label = localized_text(question, "label")
-    validators: list[Any] = [AnsweredToSend() if question.required else OptionalAnswer()]
+    validators: list[Validator] = [AnsweredToSend() if question.required else OptionalAnswer()]
     if question.kind is ConsultationQuestionKind.TEXT:
         longest = Length(max=5000, message=_("Write at most 5,000 characters."))
         return Prose(label, validators=[*validators, longest])

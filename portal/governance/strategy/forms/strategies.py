@@ -68,7 +68,7 @@ class StrategyForm(TextsForm):
     audience = SelectField(_("Who reads it"), coerce=WordField(GovernanceAudience))
 
     @classmethod
-    def about(cls, *subject: Any) -> Self:
+    def about(cls, *subject: Strategy) -> Self:
         """Begin with the next years."""
         form: Self = super().about(*subject)
         form.audience.choices = choices(READERS)
@@ -231,7 +231,7 @@ class EditActionForm(Edited, ActionForm):
     """Edit an existing action."""
 
     @classmethod
-    def about(cls, *subjects: Any) -> Self:
+    def about(cls, *subjects: StrategyAction) -> Self:
         """Offer whoever answers for it, though they may sit nowhere any more."""
         form: Self = with_owner(super().about(*subjects).offer(), subjects[0])
         form.strategy = subjects[0].aim.strategy

@@ -4,7 +4,6 @@ from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Select, and_, func, or_, select
@@ -64,7 +63,7 @@ def question(id: UUID, *, actor: Actor) -> ConsultationQuestion:
     return present(db.session.scalar(query.options(joinedload(ConsultationQuestion.consultation))))
 
 
-def with_names(responses: Select[Any]) -> Select[Any]:
+def with_names(responses: Select[ConsultationResponse]) -> Select[ConsultationResponse]:
     """Load responses with their organisation or person."""
     return responses.options(
         joinedload(ConsultationResponse.organisation),
@@ -245,7 +244,9 @@ def is_thought_of(consultation: Consultation) -> ColumnElement[bool]:
     return ConsultationAnswer.question_id.in_(question_ids)
 
 
-def select_thoughts(consultation: Consultation, *, actor: Actor | None) -> Select[Any]:
+def select_thoughts(
+    consultation: Consultation, *, actor: Actor | None
+) -> Select[ConsultationAnswer]:
     """Select the thoughts of a consultation that this visitor may read, with whose they are."""
     response = joinedload(ConsultationAnswer.response)
     return (

@@ -3,7 +3,6 @@
 from collections.abc import Collection
 from dataclasses import asdict, dataclass, field
 from datetime import date, datetime
-from typing import Any
 from uuid import UUID
 
 from uuid_utils.compat import uuid7
@@ -249,7 +248,7 @@ def answer_thoughts(
     audit.record(ConsultationAuditAction.HANDLED, consultation, actor=actor, now=now, about=about)
 
 
-def count_details(number: int) -> dict[str, Any]:
+def count_details(number: int) -> dict[str, object]:
     """Return a count as audit details."""
     return {"number": number}
 

@@ -3,7 +3,6 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import and_, select
@@ -50,7 +49,7 @@ def add_responses(consultation: Consultation, *, now: datetime) -> None:
         ConsultationResponse.consultation_id == consultation.id
     )
     have = {id for row in db.session.execute(existing) for id in row if id}
-    nobody: dict[str, Any] = {"organisation_id": None, "person_id": None}
+    nobody: dict[str, UUID | None] = {"organisation_id": None, "person_id": None}
     new = [nobody | {"organisation_id": id} for id in sorted(organisations - have)]
     new += [nobody | {"person_id": id} for id in sorted(people - have)]
     if new:

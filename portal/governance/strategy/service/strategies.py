@@ -6,6 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from sqlalchemy import func, select
+from sqlalchemy.orm import InstrumentedAttribute
 from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, Refused
@@ -231,7 +232,7 @@ def hand_on_history(action: StrategyAction) -> StrategyAction | None:
     return heir
 
 
-def require_unused(column: Any, id: UUID) -> None:
+def require_unused(column: InstrumentedAttribute[UUID | None], id: UUID) -> None:
     """Refuse to remove what thoughts went into: their givers were told, or will be."""
     if db.session.scalar(select(ConsultationAnswer.id).where(column == id).limit(1)):
         raise Refused(IN_USE)

@@ -32,7 +32,7 @@ TEXT = Length(max=8000, message=_("Write at most 8,000 characters."))
 A_TIME = InputRequired(_("Choose a day and a time."))
 
 
-def as_id(value: Any) -> Any:
+def as_id(value: object) -> object:
     """Parse an id; an invalid one fails as a choice."""
     try:
         return UUID(str(value))

@@ -1,6 +1,6 @@
 """What is entered of votes that are closed."""
 
-from typing import Any, Self
+from typing import Self
 
 from flask_babel import lazy_gettext as _
 from wtforms import HiddenField
@@ -44,11 +44,11 @@ class CountsForm(Form):
     )
 
     @classmethod
-    def about(cls, ballot: Ballot) -> Any:
+    def about(cls, ballot: Ballot) -> Self:
         """Ask for a number for each option."""
         fields = {f"votes_{n}": votes_field(name_option(o)) for n, o in enumerate(ballot.options)}
         defaults = {f"votes_{n}": option.votes for n, option in enumerate(ballot.options)}
-        form: Any = type(cls.__name__, (cls,), fields)
+        form: type[Self] = type(cls.__name__, (cls,), fields)
         return form(used=ballot.used_votes, notes=ballot.notes, **defaults)
 
     def counts(self, ballot: Ballot) -> Counts:

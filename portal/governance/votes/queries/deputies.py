@@ -2,15 +2,15 @@
 
 from collections.abc import Sequence
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import exists, or_, select
+from sqlalchemy import Row, exists, or_, select
 
 from portal.extensions import db
 from portal.governance.votes.queries.electorate import select_entitled
 from portal.models import (
     Affiliation,
+    AffiliationRole,
     Ballot,
     BallotDeputy,
     BallotEntitlement,
@@ -62,7 +62,9 @@ def represents_any(person_id: UUID, *, now: datetime) -> bool:
     return db.session.scalar(binding.limit(1)) is not None
 
 
-def colleagues(organisation_id: UUID, *, now: datetime) -> Sequence[Any]:
+def colleagues(
+    organisation_id: UUID, *, now: datetime
+) -> Sequence[Row[UUID, str, AffiliationRole]]:
     """Return the people of an organisation who do not vote for it anyway."""
     return [row for row in people_of(organisation_id, now=now) if row.role not in BINDING]
 

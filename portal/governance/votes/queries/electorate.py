@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Select, cast, exists, func, null, or_, select
+from sqlalchemy import RowMapping, Select, Subquery, cast, exists, func, null, or_, select
 from sqlalchemy.orm import aliased
 
 from portal.core.errors import present
@@ -60,7 +60,7 @@ def has_voters(ballot: Ballot) -> bool:
     return db.session.scalar(anyone.limit(1)) is not None
 
 
-def select_entitled(ballot: Ballot, among: Select[UUID]) -> Any:
+def select_entitled(ballot: Ballot, among: Select[UUID]) -> Subquery:
     """Select what some organisations may do: as it was written down, else as it would be.
 
     Before a vote opens nothing is written down, and to look at all members would take seconds.
@@ -126,7 +126,7 @@ def own_rights(ballot: Ballot, *, actor: Actor) -> Sequence[VotingRight]:
     return [make_right(ballot, row) for row in rows]
 
 
-def make_right(ballot: Ballot, row: Any) -> VotingRight:
+def make_right(ballot: Ballot, row: RowMapping) -> VotingRight:
     """Return what a row of `select_rights` says."""
     values = dict(row)
     values |= {name: values[name] or "" for name in ("voted_by", "deputy_name")}
