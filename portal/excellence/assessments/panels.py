@@ -144,7 +144,7 @@ def certificate_panel(assessment: Assessment | None) -> Panel | None:
     return Panel(template=template, rank=90, context={"assessment": assessment})
 
 
-PLACES: tuple[tuple[list[Any], Any], ...] = (
+PLACES: tuple[tuple[list[Any], object], ...] = (
     (panels.ADMINISTRATION, ENTRY),
     (panels.DESK, task_lines),
     (panels.HOME, on_home),

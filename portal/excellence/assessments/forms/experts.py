@@ -1,9 +1,10 @@
 """What is asked of experts, and about them."""
 
-from typing import Any, Self
+from typing import Self
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
+from wtforms import Field
 from wtforms.validators import (
     DataRequired,
     Length,
@@ -46,7 +47,7 @@ class ExpertScoreForm(Form):
         before = self.points.object_data, self.comment.object_data or ""
         return (self.points.data, self.comment.data or "") != before
 
-    def validate_points(self, field: Any) -> None:
+    def validate_points(self, field: Field) -> None:
         """Require a number on the scale."""
         if field.data is not None and not 0 <= field.data <= self.most:
             raise ValidationError(gettext("Write a number from 0 to %(most)s.", most=self.most))

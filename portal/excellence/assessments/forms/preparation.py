@@ -7,7 +7,7 @@ from uuid import UUID
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
-from wtforms import SelectField
+from wtforms import Field, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, Length, Optional, ValidationError
 
@@ -103,7 +103,7 @@ class ScoreForm(Edited, Form):
             if (last_time.own_points or 0) <= self.most:
                 self.own_points.data = last_time.own_points
 
-    def validate_own_points(self, field: Any) -> None:
+    def validate_own_points(self, field: Field) -> None:
         """Require a number on the scale."""
         if field.data is not None and not 0 <= field.data <= self.most:
             raise ValidationError(gettext("Write a number from 0 to %(most)s.", most=self.most))

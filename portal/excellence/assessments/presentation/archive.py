@@ -45,7 +45,7 @@ def write_pages(assessment: Assessment, content: Mapping[str, Any]) -> Iterator[
                 yield f"{each.page}{ENDINGS[language]}", page
 
 
-def render(name: str, context: Mapping[str, Any]) -> str:
+def render(name: str, context: Mapping[str, object]) -> str:
     """Write a page of the archive."""
     template = current_app.jinja_env.get_template(f"excellence/assessments/archive/{name}.html")
     return template.render(context)

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from datetime import date
 from typing import Any
+from uuid import UUID
 
 from sqlalchemy import (
     ColumnElement,
@@ -17,7 +18,7 @@ from sqlalchemy import (
     select,
     union_all,
 )
-from sqlalchemy.orm import aliased
+from sqlalchemy.orm import InstrumentedAttribute, aliased
 
 from portal.core.wording import N_
 from portal.excellence.assessments.rules import midnight
@@ -59,7 +60,7 @@ Span = tuple[date, date]
 Ended = aliased(AuditEvent)
 
 
-def results_by_year(today: date) -> dict[str, Any]:
+def results_by_year(today: date) -> dict[str, object]:
     """Return the last years, and a number of each kind for each of them: one statement.
 
     A kind of which there was nothing in all these years is left out, and so are the years before
@@ -102,7 +103,9 @@ def statement(spans: Sequence[Span], today: date) -> Any:
     )
 
 
-def line(key: str, column: Any, conditions: Sequence[ColumnElement[bool]]) -> Numbers:
+def line(
+    key: str, column: InstrumentedAttribute[UUID | None], conditions: Sequence[ColumnElement[bool]]
+) -> Numbers:
     """Select how many different things there are of each year."""
     numbers = (func.count(distinct(case((each, column)))) for each in conditions)
     return select(literal(key), *numbers).select_from(column.class_)
@@ -145,13 +148,15 @@ def is_under_way(span: Span) -> ColumnElement[bool]:
     return and_(published, or_(ran_here, Initiative.id.in_(by_contract)))
 
 
-def within(column: Any, span: Span) -> ColumnElement[bool]:
+def within(column: InstrumentedAttribute[date | None], span: Span) -> ColumnElement[bool]:
     """Return the condition for a day in a year."""
     first, after = span
     return and_(column >= first, column < after)
 
 
-def during(column: Any, span: Span, *, until: date) -> ColumnElement[bool]:
+def during(
+    column: InstrumentedAttribute[datetime], span: Span, *, until: date
+) -> ColumnElement[bool]:
     """Return the condition for a moment in a year, if it is past."""
     first, after = (midnight(day) for day in span)
     return and_(column >= first, column < min(after, midnight(until)))

@@ -93,7 +93,7 @@ def notify_experts(assessment: Assessment, *, now: datetime) -> None:
             mail.queue(mails.evidence_ready(expert, link))
 
 
-def content_of(assessment: Assessment, *, now: datetime) -> dict[str, Any]:
+def content_of(assessment: Assessment, *, now: datetime) -> dict[str, object]:
     """Return everything that shows how the cluster is run, as it is now."""
     today, scores = rules.own_day(now), queries.scores(assessment)
     newest = queries.newest_readings([score.indicator for score in scores], with_lists=True)
@@ -127,7 +127,7 @@ def recommended_before(assessment: Assessment) -> list[dict[str, str | None]]:
     ]
 
 
-def question_of(score: AssessmentScore, reading: Any) -> dict[str, Any]:
+def question_of(score: AssessmentScore, reading: Any) -> dict[str, object]:
     """Return one question with its value and the rows that it counted; what lacks is left out."""
     indicator = score.indicator
     words = {f"{name}_{each}": getattr(indicator, f"{name}_{each}")

@@ -5,7 +5,7 @@ from typing import Any, Self
 from uuid import UUID
 
 from flask_babel import lazy_gettext as _
-from wtforms import SelectField
+from wtforms import Field, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import (
     DataRequired,
@@ -24,7 +24,7 @@ from portal.excellence.indicators.service.documents import DocumentWords
 from portal.excellence.indicators.service.office import PostWords
 from portal.models import Cluster, EvidenceDocument, OfficePost
 from portal.platform.auth.who import current_actor, request_time
-from portal.web.forms.fields import DayField, NewKey, Trimmed, WholeField
+from portal.web.forms.fields import DayField, Label, NewKey, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.uploads import UploadField
 
@@ -40,7 +40,7 @@ def as_id(value: object) -> UUID:
 class ColleagueField(SelectField):  # type: ignore[misc]  # WTForms has no type hints
     """Somebody who works for the cluster."""
 
-    def __init__(self, label: Any, **kwargs: Any) -> None:
+    def __init__(self, label: Label, **kwargs: Any) -> None:
         super().__init__(label, [InputRequired(_("Choose somebody."))], coerce=as_id, **kwargs)
         people = colleagues(now=request_time())
         self.choices = [SelectChoice(each.id, each.name) for each in people]
@@ -49,7 +49,7 @@ class ColleagueField(SelectField):  # type: ignore[misc]  # WTForms has no type 
 class HolderField(SelectField):  # type: ignore[misc]  # as above
     """Somebody who works for the cluster or did before, unless their name is written."""
 
-    def __init__(self, label: Any, **kwargs: Any) -> None:
+    def __init__(self, label: Label, **kwargs: Any) -> None:
         super().__init__(label, coerce=lambda value: as_id(value) if value else None, **kwargs)
         people = colleagues(now=request_time(), former=True)
         nobody = SelectChoice("", _("Choose, or write a name"))
@@ -80,7 +80,7 @@ class DocumentFields(Form):
         description=_("Or by when it has to be here. It comes to their desk a month before."),
     )
 
-    def validate_url(self, field: Any) -> None:
+    def validate_url(self, field: Field) -> None:
         """Take addresses of pages alone."""
         if field.data and not field.data.startswith(("https://", "http://")):
             raise ValidationError(str(_("Write an address that begins with https://.")))
@@ -123,7 +123,7 @@ class EditDocumentForm(Edited, DocumentFields):
             form.edited_version.data = document.version
         return form
 
-    def validate_due_on(self, field: Any) -> None:
+    def validate_due_on(self, field: Field) -> None:
         """Require a new date with a new file or link: the stored one was for the old."""
         before, is_near = self.document, field.data and field.data <= today() + AHEAD
         is_new = self.file.upload or self.url.data not in ("", before.url)
@@ -144,7 +144,7 @@ class FoundedForm(Form):
         """Begin with the day that is kept."""
         return cls(obj=subjects[0])
 
-    def validate_founded_on(self, field: Any) -> None:
+    def validate_founded_on(self, field: Field) -> None:
         """Refuse a day that has not come."""
         if field.data and field.data > today():
             raise ValidationError(str(_("Choose a day that is not to come.")))
@@ -169,7 +169,7 @@ class PostFields(Form):
     from_on = DayField(_("First day"), [InputRequired(_("Choose a day."))])
     last_on = DayField(_("Last day"), [Optional()])
 
-    def validate_person_id(self, field: Any) -> None:
+    def validate_person_id(self, field: Field) -> None:
         """Require a person or a name."""
         if field.data and self.name.data:
             raise ValidationError(str(_("Choose somebody or write a name, not both.")))
@@ -220,7 +220,7 @@ class TrainingForm(BlankForm):
     )
     half_days = 0
 
-    def validate_days(self, field: Any) -> None:
+    def validate_days(self, field: Field) -> None:
         """Read whole and half days."""
         days = float(read_number(field.data or "") or 0)
         if not 0 < days <= 60 or days * 2 % 1:

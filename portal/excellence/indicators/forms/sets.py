@@ -6,7 +6,7 @@ from hashlib import sha256
 from typing import Any, ClassVar, Self
 
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, HiddenField, SelectField
+from wtforms import BooleanField, Field, HiddenField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, Length, NumberRange, ValidationError
 
@@ -81,7 +81,7 @@ class SetForm(Form):
         """Begin with today, and with what is known of the label."""
         return cls(data={"valid_from": today(), "most_points": 4, "pass_percent": 80})
 
-    def validate_lines(self, field: Any) -> None:
+    def validate_lines(self, field: Field) -> None:
         """Read the indicators, from the file if there is one."""
         if self.file.upload:
             field.data = write_lines(self.file.upload)

@@ -54,7 +54,7 @@ def save_reading(at: AsOf, readings: Mapping[str, ValueWithDetails]) -> None:
         last.value, last.listed, last.calculated_at = value, listed, at.now
 
 
-def as_json(reading: Reading) -> dict[str, Any]:
+def as_json(reading: Reading) -> dict[str, object]:
     """Return what stands behind a value as JSON: numbers, what lacks, both lists, their lengths."""
     return {
         "numbers": dict(reading.numbers),
@@ -65,7 +65,7 @@ def as_json(reading: Reading) -> dict[str, Any]:
     }
 
 
-def as_rows(rows: Sequence[ListedRow]) -> list[list[Any]]:
+def as_rows(rows: Sequence[ListedRow]) -> list[list[object]]:
     """Return the first rows of a list: name in both languages, what of it, day, number."""
     result = []
     for row in rows[:MOST_LISTED]:
