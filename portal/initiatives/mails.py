@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from typing import Any
 
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.models import HelpRequest, InitiativeContract, InitiativePerson, Person
@@ -120,7 +119,7 @@ def letter(
     request: HelpRequest, words: LetterWords, person: Person, *, text: str, why: str
 ) -> Letter:
     """Put a letter about a request together."""
-    values: dict[str, Any] = {
+    values: dict[str, object] = {
         "what": Bilingual.of(request.item, "name"), "company": request.organisation.display_name,
         "agreed": request.agreed or "", "quantity": request.quantity, "day": request.due_on,
         "text": text,

@@ -185,7 +185,7 @@ def addresses(*, now: datetime) -> Iterator[str]:
         yield url_for("initiatives.initiative", slug=slug)
 
 
-PLACES: tuple[tuple[list[Any], Any], ...] = (
+PLACES: tuple[tuple[list[Any], object], ...] = (
     (panels.DESK, task_lines),
     (panels.ORGANISATION, of_organisation),
     (panels.SITEMAP, addresses),

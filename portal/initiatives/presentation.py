@@ -1,7 +1,6 @@
 """What an initiative did, as the rows of a file."""
 
 from collections.abc import Iterator, Sequence
-from typing import Any
 
 from portal.core.wording import N_
 from portal.initiatives.queries.figures import YearOfHelp
@@ -13,7 +12,7 @@ HEADINGS = (
 )  # fmt: skip
 
 
-def year_rows(years: Sequence[YearOfHelp]) -> Iterator[Sequence[Any]]:
+def year_rows(years: Sequence[YearOfHelp]) -> Iterator[Sequence[object]]:
     """Yield the headings, then a row for each year."""
     yield [translate(heading) for heading in HEADINGS]
     for each in years:

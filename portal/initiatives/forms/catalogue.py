@@ -1,9 +1,9 @@
 """What is asked about something that members can ask for."""
 
-from typing import Any, Self
+from typing import Self
 
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, SelectField, SelectMultipleField
+from wtforms import BooleanField, Field, SelectField, SelectMultipleField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, Length, NumberRange, Optional, ValidationError
 from wtforms.widgets import CheckboxInput, ListWidget
@@ -82,7 +82,7 @@ class ItemForm(Form):
         benefits = [SelectChoice(each.key, says(each, "label")) for each in queries.benefits()]
         self.benefit_key.choices = [none, *benefits]
 
-    def validate_tier_ids(self, field: Any) -> None:
+    def validate_tier_ids(self, field: Field) -> None:
         """Require a kind of membership where only some bring it."""
         if self.audience.data is HelpAudience.TIERS and not field.choices:
             raise ValidationError(
@@ -91,12 +91,12 @@ class ItemForm(Form):
         if self.audience.data is HelpAudience.TIERS and not field.data:
             raise ValidationError(_("Choose at least one."))
 
-    def validate_worth_ore(self, field: Any) -> None:
+    def validate_worth_ore(self, field: Field) -> None:
         """Require a value where there is a legal basis for it."""
         if self.scheme.data and not field.data:
             raise ValidationError(_("Write what one is worth, or choose no legal basis."))
 
-    def validate_scheme(self, field: Any) -> None:
+    def validate_scheme(self, field: Field) -> None:
         """Require a legal basis where there is a value."""
         if self.worth_ore.data and not field.data:
             raise ValidationError(_("Choose the basis, or leave empty what one is worth."))

@@ -1,11 +1,11 @@
 """What is asked about an initiative, its partners, contracts and people."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import Any, Self
 from uuid import UUID
 
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, SelectField, SelectMultipleField
+from wtforms import BooleanField, Field, SelectField, SelectMultipleField
 from wtforms.fields import SelectChoice
 from wtforms.validators import Email, InputRequired, Length
 from wtforms.widgets import CheckboxInput, ListWidget
@@ -14,7 +14,7 @@ from portal.core.addresses import email_address
 from portal.extensions import db
 from portal.initiatives.queries import initiatives as queries
 from portal.initiatives.service.initiatives import Colleague, ContractTerms, InitiativeWords
-from portal.models import Initiative, InitiativeRole, PartnerRole
+from portal.models import Initiative, InitiativeContract, InitiativeRole, PartnerRole
 from portal.platform import language
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.fields import DayField, MarkedText, NewKey, OneLanguage, Trimmed
@@ -55,7 +55,7 @@ class InitiativeForm(Form):
         return InitiativeWords(**{field.name: field.data or "" for field in self if is_text(field)})
 
 
-def is_text(field: Any) -> bool:
+def is_text(field: Field) -> bool:
     """Tell whether a field holds a text in one of our languages."""
     return str(field.name).endswith(("_en", "_nb"))
 
@@ -117,7 +117,7 @@ class EditContractForm(Edited, Form):
     may_end = BooleanField(_("It may end. Nobody has to be reminded of it."))
 
     @classmethod
-    def about(cls, *subjects: Any) -> Self:
+    def about(cls, *subjects: InitiativeContract) -> Self:
         """Fill in the stored values."""
         form: Self = super().about(*subjects)
         partner = subjects[0].partner
@@ -200,7 +200,9 @@ class EditStoriesForm(Edited, StoriesForm):
     """The same form with a version, to detect concurrent edits."""
 
 
-def story_choices(selected: Sequence[Any], newest: Sequence[Any], title: Any) -> list[SelectChoice]:
+def story_choices(
+    selected: Sequence[Any], newest: Sequence[Any], title: Callable[..., str]
+) -> list[SelectChoice]:
     """Return what can be ticked: what is chosen already, then the newest."""
     rows = {row.id: row for row in (*selected, *newest)}
     return [SelectChoice(id, title(row)) for id, row in rows.items()]

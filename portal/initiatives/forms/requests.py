@@ -1,11 +1,11 @@
 """What is asked of a company that needs help, and of those who answer."""
 
 from datetime import date
-from typing import Any, Self
+from typing import Self
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, RadioField, SelectField
+from wtforms import BooleanField, Field, RadioField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, Length, NumberRange, StopValidation, ValidationError
 
@@ -69,7 +69,7 @@ class AskForm(Form):
         ]
         return form
 
-    def validate_quantity(self, field: Any) -> None:
+    def validate_quantity(self, field: Field) -> None:
         """Refuse more than is left of what there is in a year."""
         if self.left is not None and (field.data or 0) > self.left:
             raise ValidationError(translate(rules.TOO_MANY, left=self.left))
@@ -85,7 +85,7 @@ class AskForm(Form):
         return RequestedHelp(quantity=self.quantity.data, text=self.wish.data or "")
 
 
-def required_if_yes(form: Any, field: Any) -> None:
+def required_if_yes(form: Form, field: Field) -> None:
     """Require a number if the answer is yes; otherwise allow an empty field."""
     if not (field.raw_data and field.raw_data[0].strip()):
         field.errors = []
@@ -117,7 +117,7 @@ class AnswerForm(Form):
             form.quantity.data = help_request.quantity
         return form
 
-    def validate_text(self, field: Any) -> None:
+    def validate_text(self, field: Field) -> None:
         """Require a text unless the answer is yes."""
         if self.answer.data is Answer.NO and not field.data:
             raise ValidationError(_("Write why. The company reads it."))
@@ -162,7 +162,7 @@ class DeliverForm(Form):
             )
         return form
 
-    def validate_was_all(self, field: Any) -> None:
+    def validate_was_all(self, field: Field) -> None:
         """Require a confirmation where less than agreed is delivered: the rest lapses."""
         got = self.quantity.data
         if got and self.agreed and got < self.agreed and not field.data:

@@ -6,9 +6,9 @@ from datetime import date
 from typing import Any
 
 from sqlalchemy import (
-    ColumnElement,
     Integer,
     Select,
+    SQLColumnExpression,
     case,
     cast,
     extract,
@@ -80,8 +80,8 @@ def years(initiative: Initiative | None, *, since: date | None = None) -> Sequen
 
 def by_year(
     initiative: Initiative | None,
-    day: InstrumentedAttribute[Any],
-    *columns: ColumnElement[Any],
+    day: InstrumentedAttribute[date | None],
+    *columns: SQLColumnExpression[object],
     since: date | None,
 ) -> Select[*tuple[Any, ...]]:
     """Select some columns for each year that a day of its requests lies in."""

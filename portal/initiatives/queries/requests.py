@@ -10,6 +10,7 @@ from sqlalchemy import (
     ColumnElement,
     Row,
     Select,
+    SQLColumnExpression,
     Subquery,
     and_,
     case,
@@ -142,7 +143,7 @@ def same_request(
     return db.session.scalar(query.limit(1))
 
 
-def messages(request: HelpRequest) -> Sequence[Row[*tuple[Any, ...]]]:
+def messages(request: HelpRequest) -> Sequence[Row[bool, str, datetime, str]]:
     """Return what both sides wrote to each other, the oldest first."""
     query = (
         select(
@@ -241,7 +242,10 @@ def has_requests(initiative: Initiative, states: Collection[HelpState] = tuple(H
     return db.session.scalar(query.limit(1)) is not None
 
 
-def may_answer(initiative_id: Any, organisation_id: Any) -> tuple[ColumnElement[bool], ...]:
+def may_answer(
+    initiative_id: UUID | SQLColumnExpression[UUID | None],
+    organisation_id: UUID | SQLColumnExpression[UUID | None],
+) -> tuple[ColumnElement[bool], ...]:
     """Return the condition for people of an initiative who do not belong to whoever asks it."""
     own = (
         exists()
@@ -332,7 +336,7 @@ def desk_rows(*, actor: Actor, today: date, now: datetime) -> Sequence[Row[*tupl
 
 
 def request_lines(
-    whose: str, unknown: ColumnElement[Any] | None = None, *, actor: Actor
+    whose: str, unknown: ColumnElement[str] | None = None, *, actor: Actor
 ) -> Select[*tuple[Any, ...]]:
     """Select requests as a desk tells them, and whose earlier aid is `unknown`, if that matters."""
     return (
