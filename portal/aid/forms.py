@@ -10,7 +10,7 @@ from typing import Any, ClassVar, Self
 
 from flask import request
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, SelectField
+from wtforms import BooleanField, Field, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import (
     InputRequired,
@@ -39,7 +39,7 @@ from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
 from portal.platform.exchange_rates import KRONER, rate_on, rate_to_compare, write_rate
 from portal.platform.language import day, say, says
-from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed, WholeField
+from portal.web.forms.fields import DayField, Label, NewKey, Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.organisations import OrganisationField
 from portal.web.money import Kroner
@@ -69,7 +69,7 @@ class SumOfEither(Sum):
 
     unreadable = _("Write an amount, such as 4500 or 4500,50.")
     #: The error for an amount in the other currency, by the chosen currency.
-    other: ClassVar[Mapping[str, Any]] = {
+    other: ClassVar[Mapping[str, Label]] = {
         KRONER: _("This amount is in euro, and kroner is chosen as its currency. Correct one."),
         EURO: _("This amount is in kroner, and euro is chosen as its currency. Correct one."),
     }
@@ -81,7 +81,7 @@ class SumOfEither(Sum):
         self.named = named_currencies(text)
         super().process_formdata([without_euro(text)])
 
-    def post_validate(self, form: Any, validation_stopped: bool) -> None:
+    def post_validate(self, form: Form, validation_stopped: bool) -> None:
         """Refuse an amount in another currency than was chosen."""
         currency = form.currency.data
         if not self.errors and currency in self.other and {*self.named} - {currency}:
@@ -107,7 +107,7 @@ class EuroRate(Trimmed):
 
     euro: Decimal | None = None
 
-    def post_validate(self, form: Any, validation_stopped: bool) -> None:
+    def post_validate(self, form: Form, validation_stopped: bool) -> None:
         """Refuse an implausible rate. The comma in 11,648 is read as a decimal mark."""
         if self.errors or not self.data:
             return
@@ -120,7 +120,7 @@ class EuroRate(Trimmed):
 class RateOfToday(EuroRate):
     """What one euro costs today. A lost or shifted comma shows beside the last rate."""
 
-    def post_validate(self, form: Any, validation_stopped: bool) -> None:
+    def post_validate(self, form: Form, validation_stopped: bool) -> None:
         """Refuse what is more than a quarter from the last rate that is known."""
         super().post_validate(form, validation_stopped)
         last = rate_to_compare(EURO, today(now=request_time()))
@@ -129,19 +129,19 @@ class RateOfToday(EuroRate):
             raise ValidationError(say(Sentence(FAR_FROM_LAST, values)))
 
 
-def not_in_future(_form: Form, field: Any) -> None:
+def not_in_future(_form: Form, field: Field) -> None:
     """Refuse a day that has not come."""
     if field.data and field.data > today(now=request_time()):
         raise ValidationError(str(_("Choose a day that is not to come.")))
 
 
-def above_zero(_form: Form, field: Any) -> None:
+def above_zero(_form: Form, field: Field) -> None:
     """Refuse an amount of zero."""
     if field.data == 0:
         raise ValidationError(str(_("Write an amount above zero.")))
 
 
-def above_zero_without_place(form: Any, field: Any) -> None:
+def above_zero_without_place(form: Form, field: Field) -> None:
     """Refuse an amount of zero, unless it says that a place was no aid."""
     if not form.place.data:
         above_zero(form, field)
@@ -298,7 +298,7 @@ class EarlierListForm(Form):
         form.scheme.choices = scheme_choices()
         return form
 
-    def validate_lines(self, field: Any) -> None:
+    def validate_lines(self, field: Field) -> None:
         """Read the lines, and say of each that cannot be entered why."""
         if (field.data or "").count("\n") >= MOST:
             raise ValidationError(say(Sentence(TOO_MANY, {"most": MOST})))
@@ -313,7 +313,7 @@ class EarlierListForm(Form):
         elif not self.grants and not self.unclear:
             raise ValidationError(str(_("There is no grant in these lines. Each has six cells.")))
 
-    def validate_days(self, _field: Any) -> None:
+    def validate_days(self, _field: Field) -> None:
         """Ask for the date format of the list where no line shows it."""
         if self.unclear:
             question = _("Say how days are written in this list.")

@@ -71,7 +71,7 @@ def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
         )  # fmt: skip
 
 
-PLACES: tuple[tuple[list[Any], Any], ...] = (
+PLACES: tuple[tuple[list[Any], object], ...] = (
     (panels.DESK, task_lines),
     (panels.ADMINISTRATION, ENTRY),
     (panels.ORGANISATION, of_organisation),

@@ -3,8 +3,6 @@
 The portal's own words are kept in both languages, in columns like `purpose` and `purpose_nb`.
 """
 
-from typing import Any
-
 from portal.core.wording import Bilingual, Sentence
 from portal.platform.language import in_language, translate_sentence, translate_value
 
@@ -27,12 +25,12 @@ def text_columns(name: str, words: Words) -> dict[str, str | None]:
     return {name: words.en or words.nb, f"{name}_nb": words.nb or words.en}
 
 
-def stored_text(line: Any, name: str) -> Words:
+def stored_text(line: object, name: str) -> Words:
     """Return a stored text: plain, or bilingual where it has both languages."""
     text, norwegian = getattr(line, name), getattr(line, f"{name}_nb")
     return text if norwegian is None else Bilingual(text, norwegian)
 
 
-def translated_text(line: Any, name: str) -> str:
+def translated_text(line: object, name: str) -> str:
     """Return a stored text in the reader's language, where it has one."""
     return str(translate_value(stored_text(line, name)))

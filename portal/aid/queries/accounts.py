@@ -229,7 +229,7 @@ def entry(id: UUID, *, actor: Actor) -> AidEntry:
 
 def places_to_sign(
     organisation: Organisation, rooms: Sequence[SchemeRoom]
-) -> Sequence[Row[*tuple[Any, ...]]]:
+) -> Sequence[Row[str, UUID, str, str]]:
     """Return the places in cohorts that a company can sign for today, and the page to sign on."""
     names = Cohort.name_en, Cohort.name_nb
     unfit = select(AidHold.about_id).where(

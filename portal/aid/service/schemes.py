@@ -103,7 +103,7 @@ def enter_rate(rate: Decimal, *, source: str, now: datetime) -> None:
     store_rate("EUR", today(now=now), rate, source=source, now=now)
 
 
-def register_rows(grants: Iterable[Any]) -> Sequence[Sequence[Any]]:
+def register_rows(grants: Iterable[Any]) -> Sequence[Sequence[object]]:
     """Return what the public register wants of each grant, under its headings."""
     grant, profile = translate(N_("Direct grant")), cluster.profile()
     giver = profile.name if profile else ""
