@@ -48,7 +48,7 @@ def task_lines(*, actor: Actor, now: datetime) -> Iterator[Line]:
         yield from (awaited_line(row) for row in articles.unanswered_proposals(actor=actor))
 
 
-def review_line(row: Row[UUID, ArticleState, datetime, str, str]) -> Line:
+def review_line(row: Row[UUID, ArticleState, datetime, str, str | None]) -> Line:
     """Point an editor to a proposal, or to an article in review."""
     proposed = row.state is ArticleState.PROPOSED
     values = {"title": row.title, "organisation": row.organisation or ""}

@@ -232,7 +232,7 @@ def former_slug(slug: str) -> ArticleSlug | None:
     return db.session.scalar(select(ArticleSlug).where(ArticleSlug.slug == slug))
 
 
-def waiting_for_editors() -> Sequence[Row[UUID, ArticleState, datetime, str, str]]:
+def waiting_for_editors() -> Sequence[Row[UUID, ArticleState, datetime, str, str | None]]:
     """Return what waits for an editor: proposals and articles in review, the longest first."""
     query = (
         select(

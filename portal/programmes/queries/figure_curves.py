@@ -28,6 +28,8 @@ POINTS = 6
 REPORTED = (FigureRequestState.ANSWERED, FigureRequestState.ACCEPTED)
 #: Amounts from here on are drawn in thousands, in hundredths.
 THOUSANDS = 1_000_000
+#: A request with one of its values; one without values has a row, too.
+OwnRow = Row[FigureRequest, FigureValue | None, Figure | None]
 
 
 @dataclass(frozen=True)
@@ -84,9 +86,7 @@ def own_figures(place: Participation | Application, *, actor: Actor | None) -> O
     return OwnFigures(curves, waiting, link_token(waiting) if waiting and may_answer else "")
 
 
-def own_rows(
-    place: Participation | Application,
-) -> Sequence[Row[FigureRequest, FigureValue, Figure]]:
+def own_rows(place: Participation | Application) -> Sequence[OwnRow]:
     """Return every request of a company with every value, in order of time."""
     key = (
         FigureRequest.participation_id
@@ -130,9 +130,7 @@ def values_of_others(
     }
 
 
-def make_curve(
-    figure: Figure, rows: Sequence[Row[FigureRequest, FigureValue, Figure]], others: Sequence[int]
-) -> Curve:
+def make_curve(figure: Figure, rows: Sequence[OwnRow], others: Sequence[int]) -> Curve:
     """Return a figure with its newest points, and where the others are."""
     newest = rows[-POINTS:]
     large = figure.unit is FigureUnit.MONEY and any(

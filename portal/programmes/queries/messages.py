@@ -38,7 +38,7 @@ class Conversation:
     page: PageOfRows
 
     @property
-    def messages(self) -> Sequence[ApplicationMessage]:
+    def messages(self) -> Sequence[Any]:
         """One page of it, the newest last."""
         return self.page.rows[::-1]
 

@@ -11,7 +11,8 @@ from flask_wtf import FlaskForm
 from flask_wtf.file import FileField
 from markupsafe import Markup, escape
 from werkzeug.datastructures import CombinedMultiDict, MultiDict
-from wtforms import Field, PasswordField, SelectChoice, SelectField
+from wtforms import Field, PasswordField, SelectField
+from wtforms.fields.choices import Choice
 from wtforms.fields.core import UnboundField
 from wtforms.i18n import messages_path
 from wtforms.widgets import HiddenInput, Select
@@ -33,7 +34,7 @@ class ShortSelect(Select):  # type: ignore[misc]  # WTForms has no type hints
     """Writes a plain option in one go: of countries and time zones there are hundreds."""
 
     @classmethod
-    def render_option(cls, choice: SelectChoice, **kwargs: object) -> Any:
+    def render_option(cls, choice: Choice, **kwargs: object) -> Any:
         """Write one option."""
         if kwargs or choice.render_kw or choice.selected or isinstance(choice.value, bool):
             return super().render_option(choice, **kwargs)
