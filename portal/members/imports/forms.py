@@ -35,7 +35,7 @@ from portal.members.organisations.forms.organisations import countries
 from portal.members.organisations.forms.people import EXPLAINED
 from portal.models import AffiliationRole, MemberImport, OrganisationKind, SizeClass
 from portal.platform.language import NAMES, says, translate
-from portal.web.forms.fields import DayField, Trimmed, WholeField
+from portal.web.forms.fields import DayField, Label, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.uploads import UploadField
 from portal.web.forms.words import choices
@@ -291,7 +291,7 @@ class ColumnsForm(Form):
         """Tell whether a column or an answer says something of all rows."""
         return key in columns or bool(self[key].data)
 
-    def add_error(self, name: str, reason: str) -> None:
+    def add_error(self, name: str, reason: Label) -> None:
         """Refuse the form with an error at a field."""
         self.accepted = False
         self[name].errors = [reason]
