@@ -1,7 +1,7 @@
 """What the cluster did year by year, read from what the rooms keep of it."""
 
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, datetime
 from typing import Any
 from uuid import UUID
 
