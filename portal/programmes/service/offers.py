@@ -99,9 +99,11 @@ def assign_waiting_rank(application: Application, position: int | None) -> int:
 def sign(offer: Offer, *, name: str, actor: Actor, now: datetime) -> Participation | None:
     """Accept an offer; where its aid does not fit today, leave it open and hand it to staff."""
     lock(offer.application)
+    lock(offer)
     support.lock_room(offer.agreement)
     company = offer.application.organisation
-    if reason := support.why_unfit(offer.agreement, company, about=offer, now=now):
+    stands = offer.state is OfferState.OPEN and not rules.not_acceptable(offer, now=now)
+    if stands and (reason := support.why_unfit(offer.agreement, company, about=offer, now=now)):
         give_more_time(offer, now=now)
         support.postpone(offer, reason, actor=actor, now=now)
         return None

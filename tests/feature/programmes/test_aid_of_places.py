@@ -487,3 +487,12 @@ def test_who_graduates_without_having_signed_lets_its_room_go(
     assert session.scalars(select(AidHold.cents)).all() == [3_000_00]
     browser.send("programmes.move_participation", id=place.id, move="graduate")
     assert session.scalars(select(AidHold.cents)).all() == []
+
+
+def test_aid_that_does_not_fit_gives_an_expired_offer_no_time(browser, session, founder, waiting):
+    browser.send("programmes.promote", id=waiting.id)
+    session.execute(delete(AidHistory))
+    session.scalars(select(Offer)).one().expires_at = clock.now()
+    browser.sign_in(founder)
+    page = browser.send("programmes.accept_offer", SIGNED, id=waiting.id, expect=409)
+    assert "This offer expired on" in page.text
