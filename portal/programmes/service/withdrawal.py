@@ -1,4 +1,4 @@
-"""What ends with a withdrawn application: an offer, a place, a decision being prepared."""
+"""What ends with a withdrawn application: an offer, a place, a talk, a pending decision."""
 
 from datetime import datetime
 
@@ -11,6 +11,7 @@ from portal.programmes import places
 from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.queries.cohorts import lock_participation
 from portal.programmes.queries.decisions import lock_pending_decision
+from portal.programmes.queries.interviews import taken_time
 from portal.programmes.queries.offers import lock_open_offer
 from portal.programmes.service.cohorts import end_participation
 from portal.programmes.workflow import APPLICATION, DECISION, OFFER
@@ -21,6 +22,14 @@ def end_dependents(application: Application, *, actor: Actor, now: datetime) -> 
     drop_decision(application, actor=actor, now=now)
     decline_offer(application, actor=actor, now=now)
     leave_cohort(application, actor=actor, now=now)
+    release_interview_time(application, now=now)
+
+
+def release_interview_time(application: Application, *, now: datetime) -> None:
+    """Free the time that was taken for a talk, if it is still to come."""
+    time = taken_time(application)
+    if time is not None and time.starts_at > now:
+        time.application_id = None
 
 
 def decline_offer(application: Application, *, actor: Actor, now: datetime) -> None:

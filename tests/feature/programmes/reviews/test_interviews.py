@@ -58,3 +58,15 @@ def test_a_time_that_somebody_took_is_not_given_twice(browser, another_browser, 
     session.refresh(time)
     assert time.application_id == one.id
     assert session.scalars(select(Affiliation.id)).all()
+
+
+def test_the_time_of_who_withdraws_is_free_for_others(browser, session, invited):
+    [(one, founder), (other, rival)] = invited
+    time = session.scalars(select(InterviewTime)).first()
+    browser.sign_in(founder)
+    browser.fill("programmes.take_interview_time", {"time_id": time.id}, id=one.id)
+    browser.fill("programmes.withdraw", id=one.id)
+    browser.sign_in(rival)
+    browser.send("programmes.take_interview_time", {"time_id": str(time.id)}, id=other.id)
+    session.refresh(time)
+    assert time.application_id == other.id
