@@ -65,7 +65,7 @@ def send(
     people = applicants_to_notify(application, now=now)
     mail.queue(*letters.correction_receipt(application, revision, people=people))
     if application.reopening is not None:
-        reopenings.report(application, application.reopening, revision)
+        reopenings.report(application, application.reopening, revision, now=now)
     return revision
 
 

@@ -19,6 +19,7 @@ from portal.models import (
 )
 from portal.platform import audit, mail
 from portal.platform.audit import About
+from portal.platform.auth.who import actor_of
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.mails import corrections as letters
@@ -78,12 +79,14 @@ def close(application: Application, *, actor: Actor, now: datetime) -> None:
     audit.record(ApplicationAction.CLOSED_AGAIN, application, actor=actor, now=now, about=about)
 
 
-def report(application: Application, reopening: Reopening, revision: ApplicationRevision) -> None:
+def report(
+    application: Application, reopening: Reopening, revision: ApplicationRevision, *, now: datetime
+) -> None:
     """Notify whoever requested a correction, and point open reviews at the new revision."""
     waiting = update(Review).where(
         Review.application_id == application.id, Review.state == ReviewState.ASSIGNED
     )
     db.session.execute(waiting.values(revision_id=revision.id))
     asked_by = db.session.get(Person, reopening.opened_by_id)
-    if asked_by is not None:
+    if asked_by is not None and policy.assesses(actor_of(asked_by, now=now), application):
         mail.queue(letters.correction_notice(application, asked_by))

@@ -3,7 +3,7 @@
 from datetime import UTC, timedelta
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import delete, select
 
 from portal.models import (
     Answer,
@@ -11,6 +11,7 @@ from portal.models import (
     ApplicationRevision,
     ApplicationState,
     Section,
+    StaffGrant,
     StoredFile,
 )
 from portal.programmes.jobs import lapse_drafts
@@ -305,3 +306,15 @@ def test_what_a_corrected_answer_asks_for_is_answered_on_a_closed_page(
 def newest(session, application):
     found = select(ApplicationRevision).where(ApplicationRevision.application_id == application.id)
     return session.scalars(found.order_by(ApplicationRevision.number.desc())).first().answers
+
+
+def test_who_left_the_team_does_not_hear_of_the_correction(
+    browser, session, reviewed, founder, team
+):
+    browser.sign_in(team)
+    reopen(browser, reviewed)
+    session.execute(delete(StaffGrant).where(StaffGrant.person_id == team.id))
+    browser.sign_in(founder)
+    browser.fill("programmes.section", {"answer_more": "Four"}, id=reviewed.id, position=2)
+    browser.fill("programmes.send", {"confirm": "y"}, id=reviewed.id)
+    assert team.email not in dict(mails(session))
