@@ -5,7 +5,6 @@ from collections.abc import Collection, Iterable, Sequence
 from datetime import datetime
 from enum import StrEnum
 from uuid import UUID
-from zoneinfo import ZoneInfo
 
 from sqlalchemy import func, or_, select
 
@@ -53,11 +52,11 @@ def outside_tiers(event: Event, ids: Collection[UUID], *, now: datetime) -> set[
 
 def members_among(event: Event, ids: Collection[UUID], *, now: datetime) -> set[UUID]:
     """Return which organisations are members today, of the kinds that an event is for if any."""
-    today = now.astimezone(ZoneInfo(event.zone)).date()
+    today, grace_since = cluster.counting_days(now=now)
     members = (
         select(Membership.organisation_id)
         .join(MembershipPeriod, MembershipPeriod.membership_id == Membership.id)
-        .where(Membership.organisation_id.in_(ids), *counts_now(today, today - cluster.grace()))
+        .where(Membership.organisation_id.in_(ids), *counts_now(today, grace_since))
     )
     if event.tiers:
         kinds = [tier.id for tier in event.tiers]

@@ -253,3 +253,13 @@ def test_an_organisation_that_nobody_confirmed_takes_no_place_by_itself(
     assert actions.states(ola, liv) == ["confirmed", "requested"]
     [per] = actions.register(ticket, "Per Moe", by=staff, organisation=unknown)
     assert actions.states(per) == ["confirmed"]
+
+
+def test_a_membership_counts_by_the_day_of_the_cluster_wherever_the_event_is(
+    actions, make, event, company, coordinator, later
+):
+    event.zone = "America/Los_Angeles"
+    theirs, morning = make.ticket(event, 9, members_only=True), later(24).replace(hour=6)
+    make.MembershipPeriod(membership=make.Membership(organisation=company), from_on=morning.date())
+    [ola] = actions.register(theirs, "Ola Vik", by=coordinator, organisation=company, now=morning)
+    assert actions.states(ola) == ["confirmed"]
