@@ -190,6 +190,10 @@ def substitute(delegate: Delegate, new: Substitute, *, actor: Actor, now: dateti
         raise Refused(ONLY_CONFIRMED)
     email = email_address(new.email)
     registrations.check_name(new.name, field="name")
+    name = " ".join(new.name.split())
+    holder = delegate.name, delegate.email, delegate.phone, delegate.title
+    if holder == (name, email, new.phone, new.title):  # sent twice
+        return
     owners = owners_of([email])
     if registered_addresses(delegate.event_id, [email], owners, besides=delegate.id):
         raise Mistake("email", registrations.REGISTERED)
@@ -199,7 +203,7 @@ def substitute(delegate: Delegate, new: Substitute, *, actor: Actor, now: dateti
         owners.get(email),
     )
     delegate.replaced_name = delegate.name
-    delegate.name, delegate.email = " ".join(new.name.split()), email
+    delegate.name, delegate.email = name, email
     delegate.phone, delegate.title = new.phone, new.title
     delegate.person = person if person and person.state is PersonState.ACTIVE else None
     add_change(delegate, "substitute", before=delegate.state.value, actor=actor, now=now)
@@ -330,5 +334,6 @@ def reinstate(
         people=(again,),
         purchase_reference=purchase_reference or delegate.registration.purchase_reference,
         deed=DelegateAction.REINSTATED,
+        language=delegate.registration.language,
     )
     return registrations.register(delegate.event, booking, actor=actor, now=now)

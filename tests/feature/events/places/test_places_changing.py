@@ -163,3 +163,21 @@ def test_a_delegate_without_a_company_role_may_withdraw_themself(
     [ola] = actions.register(ticket, "Ola Vik", by=coordinator, organisation=company)
     with pytest.raises(NotAllowed):
         actions(delegates.withdraw, ola, by=stranger)
+
+
+def test_a_place_that_is_given_twice_to_one_colleague_is_given_once(actions, ola, coordinator):
+    for _press in range(2):
+        actions(delegates.substitute, ola, LIV, by=coordinator)
+    [letter] = actions.letters_to("liv.dal@example.org")
+    assert letter.startswith("You have a place")
+    assert ola.replaced_name == "Ola Vik"
+
+
+def test_who_is_registered_again_is_written_to_in_the_language_of_before(
+    actions, ticket, company, coordinator, staff
+):
+    [ola] = actions.register(ticket, "Ola Vik", by=coordinator, organisation=company, language="nb")
+    actions(delegates.cancel, ola, reason="By mistake", by=staff)
+    actions(delegates.reinstate, ola, by=staff)
+    first, _cancelled, again = actions.letters_to(ola.email)
+    assert again == first
