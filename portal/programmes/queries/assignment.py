@@ -25,6 +25,8 @@ from portal.models import (
     Mentoring,
     OrganisationDomain,
     Participation,
+    Person,
+    PersonState,
     Review,
     Reviewer,
     ReviewerState,
@@ -88,7 +90,9 @@ def pool(stage: CallStage) -> Pool:
 def readers(stage: CallStage, review_counts: Mapping[UUID, int]) -> Sequence[Reader]:
     """Return those who read in a stage, with what they offered and have."""
     statement = select(Reviewer).where(
-        Reviewer.stage_id == stage.id, Reviewer.state == ReviewerState.READY
+        Reviewer.stage_id == stage.id,
+        Reviewer.state == ReviewerState.READY,
+        Reviewer.person.has(Person.state == PersonState.ACTIVE),
     )
     whole = statement.options(selectinload(Reviewer.trades), joinedload(Reviewer.person))
     rows = db.session.scalars(whole.order_by(Reviewer.id))

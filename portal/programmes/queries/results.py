@@ -24,6 +24,7 @@ from portal.models import (
 )
 from portal.platform.paging import Order, PageOfRows, page, select_count
 from portal.programmes.queries.call_applications import COUNTED, is_pending_decision
+from portal.programmes.queries.reviews import is_owed
 from portal.programmes.rules import scores
 
 was_read = aliased(ApplicationRevision)
@@ -59,8 +60,8 @@ def counts(stage: CallStage, *, actor: Actor) -> StageCounts:
     counted = some.subquery()
     statement = select(func.count(), func.count(counted.c.score)).select_from(counted)
     applications, scored = db.session.execute(statement).one()
-    open_reviews = select(Review.id).where(
-        Review.stage_id == stage.id, Review.state == ReviewState.ASSIGNED
+    open_reviews = (
+        select(Review.id).join(Review.application).where(Review.stage_id == stage.id, is_owed())
     )
     owed = select_count(open_reviews, up_to=COUNTED + 1)
     return StageCounts(applications=applications, scored=scored, owed=db.session.scalar(owed) or 0)

@@ -23,6 +23,7 @@ from portal.models import (
     ConflictOfInterest,
     ConflictState,
     Person,
+    PersonState,
     Question,
     Review,
     Reviewer,
@@ -98,10 +99,11 @@ def reviewer_of(stage: CallStage, person: Person) -> Reviewer | None:
 
 
 def progress(stage: CallStage) -> Mapping[tuple[UUID, ReviewState], int]:
-    """Count the reviews of a stage by reviewer and state."""
+    """Count the reviews of a stage by reviewer and state; open ones only while they are owed."""
     statement = (
         select(Review.reviewer_id, Review.state, func.count())
-        .where(Review.stage_id == stage.id)
+        .join(Review.application)
+        .where(Review.stage_id == stage.id, or_(Review.state != ReviewState.ASSIGNED, is_owed()))
         .group_by(Review.reviewer_id, Review.state)
     )
     return {(id, state): number for id, state, number in db.session.execute(statement)}
@@ -163,6 +165,17 @@ def is_changeable() -> ColumnElement[bool]:
     return and_(
         Application.state == ApplicationState.IN_REVIEW, Application.stage_id == Review.stage_id
     )
+
+
+def is_owed() -> ColumnElement[bool]:
+    """Say whether a review is not handed in, and still can be."""
+    return and_(Review.state == ReviewState.ASSIGNED, is_changeable())
+
+
+def count_owed(reviewer: Reviewer) -> int:
+    """Return how many reviews somebody has yet to hand in."""
+    statement = select(func.count(Review.id)).join(Review.application)
+    return db.session.scalar(statement.where(Review.reviewer_id == reviewer.id, is_owed())) or 0
 
 
 def own_review(id: UUID, *, actor: Actor) -> Review:
@@ -332,7 +345,7 @@ def free_reviewers(application: Application) -> Sequence[Reviewer]:
         select(Reviewer)
         .join(Reviewer.person)
         .where(Reviewer.stage_id == application.stage_id, Reviewer.state == ReviewerState.READY)
-        .where(Reviewer.id.not_in(assigned))
+        .where(Reviewer.id.not_in(assigned), Person.state == PersonState.ACTIVE)
         .options(joinedload(Reviewer.person))
     )
     return db.session.scalars(statement.order_by(Person.name_key, Reviewer.id).limit(MOST)).all()
@@ -389,8 +402,9 @@ def any_review(id: UUID, *, actor: Actor) -> Review:
 def select_owed_reviews(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]]:
     """Select the stages in which somebody was asked to read, has to, or may change reviews."""
     unread = (
-        select(func.count())
-        .where(Review.reviewer_id == Reviewer.id, Review.state == ReviewState.ASSIGNED)
+        select(func.count(Review.id))
+        .join(Review.application)
+        .where(Review.reviewer_id == Reviewer.id, is_owed())
         .correlate(Reviewer)
         .scalar_subquery()
     )

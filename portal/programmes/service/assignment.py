@@ -127,9 +127,9 @@ def remind(reviewer: Reviewer, *, now: datetime) -> bool:
     lock(reviewer)
     due = reviewer.stage.reviews_due_at
     name = reminder_of(due, REMINDERS, now=now) if due else None
-    unread: Sequence[Review] = review_queries.unread_by(reviewer)
+    unread = review_queries.count_owed(reviewer)
     if name is None or not unread or was_reminded(reviewer.id, name):
         return False
     db.session.add(Reminder(subject_id=reviewer.id, rule=name, sent_at=now))
-    mail.queue(letters.reminder(reviewer, len(unread)))
+    mail.queue(letters.reminder(reviewer, unread))
     return True

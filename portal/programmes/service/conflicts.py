@@ -13,6 +13,7 @@ from portal.models import (
     ConflictSource,
     ConflictState,
     Review,
+    ReviewerState,
     ReviewState,
 )
 from portal.platform import audit
@@ -94,7 +95,8 @@ def clear(conflict: ConflictOfInterest, *, actor: Actor, now: datetime) -> None:
     judge(conflict, "clear", actor=actor, now=now)
     for review in queries.reviews_of(conflict.person_id, conflict.application_id):
         review.independent_since = review.independent_since or now
-        if review.state is ReviewState.VOID and review.void_reason == TIED:
+        can_count = review.submitted_at or review.reviewer.state is ReviewerState.READY
+        if review.state is ReviewState.VOID and review.void_reason == TIED and can_count:
             reviews.restore(review, actor=actor, now=now)
     record(ReviewAction.CONFLICT_CLEARED, conflict, actor=actor, now=now)
 

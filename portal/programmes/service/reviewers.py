@@ -24,6 +24,7 @@ from portal.models import (
 )
 from portal.platform import audit, mail, newcomers
 from portal.platform.audit import About
+from portal.platform.cluster import today
 from portal.platform.newcomers import Invited, find_or_make
 from portal.programmes.audit_actions import ReviewAction
 from portal.programmes.mails import reviews as letters
@@ -154,7 +155,7 @@ def remind_all(stage: CallStage, *, actor: Actor, now: datetime) -> int:
     if reason := stage_rules.not_planned(stage.call):
         raise Refused(reason)
     lock(stage)
-    rule, progress = f"asked-{now:%Y-%m-%d}", queries.progress(stage)
+    rule, progress = f"asked-{today(now=now)}", queries.progress(stage)
     reminded = 0
     for reviewer in queries.reviewers(stage):
         unread = progress.get((reviewer.id, ReviewState.ASSIGNED), 0)

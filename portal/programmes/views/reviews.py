@@ -24,9 +24,8 @@ def reviews() -> ResponseReturnValue:
     """Show a reviewer what to answer and what to read."""
     actor = current_actor()
     invitations, reviews = queries.own_reviewers(actor), queries.own_reviews(actor)
-    unread = {
-        row.reviewer_id for row in reviews if row.state is ReviewState.ASSIGNED and not row.open_tie
-    }
+    owed = [row for row in reviews if row.state is ReviewState.ASSIGNED and row.changeable]
+    unread = {row.reviewer_id for row in owed if not row.open_tie}
     done = {row.reviewer_id for row in reviews if row.changeable} - unread
     return render_template(
         "programmes/reviews/reviews.html",

@@ -202,3 +202,13 @@ def test_who_is_late_is_reminded_once(app, session, make, read):
             jobs.REGISTRY["reviews.remind"]()
     assert session.scalars(select(OutgoingMail.recipient)).all() == ["ann@example.org"]
     assert session.scalars(select(Reminder.rule)).all() == ["reviews-day"]
+
+
+@pytest.mark.parametrize("state", ["blocked", "closed"])
+def test_who_cannot_sign_in_is_given_nothing_to_read(browser, session, make, stage, state):
+    make.Reviewer(stage=stage, person=make.Person(name="Ann Gone", state=state), capacity=5)
+    present = make.Reviewer(stage=stage, capacity=5)
+    applied = session.scalars(select(StageResult)).first().application
+    assert "Ann Gone" not in browser.get("programmes.application_reviews", id=applied.id).text
+    share_out(browser, stage)
+    assert session.scalars(select(Review.reviewer_id)).all() == [present.id] * 3

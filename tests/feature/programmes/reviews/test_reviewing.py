@@ -1,9 +1,12 @@
 """Somebody is asked to read applications, says yes, reads and scores."""
 
+from datetime import UTC, timedelta
+
 import pytest
 from sqlalchemy import select
 
 from portal.models import (
+    PORTAL,
     ApplicationState,
     CommentRule,
     ConflictOfInterest,
@@ -17,10 +20,14 @@ from portal.models import (
     ReviewState,
     StageResult,
 )
+from portal.platform.database import transaction
+from portal.programmes import jobs
+from portal.programmes.queries import results
 from tests.factories.base import days
 from tests.feature.members.conftest import path_in
 from tests.feature.programmes.records import approved
 from tests.support.browser import filled_in
+from tests.support.places import reload
 
 
 @pytest.fixture
@@ -344,3 +351,72 @@ def test_staff_remind_whoever_is_late_or_has_not_answered_once_a_day(
         browser.send("programmes.remind_reviewers", **at)
     letters = session.scalars(select(OutgoingMail.subject).order_by(OutgoingMail.subject)).all()
     assert [subject.split()[0] for subject in letters] == ["Due", "Would"]
+
+
+def test_once_a_day_is_by_the_day_of_the_cluster(browser, session, at, team, given):
+    evening = days(2).astimezone(UTC).replace(hour=21, minute=30)
+    letters = []
+    for hours in (0, 2, 3):  # midnight in Oslo comes first, then midnight in UTC
+        at(now := evening + timedelta(hours=hours))
+        browser.sign_in(team, now=now)
+        browser.send("programmes.remind_reviewers", id=given.stage_id)
+        letters.append(len(session.scalars(select(OutgoingMail.id)).all()))
+    assert letters == [1, 2, 2]
+
+
+@pytest.fixture
+def withdrawn(browser, make, given):
+    """A review that is due soon, of an application that was withdrawn."""
+    given.stage.reviews_due_at = days(0.5)
+    browser.sign_in(make.colleague(given.application.organisation, "administrator"))
+    browser.fill("programmes.withdraw", id=given.application_id)
+    return given
+
+
+def test_the_portal_reminds_nobody_of_a_withdrawn_application(app, session, reader, withdrawn):
+    session.commit()
+    with app.app_context():
+        jobs.remind_of_reviews()
+    assert reader.email not in session.scalars(select(OutgoingMail.recipient)).all()
+
+
+def test_nobody_is_late_with_a_withdrawn_application(browser, session, team, reader, withdrawn):
+    withdrawn.stage.reviews_due_at = days(-1)
+    browser.sign_in(team)
+    assert "Late" not in browser.get("programmes.reviewers", id=withdrawn.stage_id).text
+    browser.send("programmes.remind_reviewers", id=withdrawn.stage_id)
+    assert reader.email not in session.scalars(select(OutgoingMail.recipient)).all()
+
+
+def test_a_stage_counts_no_review_of_a_withdrawn_application_as_owed(app, session, withdrawn):
+    session.commit()
+    with app.app_context(), transaction(writing=False):
+        assert results.counts(reload(withdrawn.stage), actor=PORTAL).owed == 0
+
+
+def test_the_desk_does_not_ask_to_read_a_withdrawn_application(browser, reader, withdrawn):
+    browser.sign_in(reader)
+    assert "Read one application" not in browser.get("site.desk").text
+
+
+def test_a_withdrawn_application_keeps_nobody_from_one_more(browser, make, read, reader, withdrawn):
+    scored = read("Beta", 50.0)[0]
+    make.Review(
+        reviewer=withdrawn.reviewer, application=scored.application, revision=scored.revision,
+        state=ReviewState.SUBMITTED, submitted_at=days(-1),
+    )  # fmt: skip
+    read("Gamma")
+    browser.sign_in(reader)
+    assert "Give me one more" in browser.get("programmes.reviews").text
+
+
+def test_a_cleared_conflict_gives_nothing_back_to_who_was_released(
+    browser, session, make, team, reader, given
+):
+    conflict = make.ConflictOfInterest(application=given.application, person=reader)
+    browser.sign_in(team)
+    browser.send("programmes.uphold_conflict", id=conflict.id)
+    browser.send("programmes.release_reviewer", id=given.reviewer_id)
+    browser.send("programmes.clear_conflict", id=conflict.id)
+    session.refresh(given)
+    assert given.state is ReviewState.VOID
