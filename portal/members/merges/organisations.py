@@ -4,7 +4,7 @@ from collections import Counter
 from datetime import datetime
 from enum import StrEnum
 
-from sqlalchemy import ColumnElement, and_, delete, select, true, update
+from sqlalchemy import ColumnElement, and_, delete, or_, select, true, update
 
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
@@ -21,6 +21,9 @@ from portal.models import (
     LIVE_STATES,
     Actor,
     Application,
+    Ballot,
+    BallotEntitlement,
+    BallotState,
     ConsultationResponse,
     ControlLink,
     DeadlineExtension,
@@ -173,6 +176,7 @@ def rows_that_stay(survivor: Organisation) -> dict[str, ColumnElement[bool]]:
         ConsultationResponse.organisation_id == survivor.id
     )
     rows: dict[str, ColumnElement[bool]] = {
+        "ballot_entitlement": entitlement_stays(survivor),
         "consultation_response": ConsultationResponse.consultation_id.in_(heard),
         "deadline_extension": DeadlineExtension.call_id.in_(extended),
         "application": and_(Application.state.in_(LIVE_STATES), Application.call_id.in_(calls)),
@@ -181,6 +185,19 @@ def rows_that_stay(survivor: Organisation) -> dict[str, ColumnElement[bool]]:
     if survivor.number:  # figures go where the number goes; another company's stay what they are
         rows |= {"company_accounts": true(), "company_group_link": true()}
     return rows
+
+
+def entitlement_stays(survivor: Organisation) -> ColumnElement[bool]:
+    """Return which rights to vote stay: only an unused one in an open vote moves, as no second."""
+    open_ballots = select(Ballot.id).where(Ballot.state == BallotState.OPEN)
+    own = select(BallotEntitlement.ballot_id).where(
+        BallotEntitlement.organisation_id == survivor.id
+    )
+    return or_(
+        BallotEntitlement.voted_at.is_not(None),
+        BallotEntitlement.ballot_id.not_in(open_ballots),
+        BallotEntitlement.ballot_id.in_(own),
+    )
 
 
 def move_number(survivor: Organisation, duplicate: Organisation) -> None:

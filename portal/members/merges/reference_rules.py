@@ -116,7 +116,7 @@ RULES: Mapping[str, ReferenceRule] = {
     "article.proposed_for_id": MOVES,
     "article_organisation.organisation_id": MOVES,
     "ballot_deputy.organisation_id": STAYS,
-    "ballot_entitlement.organisation_id": STAYS,
+    "ballot_entitlement.organisation_id": MOVES,
     "ballot_option.organisation_id": STAYS,
     "body_seat.organisation_id": MOVES,
     "company_accounts.organisation_id": MOVES,

@@ -15,6 +15,7 @@ from portal.models import (
     OutgoingMail,
 )
 from tests.factories.base import days
+from tests.feature.governance.merges import merge_organisations
 
 
 @pytest.fixture
@@ -324,3 +325,34 @@ def test_a_deputy_who_leaves_while_the_vote_is_a_draft_again_does_not_vote(
     ballot.state, ballot.opens_at = BallotState.SCHEDULED, days(-1)
     browser.sign_in(cai)
     browser.get("governance.cast_vote", expect=404, **where)
+
+
+def cast_for(browser, make, ballot, member):
+    browser.sign_in(make.colleague(member))
+    answer = {"chosen": option(ballot, "for")}
+    browser.fill("governance.cast_vote", answer, id=ballot.id, slug=member.slug)
+
+
+@pytest.mark.both_databases
+def test_an_unused_vote_goes_with_a_member_that_is_merged(
+    app, browser, session, make, strime, ballot
+):
+    survivor = make.Organisation()
+    cast_for(browser, make, ballot, make.voting_member())
+    merge_organisations(app, session, make, survivor, strime)
+    cast_for(browser, make, ballot, survivor)
+    assert "2 of 2 votes cast" in browser.get("governance.ballot", id=ballot.id).main.text
+
+
+@pytest.mark.parametrize("case", ["used", "both are members", "closed"])
+def test_a_merge_gives_no_second_vote_and_changes_no_closed_one(
+    app, browser, session, make, strime, ballot, case
+):
+    survivor = make.voting_member() if case == "both are members" else make.Organisation()
+    cast_for(browser, make, ballot, strime if case == "used" else make.voting_member())
+    if case == "closed":
+        ballot.state = BallotState.CLOSED
+    entitled = select(BallotEntitlement.organisation_id)
+    before = set(session.scalars(entitled))
+    merge_organisations(app, session, make, survivor, strime)
+    assert set(session.scalars(entitled)) == before
