@@ -25,6 +25,7 @@ from portal.models import (
     CohortState,
     CompanyFate,
     CompanyRecord,
+    EmailAddress,
     Figure,
     FigureMoment,
     FigureRequest,
@@ -143,12 +144,24 @@ def representative_token(request: FigureRequest, person: Person) -> str:
     return tokens.sign_id(request.id, purpose=representative_purpose(person))
 
 
+def is_blocked_address(address: str) -> bool:
+    """Tell whether an address is that of a blocked account."""
+    blocked = exists().where(
+        EmailAddress.address == address,
+        EmailAddress.person_id == Person.id,
+        Person.state == PersonState.BLOCKED,
+    )
+    return bool(db.session.scalar(select(blocked)))
+
+
 def valid_purposes(request: FigureRequest) -> Iterator[str]:
-    """Yield the signing purposes of the links that work now; a blocked contact's does not."""
+    """Yield the signing purposes of the links that work now; a blocked person's does not."""
     of_contact, *of_colleagues = link_purposes(request)
     if request.contact is None or request.contact.state is PersonState.ACTIVE:
         yield of_contact
-    yield from of_colleagues
+    for address, purpose in zip(request.contact_email.split(), of_colleagues, strict=True):
+        if not is_blocked_address(address):
+            yield purpose
     for person in people_who_bind(request.organisation_id, now=request_time()):
         yield representative_purpose(person)
 

@@ -134,7 +134,8 @@ def write_to_company(request: FigureRequest, letter: Write, *, now: datetime) ->
     request.contact = people[0] if people else None
     db.session.flush()  # links are signed for the request and for whom we write to
     mail.queue(*letter(request, people))
-    if request.contact_email:
+    colleagues = request.contact_email.split()
+    if colleagues and not queries.is_blocked_address(colleagues[-1]):
         mail.queue(letters.colleague_letter(request))
 
 

@@ -439,3 +439,17 @@ def test_who_leaves_a_company_that_was_not_reached_opens_its_figures_no_longer(
     later(2026, 3, 3)
     leave_company(app, session, founder)
     browser.get("figures.answer", token=link, expect=404)
+
+
+def test_a_colleague_who_took_over_and_is_blocked_has_no_link_and_gets_no_reminder(
+    browser, session, make, later, run_jobs, link, company, founder
+):
+    per = make.colleague(company, "member")
+    browser.fill("figures.hand_over", {"email": per.email}, token=link)
+    theirs = newest_link(session)
+    per.state = PersonState.BLOCKED
+    later(2026, 3, 20)
+    run_jobs()
+    browser.get("figures.answer", token=theirs, expect=404)
+    browser.get("figures.answer", token=link)
+    assert [to for to, _subject in mails(session)] == [founder.email, per.email, founder.email]
