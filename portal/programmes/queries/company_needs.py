@@ -4,8 +4,9 @@ The reasons in words are those of `rules.cohort_needs`; both say the same of eve
 """
 
 from collections.abc import Mapping
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, time, timedelta
 from typing import Any
+from zoneinfo import ZoneInfo
 
 from sqlalchemy import (
     ColumnElement,
@@ -47,7 +48,7 @@ from portal.models import (
     SessionState,
 )
 from portal.models.base import is_one_of
-from portal.platform import cluster
+from portal.platform import cluster, language
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.rules.cohort_needs import SILENT_AFTER, Need, Sign
 from portal.programmes.rules.cohorts import EDITABLE, PRESENT
@@ -188,14 +189,30 @@ def latest(moments: Select[Any]) -> ScalarSelect[Any]:
 
 def silent_since(last: date, *, actor: Actor) -> ColumnElement[date]:
     """Return since when nothing is heard of a company, if that is since a day or longer."""
-    days = [
-        select(func.date(latest(moments), type_=Date).label("day"))
-        for moments in signs(actor).values()
+    by_sign = dict(signs(actor))
+    talks = by_sign.pop(Sign.TALK)  # these have a day, the others a moment
+    each_latest = [
+        select(latest(moments).label("at")).correlate(Participation) for moments in by_sign.values()
     ]
+    last_moment = func.max(union_all(*each_latest).subquery().c.at)
+    days = [select(latest(talks).label("day")), select(day_near(last_moment, last).label("day"))]
     began = [select(day.label("day")) for day in (Participation.joined_on, Cohort.starts_on)]
     heard = union_all(*(each.correlate(Participation, Cohort) for each in [*days, *began]))
     heard_on = func.max(heard.subquery().c.day)
     return select(heard_on).having(heard_on <= last).scalar_subquery()
+
+
+def day_near(moment: ColumnElement[datetime], last: date) -> ColumnElement[date]:
+    """Return the day of a moment for comparing it with `last` in the cluster's zone.
+
+    SQLite knows no zones. Later days count as the next one; earlier ones, which only sort, are UTC.
+    """
+    zone, next_day = ZoneInfo(language.zone()), last + timedelta(days=1)
+    from_day = [
+        (moment >= datetime.combine(day, time(), zone), literal(day, Date))
+        for day in (next_day, last)
+    ]
+    return case(*from_day, else_=func.date(moment, type_=Date))
 
 
 def mentor_hours() -> Mapping[str, ColumnElement[int]]:

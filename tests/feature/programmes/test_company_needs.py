@@ -1,12 +1,14 @@
 """The database sorts and narrows the companies of a cohort as the reasons say that we write."""
 
-from datetime import date
+from datetime import date, datetime
 from random import Random
 from urllib.parse import parse_qs, urlsplit
+from zoneinfo import ZoneInfo
 
 import pytest
+from sqlalchemy import update
 
-from portal.models import CohortState, ParticipationState, SessionState
+from portal.models import Cluster, CohortState, ParticipationState, SessionState
 from portal.platform.auth.who import actor_of
 from portal.programmes.queries import cohort_companies as queries
 from portal.programmes.queries.cohort_companies import CompanyFilter
@@ -125,3 +127,23 @@ def test_the_list_is_paged_in_the_order_of_need_and_files_have_all(
     assert [each.select_one("a").text for each in back.select("tbody th")] == whole[20:40]
     form = browser.get("programmes.write_to_companies", id=cohort.id, need="any")
     assert len(form.select("[name=companies][checked]")) > 20
+
+
+@pytest.mark.parametrize("zone", ["Europe/Oslo", "America/New_York"])
+def test_six_weeks_of_silence_are_counted_in_the_days_of_the_cluster(
+    app, session, make, team, cohort, zone
+):
+    session.execute(update(Cluster).values(zone=zone))
+    cohort.starts_on, clock = date(2026, 1, 1), ZoneInfo(zone)
+    silent, heard = (
+        make.Participation(cohort=cohort, state="active", joined_on=cohort.starts_on)
+        for _each in range(2)
+    )
+    for company, at in ((silent, (2026, 2, 1, 23, 30)), (heard, (2026, 2, 2, 0, 30))):
+        submitted_at = datetime(*at, tzinfo=clock)
+        make.Milestone(participation=company, state="submitted", submitted_at=submitted_at)
+    session.commit()
+    now = datetime(2026, 3, 15, 12, tzinfo=clock)
+    with app.app_context():
+        actor, only_silent = actor_of(team, now=days(0)), CompanyFilter(need=Need.SILENT)
+        assert list(queries.chosen_ids(cohort, only_silent, actor=actor, now=now)) == [silent.id]
