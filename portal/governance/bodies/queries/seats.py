@@ -81,11 +81,11 @@ def select_people(body: Body, *, now: datetime) -> Select[Person]:
 def has_left(*, now: datetime) -> ColumnElement[bool]:
     """Return the condition for a person who can no longer own an action or a resolution.
 
-    They have no account, or neither a seat nor a role in the staff.
+    Their account is blocked or closed, or they have neither a seat nor a role in the staff.
     """
     sits = exists().where(BodySeat.person_id == Person.id, *seat_counts(now=now))
     works = exists().where(StaffGrant.person_id == Person.id, *in_force(StaffGrant, now=now))
-    return or_(Person.state == PersonState.CLOSED, ~(sits | works))
+    return or_(Person.state != PersonState.ACTIVE, ~(sits | works))
 
 
 def people_in_charge(*, now: datetime) -> Sequence[Row[UUID, str]]:

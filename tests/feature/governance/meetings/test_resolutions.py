@@ -354,3 +354,9 @@ def test_it_is_overdue_once_its_day_is_over_where_the_cluster_is(at, browser, ma
         at(datetime(2040, 1, 10, hour, 30, tzinfo=UTC))
         browser.sign_in(kari)
         assert ("Overdue since" in browser.get("site.desk").main.text) is is_overdue
+
+
+def test_somebody_else_is_chosen_to_see_to_it_when_its_owner_is_blocked(browser, loan, per):
+    resolve(browser, loan, owner_id=str(per.id))
+    per.state = PersonState.BLOCKED
+    assert "Choose who sees to “A loan”" in browser.get("site.desk").text
