@@ -20,6 +20,7 @@ from portal.models import (
 )
 from portal.platform import jobs as platform_jobs
 from tests.factories.members import today
+from tests.feature.governance.merges import merge_organisations
 from tests.feature.governance.test_strategy import send_twice
 
 TEXTS = {"title_en": "What next?", "text_en": "We plan four years."}
@@ -473,3 +474,22 @@ def test_a_consultation_and_a_question_that_are_sent_twice_are_there_once(office
     [draft] = session.scalars(select(Consultation)).all()
     send_twice(office, "governance.add_consultation_question", {"label_en": "Why?"}, id=draft.id)
     assert len(draft.questions) == 1
+
+
+def test_who_answered_for_a_duplicate_hears_the_outcome(app, theirs, session, make, fjord, kari):
+    consultation = make.Consultation(state=ConsultationState.ANSWERED)
+    make.colleague(fjord, "representative")
+    make.ConsultationResponse(consultation=consultation, organisation=fjord)
+    response = make.ConsultationResponse(
+        consultation=consultation, author=kari, sent_at=clock.now()
+    )
+    question = make.ConsultationQuestion(consultation=consultation)
+    make.ConsultationAnswer(response=response, question=question, text="Tea.", outcome="partly")
+    merge_organisations(app, session, make, fjord, response.organisation)
+    with app.app_context():
+        jobs.notify_contributors(str(consultation.id))
+    session.rollback()
+    letter = session.scalars(select(OutgoingMail).where(OutgoingMail.text.contains("Tea."))).one()
+    assert letter.recipient == kari.email
+    assert f"/consultations/{consultation.id}" in letter.text
+    theirs.open("GET", f"/consultations/{consultation.id}")

@@ -136,10 +136,15 @@ def write_answers(response: ConsultationResponse, data: ResponseData) -> None:
 def people_behind(response: ConsultationResponse, *, now: datetime) -> Sequence[Person]:
     """Return the recipients for a response: the organisation's representatives, or the person."""
     if response.organisation_id:
-        speaks = and_(Affiliation.role.in_(BINDING), *is_asked())
-        return people_to_notify(response.organisation_id, speaks, now=now)
+        return representatives_of(response.organisation_id, now=now)
     query = select(Person).where(Person.id == response.person_id, *is_asked())
     return db.session.scalars(query).all()
+
+
+def representatives_of(organisation_id: UUID, *, now: datetime) -> Sequence[Person]:
+    """Return who is written to for an organisation."""
+    speaks = and_(Affiliation.role.in_(BINDING), *is_asked())
+    return people_to_notify(organisation_id, speaks, now=now)
 
 
 def invite(response: ConsultationResponse, *, now: datetime) -> None:
@@ -160,11 +165,11 @@ def remind(response: ConsultationResponse, *, now: datetime) -> None:
 
 def recipients_of(response: ConsultationResponse, *, now: datetime) -> Sequence[Person]:
     """Return who hears what became of thoughts: who wrote them, else who took over."""
-    author: Sequence[Person] = ()
-    if response.organisation_id:
-        wrote = Person.id == response.author_id
-        author = people_to_notify(response.organisation_id, wrote, now=now)
-    return author or people_behind(response, now=now)
+    if response.organisation is None:
+        return people_behind(response, now=now)
+    organisation_id = response.organisation.merged_into_id or response.organisation.id
+    author = people_to_notify(organisation_id, Person.id == response.author_id, now=now)
+    return author or representatives_of(organisation_id, now=now)
 
 
 def notify_contributors(response: ConsultationResponse, *, now: datetime) -> None:
