@@ -94,9 +94,10 @@ def read_answers(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Member
     """Count what members answered, in one statement."""
     presence, own = MemberAttendance.presence, Organisation.id.in_(actor.represented_ids)
     members = select_members(meeting, now=now).where(own).subquery()
+    still_member = MemberAttendance.organisation.has(is_member(now=min(now, meeting.starts_at)))
     counts = {
-        "coming": func.count().filter(presence == Presence.COMING),
-        "away": func.count().filter(presence == Presence.APOLOGIES),
+        "coming": func.count().filter(presence == Presence.COMING, still_member),
+        "away": func.count().filter(presence == Presence.APOLOGIES, still_member),
         "there": func.count().filter(presence == Presence.PRESENT),
         "votes": select_votes_there(meeting).scalar_subquery(),
         "represents": select(func.count()).select_from(members).scalar_subquery(),

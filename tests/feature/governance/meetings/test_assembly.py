@@ -392,3 +392,19 @@ def test_minutes_still_count_a_member_that_was_merged_since(
     page = browser.get("governance.minutes", id=meeting.id)
     assert "2 of 3 present" in page.aside.text
     assert "Nordlys (1), Sørvind (1)" in page.aside.text
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(
+    ("presence", "label"), [(Presence.COMING, "Is coming"), (Presence.APOLOGIES, "Cannot come")]
+)
+def test_answers_of_members_that_left_or_were_merged_since_are_not_counted(
+    app, browser, make, session, meeting, chair, presence, label
+):
+    survivor, duplicate, former = make.voting_member(), make.voting_member(), make.Organisation()
+    for organisation in (survivor, duplicate, former):
+        make.MemberAttendance(meeting=meeting, organisation=organisation, presence=presence)
+    merge_organisations(app, session, make, survivor, duplicate)
+    browser.sign_in(chair)
+    page = browser.get("governance.meeting", id=meeting.id)
+    assert page.find("dt", string=label).find_next("dd").text == "1"
