@@ -53,6 +53,14 @@ def coming_sessions(cohort: Cohort, *, now: datetime) -> Sequence[CohortSession]
     return db.session.scalars(in_order.limit(10)).all()
 
 
+def last_session_start(cohort: Cohort) -> datetime | None:
+    """Return when the last session of a cohort begins that is not cancelled."""
+    statement = select(func.max(CohortSession.starts_at)).where(
+        CohortSession.cohort_id == cohort.id, CohortSession.cancelled_at.is_(None)
+    )
+    return db.session.scalar(statement)
+
+
 def sessions_of_company(participation: Participation, *, now: datetime) -> Sequence[CohortSession]:
     """Return the next sessions of a company, while it takes part."""
     return coming_sessions(participation.cohort, now=now) if participation.is_present else ()

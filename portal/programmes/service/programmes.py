@@ -22,12 +22,14 @@ from portal.models import (
 )
 from portal.platform import audit, mail
 from portal.platform.audit import About
+from portal.platform.cluster import today
 from portal.platform.versions import require_version
 from portal.programmes import places
 from portal.programmes.audit_actions import ProgrammeAction
 from portal.programmes.mails import cohorts as letters
 from portal.programmes.queries import cohorts as cohort_queries
 from portal.programmes.queries import programmes as queries
+from portal.programmes.queries.cohort_sessions import last_session_start
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.rules.support import SupportLine, support_lines
 from portal.programmes.service import cohort_endings, figure_requests, support
@@ -40,6 +42,9 @@ RESERVED = frozenset(
 #: How long a programme keeps what applications say that led to no place, unless it says otherwise.
 RETENTION_MONTHS = 12
 BACKWARDS = Sentence(N_("The last day must come after the first."))
+SESSION_AFTER = N_(
+    "The cohort has a session on %(day)s. Move or cancel it first, or choose a later day."
+)
 NO_TEXT = Sentence(N_("Write the agreement first: what a place brings is a part of it."))
 OVER = Sentence(N_("This cohort is over and is not edited any more."))
 
@@ -126,6 +131,8 @@ def edit_cohort(
     if cohort.state in {CohortState.COMPLETED, CohortState.CANCELLED}:
         raise Refused(OVER)
     require_order(terms)
+    if terms.ends_on < cohort.ends_on:
+        require_no_session_after(cohort, terms.ends_on)
     if terms.capacity != cohort.capacity:
         resize(cohort, terms.capacity)
     if terms.ends_on > cohort.ends_on:
@@ -231,6 +238,13 @@ def require_order(terms: CohortTerms) -> None:
     """Require that a cohort ends after it starts."""
     if terms.ends_on <= terms.starts_on:
         raise Mistake("ends_on", BACKWARDS)
+
+
+def require_no_session_after(cohort: Cohort, last_day: date) -> None:
+    """Refuse a last day that lies before a session of the cohort."""
+    starts_at = last_session_start(cohort)
+    if starts_at and (day := today(now=starts_at)) > last_day:
+        raise Mistake("ends_on", Sentence(SESSION_AFTER, {"day": day}))
 
 
 def resize(cohort: Cohort, capacity: int) -> None:

@@ -1,6 +1,6 @@
 """Sessions of a whole cohort: companies hear of them, and staff say who came."""
 
-from datetime import date
+from datetime import UTC, date, datetime
 
 import pytest
 from icalendar import Calendar
@@ -153,3 +153,15 @@ def test_a_session_that_was_held_is_written_down_and_nobody_gets_a_letter(
     browser.press("programmes.cohort_session", "It did not take place", id=meeting.id)
     assert meeting.cancelled_at
     assert mails(session) == []
+
+
+def test_a_cohort_is_not_shortened_to_end_before_a_session(browser, make, team, cohort):
+    make.CohortSession(cohort=cohort, starts_at=datetime(2040, 5, 1, 22, 30, tzinfo=UTC))
+    cancelled_start = datetime(2040, 6, 1, 9, tzinfo=UTC)
+    make.CohortSession(cohort=cohort, starts_at=cancelled_start, cancelled_at=days(-1))
+    browser.sign_in(team)
+    too_early = {"ends_on": "2040-05-01"}
+    page = browser.fill("programmes.edit_cohort", too_early, id=cohort.id, expect=422)
+    assert "a session on 2 May 2040" in page.select_one("#ends_on-error").text
+    browser.fill("programmes.edit_cohort", {"ends_on": "2040-05-02"}, id=cohort.id)
+    assert cohort.ends_on == date(2040, 5, 2)
