@@ -30,6 +30,8 @@ from portal.models import (
     Body,
     BodySeat,
     GovernanceAudience,
+    Person,
+    PersonState,
     Resolution,
     ResolutionOutcome,
     SeatRole,
@@ -129,10 +131,14 @@ def draw_lots(ballot: Ballot, drawn: Collection[UUID], *, actor: Actor, now: dat
 
 @dataclass(frozen=True, kw_only=True)
 class Certification:
-    """Whether two have certified a protocol, and who was elected to a body that has no room."""
+    """Whether two have certified a protocol, and who was elected and got no seat.
+
+    For the `unseated` the body has no room; the accounts of the `inactive` are blocked or closed.
+    """
 
     by_two: bool
     unseated: Sequence[str] = ()
+    inactive: Sequence[str] = ()
 
 
 def certify(
@@ -165,8 +171,12 @@ def certify(
         return Certification(by_two=False)
     if first == actor.id:
         raise Refused(BY_ANOTHER)
-    unseated = save_result(ballot, result, replaces_id=replaces_id, actor=actor, now=now)
-    return Certification(by_two=True, unseated=unseated)
+    people = save_result(ballot, result, replaces_id=replaces_id, actor=actor, now=now)
+    return Certification(
+        by_two=True,
+        unseated=[each.name for each in people if each.state is PersonState.ACTIVE],
+        inactive=[each.name for each in people if each.state is not PersonState.ACTIVE],
+    )
 
 
 def save_result(
@@ -176,7 +186,7 @@ def save_result(
     replaces_id: UUID | None,
     actor: Actor,
     now: datetime,
-) -> Sequence[str]:
+) -> Sequence[Person]:
     """Save the final counts, with the resolution or the seats that follow from them.
 
     Return who was elected and has no seat yet.
@@ -195,7 +205,7 @@ def save_result(
     audit.record(BallotAction.CERTIFIED, ballot, actor=actor, now=now, about=About(step=step))
     jobs.enqueue(ANNOUNCE_RESULT, {"ballot": str(ballot.id)})
     return [
-        option.person.name
+        option.person
         for option in elected
         if option.person and not give_seat(option, actor=actor, now=now)
     ]

@@ -105,3 +105,7 @@ def describe_certification(certified: service.Certification) -> None:
         flash(_("The protocol is certified, and the result is part of the record."))
     else:
         flash(_("You certified the protocol. A second person does so too."))
+    if certified.inactive:
+        text = _("No seat was given to %(names)s: the account is blocked or closed.",
+                 names=", ".join(certified.inactive))  # fmt: skip
+        flash(text, "wait")

@@ -17,6 +17,7 @@ from portal.models import (
     BodySeat,
     FollowUp,
     OutgoingMail,
+    PersonState,
     Resolution,
     ResolutionOutcome,
     SeatRole,
@@ -440,3 +441,14 @@ def test_the_letter_about_a_resolution_of_the_members_is_in_its_readers_language
         letter = session.scalars(select(OutgoingMail).filter_by(person_id=owner.id)).one()
         assert title in letter.subject
         assert title in letter.text
+
+
+@pytest.mark.parametrize("state", [PersonState.BLOCKED, PersonState.CLOSED])
+def test_a_winner_without_an_open_account_is_not_said_to_lack_an_empty_seat(
+    browser, session, make, office, vote, members, state
+):
+    elect(browser, make, office, vote, members, make.Person(name="Ada", state=state), make.Body())
+    page = browser.get("governance.ballot", id=session.scalars(select(Ballot.id)).one())
+    assert "no empty seat" not in page.text
+    assert "No seat was given to Ada: the account is blocked or closed." in page.text
+    assert session.scalar(select(BodySeat)) is None
