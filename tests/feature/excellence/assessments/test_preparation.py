@@ -162,7 +162,8 @@ def test_a_task_given_to_the_wrong_one_or_done_too_early_is_given_again(
     browser.fill("assessments.change_task", {"owner_id": right.id}, id=task.id)
     browser.fill("assessments.task", {"note": "Half of them."}, id=task.id)
     browser.fill("assessments.change_task", id=task.id)
-    letters = session.execute(select(OutgoingMail.recipient, OutgoingMail.subject)).all()
+    in_order = select(OutgoingMail.recipient, OutgoingMail.subject).order_by(OutgoingMail.id)
+    letters = session.execute(in_order).all()
     assert letters[1] == (wrong.email, "Not for you any more: Get the CVs")
     assert [to for to, _subject in letters] == [right.email, wrong.email, right.email]
     assert "Half of them." in browser.get("assessments.task", id=task.id).text
