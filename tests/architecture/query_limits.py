@@ -49,7 +49,12 @@ SORTED = re.compile(
 )
 #: What is counted as it is, because there are never many: what one call asks, and the decisions
 #: that somebody prepared and nobody published yet. Nobody reads more than they offered.
-ALWAYS_FEW = ("FROM section JOIN form_version", "FROM application_decision", "FROM review \n")
+ALWAYS_FEW = (
+    "FROM section JOIN form_version",
+    "FROM application_decision",
+    "FROM review \n",
+    "FROM review JOIN application ON application.id = review.application_id \nWHERE review.stage_id",
+)
 
 #: How the rows of a statement are found: what is given along with it changes nothing of that.
 PLANS: dict[str, str] = {}

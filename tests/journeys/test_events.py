@@ -114,7 +114,7 @@ def test_a_place_that_becomes_free_goes_to_who_waits(db_session, visitors):
     even.sees("Confirmed")
     with even.page.expect_download() as saved:
         even.page.locator("main a[href$='calendar.ics']").first.click()
-    [entry] = Calendar.from_ical(saved.value.path().read_bytes()).variant("VEVENT")
+    [entry] = Calendar.from_ical(saved.value.path().read_bytes()).walk("VEVENT")
     assert str(entry["STATUS"]) == "CONFIRMED"
     assert entry["DTSTART"].to_ical().endswith(b"Z")  # in UTC, which every calendar reads
     vera.go("/events/audit")
