@@ -53,8 +53,10 @@ ALWAYS_FEW = (
     "FROM section JOIN form_version",
     "FROM application_decision",
     "FROM review \n",
-    "FROM review JOIN application ON application.id = review.application_id \nWHERE review.stage_id",
+    "= review.application_id \nWHERE review.stage_id",
 )
+#: What is counted whole although it grows: the quorum of an assembly has to be exact.
+COUNTED_WHOLE = "FROM member_attendance \nWHERE member_attendance.meeting_id"
 
 #: How the rows of a statement are found: what is given along with it changes nothing of that.
 PLANS: dict[str, str] = {}
@@ -80,7 +82,9 @@ def check_bounded(statement: Statement) -> None:
     """Fail when a statement skips rows of its page, or counts them without end."""
     skips = statement.rstrip().endswith("OFFSET ?") and statement.parameters[-1] != 0
     assert not skips, f"{statement}\n{statement.parameters}"
-    bounded = "LIMIT" in statement or any(each in statement for each in ALWAYS_FEW)
+    bounded = "LIMIT" in statement or any(
+        each in statement for each in (*ALWAYS_FEW, COUNTED_WHOLE)
+    )
     assert bounded or "count(" not in statement, statement
 
 

@@ -180,17 +180,14 @@ def votes_on(item: AgendaItem, *, now: datetime) -> ItemVotes:
 
 def select_votes_there(meeting: BodyMeeting) -> Select[int]:
     """Select how many members were there that have a vote."""
-    came = (
-        select(MEMBER_ID)
+    voting = select_voting_members(day_of(meeting)).where(Membership.organisation_id == MEMBER_ID)
+    has_vote = voting.with_only_columns(Membership.id).group_by(None).exists()
+    return (
+        select(func.count())
         .join_from(MemberAttendance, Organisation)
         .where(MemberAttendance.meeting_id == meeting.id)
-        .where(MemberAttendance.presence == Presence.PRESENT)
+        .where(MemberAttendance.presence == Presence.PRESENT, has_vote)
         .correlate(None)
-    )
-    voting = select_voting_members(day_of(meeting)).where(Membership.organisation_id.in_(came))
-    with_vote = voting.subquery()
-    return came.join(with_vote, with_vote.c.organisation_id == MEMBER_ID).with_only_columns(
-        func.count(MemberAttendance.id)
     )
 
 
