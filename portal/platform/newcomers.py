@@ -9,7 +9,7 @@ from sqlalchemy import select
 from portal.core.errors import Mistake
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.models import Person, PersonState
+from portal.models import EmailAddress, Person, PersonState
 from portal.platform import mail
 from portal.platform.first_links import first_link
 
@@ -28,7 +28,8 @@ class Invited:
 
 def find_or_make(invited: Invited, *, now: datetime) -> Person:
     """Return whose address it is; a newcomer gets an account without a password."""
-    person = db.session.scalar(select(Person).where(Person.email == invited.email))
+    owner = select(Person).join(EmailAddress).where(EmailAddress.address == invited.email)
+    person = db.session.scalar(owner)
     if person is not None:
         if person.state is not PersonState.ACTIVE:
             raise Mistake("email", BLOCKED)

@@ -8,6 +8,7 @@ from sqlalchemy import select
 from portal.core import clock
 from portal.models import (
     AuditEvent,
+    EmailAddress,
     EnquiryState,
     Membership,
     MembershipEnquiry,
@@ -72,6 +73,50 @@ def test_a_blocked_account_is_not_invited(browser, session, make, admin, letters
     assert (live_roles(session, nina), letters(nina.email)) == ([], [])
 
 
+def test_a_colleague_is_invited_by_a_second_address(browser, session, make, admin):
+    nina = make.Person()
+    second = {"address": "nina@office.example", "domain": "office.example"}
+    session.add(EmailAddress(person=nina, verified_at=clock.now(), **second))
+    answers = {"email": second["address"], "name": "Nina", "role": "editor"}
+    browser.fill("members.invite_staff", answers)
+    assert live_roles(session, nina) == ["editor"]
+
+
+@pytest.mark.parametrize("state", [PersonState.BLOCKED, PersonState.CLOSED])
+def test_a_blocked_or_closed_account_is_given_no_role(browser, session, make, admin, state):
+    nina = make.Person(state=state)
+    browser.send("members.give_grant", {"role": "editor"}, id=nina.id, expect=409)
+    assert live_roles(session, nina) == []
+    assert "Give a role" not in browser.get("members.staff_person", id=nina.id).text
+
+
+def test_an_invitation_that_nobody_took_up_leaves_the_last_administrator_the_last(
+    browser, session, admin
+):
+    row = session.scalar(select(StaffGrant))
+    mistyped = {"email": "nnia@office.example", "name": "Nina", "role": "administrator"}
+    browser.fill("members.invite_staff", mistyped)
+    assert "last administrator" in browser.send("members.end_grant", id=row.id, expect=409).text
+
+
+def test_whoever_ends_their_own_role_lands_on_a_page_that_they_may_open(
+    browser, session, make, admin
+):
+    row = session.scalar(select(StaffGrant))
+    make.staff("administrator")
+    browser.send("members.end_grant", id=row.id)
+    browser.open("GET", browser.response.location, expect=200)
+
+
+def test_staff_who_see_no_sessions_or_roles_are_not_told_that_there_are_none(browser, make):
+    editor = make.staff("editor")
+    make.LoginSession(person=editor)
+    browser.sign_in(make.staff("membership"))
+    page = browser.get("members.staff_person", id=editor.id).main.text
+    assert "Nowhere." not in page
+    assert "None." not in page
+
+
 def test_the_last_administrator_of_the_portal_stays(browser, session, make, admin):
     row = session.scalar(select(StaffGrant))
     page = browser.send("members.end_grant", id=row.id, expect=409)
@@ -124,6 +169,14 @@ def test_a_locked_account_is_listed_and_unlocked(app, session, browser, holder, 
     browser.press("members.staff_person", "Let them try again", id=person.id)
     assert "Locked out" not in browser.get("members.staff_person", id=person.id).text
     attacker.fill("members.sign_in", right)
+
+
+def test_people_are_listed_while_an_unknown_address_is_locked(app, session, browser, admin):
+    mistyping = Browser(app, session)
+    for _ in range(10):
+        answers = {"email": "nnia@example.org", "password": PASSWORD}
+        mistyping.fill("members.sign_in", answers, expect=422)
+    assert "Locked out" not in browser.get("members.staff_people").text
 
 
 def test_people_are_found_by_how_they_begin(browser, make, admin):

@@ -123,15 +123,16 @@ def locked_people(
 ) -> Sequence[tuple[Person, datetime]]:
     """Return the people whose sign-in is throttled, and until when.
 
-    They are counted `most` times under a key that begins with a prefix and their id.
+    They are counted `most` times under a key that begins with a prefix and their id. An address
+    that is nobody's is counted under its digest, which is longer.
     """
-    used = db.session.execute(select_exhausted_counters(prefix, most=most, now=now))
-    ends = {row.key.removeprefix(prefix)[:36]: row.expires_at for row in used}
+    counters = db.session.execute(select_exhausted_counters(prefix, most=most, now=now))
+    ends = {row.key.removeprefix(prefix).partition("/")[0]: row.expires_at for row in counters}
     ids = [UUID(text) for text in ends if len(text) == 36]
     if not ids:
         return ()
-    found = Person.visible_to(actor).where(Person.id.in_(ids)).order_by(Person.email)
-    return [(person, ends[str(person.id)]) for person in db.session.scalars(found)]
+    rows = Person.visible_to(actor).where(Person.id.in_(ids)).order_by(Person.email)
+    return [(person, ends[str(person.id)]) for person in db.session.scalars(rows)]
 
 
 def is_locked(person_id: UUID, prefix: str, *, most: int, now: datetime) -> bool:

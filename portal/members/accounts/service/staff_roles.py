@@ -19,7 +19,7 @@ from portal.platform import audit, mail, signals
 from portal.platform.audit import About
 from portal.platform.auth.roles import in_force
 from portal.platform.auth.sessions import ABSOLUTE_FOR_STAFF, end_sessions
-from portal.platform.newcomers import Invited, find_or_make, lead_to
+from portal.platform.newcomers import BLOCKED, Invited, find_or_make, lead_to
 
 LAST = Sentence(
     N_("This is the last administrator of the portal. Make somebody else administrator first.")
@@ -36,6 +36,8 @@ def give_grant(person: Person, role: StaffRole, *, actor: Actor, now: datetime) 
     """Give somebody a role in the staff. Their sessions keep to the limits of staff from now on."""
     if actor is not PORTAL and not policy.administrator(actor):
         raise NotAllowed
+    if person.state is not PersonState.ACTIVE:
+        raise Refused(BLOCKED)
     if has_role(person, role):
         raise Refused(HAS_IT)
     granted_by = None if actor is PORTAL else actor.id
@@ -103,8 +105,8 @@ def grant_audit_context(role: StaffRole) -> About:
 def guard_last(person: Person, role: StaffRole) -> None:
     """Refuse to leave the portal without an administrator.
 
-    All grants of administrators are locked, in one order, so that two cannot end each other's at
-    once.
+    One whose address is not proven has no rights yet, and may never come. All grants of
+    administrators are locked, in one order, so that two cannot end each other's at once.
     """
     if role is not StaffRole.ADMINISTRATOR:
         return
@@ -116,6 +118,7 @@ def guard_last(person: Person, role: StaffRole) -> None:
         .select_from(StaffGrant)
         .join(Person, Person.id == StaffGrant.person_id)
         .where(*live, Person.id != person.id, Person.state == PersonState.ACTIVE)
+        .where(Person.verified_at.is_not(None))
     )
     if not db.session.scalar(others):
         raise Refused(LAST)

@@ -11,7 +11,7 @@ from portal.members.accounts.queries import people
 from portal.members.accounts.service import sessions, staff_roles
 from portal.members.accounts.workflow import PERSON
 from portal.members.blueprint import bp
-from portal.models import Person, StaffGrant
+from portal.models import Person, StaffGrant, StaffRole
 from portal.platform import audit
 from portal.web.access import allows, current_actor, request_time, signed_in
 from portal.web.forms.form import Form
@@ -113,6 +113,9 @@ def give_grant(person: Person, form: GrantForm) -> ResponseReturnValue:
 @allows(policy.ends_grant, on=people.staff_grant, form=Form, fresh=True)
 def end_grant(grant: StaffGrant, form: Form) -> ResponseReturnValue:
     """End a role in the staff, at once."""
-    staff_roles.end_grant(grant, actor=current_actor(), now=request_time())
+    actor = current_actor()
+    staff_roles.end_grant(grant, actor=actor, now=request_time())
     flash(_("The role has ended."))
+    if grant.person_id == actor.id and grant.role is StaffRole.ADMINISTRATOR:
+        return redirect(url_for("site.desk"))
     return redirect(url_for(".staff_person", id=grant.person_id))
