@@ -5,6 +5,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import func, select
 
+from portal.core import clock
 from portal.models import (
     AuditEvent,
     ConsentEvent,
@@ -294,6 +295,17 @@ def test_people_see_and_end_their_sessions(browser, another_browser, session, ma
     browser.send("members.end_session", id=other.id)
     another_browser.get("members.account", expect=401)
     browser.get("members.account")
+
+
+def test_only_browsers_that_were_signed_in_are_counted_as_signed_out(
+    browser, another_browser, make
+):
+    person = make.Person()
+    make.LoginSession(person=person, expires_at=clock.now() - timedelta(days=1))
+    browser.sign_in(person)
+    another_browser.sign_in(person)
+    browser.send("members.end_other_sessions")
+    assert "1 browser is signed out." in browser.get("members.security").text
 
 
 def test_nobody_ends_a_strangers_session(browser, session, make):

@@ -81,6 +81,8 @@ def test_an_invitation_ends_at_its_moment():
         ("Mozilla/5.0 (Windows NT 10.0) Chrome/156.0 Safari/537.36 Edg/156.0", "Edge, Windows"),
         ("Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko Firefox/140.0", "Firefox, Linux"),
         ("Mozilla/5.0 (iPhone; CPU iPhone OS 19) Mobile Safari/604.1", "Safari, iPhone"),
+        ("Mozilla/5.0 (iPhone) CriOS/156.0 Mobile Safari/604.1", "Chrome, iPhone"),
+        ("Mozilla/5.0 (iPad) FxiOS/140.0 Mobile Safari/605.1", "Firefox, iPad"),
         ("curl/8", "curl/8"),
         ("", "?"),
     ],

@@ -17,7 +17,7 @@ def own_path(address: str, otherwise: str) -> str:
 
 #: User-agent tokens, the most specific first: most browsers claim to be several.
 BROWSERS = (("Edg", "Edge"), ("OPR", "Opera"), ("Firefox", "Firefox"), ("Chrome", "Chrome"),
-            ("Safari", "Safari"))  # fmt: skip
+            ("FxiOS", "Firefox"), ("CriOS", "Chrome"), ("Safari", "Safari"))  # fmt: skip
 SYSTEMS = (("iPhone", "iPhone"), ("iPad", "iPad"), ("Android", "Android"), ("Windows", "Windows"),
            ("Mac OS", "Mac"), ("CrOS", "Chromebook"), ("Linux", "Linux"))  # fmt: skip
 

@@ -11,7 +11,7 @@ from portal.core.errors import Mistake, Refused, present
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts.mails import sessions
-from portal.members.accounts.queries import email_owners
+from portal.members.accounts.queries import email_owners, people
 from portal.members.accounts.rules import inactivity
 from portal.members.accounts.service.accounts import issue_token, owner_as_actor
 from portal.members.audit_actions import MemberAction
@@ -221,12 +221,13 @@ def end_session(session: LoginSession, *, actor: Actor, now: datetime) -> None:
 def end_other_sessions(person: Person, *, actor: Actor, now: datetime) -> int:
     """End every session of somebody, but the one that asks, and know none of the browsers any more.
 
-    Return how many there were.
+    Return how many of them were signed in: those that had run out end too, and do not count.
     """
-    ended = end_sessions(person.id, now=now, reason="ended", but=actor.session_id)
+    signed_in = people.live_sessions(person.id, now=now, actor=actor)
+    end_sessions(person.id, now=now, reason="ended", but=actor.session_id)
     person.browsers_from = now
     audit.record(MemberAction.SESSIONS_ENDED, person, actor=actor, now=now)
-    return ended
+    return sum(session.id != actor.session_id for session in signed_in)
 
 
 def act_for(organisation_id: UUID, *, actor: Actor, now: datetime) -> None:
