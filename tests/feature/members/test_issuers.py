@@ -115,6 +115,7 @@ def test_the_state_of_another_browser_opens_nothing(
     another = go_out(another_browser, issuer)
     come_back(another_browser, back, expect=409)
     come_back(another_browser, another, state="made up", expect=409)
+    come_back(another_browser, another, state="påfunnet", expect=409)
     assert sessions_of(session) == 0
 
 

@@ -111,6 +111,15 @@ def test_whoever_asks_for_another_link_still_goes_on(browser, holder, letters, b
     assert browser.response.location == begin
 
 
+def test_whoever_gets_no_link_to_sign_in_tries_another_way_and_still_goes_on(browser):
+    browser.fill("members.ask_for_link", {"email": "nobody@example.org"}, next="/account")
+    page = browser.open("GET", browser.response.location)
+    assert [link["href"] for link in page.select("main .prose a")] == [
+        "/forgotten?next=/account",
+        "/sign-in/link?next=/account",
+    ]
+
+
 def test_a_call_tells_whoever_has_not_proved_an_address_to_do_so(browser, make, begin):
     browser.sign_in(make.Person(verified_at=None))
     page = browser.open("GET", begin.removesuffix("/apply"))

@@ -119,7 +119,7 @@ class AnswerForm(Form):
         fits = (
             attempt is not None
             and attempt.issuer == self.issuer.key
-            and compare_digest(attempt.state, self.state.data or "")
+            and compare_digest(attempt.state.encode(), (self.state.data or "").encode())
             and not attempt.is_over(now=request_time())
         )
         identifier = self.iss.data

@@ -25,7 +25,7 @@ from portal.members.accounts.issuers import Attempt, IssuerClaims
 from portal.members.accounts.queries import sign_in_links as sign_in_links_queries
 from portal.members.accounts.rules import sign_in_links as sign_in_links_rules
 from portal.members.accounts.service import sign_in_links as sign_in_links_service
-from portal.members.accounts.views.redirects import next_path
+from portal.members.accounts.views.redirects import next_path, url_with_next
 from portal.members.accounts.views.sign_in import current_visitor, start_browser_session
 from portal.members.blueprint import bp
 from portal.models import Actor, IssuerIdentity, SignInLink
@@ -50,14 +50,14 @@ def ask_for_link(form: LinkForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("members/sign_in/ask_for_link.html", after=next_path())
     sign_in_links_service.ask_for_link(form.email.data, browser=mark_browser(), after=next_path())
-    return redirect(url_for(".link_sent"))
+    return redirect(url_with_next(".link_sent"))
 
 
 @bp.get("/sign-in/link-sent")
 @everyone
 def link_sent() -> ResponseReturnValue:
     """Say that a link is on its way, if the address is known."""
-    return render_template("members/sign_in/link_sent.html")
+    return render_template("members/sign_in/link_sent.html", after=next_path())
 
 
 def link_by_letter(token: str, *, actor: Actor | None) -> SignInLink:
