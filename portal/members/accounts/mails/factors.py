@@ -89,6 +89,18 @@ def removal_done(person: Person) -> Letter:
     )  # fmt: skip
 
 
+def removal_commanded(person: Person) -> Letter:
+    """Tell somebody that their factors were taken away on the server."""
+    return about_removal(
+        person,
+        N_("Your second factors are taken away"),
+        N_("Whoever runs the portal took away your passkeys, your authenticator app and your"
+           " recovery codes, and every browser is signed out. Sign in with your password and set"
+           " up a new one at once."),
+        N_("If you did not ask for this, write to us at once."),
+    )  # fmt: skip
+
+
 def removal_declined(person: Person) -> Letter:
     """Tell somebody that their factors stay."""
     return about_removal(

@@ -92,7 +92,8 @@ def consume_recovery_code(proof: FactorProof, *, now: datetime) -> None:
     )
     if not updates_one_row(unused.values(used_at=now)):
         raise Mistake("code", SPENT)
-    mail.queue(factors_mails.code_used(db.session.get_one(Person, proof.person_id)))
+    letter = factors_mails.code_used(db.session.get_one(Person, proof.person_id))
+    mail.queue(*factors_mails.to_every_address(letter, factors_queries.addresses(proof.person_id)))
 
 
 def consume_passkey(proof: FactorProof, *, now: datetime) -> None:
@@ -155,8 +156,8 @@ def confirm(proof: FactorProof, *, actor: Actor, now: datetime) -> str:
     return token
 
 
-def withdraw_removal(person: Person, *, now: datetime) -> None:
-    """Take back a request about lost factors: whoever shows one has lost none."""
+def withdraw_removal(person: Person, *, by: Actor | None = None, now: datetime) -> None:
+    """Take back a request about lost factors that is no longer needed; by default, as its owner."""
     row = factors_queries.live_removal(person.id)
     if row is None:
         return
@@ -164,7 +165,7 @@ def withdraw_removal(person: Person, *, now: datetime) -> None:
     step = REMOVAL.make("withdraw", row, actor=actor, now=now)
     row.closed_at = now
     about = About(step=step)
-    audit.record(SecondFactorAction.REMOVAL_WITHDRAWN, row, actor=actor, now=now, about=about)
+    audit.record(SecondFactorAction.REMOVAL_WITHDRAWN, row, actor=by or actor, now=now, about=about)
 
 
 def record_failure(person_id: UUID, *, now: datetime) -> None:

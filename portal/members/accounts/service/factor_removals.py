@@ -13,6 +13,7 @@ from portal.members.accounts.mails import factors as factors_mails
 from portal.members.accounts.queries import factors as factors_queries
 from portal.members.accounts.service.accounts import owner_as_actor
 from portal.members.accounts.service.factor_locks import lock_person, update_factor_since
+from portal.members.accounts.service.factor_proofs import withdraw_removal
 from portal.members.accounts.service.staff_roles import people_who_work_on
 from portal.members.accounts.workflow import REMOVAL
 from portal.models import (
@@ -93,7 +94,8 @@ def remove_by_command(person: Person, *, now: datetime) -> None:
     For a portal whose one administrator lost everything: there is nobody else to agree.
     """
     clear_factors(lock_person(person), now=now)
-    mail.queue(*notify_owner(factors_mails.removal_done(person)))
+    withdraw_removal(person, by=PORTAL, now=now)
+    mail.queue(*notify_owner(factors_mails.removal_commanded(person)))
     audit.record(SecondFactorAction.REMOVAL_COMMANDED, person, actor=PORTAL, now=now)
 
 

@@ -5,7 +5,7 @@ import re
 import pytest
 from sqlalchemy import select
 
-from portal.models import RecoveryCode
+from portal.models import EmailAddress, RecoveryCode
 from tests.feature.members.factors.conftest import NOON, enter
 
 
@@ -73,6 +73,16 @@ def test_a_code_lets_its_owner_in_once_and_they_are_told(browser, sheet, letters
     enter(browser, person)
     for used in (codes[0], codes[1]):
         browser.fill("members.second_step", {"code": used}, expect=422)
+
+
+def test_that_a_code_was_used_is_told_at_every_address(browser, session, sheet, letters):
+    person, codes = sheet()
+    second = {"address": "home@example.org", "domain": "example.org"}
+    session.add(EmailAddress(person=person, verified_at=NOON, **second))
+    enter(browser, person)
+    browser.fill("members.second_step", {"code": codes[1]})
+    [letter] = letters(second["address"])
+    assert letter.subject == "A recovery code of yours was used"
 
 
 def test_new_codes_take_the_place_of_the_old_once_one_was_tried(browser, sheet):

@@ -154,3 +154,13 @@ def test_whoever_runs_the_server_helps_the_only_administrator(
     assert audit_actions(person)[-1] == "person.factors_taken"
     assert person.factor_since is None
     assert run.invoke(args=["members", "take-factors", "nobody@example.org"]).exit_code == 1
+
+
+def test_the_command_settles_the_request_and_tells_of_no_two_who_agreed(
+    app, session, asked, letters
+):
+    person, row = asked()
+    app.test_cli_runner().invoke(args=["members", "take-factors", person.email])
+    assert "Two of us agreed" not in letters(person.email)[-1].text
+    session.refresh(row)
+    assert row.closed_at is not None
