@@ -33,6 +33,7 @@ def accounts_merged(survivor: Person, duplicate: Person) -> list[Letter]:
             address=duplicate.email,
             language=duplicate.language,
             name=duplicate.name,
+            person_id=duplicate.id,
             subject=Sentence(N_("Your account is closed: it is a part of another now")),
             paragraphs=(
                 Sentence(N_("Hello %(name)s,"), {"name": duplicate.name}),

@@ -14,11 +14,12 @@ from portal.core.errors import NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts.queries.email_owners import has_staff_role
+from portal.members.accounts.service.accounts import owner_as_actor
 from portal.members.organisations.service import affiliations
 from portal.members.privacy import data_exports, mails, policy
 from portal.members.privacy.audit_actions import PrivacyAction
 from portal.members.privacy.queries import requests
-from portal.members.privacy.service import check_anew, close
+from portal.members.privacy.service import check_anew, close, record
 from portal.members.privacy.workflow import PERSON
 from portal.models import (
     Actor,
@@ -42,7 +43,9 @@ from portal.platform.personal_data import DataSubject
 
 FORGET = "members.forget_words"
 #: Categories that the code below erases, and not their own declaration.
-BY_HAND = ("account", "copies", "letters", "letters_about_them", "privacy_requests", "work")
+BY_HAND = ("account", "copies", "letters", "letters_about_them", "work")
+#: What is true of letters that wait no longer.
+SENT_OR_REFUSED = or_(OutgoingMail.state == MailState.SENT, OutgoingMail.refused_at.is_not(None))
 
 ALONE = Sentence(
     N_("They are the last administrator of %(names)s. A successor has to be named first.")
@@ -79,33 +82,53 @@ def erase(row: PrivacyRequest, answer: str, *, actor: Actor, now: datetime) -> b
     person = db.session.get_one(Person, row.person_id, with_for_update=True)
     if reason := reason_against_erasure(person, now=now):
         raise Refused(reason)
-    close(row, "finish", answer, actor=actor, now=now)
-    row.wish = row.identity = row.answer = ""  # the answer is in the letter alone
-    wipe(person, actor=actor, now=now)
+    close(row, "finish", "", actor=actor, now=now)  # the answer is in the letter alone
+    wipe(person, goodbye=mails.farewell(person, answer), actor=actor, now=now)
     details = {"request": str(row.id)}
     audit.record(PrivacyAction.ERASED, person, actor=actor, now=now, about=About(details=details))
     return True
 
 
-def wipe(person: Person, *, actor: Actor, now: datetime) -> None:
-    """Remove all that identifies somebody. The caller checks rights."""
-    whose, goodbye = requests.data_subject(person), mails.farewell(person)
+def wipe(
+    person: Person, *, goodbye: mail.Letter | None = None, actor: Actor, now: datetime
+) -> None:
+    """Remove all that identifies somebody, also in accounts that became a part of theirs.
+
+    `goodbye` is the last letter, where it is not the usual one. The caller checks rights.
+    """
+    goodbye = goodbye or mails.farewell(person)
     for place in requests.live_affiliations(person.id):
         affiliations.end_affiliation(place, actor=actor, now=now)
     signals.send(signals.ACCOUNT_ENDED, person, now=now)
     end_sessions(person.id, now=now, reason="erased")
+    withdraw_requests(person, actor=actor, now=now)
+    for account in (person, *requests.merged_accounts(person.id)):
+        wipe_account(account, actor=actor, now=now)
+    db.session.expire_all()
+    mail.queue(goodbye)
+
+
+def withdraw_requests(person: Person, *, actor: Actor, now: datetime) -> None:
+    """Close what else somebody asked, in their name: nobody is left to answer."""
+    for row in requests.open_requests_of(person.id):
+        close(row, "withdraw", "", actor=owner_as_actor(person), now=now)
+        record(PrivacyAction.WITHDRAWN, row, actor=actor, now=now)
+
+
+def wipe_account(person: Person, *, actor: Actor, now: datetime) -> None:
+    """Delete or empty the rows of one account."""
+    whose = requests.data_subject(person)
     data_exports.forget_all(person.id)
     anonymise_person(person, actor=actor, now=now)
     empty_audit(whose, now=now)
     personal_data.erase(whose, but=BY_HAND)
     delete_letters_and_jobs(whose, now=now)
-    db.session.expire_all()
-    mail.queue(goodbye)
 
 
 def anonymise_person(person: Person, *, actor: Actor, now: datetime) -> None:
-    """Close the account, and leave of it a row without a name."""
-    PERSON.make("close", person, actor=actor, now=now)
+    """Close the account, unless a merge did, and leave of it a row without a name."""
+    if person.merged_into_id is None:
+        PERSON.make("close", person, actor=actor, now=now)
     others = delete(EmailAddress).where(
         EmailAddress.person_id == person.id, EmailAddress.is_primary.is_(False)
     )
@@ -118,7 +141,10 @@ def anonymise_person(person: Person, *, actor: Actor, now: datetime) -> None:
 
 
 def empty_audit(whose: DataSubject, *, now: datetime) -> None:
-    """Take somebody's name out of the audit, line by line, and note in which lines."""
+    """Take somebody's name out of the audit, line by line, and note in which lines.
+
+    A line is noted once: perhaps it was, for another whom it names.
+    """
     db.session.flush()
     speaks = personal_data.mentioned_in(AuditEvent.note)(whose)
     theirs = AuditEvent.actor_id == whose.id
@@ -129,12 +155,10 @@ def empty_audit(whose: DataSubject, *, now: datetime) -> None:
     )
     columns = ["seq", "person_id", "at"]
     db.session.execute(insert(AuditRedaction).from_select(columns, lines))
-    redacted = select(AuditRedaction.seq).where(AuditRedaction.person_id == whose.id)
     quiet = {"synchronize_session": False}
-    mine = AuditEvent.seq.in_(redacted)
-    emptied = update(AuditEvent).where(mine, theirs).values(actor_name="")
+    emptied = update(AuditEvent).where(noted.exists(), theirs).values(actor_name="")
     db.session.execute(emptied, execution_options=quiet)
-    emptied = update(AuditEvent).where(mine, or_(about, speaks)).values(note="")
+    emptied = update(AuditEvent).where(noted.exists(), or_(about, speaks)).values(note="")
     db.session.execute(emptied, execution_options=quiet)
 
 
@@ -162,9 +186,7 @@ def delete_letters_and_jobs(whose: DataSubject, *, now: datetime) -> None:
 
 
 def empty_letters(ids: Sequence[UUID]) -> None:
-    """Empty the words of letters that have left."""
-    left = update(OutgoingMail).where(
-        OutgoingMail.id.in_(ids), OutgoingMail.state == MailState.SENT
-    )
+    """Empty the words of letters that have left, or never will."""
+    left = update(OutgoingMail).where(OutgoingMail.id.in_(ids), SENT_OR_REFUSED)
     empties = personal_data.CATEGORIES["letters_about_them"].cleared
     db.session.execute(left.values(**empties), execution_options={"synchronize_session": False})

@@ -9,15 +9,20 @@ from sqlalchemy import ColumnElement, Select, delete, exists, func, or_, select
 from portal.extensions import db
 from portal.members.privacy import erasure, mails
 from portal.members.privacy.audit_actions import PrivacyAction
+from portal.members.privacy.queries import requests
 from portal.models import (
     PORTAL,
     Affiliation,
+    AssessmentExpert,
     BodySeat,
     Delegate,
+    InitiativePerson,
     Mentor,
     Person,
     PersonState,
+    PrivacyRequest,
     Reminder,
+    Reviewer,
     StaffGrant,
 )
 from portal.platform import audit, mail
@@ -44,7 +49,11 @@ def belongs_nowhere(*, now: datetime) -> Sequence[ColumnElement[bool]]:
         lasting = (grant.ends_at.is_(None)) | (grant.ends_at > since)
         return exists().where(grant.person_id == Person.id, lasting)
 
-    took_part = exists().where(Delegate.person_id == Person.id, Delegate.created_at > since)
+    took_part = [
+        exists().where(part.person_id == Person.id, part.created_at > since)
+        for part in (Delegate, Reviewer, InitiativePerson, AssessmentExpert)
+    ]
+    awaits_answer = exists().where(PrivacyRequest.person_id == Person.id, requests.UNDER_WAY)
     still_mentors = or_(Mentor.ended_on.is_(None), Mentor.ended_on > since.date())
     was_mentor = exists().where(Mentor.person_id == Person.id, still_mentors)
     return (
@@ -55,8 +64,9 @@ def belongs_nowhere(*, now: datetime) -> Sequence[ColumnElement[bool]]:
         ~is_recent(Affiliation),
         ~is_recent(StaffGrant),
         ~is_recent(BodySeat),
-        ~took_part,
+        ~or_(*took_part),
         ~was_mentor,
+        ~awaits_answer,
     )
 
 
@@ -89,5 +99,5 @@ def anonymise_people(keys: Sequence[UUID], *, now: datetime) -> None:
     """Take the names and addresses of people who did not answer."""
     for key in keys:
         person = db.session.get_one(Person, key, with_for_update=True)
-        erasure.wipe(person, actor=PORTAL, now=now)
+        erasure.wipe(person, goodbye=mails.inactivity_farewell(person), actor=PORTAL, now=now)
         audit.record(PrivacyAction.DORMANT_CLEARED, person, actor=PORTAL, now=now)

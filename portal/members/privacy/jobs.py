@@ -9,7 +9,7 @@ from portal.core import clock
 from portal.extensions import db
 from portal.members.batch_jobs import run_batches
 from portal.members.privacy import data_exports, erasure, retention_runs
-from portal.models import MailState, OutgoingMail, Person
+from portal.models import OutgoingMail, Person
 from portal.platform import jobs
 from portal.platform.database import transaction
 
@@ -46,10 +46,10 @@ def clear_tonight() -> None:
 
 @jobs.job("members.forget_farewells", every=timedelta(hours=1))
 def forget_farewells() -> None:
-    """Delete the last letters to people who were erased, once they have left."""
+    """Delete the last letters to people who were erased, once they have left or come back."""
     erased = select(Person.id).where(Person.pseudonymised_at.is_not(None))
     with transaction():
         gone = delete(OutgoingMail).where(
-            OutgoingMail.state == MailState.SENT, OutgoingMail.person_id.in_(erased)
+            erasure.SENT_OR_REFUSED, OutgoingMail.person_id.in_(erased)
         )
         db.session.execute(gone, execution_options={"synchronize_session": False})

@@ -1,5 +1,7 @@
 """The letters about people's own data."""
 
+from dataclasses import replace
+
 from portal.core.wording import N_, Sentence
 from portal.models import Person, PersonalExport, PrivacyKind, PrivacyRequest
 from portal.platform import mail
@@ -72,19 +74,23 @@ def request_extended(request: PrivacyRequest) -> Letter:
     )
 
 
+def quote_answer(answer: str) -> tuple[Sentence, ...]:
+    """Return the paragraph with what staff wrote, if they wrote anything."""
+    return (Sentence(N_("%(answer)s"), {"answer": answer}),) if answer else ()
+
+
 def request_answered(request: PrivacyRequest) -> Letter:
     """Say what became of a request."""
-    answer = (Sentence(N_("%(answer)s"), {"answer": request.answer}),) if request.answer else ()
     return Letter(
         **mail.to(request.person),
         subject=Sentence(N_("The answer to your request")),
-        paragraphs=(CLOSING[request.state.value], *answer, COMPLAIN),
+        paragraphs=(CLOSING[request.state.value], *quote_answer(request.answer), COMPLAIN),
         button=(Sentence(N_("See your request")), mail.link(OWN)),
         why=WHY,
     )
 
 
-def farewell(person: Person) -> Letter:
+def farewell(person: Person, answer: str = "") -> Letter:
     """Say that everything is erased: the last letter, made before the address is gone."""
     return Letter(
         address=person.email,
@@ -97,11 +103,18 @@ def farewell(person: Person) -> Letter:
                 N_("What the law or our statutes have us keep no longer has your name on it, but"
                    " for what you were told of before.")
             ),
+            *quote_answer(answer),
             COMPLAIN,
         ),
         why=Sentence(N_("You get this because you asked us to erase your data. It is the last.")),
         secret=True,
     )  # fmt: skip
+
+
+def inactivity_farewell(person: Person) -> Letter:
+    """Say the same to somebody who asked for nothing, and did not answer."""
+    why = N_("You get this because you were not here for more than two years. It is the last.")
+    return replace(farewell(person), why=Sentence(why))
 
 
 def inactivity_warning(person: Person, days: int) -> Letter:

@@ -18,6 +18,7 @@ from portal.models import (
     Base,
     Job,
     MailState,
+    MergeRecord,
     OfficePost,
     OutgoingMail,
     Person,
@@ -26,6 +27,7 @@ from portal.models import (
     PrivacyState,
 )
 from portal.platform import audit, jobs, mail
+from portal.platform.auth import actor_of
 from portal.platform.database import transaction
 from tests.feature.members.conftest import PASSWORD
 from tests.support.browser import Browser
@@ -78,7 +80,7 @@ def two_of_us(make):
 
 def asked(session):
     session.rollback()
-    return session.scalar(select(PrivacyRequest))
+    return session.scalar(select(PrivacyRequest).where(PrivacyRequest.kind == "erase"))
 
 
 def dumped(app):
@@ -169,6 +171,61 @@ def test_the_last_letter_reaches_the_address_that_is_gone(
     assert [letter.subject for letter in last] == ["Your data is erased"]
 
 
+def test_the_last_letter_has_the_word_to_the_person(
+    app, browser, another_browser, session, somebody, two_of_us, letters
+):
+    ask(app, session, somebody)
+    erase(browser, another_browser, session, two_of_us)
+    assert "Goodbye, Quillemina." in letters(ADDRESS)[-1].text
+
+
+def test_letters_that_came_back_keep_no_word_of_them_either(
+    app, browser, another_browser, session, somebody, two_of_us
+):
+    ask(app, session, somebody)
+    erase(browser, another_browser, session, two_of_us)
+    with app.app_context(), transaction():
+        for letter in db.session.scalars(select(OutgoingMail)):
+            mail.mark_refused(letter, "550 No such user", now=clock.now())
+    forgotten = session.scalar(select(Job.arguments).where(Job.name == erasure.FORGET))
+    with app.app_context():
+        jobs.REGISTRY["members.forget_farewells"]()
+        jobs.REGISTRY[erasure.FORGET](**forgotten)
+    assert "quillemina" not in dumped(app)
+
+
+@pytest.mark.both_databases
+def test_their_other_requests_are_closed_and_keep_no_words(
+    app, browser, another_browser, session, somebody, two_of_us
+):
+    own = ask(app, session, somebody)
+    browser.sign_in(two_of_us[0])
+    for kind, move in (("rectify", "refuse"), ("object", "extend")):
+        own.fill("members.ask_privacy", {"kind": kind, "wish": "Hear my canary"})
+        id = session.scalar(select(PrivacyRequest.id).where(PrivacyRequest.kind == kind))
+        browser.fill("members.step_privacy_request", {"words": "Your canary"}, id=id, move=move)
+    erase(browser, another_browser, session, two_of_us)
+    assert "Nobody waits for an answer." in browser.get("members.privacy_requests").text
+    assert "canary" not in repr(session.execute(PrivacyRequest.__table__.select()).all())
+
+
+@pytest.mark.both_databases
+def test_an_account_that_became_a_part_of_theirs_is_erased_too(
+    app, browser, another_browser, session, make, two_of_us
+):
+    kept = make.Person(name="Mina Berg")
+    lost = make.Person(name="Quillemina Zanzibari", email=ADDRESS, phone="+47 41 58 09 26")
+    browser.sign_in(lost)
+    browser.fill("members.account", {"name": lost.name, "phone": lost.phone, "language": "en"})
+    browser.sign_in(two_of_us[0])
+    browser.fill("members.merge_person", {"called": kept.email, "reason": "Twice."}, id=lost.id)
+    browser.sign_in(two_of_us[1])
+    browser.send("members.approve_merge", id=session.scalar(select(MergeRecord.id)))
+    ask(app, session, kept)
+    erase(browser, another_browser, session, two_of_us)
+    assert [word for word in ("zanzibari", "41 58 09 26") if word in dumped(app)] == []
+
+
 def test_whoever_checked_does_not_erase_and_nobody_erases_unchecked(
     app, browser, another_browser, session, somebody, two_of_us
 ):
@@ -248,6 +305,20 @@ def test_the_audit_lets_nothing_be_emptied_that_is_not_noted(app, session, make,
         audit.record(MemberAction.PASSWORD_CHANGED, known, actor=PORTAL, now=clock.now())
     with app.app_context(), pytest.raises(Exception, match="append-only"), transaction():
         db.session.execute(AuditEvent.__table__.update().values(**{column: ""}))
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("order", [1, -1])
+def test_a_line_of_the_audit_about_two_who_are_erased_names_neither(app, session, make, order):
+    ids = [make.Person(name="Ada Acts").id, make.Person(name="Bo Blocked").id]
+    session.commit()
+    with app.app_context(), transaction():
+        ada, bo = (db.session.get_one(Person, id) for id in ids)
+        now, about = clock.now(), audit.About(note="Bo Blocked asked for it.")
+        audit.record(MemberAction.BLOCKED, bo, actor=actor_of(ada, now=now), now=now, about=about)
+        for person in [ada, bo][::order]:
+            erasure.wipe(person, actor=PORTAL, now=now)
+    assert session.execute(select(AuditEvent.actor_name, AuditEvent.note)).all() == [("", "")]
 
 
 def test_whoever_was_erased_may_begin_again_as_somebody_else(

@@ -216,6 +216,29 @@ def test_who_was_silent_for_two_years_is_asked_and_made_nameless_after_sixty_day
     assert session.get(Person, back.id).email == "back@example.org"
 
 
+def test_who_is_cleared_after_a_long_silence_is_not_told_that_they_asked(
+    app, at, admin, session, make, letters
+):
+    make.Person(email="silent@example.org", created_at=ago(1000))
+    clear(app, admin, session, "dormant")
+    at(clock.now() + timedelta(days=61))
+    with app.app_context(), transaction():
+        rule_retention.clear_batch(rules_retention.BY_KEY["dormant_unanswered"], now=clock.now())
+    [farewell] = letters("silent@example.org")
+    assert "you asked us" not in farewell.text
+    assert "more than two years" in farewell.text
+
+
+@pytest.mark.both_databases
+def test_who_has_a_task_here_or_waits_for_an_answer_is_not_silent(app, admin, session, make):
+    for task in (make.Reviewer, make.InitiativePerson, make.AssessmentExpert):
+        task(person=make.Person(created_at=ago(1000)))
+    writes = make.Person(created_at=ago(1000))
+    wrote = {"email": writes.email, "kind": "access", "received_on": ago(3).date().isoformat()}
+    admin.fill("members.enter_privacy_request", wrote)
+    assert clear(app, admin, session, "dormant") == {"dormant": (0, 0)}
+
+
 def test_the_night_clears_by_itself_and_leaves_no_trace_where_there_is_nothing(app, session, make):
     with app.app_context():
         jobs.REGISTRY["members.clear_tonight"]()

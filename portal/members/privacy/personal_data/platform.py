@@ -1,11 +1,19 @@
 """Personal data in the platform's tables: the audit, e-mails, jobs, files."""
 
-from sqlalchemy import ColumnElement, false, func, or_
+from sqlalchemy import ColumnElement, case, false, func, or_
 
 from portal.core.wording import N_
 from portal.members.privacy.personal_data.account_bound import deleted_with_account
 from portal.members.privacy.personal_data.reasons import ACCOUNTABLE
-from portal.models import AuditEvent, Job, OutgoingMail, PersonalExport, PrivacyRequest, StoredFile
+from portal.models import (
+    AuditEvent,
+    Job,
+    OutgoingMail,
+    PersonalExport,
+    PrivacyRequest,
+    PrivacyState,
+    StoredFile,
+)
 from portal.platform.personal_data import (
     DataCategory,
     DataSubject,
@@ -139,6 +147,10 @@ FLOOR = (
             "That we did what was asked, and when, must be shown (GDPR, article 5 no. 2). What was"
             " written goes."
         ),
-        cleared={"wish": "", "identity": ""},
+        cleared={  # a refusal and an extension must have a reason
+            "wish": "", "identity": "",
+            "answer": case((PrivacyRequest.state == PrivacyState.REFUSED, "–"), else_=""),
+            "extension": case((PrivacyRequest.extended_at.is_not(None), "–"), else_=""),
+        },
     ),
 )  # fmt: skip

@@ -226,6 +226,20 @@ def live_affiliations(person_id: UUID) -> Sequence[Affiliation]:
     return db.session.scalars(rows.order_by(Affiliation.organisation_id)).all()
 
 
+def merged_accounts(person_id: UUID) -> Sequence[Person]:
+    """Return the accounts that became a part of somebody's and still have a name."""
+    rows = select(Person).where(
+        Person.merged_into_id == person_id, Person.pseudonymised_at.is_(None)
+    )
+    return db.session.scalars(rows.order_by(Person.id)).all()
+
+
+def open_requests_of(person_id: UUID) -> Sequence[PrivacyRequest]:
+    """Return what somebody asked and has no answer to yet."""
+    rows = select(PrivacyRequest).where(PrivacyRequest.person_id == person_id, UNDER_WAY)
+    return db.session.scalars(rows.order_by(PrivacyRequest.id)).all()
+
+
 def person_by_address(address: str) -> Person | None:
     """Find whom an address belongs to."""
     rows = select(Person).join(EmailAddress, EmailAddress.person_id == Person.id)
