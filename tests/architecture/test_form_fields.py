@@ -1,9 +1,14 @@
 """What no form expects, in every class of field: answered with a sentence, never a failure."""
 
 from collections import defaultdict
+from collections.abc import Sequence
 
 import pytest
+from wtforms import PasswordField, StringField
+from wtforms.fields.core import UnboundField
+from wtforms.validators import InputRequired
 
+from portal.web.forms.fields import Prose
 from tests.architecture.forms import NASTY, fields_of_class, is_explained
 from tests.architecture.matrix import Row
 from tests.architecture.sample_portal import SamplePortal
@@ -41,3 +46,38 @@ def test_every_class_of_field_takes_anything_without_failing(
                     sample.restore()
     finally:
         sample.restore()
+
+
+def required_fields(sample: SamplePortal, row: Row) -> list[str]:
+    """Return the fields of a form that must be answered with a text."""
+    form = sample.app.view_functions[row.endpoint].__form__
+    fields = {name: getattr(form, name) for name in fields_of_class(sample, row)}
+    return [
+        name
+        for name, field in fields.items()
+        if issubclass(field.field_class, StringField | Prose)
+        and field.field_class is not PasswordField
+        and any(isinstance(each, InputRequired) for each in validators_of(field))
+    ]
+
+
+def validators_of(field: UnboundField) -> Sequence[object]:
+    """Return the validators of a field, wherever among its arguments they stand."""
+    lists = [each for each in (*field.args, *field.kwargs.values()) if isinstance(each, list)]
+    return [validator for each in lists for validator in each]
+
+
+def test_spaces_alone_are_no_answer(sample: SamplePortal) -> None:
+    rows = [row for row in ROWS if row.method == "POST" and row.those_who(get_in=True)]
+    asked = [(row, name) for row in rows for name in required_fields(sample, row)]
+    assert len(asked) > 100
+    wrong = {}
+    for row, name in asked:
+        path, body, kind = sample.path_of(row), sample.resolve(row.to.body), who_may(row)
+        statuses = []
+        for text in ("", " \r\n\u00a0"):
+            statuses.append(sample.post(path, body | {name: text}, kind=kind).status_code)
+            sample.restore()
+        if statuses[0] != statuses[1]:
+            wrong[f"{row}, {name}"] = statuses
+    assert wrong == {}

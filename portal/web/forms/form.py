@@ -105,7 +105,7 @@ class Form(FlaskForm):  # type: ignore[misc]  # Flask-WTF has no type hints
                 return None
             secret = {field.name for field in form if isinstance(field, PasswordField)}
             typed = MultiDict(
-                (name, without_controls(text) if name in secret else legible(text))
+                (name, without_controls(text) if name in secret else read_text(text))
                 for name, text in request.form.items(multi=True)
             )
             wanted = {field.name for field in form if isinstance(field, FileField)}
@@ -160,6 +160,12 @@ class Form(FlaskForm):  # type: ignore[misc]  # Flask-WTF has no type hints
         """Render the form; with mistakes it comes back as 422, after a clash as 409."""
         status = 409 if self.theirs else 422 if self.errors else 200
         return render_template(template, form=self, **context), status
+
+
+def read_text(text: str) -> str:
+    """Return a text as it was meant; spaces alone, which `InputRequired` would take, are none."""
+    text = legible(text)
+    return "" if text.isspace() else text
 
 
 def is_other(mine: object, theirs: object) -> bool:
