@@ -1,6 +1,7 @@
 """Guards: each page says who may open it and what it is about."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from typing import Any, overload
 
 from flask import Flask
@@ -35,6 +36,9 @@ Guard = Callable[[View], GuardedView]
 Finder = Callable[..., object]
 
 NOT_YOURS = Sentence(N_("You do not have permission to see this page."))
+OWN_ORGANISATION = Sentence(
+    N_("This is about an organisation that you belong to, so a colleague has to do it.")
+)
 
 
 @overload
@@ -152,7 +156,8 @@ def allows(
     def permit(subject: object) -> tuple[object]:
         actor = require_actor(even_barred=even_barred)
         if not may(actor, subject):
-            raise NotAllowed(NOT_YOURS)
+            is_partial = actor.staff and may(replace(actor, standings=()), subject)
+            raise NotAllowed(OWN_ORGANISATION if is_partial else NOT_YOURS)
         if fresh:
             require_fresh_proof(actor)
         return (subject,)

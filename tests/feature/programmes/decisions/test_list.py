@@ -238,3 +238,15 @@ def test_a_file_tells_nobody_what_is_decided_about_their_own(browser, make, call
     browser.sign_in(make.staff("programmes"))
     browser.get("programmes.export_applications", id=call.id, kind="csv")
     assert "Offer a place (Prepared)" in browser.response.data.decode("utf-8-sig")
+
+
+def test_who_opens_their_own_application_from_the_list_reads_why_not(browser, make, call):
+    application = sent(make, call, "Aurora", state=S.IN_REVIEW)
+    partial = make.staff("programmes")
+    make.Affiliation(person=partial, organisation=application.organisation)
+    browser.sign_in(partial)
+    browser.get("programmes.assess", id=application.id, status=403)
+    assert "so a colleague has to do it" in browser.response.text
+    browser.sign_in(make.colleague(application.organisation))
+    browser.get("programmes.assess", id=application.id, status=403)
+    assert "a colleague has to" not in browser.response.text
