@@ -236,3 +236,26 @@ def test_who_was_what_can_be_read_back(browser, make, firm, boss, leave):
     rows = [row.get_text(" ", strip=True) for row in page.select("main .rows li")]
     assert any("Kari" in row and "ended by The Boss" in row for row in rows)
     assert any("The Boss" in row and "since" in row for row in rows)
+
+
+def test_handing_over_from_a_representative_who_is_gone_asks_for_no_second_successor(
+    browser, session, make, firm, boss
+):
+    person, heir = make.colleague(firm, "representative"), make.colleague(firm, "member")
+    browser.sign_in(make.staff("administrator"))
+    browser.send("members.run_account", id=person.id, move="block")
+    row = session.scalars(select(Succession)).one()
+    browser.sign_in(boss)
+    answers = {"successor": str(heir.id), "ends": "y"}
+    browser.fill("members.hand_over", answers, slug=firm.slug, id=row.id)
+    assert session.scalars(select(Succession.state)).all() == [SuccessionState.DONE]
+
+
+def test_an_invitation_that_they_never_used_is_no_way_back(
+    make, firm, boss, leave, another_browser
+):
+    person = make.colleague(firm, "member")
+    invitation = make.Invitation(organisation=firm, invited_by=boss, email=person.email)
+    leave(person)
+    another_browser.sign_in(person)
+    another_browser.send("members.accept_invitation", key=invitation.id, expect=409)

@@ -315,3 +315,12 @@ def test_an_organisation_that_is_confirmed_may_add_a_message(browser, boss, firm
     [sent] = letters("new@example.org")
     assert sent.subject == "You are invited to join Firm"
     assert "Welcome to the team!" in sent.text
+
+
+def test_who_joins_by_an_invitation_asks_to_join_no_more(another_browser, make, firm, invited):
+    person = make.Person(email="new@example.org")
+    request = make.JoinRequest(organisation=firm, person=person)
+    address = invited()
+    another_browser.sign_in(person)
+    press(another_browser, address, "Accept")
+    assert request.state == "withdrawn"

@@ -13,17 +13,20 @@ from portal.members.audit_actions import MemberAction
 from portal.members.organisations import policy as organisations_policy
 from portal.members.organisations.mails.organisations import role_ended
 from portal.members.organisations.service import seats, successions
-from portal.members.organisations.workflow import INVITATION
+from portal.members.organisations.workflow import INVITATION, REQUEST
 from portal.models import (
     Actor,
     Affiliation,
     AffiliationRole,
+    EmailAddress,
     Invitation,
     InvitationState,
+    JoinRequest,
     LoginSession,
     Organisation,
     Person,
     PersonState,
+    RequestState,
     SuccessionCause,
 )
 from portal.models.members.people import is_notified
@@ -98,8 +101,22 @@ def grant(
     db.session.flush()
     if before:
         revoke_invitations(row.person_id, row.organisation_id, actor=actor, now=now)
+    else:
+        close_join_request(row, actor=actor, now=now)
     successions.close_filled(row, actor=actor, now=now)
     return row
+
+
+def close_join_request(row: Affiliation, *, actor: Actor, now: datetime) -> None:
+    """Take back the request to join of somebody who came in another way."""
+    waiting = select(JoinRequest).where(
+        JoinRequest.person_id == row.person_id,
+        JoinRequest.organisation_id == row.organisation_id,
+        JoinRequest.state == RequestState.OPEN,
+    )
+    if request := db.session.scalar(waiting):
+        REQUEST.make("lapse", request, actor=actor, now=now)
+        request.answered_at, request.answered_by_id = now, actor.id
 
 
 def close(row: Affiliation, *, actor: Actor, now: datetime, reason: str = "") -> None:
@@ -130,6 +147,7 @@ def part(
     )
     db.session.execute(acting.values(acting_id=None))
     revoke_invitations(row.person_id, row.organisation_id, actor=actor, now=now)
+    revoke_unused_invitations(row, actor=actor, now=now)
     about = (row.person_id, row.organisation_id)
     signals.send(signals.AFFILIATION_ENDED, *about, now=now)
     if succeeds:
@@ -150,6 +168,19 @@ def revoke_invitations(
         if not organisations_policy.manages_invitation(inviter, invitation):
             INVITATION.make("lapse", invitation, actor=actor, now=now)
             invitation.answered_at = now
+
+
+def revoke_unused_invitations(row: Affiliation, *, actor: Actor, now: datetime) -> None:
+    """Withdraw the invitations to somebody who leaves: they would be a way back."""
+    addresses = select(EmailAddress.address).where(EmailAddress.person_id == row.person_id)
+    waiting = select(Invitation).where(
+        Invitation.organisation_id == row.organisation_id,
+        Invitation.email.in_(addresses),
+        Invitation.state == InvitationState.PENDING,
+    )
+    for invitation in db.session.scalars(waiting.order_by(Invitation.id)).all():
+        INVITATION.make("lapse", invitation, actor=actor, now=now)
+        invitation.answered_at = now
 
 
 def guard_last(row: Affiliation, *, actor: Actor) -> None:

@@ -40,7 +40,8 @@ def hand_over(
     former = holder_affiliation(row)
     if ends and former is not None:
         affiliations.guard_last(former, actor=actor)
-        affiliations.part(former, actor=actor, now=now)
+        uncovered = former.role not in COVERS[row.role]
+        affiliations.part(former, actor=actor, now=now, succeeds=uncovered)
     about = succession_audit_context(row, step, actor=actor, note=successor.name)
     audit.record(MemberAction.HANDED_OVER, row, actor=actor, now=now, about=about)
 
