@@ -1,11 +1,12 @@
 """Merging two organisations: their history is joined, and nobody gains a role."""
 
 from collections import Counter
-from datetime import datetime
+from datetime import date, datetime
 from enum import StrEnum
 
 from sqlalchemy import ColumnElement, and_, delete, or_, select, true, update
 
+from portal.core import clock
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
@@ -13,6 +14,7 @@ from portal.members.memberships.service.memberships import end_membership
 from portal.members.merges import reference_rules, roles
 from portal.members.merges.mails import organisations_merged
 from portal.members.organisations.queries.organisations import today
+from portal.members.organisations.rules.memberships import status
 from portal.members.organisations.service import successions
 from portal.members.organisations.service.identity_proposals import replace
 from portal.members.organisations.workflow import INVITATION
@@ -36,6 +38,7 @@ from portal.models import (
     InvitationState,
     Membership,
     MembershipApplication,
+    MembershipStatus,
     NumberKind,
     Organisation,
     Participation,
@@ -45,7 +48,7 @@ from portal.models import (
     article_organisation,
 )
 from portal.models.members.applications import OPEN_JOINING
-from portal.platform import mail
+from portal.platform import cluster, mail
 from portal.platform.organisations import people_to_notify
 
 APPLIES = Sentence(
@@ -114,12 +117,26 @@ def revoke_invitations(duplicate: Organisation, *, actor: Actor, now: datetime) 
 
 
 def second_membership(survivor: Organisation, duplicate: Organisation) -> Membership | None:
-    """Return the duplicate's membership where both have one: it ends."""
+    """Return the membership that ends where both have one.
+
+    That is the duplicate's, unless the survivor's has lapsed or ends sooner.
+    """
+    day = today(now=clock.now())
     rows = select(Membership).where(
-        Membership.organisation_id.in_((survivor.id, duplicate.id)), Membership.ends_on.is_(None)
+        Membership.organisation_id.in_((survivor.id, duplicate.id)),
+        or_(Membership.ends_on.is_(None), Membership.ends_on > day),
     )
-    live = {row.organisation_id: row for row in db.session.scalars(rows)}
-    return live.get(duplicate.id) if survivor.id in live else None
+    in_order = rows.order_by(Membership.ends_on.asc().nulls_last())
+    latest = {row.organisation_id: row for row in db.session.scalars(in_order)}
+    if len(latest) < 2:
+        return None
+    return min(latest[duplicate.id], latest[survivor.id], key=lambda row: lasts_until(row, day))
+
+
+def lasts_until(membership: Membership, day: date) -> date:
+    """Return when a membership ends, as it stands on a day: one that has lapsed, on that day."""
+    standing = status(membership, membership.periods, today=day, grace=cluster.grace())
+    return day if standing is MembershipStatus.LAPSED else membership.ends_on or date.max
 
 
 def unite_partners(survivor: Organisation, duplicate: Organisation) -> None:

@@ -67,8 +67,9 @@ def clashes_of_organisations(survivor: Organisation, duplicate: Organisation) ->
     ours, theirs = ({row.person_id for row in live_roles(each)} for each in (survivor, duplicate))
     yield {"what": "people_stay", "number": len(theirs & ours)}
     yield {"what": "people_asked", "number": len(theirs - ours)}
-    if second_membership(survivor, duplicate):
-        yield {"what": "membership_ends"}
+    if ending := second_membership(survivor, duplicate):
+        is_own = ending.organisation_id == survivor.id
+        yield {"what": "own_membership_ends" if is_own else "membership_ends"}
     for event, outcome in shared_events(survivor, duplicate).items():
         yield {"what": outcome.value, "event_en": event.title_en, "event_nb": event.title_nb}
     for model in (Application, Participation):
@@ -127,6 +128,8 @@ CLASH_TEXTS: Mapping[str, str] = {
                        " request to join the one that is kept is made for each."),
     "membership_ends": N_("Both are members. The membership of the one that is kept goes on; the"
                           " other ends today."),
+    "own_membership_ends": N_("The membership of the one that is kept has lapsed or is ending. It"
+                              " ends today, and that of the other goes on, with its number."),
     "registrations_join": N_("“%(event)s”: both are registered. It becomes one registration with"
                              " all of their people."),
     "registrations_beside": N_("“%(event)s”: both are registered. The one that is kept has two"

@@ -54,9 +54,11 @@ def ask_to_join(person: Person, organisation_id: UUID, *, writes: bool, now: dat
     """Ask in somebody's name to join an organisation, unless they ask already.
 
     Where a whole company comes, its people wait on the desks of the administrators without a letter
-    for each.
+    for each. Those whom staff added to it, and who never were here, need no proven address.
     """
-    if person.verified_at is None or has_open_request(person.id, organisation_id):
+    never_here = person.password_hash is None and person.last_signed_in_at is None
+    is_known = person.verified_at is not None or (never_here and not writes)
+    if not is_known or has_open_request(person.id, organisation_id):
         return
     request = JoinRequest(
         organisation_id=organisation_id, person_id=person.id, message="", created_at=now

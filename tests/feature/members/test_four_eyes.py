@@ -1,6 +1,6 @@
 """What two decide: who says so, lists that make members, and a first whose word does not count."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 from sqlalchemy import select
@@ -278,3 +278,19 @@ def test_erasing_whose_first_was_blocked_is_checked_anew(browser, session, make,
     assert NOBODY in told(browser)
     assert (str(row.state), row.checked_by_id, row.identity) == ("received", None, "")
     assert (person.name, session.scalar(select(OutgoingMail))) == ("Still Here", None)
+
+
+@pytest.mark.parametrize("is_gold", [False, True])
+def test_a_list_gives_a_member_such_a_kind_only_by_two(
+    browser, session, make, work, gold, first, is_gold
+):
+    gold.two_approve = True
+    make.MembershipPeriod(
+        membership=make.Membership(organisation=make.Organisation(display_name="Nord")),
+        tier=gold if is_gold else make.MembershipTier(name_en="Silver", name_nb="Sølv"),
+        from_on=date(2025, 1, 1),
+        to_on=date(2026, 1, 1),
+    )
+    browser.sign_in(first)
+    row = checked(browser, session, work, MEMBER, **DAYS)
+    assert (row.tallies["changed"], row.kinds) == (1, [] if is_gold else ["gold"])

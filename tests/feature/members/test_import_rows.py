@@ -316,3 +316,11 @@ def test_a_list_before_there_is_any_kind_of_membership_says_so(browser, session,
     assert "Det finnes ingen medlemskategorier ennå." in page.text
     assert "Legg til" in browser.get("members.import_columns", id=row.id).text
     assert translate("") == ""
+
+
+def test_the_number_of_a_company_that_was_taken_over_makes_no_new_one(browser, session, work, make):
+    kept = make.Organisation(display_name="Kept")
+    make.Organisation(number=FJORD[1], number_kind="norwegian", merged_into_id=kept.id)
+    row = checked(browser, session, work, csv(HEADINGS, FJORD))
+    assert verdicts(session, row) == {2: "wrong"}
+    assert "is a part of Kept" in browser.get("members.member_import", id=row.id).main.text

@@ -259,3 +259,29 @@ def test_two_partners_in_one_role_become_one_with_the_contracts_of_both(session,
     roles = select(InitiativePartner.role).filter_by(organisation_id=partner.organisation_id)
     assert sorted(session.scalars(roles)) == ["consortium", "content"]
     assert contract.partner_id == partner.id
+
+
+@pytest.mark.parametrize("side", ["kept", "lost"])
+@pytest.mark.parametrize("weakness", ["lapsed", "notice"])
+def test_of_two_memberships_the_one_that_has_lapsed_or_is_ending_ends(
+    browser, make, merged, side, weakness
+):
+    strong, weak = make.MembershipPeriod().membership, make.Membership()
+    if weakness == "lapsed":
+        make.MembershipPeriod(membership=weak, from_on=date(2020, 1, 1), to_on=date(2021, 1, 1))
+    else:
+        make.MembershipPeriod(membership=weak)
+        weak.ends_on, weak.end_reason = days(90).date(), EndReason.RESIGNED
+    kept, lost = (weak, strong) if side == "kept" else (strong, weak)
+    row = merged(lost.organisation, kept.organisation)
+    assert (strong.end_reason, weak.end_reason) == (None, EndReason.MERGED)
+    preview = browser.get("members.merge", id=row.id).main.text
+    assert ("has lapsed or is ending" in preview) is (side == "kept")
+
+
+def test_people_from_a_list_are_asked_for_like_their_colleagues(session, make, merged):
+    kept, lost = make.Organisation(), make.Organisation()
+    from_a_list = make.colleague(lost, verified_at=None)
+    make.colleague(lost, verified_at=None, password_hash="chosen")
+    merged(lost, kept)
+    assert session.scalars(select(JoinRequest.person_id)).all() == [from_a_list.id]

@@ -13,7 +13,7 @@ from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Select, select
-from sqlalchemy.orm import InstrumentedAttribute, selectinload
+from sqlalchemy.orm import InstrumentedAttribute, aliased, selectinload
 
 from portal.core.alphabet import name_key, organisation_key
 from portal.extensions import db
@@ -103,12 +103,14 @@ class Records:
     """Everything that the rows in hand speak of.
 
     `stated` is what earlier rows stated: by subject and field, the row number and the value.
+    `merged` names, by country and number, the organisation that another became a part of.
     """
 
     today: date
     tiers: Sequence[MembershipTier] = ()
     by_number: dict[tuple[str, str], OrganisationRecord] = field(default_factory=dict)
     by_name: dict[str, list[OrganisationRecord]] = field(default_factory=dict)
+    merged: dict[tuple[str, str], str] = field(default_factory=dict)
     people: dict[str, PersonRecord] = field(default_factory=dict)
     stated: dict[tuple[Any, ...], tuple[int, Any]] = field(default_factory=dict)
 
@@ -135,7 +137,7 @@ class Records:
 def load_records(rows: Sequence[Values], *, now: datetime) -> Records:
     """Find everything that is here of what these rows speak of."""
     tiers = db.session.scalars(select(MembershipTier).order_by(MembershipTier.rank)).all()
-    records = Records(today=today(now=now), tiers=tiers)
+    records = Records(today=today(now=now), tiers=tiers, merged=read_merged(rows))
     companies = {row.id: read_company(row) for row in select_organisations(rows)}
     for company in companies.values():
         records.add(company)
@@ -172,6 +174,17 @@ def select_organisations(rows: Sequence[Values]) -> Iterator[Organisation]:
     ):
         for (row,) in in_parts(here, column, values):
             yield row
+
+
+def read_merged(rows: Sequence[Values]) -> dict[tuple[str, str], str]:
+    """Name the organisations that have taken over those with the numbers of these rows."""
+    survivor = aliased(Organisation)
+    statement = select(Organisation.country, Organisation.number, survivor.display_name).join(
+        survivor, survivor.id == Organisation.merged_into_id
+    )
+    numbers = {row.fields["number"] for row in rows if "number" in row.fields}
+    merged = in_parts(statement, Organisation.number, numbers)
+    return {(country, number): name for country, number, name in merged}
 
 
 def read_company(row: Organisation) -> OrganisationRecord:

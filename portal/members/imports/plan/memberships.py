@@ -171,7 +171,10 @@ def add_periods(
         plan.add_error("from_on", Sentence(OVERLAPS, here))
         return
     plan.periods = periods
-    plan.begins = "" if company.is_member else tier.code
+    earlier = (each for each in company.periods if each.live and each.from_on <= first)
+    latest = max(earlier, key=lambda each: each.from_on, default=None)
+    keeps_tier = company.is_member and latest is not None and latest.code == tier.code
+    plan.begins = "" if keeps_tier else tier.code
     verdict, text = (
         (ImportVerdict.CHANGED, GOES_ON) if company.is_member else (ImportVerdict.NEW, STARTS)
     )

@@ -40,8 +40,8 @@ class Plan:
     """What a row would do, and how the preview tells it. A part that is empty does nothing.
 
     `values` is what the row says, `records` what is here, `defaults` what is taken where the list
-    says nothing. `begins` is the code of the kind of membership that somebody gets
-    who had none; `ends_on` the first day without membership. A row that is left out has no verdict.
+    says nothing. `begins` is the code of the kind of membership that somebody gets who had none or
+    another; `ends_on` the first day without membership. A row that is left out has no verdict.
     """
 
     values: Values

@@ -33,6 +33,10 @@ CONTRADICTS = N_("Row %(row)s of this list says “%(other)s”. Both cannot be 
 
 NO_NAME = Sentence(N_("A new organisation needs a name."))
 SEVERAL = Sentence(N_("Several organisations are called so. Say which by its number."))
+MERGED = N_(
+    "The organisation with this number is a part of %(name)s now. Write the name and number of that"
+    " one."
+)
 ALIKE = N_(
     "“%(name)s” is here. If it is the same, write its name like that, or say under “Change the"
     " columns” that such names are the same organisation."
@@ -133,6 +137,9 @@ def plan_organisation(plan: Plan) -> None:
     """Find the organisation by its number, or else by its name, or make it; see what changes."""
     fields = plan.values.fields
     number = fields.get("number")
+    if number and (survivor := plan.records.merged.get((fields["country"], number))):
+        plan.add_error("number", Sentence(MERGED, {"name": survivor}), number)
+        return
     company = plan.records.find_by_number(fields["country"], number) if number else None
     company = company or find_by_name(plan)
     if company:
