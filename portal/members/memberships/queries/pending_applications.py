@@ -12,6 +12,10 @@ from portal.models import (
     JoiningState,
     MembershipApplication,
     Organisation,
+    Person,
+    PersonState,
+    StaffGrant,
+    StaffRole,
 )
 from portal.models.base import is_one_of
 
@@ -21,10 +25,21 @@ DECIDE = "decide"
 def select_to_decide(person_id: UUID) -> TaskQuery:
     """Select what somebody of the staff has to answer: theirs, nobody's, or what needs a second.
 
-    What was promised first comes first. Nobody decides about an organisation of their own.
+    What was promised first comes first. Nobody decides about an organisation of their own. One
+    whose handler has left the staff or is blocked is nobody's.
     """
     own = select(Affiliation.organisation_id).where(
         Affiliation.person_id == person_id, Affiliation.ends_at.is_(None)
+    )
+    colleagues = (
+        select(StaffGrant.person_id)
+        .join(StaffGrant.person)
+        .where(
+            StaffGrant.role.in_((StaffRole.MEMBERSHIP, StaffRole.ADMINISTRATOR)),
+            StaffGrant.ends_at.is_(None),
+            Person.state == PersonState.ACTIVE,
+            Person.id != person_id,
+        )
     )
     first, handler = MembershipApplication.first_approved_by_id, MembershipApplication.handler_id
     return (
@@ -38,7 +53,10 @@ def select_to_decide(person_id: UUID) -> TaskQuery:
         .join(Organisation, Organisation.id == MembershipApplication.organisation_id)
         .where(
             MembershipApplication.state == JoiningState.SUBMITTED,
-            or_(first.is_(None) & (handler.is_(None) | (handler == person_id)), first != person_id),
+            or_(
+                first.is_(None) & (handler.is_(None) | handler.not_in(colleagues)),
+                first != person_id,
+            ),
             MembershipApplication.organisation_id.not_in(own),
         )
         .order_by(MembershipApplication.promised_at)

@@ -75,9 +75,9 @@ def remind(id: UUID, *, now: datetime) -> None:
 
 
 def lapse(id: UUID, *, now: datetime) -> None:
-    """Take an application as withdrawn whose question nobody answered."""
+    """Take an application as withdrawn whose question nobody answered by the end of its day."""
     row = lock_due(id)
-    if row.answer_by is None or now < row.answer_by:
+    if row.answer_by is None or today(now=now) <= today(now=row.answer_by):
         return
     step = JOINING.make("lapse", row, actor=PORTAL, now=now)
     row.answer_by, row.decided_at = None, now

@@ -18,7 +18,7 @@ from portal.members.memberships.service.application_steps import (
     deciders,
     lock_application,
 )
-from portal.members.memberships.service.applications import open_application
+from portal.members.memberships.service.applications import open_application, require_no_membership
 from portal.members.memberships.service.memberships import start_membership
 from portal.members.memberships.service.status_changes import note_return
 from portal.members.memberships.workflow import JOINING
@@ -145,11 +145,14 @@ def resume(row: MembershipApplication, *, actor: Actor, now: datetime) -> None:
     declined = row.state is JoiningState.DECLINED
     if declined and open_application(row.organisation):
         raise Refused(APPLIED_ANEW)
+    if declined:
+        require_no_membership(row.organisation, actor=actor, now=now)
     step = JOINING.make("resume", row, actor=actor, now=now)
     row.deferred_until = row.decided_at = row.decided_by_id = None
     row.promised_at = now + timedelta(days=prices.promise().promised_days)
     if declined:
-        row.reason = ""
+        row.reason, row.reminded_at = "", None
+        void_first_approval(row)
         mail.queue(*applications_mails.application_resumed(row, applicant_recipients(row)))
     audit.record(
         MembershipApplicationAction.RESUMED,

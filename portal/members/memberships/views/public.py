@@ -43,18 +43,17 @@ def price_text(
 ) -> dict[str, list[TierPrice]]:
     """Return what to say of the prices of a kind: those in force for a size, and what comes."""
     now = [row for row in prices if applications.in_force(row, today=day)]
-    coming = [row for row in prices if row.from_on > day]
+    coming = sorted((row for row in prices if row.from_on > day), key=lambda row: row.from_on)
     if size is None:
         order = {row.band: row for row in now}
         return {
             "now": sort_by_size(order),
-            "coming": sort_by_size({row.band: row for row in coming}),
+            "coming": sort_by_size({row.band: row for row in reversed(coming)}),
         }
     price = applications.price_for(prices, size, today=day)
-    first = min((row.from_on for row in coming), default=None)
-    later = applications.price_for(prices, size, today=first) if first else None
-    changes = later is not price
-    return {"now": [price] if price else [], "coming": [later] if later and changes else []}
+    later = (applications.price_for(prices, size, today=row.from_on) for row in coming)
+    changes = [row for row in later if row and row is not price]
+    return {"now": [price] if price else [], "coming": changes[:1]}
 
 
 def sort_by_size(by_band: Mapping[PriceBand, TierPrice]) -> list[TierPrice]:

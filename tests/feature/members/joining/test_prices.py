@@ -149,3 +149,12 @@ def test_prices_are_for_membership_staff(browser, make, gold):
     browser.get("members.end_price", id=price.id, expect=403)
     browser.get("members.joining_terms", expect=403)
     browser.get("members.joining_queue", expect=403)
+
+
+def test_the_next_price_is_told_whatever_changes_before_or_after_it(browser, make, gold):
+    soon, later, last = (today() + timedelta(days=days) for days in (10, 20, 30))
+    make.TierPrice(tier=gold, band=PriceBand.MICRO, price_ore=100_000, from_on=soon)
+    make.TierPrice(tier=gold, band=PriceBand.LARGE, price_ore=700_000, from_on=later, to_on=last)
+    make.TierPrice(tier=gold, band=PriceBand.LARGE, price_ore=800_000, from_on=last)
+    for size in ("large", ""):
+        assert "7,000" in browser.get("members.join", size=size).main.text

@@ -1,6 +1,6 @@
 """What happens by itself when a day has come."""
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from sqlalchemy import func, select
 
@@ -37,10 +37,13 @@ def test_a_question_nobody_answers_is_reminded_of_once(app, session, open_questi
     ]
 
 
-def test_after_its_last_moment_the_application_is_taken_as_withdrawn(
-    app, session, open_question, letters
+def test_after_its_last_day_the_application_is_taken_as_withdrawn(
+    app, session, open_question, letters, time_machine
 ):
-    open_question.answer_by = clock.now() - timedelta(seconds=1)
+    open_question.answer_by = datetime.fromisoformat("2027-03-10T09:00:00+01:00")
+    time_machine.move_to("2027-03-10T23:59:00+01:00", tick=False)
+    assert sweep(app, session).state is JoiningState.ASKED
+    time_machine.move_to("2027-03-11T00:00:00+01:00", tick=False)
     row = sweep(app, session)
     assert (row.state, row.answer_by, row.decided_by_id) == (JoiningState.WITHDRAWN, None, None)
     assert [m.subject for m in letters("kari@nordlys.example")] == [

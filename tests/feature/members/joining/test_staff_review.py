@@ -301,3 +301,29 @@ def test_what_waits_stands_on_the_desks(browser, make, submission, staff, founde
     submission.state, submission.answer_by = JoiningState.ASKED, make.days(9)
     browser.sign_in(founder)
     assert "Answer a question about the membership of Nordlys" in browser.get("site.desk").main.text
+
+
+def test_what_a_former_colleague_looked_after_stands_on_the_desks_of_all(
+    browser, make, submission, staff
+):
+    browser.sign_in(staff)
+    for handler in (make.Person(), make.staff("membership", state="blocked")):
+        submission.handler = handler
+        assert "Nordlys applies for membership" in browser.get("site.desk").main.text
+
+
+def test_what_was_declined_needs_two_approvals_anew(browser, session, make, submission, staff):
+    submission.tier.two_approve = True
+    submission.first_approved_by, submission.first_approved_at = make.staff("membership"), LONG_AGO
+    browser.sign_in(staff)
+    browser.fill("members.decline_joining", {"reason": "No."}, id=submission.id)
+    browser.press("members.handle_joining", "Take up again", id=submission.id)
+    browser.fill("members.approve_joining", id=submission.id)
+    assert only(session).state is JoiningState.SUBMITTED
+
+
+def test_what_was_declined_is_not_taken_up_for_a_member(browser, make, submission, staff, firm):
+    browser.sign_in(staff)
+    browser.fill("members.decline_joining", {"reason": "No."}, id=submission.id)
+    make.MembershipPeriod(membership=make.Membership(organisation=firm))
+    browser.send("members.resume_joining", id=submission.id, expect=409)
