@@ -16,6 +16,7 @@ from portal.members.memberships.rules import periods
 from portal.members.memberships.service.tier_requests import RequestedTier
 from portal.members.organisations.queries import organisations
 from portal.models import Membership, MembershipTier, TierRequestTakes
+from portal.platform import cluster
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import day, says
 from portal.platform.money import amount
@@ -53,7 +54,7 @@ class AskForm(Form):
         current = periods.period_on(membership.periods, today)
         present = current.tier_id if current else None
         form.every_tier = [t for t in tiers.tiers() if t.open_to_apply or t.id == present]
-        form.begins_on = periods.changes_on(membership.periods, today=today)
+        form.begins_on = periods.changes_on(membership.periods, today=today, grace=cluster.grace())
         costs = tier_requests.prices(membership.organisation, day=form.begins_on)
         form.tier.choices = [
             SelectChoice(str(tier.id), tier_with_price(tier, costs.get(tier.id)))

@@ -9,6 +9,7 @@ from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
 from portal.extensions import db
+from portal.members.accounts.service.staff_roles import people_who_work_on
 from portal.models import (
     Actor,
     Affiliation,
@@ -18,7 +19,6 @@ from portal.models import (
     Membership,
     Organisation,
     Person,
-    StaffGrant,
     StaffRole,
 )
 from portal.models.members.people import is_notified
@@ -89,15 +89,5 @@ def people_to_notify(
 
 
 def membership_staff(*, now: datetime) -> Sequence[Person]:
-    """Return the staff who look after membership."""
-    rows = (
-        select(Person)
-        .join(StaffGrant, StaffGrant.person_id == Person.id)
-        .where(
-            StaffGrant.role == StaffRole.MEMBERSHIP,
-            *is_notified(),
-            *in_force(StaffGrant, now=now),
-        )
-        .order_by(Person.id)
-    )
-    return db.session.scalars(rows).unique().all()
+    """Return the staff who look after membership, or the administrators where nobody does."""
+    return sorted(people_who_work_on(StaffRole.MEMBERSHIP, now=now), key=lambda person: person.id)

@@ -5,13 +5,16 @@ from uuid import UUID
 from sqlalchemy import literal, select
 
 from portal.members.desk_query import TaskQuery
-from portal.models import Exclusion, ExclusionState, Membership, Organisation
+from portal.models import Affiliation, Exclusion, ExclusionState, Membership, Organisation
 
 EXCLUDE = "exclude"
 
 
 def select_to_decide(person_id: UUID) -> TaskQuery:
-    """Select the exclusions that somebody else proposed, the oldest first."""
+    """Select the exclusions that somebody else proposed, the oldest first; not of one's own."""
+    own = select(Affiliation.organisation_id).where(
+        Affiliation.person_id == person_id, Affiliation.ends_at.is_(None)
+    )
     return (
         select(
             literal(EXCLUDE).label("kind"),
@@ -25,6 +28,7 @@ def select_to_decide(person_id: UUID) -> TaskQuery:
         .where(
             Exclusion.state == ExclusionState.PROPOSED,
             Exclusion.proposed_by_id != person_id,
+            Membership.organisation_id.not_in(own),
         )
         .order_by(Exclusion.created_at)
     )

@@ -205,7 +205,8 @@ def select_suspended(today: ColumnElement[date]) -> Select[UUID]:
 
 def tiers() -> Sequence[MembershipTier]:
     """Return the kinds of membership, in order."""
-    return db.session.scalars(select(MembershipTier).order_by(MembershipTier.rank)).all()
+    rows = select(MembershipTier).order_by(MembershipTier.rank, MembershipTier.id)
+    return db.session.scalars(rows).all()
 
 
 def counts(tiers: Sequence[MembershipTier], day: date) -> Sequence[Count]:

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 from uuid import UUID
 
-from sqlalchemy import or_, select
+from sqlalchemy import exists, or_, select
 from sqlalchemy.orm import joinedload, selectinload
 
 from portal.extensions import db
@@ -46,6 +46,15 @@ def notified_changes(ids: Sequence[UUID], day: date) -> set[tuple[UUID, Membersh
         MembershipNotice.membership_id.in_(ids), MembershipNotice.on_day == day
     )
     return {(membership_id, turn) for membership_id, turn in db.session.execute(rows)}
+
+
+def has_membership_after(organisation_id: UUID, day: date) -> bool:
+    """Tell whether an organisation has a membership that has not ended by a day."""
+    goes_on = exists().where(
+        Membership.organisation_id == organisation_id,
+        or_(Membership.ends_on.is_(None), Membership.ends_on > day),
+    )
+    return bool(db.session.scalar(select(goes_on)))
 
 
 def former_suspensions(ids: Sequence[UUID]) -> Sequence[FormerSuspension]:

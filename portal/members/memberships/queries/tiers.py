@@ -24,7 +24,8 @@ from portal.platform.auth.who import request_time
 
 def tiers() -> Sequence[MembershipTier]:
     """Return the kinds of membership, in order."""
-    return db.session.scalars(select(MembershipTier).order_by(MembershipTier.rank)).all()
+    rows = select(MembershipTier).order_by(MembershipTier.rank, MembershipTier.id)
+    return db.session.scalars(rows).all()
 
 
 def tier(id: UUID, *, actor: Actor) -> MembershipTier:

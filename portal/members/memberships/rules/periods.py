@@ -1,7 +1,7 @@
 """What must be true of benefits, exclusions and renewals, and why if it is not."""
 
 from collections.abc import Mapping, Sequence
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from uuid import UUID
 
 from portal.core.wording import N_, Sentence
@@ -54,16 +54,29 @@ def window(year: BenefitYear, periods: Sequence[MembershipPeriod], day: date) ->
     return year_around(periods, day)
 
 
-def changes_on(periods: Sequence[MembershipPeriod], *, today: date) -> date:
-    """Return the first day of the period that comes next, or that a renewal would add."""
+def changes_on(
+    periods: Sequence[MembershipPeriod], *, today: date, grace: timedelta = timedelta()
+) -> date:
+    """Return the first day of the period that comes next, or that a renewal would add.
+
+    In the days of `grace` a renewal follows the last period; after them it begins today.
+    """
     later = [period.from_on for period in periods if period.from_on > today]
     over = max((period.to_on for period in periods), default=today)
-    return min(later, default=max(over, today))
+    return min(later, default=over if today < over + grace else today)
 
 
-def first_day(takes: TierRequestTakes, periods: Sequence[MembershipPeriod], *, today: date) -> date:
+def first_day(
+    takes: TierRequestTakes,
+    periods: Sequence[MembershipPeriod],
+    *,
+    today: date,
+    grace: timedelta = timedelta(),
+) -> date:
     """Return the first day of what a member asks for."""
-    return today if takes is TierRequestTakes.AT_ONCE else changes_on(periods, today=today)
+    if takes is TierRequestTakes.AT_ONCE:
+        return today
+    return changes_on(periods, today=today, grace=grace)
 
 
 def period_covering(periods: Sequence[MembershipPeriod], day: date) -> MembershipPeriod | None:

@@ -6,7 +6,9 @@ from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.members.memberships.queries import terms
 from portal.members.memberships.service.memberships import change_tier, renew, start_membership
+from portal.members.memberships.service.status_changes import note_return
 from portal.members.memberships.service.tier_changes import announce_tier
+from portal.members.memberships.service.tier_requests import announce_grant, close_fulfilled
 from portal.models import Actor, Membership, MembershipPeriod, MembershipTier, Organisation
 
 TWO = Sentence(
@@ -47,7 +49,11 @@ def renew_at_once(
     """Add a period of the same kind, or of another that takes no two."""
     require_one_approver(membership, tier, from_on)
     span = {"from_on": from_on, "to_on": to_on}
-    return renew(membership, tier, **span, actor=actor, now=now)
+    period = renew(membership, tier, **span, actor=actor, now=now)
+    for request in close_fulfilled({membership.id: tier.id}, actor=actor, now=now):
+        note_return(membership, from_on, now=now)
+        announce_grant(request, from_on, now=now)
+    return period
 
 
 def change_tier_at_once(

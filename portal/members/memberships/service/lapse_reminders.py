@@ -53,7 +53,7 @@ def remind(id: UUID, *, now: datetime) -> None:
     membership = db.session.scalars(with_all.with_for_update(of=Membership)).one()
     today, grace = cluster.today(now=now), cluster.grace()
     stands = rules.status(membership, membership.periods, today=today, grace=grace)
-    if stands is not MembershipStatus.GRACE:
+    if stands is not MembershipStatus.GRACE or rules.ends_before_lapse(membership, grace=grace):
         return
     db.session.add(Reminder(subject_id=id, rule=RULE, sent_at=now))
     lapses, organisation = rules.end_of(membership.periods) + grace, membership.organisation

@@ -83,6 +83,8 @@ def start_membership(
     earlier = earlier_membership(organisation, from_on)
     if earlier is not None:
         if came_back := reinstated_membership(earlier, from_on, now=now):
+            if wrong := memberships.wrong_period(periods_of(came_back), from_on, to_on=to_on):
+                raise Mistake("from_on", wrong)
             add_period(came_back, tier, (from_on, to_on))
             action = MemberAction.MEMBERSHIP_REINSTATED
             record(action, came_back, tier=tier, actor=actor, now=now)

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import func, select
+from sqlalchemy import select
 
 from portal.core.wording import Bilingual
 from portal.extensions import db
@@ -18,6 +18,7 @@ from portal.members.memberships.queries import renewals as renewals_queries
 from portal.members.memberships.queries import tiers as tiers_queries
 from portal.members.memberships.service.memberships import record
 from portal.members.memberships.service.renewals import add_tallies, lock_run, stop
+from portal.members.memberships.service.tier_requests import close_fulfilled
 from portal.members.memberships.workflow import RENEWAL
 from portal.members.organisations.queries import organisations
 from portal.members.organisations.rules import memberships as memberships_rules
@@ -63,6 +64,8 @@ def renew_batch(run_id: UUID, *, now: datetime) -> bool:
         return False
     renewed = list(renew(lines, actor=actor, now=now))
     store_prices([line for line, _company in renewed])
+    tier_ids = {line.membership_id: line.tier_id for line, _company in renewed}
+    close_fulfilled(tier_ids, actor=actor, now=now)
     renewed_ids = {line.id for line, _company in renewed}
     for line in lines:
         line.outcome = RenewalOutcome.RENEWED if line.id in renewed_ids else RenewalOutcome.SKIPPED
@@ -97,7 +100,7 @@ def renew(
     """Give each member its period, and return those that got one, with their companies."""
     ids = [line.membership_id for line in lines]
     members = lock_members(ids)
-    last_days = last_days_of(ids)
+    last_periods = last_periods_of(ids)
     of_lines = Organisation.id.in_([line.organisation_id for line in lines])
     companies = {row.id: row for row in db.session.scalars(select(Organisation).where(of_lines))}
     tiers = {tier.id: tier for tier in tiers_queries.tiers()}
@@ -105,7 +108,8 @@ def renew(
     good = [
         line
         for line in lines
-        if last_days.get(line.membership_id) == line.from_on
+        if last_periods.get(line.membership_id) == (line.from_on, line.tier_id)
+        and members[line.membership_id].organisation_id == line.organisation_id
         and still_fits(members[line.membership_id], today=today)
         and companies[line.organisation_id].confirmed_at is not None
     ]
@@ -125,10 +129,17 @@ def lock_members(ids: Sequence[UUID]) -> dict[UUID, Membership]:
 
 def last_days_of(ids: Sequence[UUID]) -> dict[UUID, date]:
     """Return the end of the last period of each membership."""
-    rows = select(MembershipPeriod.membership_id, func.max(MembershipPeriod.to_on))
-    found = rows.where(MembershipPeriod.membership_id.in_(ids))
-    ends = db.session.execute(found.group_by(MembershipPeriod.membership_id))
-    return {id: day for id, day in ends}
+    return {id: to_on for id, (to_on, _tier_id) in last_periods_of(ids).items()}
+
+
+def last_periods_of(ids: Sequence[UUID]) -> dict[UUID, tuple[date, UUID]]:
+    """Return the end and the tier of the last period of each membership."""
+    rows = (
+        select(MembershipPeriod.membership_id, MembershipPeriod.to_on, MembershipPeriod.tier_id)
+        .where(MembershipPeriod.membership_id.in_(ids))
+        .order_by(MembershipPeriod.to_on)
+    )
+    return {id: (to_on, tier_id) for id, to_on, tier_id in db.session.execute(rows)}
 
 
 def still_fits(membership: Membership, *, today: date) -> bool:

@@ -142,7 +142,12 @@ def status_change(
     """Return the change to announce between two statuses, if any."""
     if (before, after) == (Is.UPCOMING, Is.ACTIVE) and any(p.to_on < day for p in row.periods):
         return Turn.REINSTATED  # it had lapsed, and it was known when it would count again
-    return CHANGES.get((before, after))
+    turn = CHANGES.get((before, after))
+    if turn is Turn.RENEWAL_DUE and memberships_rules.ends_before_lapse(row, grace=cluster.grace()):
+        return None
+    if turn is Turn.OVER and status_changes.has_membership_after(row.organisation_id, day):
+        return None  # as after a merge: the organisation stays a member
+    return turn
 
 
 def letters(

@@ -1,7 +1,9 @@
 """A member asks for another year or another kind of membership; staff agree, or say why not."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, datetime
+from uuid import UUID
 
 from sqlalchemy import select
 
@@ -26,8 +28,16 @@ from portal.members.memberships.workflow import TIER_REQUEST
 from portal.members.organisations.queries import organisations
 from portal.members.organisations.rules import memberships as memberships_rules
 from portal.members.organisations.service import seats
-from portal.models import Actor, Membership, MembershipTier, Person, TierRequest, TierRequestTakes
-from portal.platform import audit, mail
+from portal.models import (
+    Actor,
+    Membership,
+    MembershipTier,
+    Person,
+    TierRequest,
+    TierRequestState,
+    TierRequestTakes,
+)
+from portal.platform import audit, cluster, mail
 from portal.platform.approvals import still_counts
 from portal.platform.audit import About
 
@@ -57,7 +67,10 @@ def request_tier(
     lock_membership(membership, now=now)
     require_possible(membership, request, now=now)
     day = periods_rules.first_day(
-        request.takes, periods_of(membership), today=organisations.today(now=now)
+        request.takes,
+        periods_of(membership),
+        today=organisations.today(now=now),
+        grace=cluster.grace(),
     )
     row = TierRequest(
         membership=membership,
@@ -113,13 +126,41 @@ def grant(row: TierRequest, from_on: date | None, *, actor: Actor, now: datetime
         raise Refused(wrong.reason) from wrong  # the page asks for nothing else
     record(MembershipAction.REQUEST_GRANTED, row, step, actor=actor, now=now)
     note_return(row.membership, first, now=now)
-    mail.queue(
-        *(
-            memberships_mails.tier_request_granted(row, first, to=each)
-            for each in people_to_notify(row, now=now)
-        )
-    )
+    announce_grant(row, first, now=now)
     return True
+
+
+def announce_grant(row: TierRequest, first: date, *, now: datetime) -> None:
+    """Tell the people of a member that it has what it asked for, from a day on."""
+    people = people_to_notify(row, now=now)
+    mail.queue(*(memberships_mails.tier_request_granted(row, first, to=each) for each in people))
+
+
+def close_fulfilled(
+    tier_ids: Mapping[UUID, UUID], *, actor: Actor, now: datetime
+) -> list[TierRequest]:
+    """Grant the requests for a next period that these memberships just got, in these tiers.
+
+    One that is locked is being answered, by somebody who waits for the membership's lock.
+    """
+    waiting = select(TierRequest).where(
+        TierRequest.membership_id.in_(tier_ids),
+        TierRequest.state == TierRequestState.ASKED,
+        TierRequest.takes == TierRequestTakes.NEXT_PERIOD,
+    )
+    requests = db.session.scalars(
+        waiting.order_by(TierRequest.id).with_for_update(skip_locked=True)
+    )
+    fulfilled = [
+        row
+        for row in requests.all()
+        if row.tier_id == tier_ids[row.membership_id] and policy.answers_tier_request(actor, row)
+    ]
+    for row in fulfilled:
+        step = TIER_REQUEST.make("grant", row, actor=actor, now=now)
+        row.decided_by_id, row.decided_at = actor.id, now
+        record(MembershipAction.REQUEST_GRANTED, row, step, actor=actor, now=now)
+    return fulfilled
 
 
 def waits_for_first(row: TierRequest, *, now: datetime) -> bool:
@@ -142,7 +183,7 @@ def apply_request(row: TierRequest, from_on: date | None, *, actor: Actor, now: 
     if membership.ends_on is not None:
         raise Refused(NOTICE)
     periods = periods_of(membership)
-    first = periods_rules.first_day(row.takes, periods, today=today)
+    first = periods_rules.first_day(row.takes, periods, today=today, grace=cluster.grace())
     if wrong := periods_rules.cannot_request(row.takes, row.tier_id, periods, today=today):
         raise Refused(wrong)
     if row.takes is TierRequestTakes.AT_ONCE:

@@ -15,7 +15,7 @@ from portal.members.memberships.service import tier_requests as tier_requests_se
 from portal.members.memberships.workflow import TIER_REQUEST
 from portal.members.organisations.queries import organisations
 from portal.models import TierRequest, TierRequestState
-from portal.platform import audit
+from portal.platform import audit, cluster
 from portal.web.access import allows, current_actor, request_time, signed_in
 
 
@@ -56,7 +56,7 @@ def show_request(row: TierRequest, form: AgreeForm) -> ResponseReturnValue:
         row=row,
         organisation=row.membership.organisation,
         present=periods_rules.period_on(periods, today),
-        begins_on=periods_rules.first_day(row.takes, periods, today=today),
+        begins_on=periods_rules.first_day(row.takes, periods, today=today, grace=cluster.grace()),
         waits_for_first=tier_requests_service.waits_for_first(row, now=now),
         is_first_approver=tier_requests_service.is_first_approver(row, actor=actor),
         moves={move.name for move in TIER_REQUEST.open_to(row, actor=actor)},

@@ -138,13 +138,19 @@ def comes_back(periods: Sequence[Stretch], from_on: date, *, grace: timedelta) -
     return bool(earlier) and from_on >= end_of(earlier) + grace
 
 
+def ends_before_lapse(membership: Membership, *, grace: timedelta) -> bool:
+    """Tell whether a membership has a last day before its days of grace are over."""
+    ends_on = membership.ends_on
+    return ends_on is not None and ends_on <= end_of(membership.periods) + grace
+
+
 def resignation_takes_effect(
-    periods: Sequence[Stretch], given_on: date, *, terms: MembershipTerms
+    periods: Sequence[MembershipPeriod], given_on: date, *, terms: MembershipTerms
 ) -> date:
     """Return the first day without membership for somebody who resigns on a day."""
     if terms.resignation is ResignationTakes.NOTICE:
         return months_after(given_on, terms.notice_months)
-    running = [period for period in periods if period.from_on <= given_on]
+    running = [period for period in periods if period.year_from_on <= given_on]
     return max(end_of(running), given_on) if running else given_on
 
 

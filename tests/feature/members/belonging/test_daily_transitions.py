@@ -108,3 +108,19 @@ def test_what_staff_enter_later_that_day_is_told_too(session, make, member, on, 
     for _ in range(2):
         on("2026-02-01")
     assert len(letters(chair.email)) == 1
+
+
+def test_who_has_another_membership_is_not_told_that_it_is_over(make, member, on, letters):
+    year = ("2026-01-01", "2027-01-01")
+    company = member(year).organisation
+    member(year, organisation=company, ends_on=date(2026, 2, 1), end_reason=EndReason.MERGED)
+    chair = make.colleague(company, "representative")
+    on("2026-02-01")
+    assert letters(chair.email) == []
+
+
+def test_who_gave_notice_is_not_asked_whether_it_should_go_on(make, member, on, letters):
+    row = member(("2025-01-01", "2026-01-01"), ends_on=date(2026, 2, 1), end_reason="resigned")
+    chair = make.colleague(row.organisation, "representative")
+    on("2026-01-01")
+    assert letters(chair.email) == []

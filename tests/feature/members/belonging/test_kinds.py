@@ -1,6 +1,7 @@
 """The list of the kinds of membership: how many members each has, and what it costs."""
 
 from datetime import date
+from uuid import UUID
 
 from portal.models import PriceBand
 
@@ -37,3 +38,10 @@ def test_each_kind_tells_its_members_of_today_and_its_prices(
         ["Silver", "0", "Free", "Not offered any more"],
         ["Bronze", "0", "No price yet", "Offered"],
     ]
+
+
+def test_kinds_of_one_rank_stand_in_the_order_in_which_they_were_added(browser, make):
+    for number, name in ((2, "Later"), (1, "Earlier")):
+        make.MembershipTier(id=UUID(int=number), name_en=name)
+    browser.sign_in(make.staff("membership"))
+    assert [row[0] for row in told(browser.get("members.tiers"))] == ["Earlier", "Later"]

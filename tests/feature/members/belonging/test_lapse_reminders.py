@@ -34,9 +34,10 @@ def test_who_is_renewed_leaves_or_was_never_invited_hears_nothing(
         member(last_year, ("2026-01-01", "2027-01-01"), number=1),
         member(last_year, number=2, suspended_from=date(2026, 1, 10)),
         member(last_year, number=3, ends_on=date(2026, 2, 1), end_reason="resigned"),
+        member(last_year, number=5, ends_on=date(2026, 2, 25), end_reason="resigned"),
     ]
     people = [make.colleague(row.organisation, "representative") for row in rows]
     from_a_list = member(last_year, number=4).organisation
     people.append(make.colleague(from_a_list, verified_at=None))
     on("2026-02-20")
-    assert [letters(person.email) for person in people] == [[], [], [], []]
+    assert [letters(person.email) for person in people] == [[], [], [], [], []]

@@ -239,3 +239,38 @@ def test_the_terms_hold_at_once(browser, make, member):
     assert "counts until 29 June 2026" in browser.get("members.membership", **where).main.text
     browser.fill("members.membership_terms", {"grace_days": "30"})
     assert "has lapsed" in browser.get("members.membership", **where).main.text
+
+
+def test_notice_runs_to_the_end_of_the_year_though_the_kind_changes_in_it(
+    browser, make, member, gold
+):
+    row = member(YEAR)
+    where = {"slug": row.organisation.slug}
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.change_tier", {"tier": str(gold.id), "from_on": "2026-07-01"}, **where)
+    browser.fill("members.resign", {"why": "x", "sure": "y"}, **where)
+    assert row.ends_on == date(2027, 1, 1)
+
+
+@pytest.mark.parametrize("page", ["members.organisation", "members.membership"])
+def test_staff_are_offered_to_start_anew_who_has_lapsed(browser, make, member, page):
+    row = member(("2023-01-01", "2024-01-01"))
+    browser.sign_in(make.staff("membership"))
+    assert "Start a membership" in browser.get(page, slug=row.organisation.slug).main.text
+
+
+def test_who_comes_back_gets_no_period_over_an_old_one(browser, make, member, silver):
+    row = member(("2025-01-01", "2026-01-01"))
+    browser.sign_in(make.staff("membership"))
+    answers = {"tier": str(silver.id), "from_on": "2025-06-01", "to_on": "2027-01-01"}
+    browser.fill("members.start_membership", answers, expect=422, slug=row.organisation.slug)
+
+
+def test_an_exclusion_is_no_task_for_staff_who_belong_to_the_member(browser, make, member):
+    row, own = member(YEAR), make.staff("membership")
+    make.Affiliation(person=own, organisation=row.organisation)
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.exclude", {"reason": "x"}, slug=row.organisation.slug)
+    for person, tasks in ((make.staff("membership"), 1), (own, 0)):
+        browser.sign_in(person)
+        assert len(browser.get("site.desk").select("a[href^='/admin/exclusions/']")) == tasks

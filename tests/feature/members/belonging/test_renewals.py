@@ -18,6 +18,7 @@ from portal.models import (
     RenewalRun,
     RenewalState,
     TierPrice,
+    TierRequest,
     VatCode,
 )
 from portal.platform.database import transaction
@@ -223,3 +224,32 @@ def test_the_command_says_what_it_would_do_and_does_it(app, session, member, sta
     session.commit()
     assert len(periods(session)) == 6
     assert session.scalar(select(func.count(OutgoingMail.id))) == 0  # they have no people
+
+
+@pytest.mark.parametrize("change", ["kind", "organisation"])
+def test_who_has_another_kind_or_was_merged_since_the_preview_is_not_renewed(
+    session, browser, make, member, begun, work, gold, change
+):
+    row = member(YEAR)
+    run = begun()
+    if change == "kind":
+        browser.fill("members.change_tier", {"tier": str(gold.id)}, slug=row.organisation.slug)
+    else:
+        row.organisation = make.Organisation()
+    browser.press("members.renewal_run", "Renew 1 member", id=run.id)
+    work()
+    session.expire_all()
+    assert session.scalar(select(RenewalLine.outcome)) is RenewalOutcome.SKIPPED
+
+
+def test_a_run_answers_who_asked_for_the_period_that_it_gives(
+    session, browser, make, member, begun, work, silver, gold
+):
+    asker = {"asked_by_id": make.Person().id, "takes": "next_period"}
+    members = ((member(YEAR), silver), (member(YEAR), gold))
+    requests = [TierRequest(membership=row, tier=tier, **asker) for row, tier in members]
+    session.add_all(requests)
+    browser.press("members.renewal_run", "Renew 2 members", id=begun().id)
+    work()
+    session.expire_all()
+    assert [each.state for each in requests] == ["granted", "asked"]

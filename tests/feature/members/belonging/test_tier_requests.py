@@ -218,3 +218,28 @@ def test_the_present_kind_stands_first_when_staff_change_it(browser, make, membe
     browser.sign_in(make.staff("membership"))
     page = browser.get("members.change_tier", slug=row.organisation.slug)
     assert page.select_one("#tier option[selected]")["value"] == str(silver.id)
+
+
+def test_who_asks_in_the_days_of_grace_goes_on_without_a_gap(
+    browser, session, make, member, asked, silver
+):
+    row = member(("2025-05-01", "2026-05-01"))
+    request = asked(row, NEXT, silver)
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.tier_request", {}, id=request.id)
+    assert kinds(session, row)[1] == (silver.id, date(2026, 5, 1), date(2027, 1, 1))
+
+
+def test_renewing_by_hand_answers_who_asked_for_it(browser, make, member, asked, silver, letters):
+    row = member(YEAR)
+    request = asked(row, NEXT, silver)
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.renew", slug=row.organisation.slug)
+    assert [each.subject[-8:] for each in letters(request.asked_by.email)] == ["we agree"]
+    assert request.state is TierRequestState.GRANTED
+
+
+def test_administrators_hear_of_it_where_nobody_has_the_role(make, member, asked, letters):
+    administrator = make.staff("administrator")
+    asked(member(YEAR))
+    assert len(letters(administrator.email)) == 1
