@@ -13,7 +13,7 @@ def test_a_double_click_on_a_slow_line_makes_one_programme(db_session, make, cre
     button = visitor.page.locator("main form .btn-primary")
     button.scroll_into_view_if_needed()
     box, held = button.bounding_box(), []
-    visitor.page.route("**/programmes/new", lambda route: held.append(route))  # noqa: PLW0108
+    visitor.page.route("**/programmes/new", lambda route: held.append(route))
 
     for _click in range(2):
         visitor.page.mouse.click(box["x"] + 10, box["y"] + 10)

@@ -245,8 +245,8 @@ def test_who_opens_their_own_application_from_the_list_reads_why_not(browser, ma
     partial = make.staff("programmes")
     make.Affiliation(person=partial, organisation=application.organisation)
     browser.sign_in(partial)
-    browser.get("programmes.assess", id=application.id, status=403)
+    browser.get("programmes.assess", id=application.id, expect=403)
     assert "so a colleague has to do it" in browser.response.text
     browser.sign_in(make.colleague(application.organisation))
-    browser.get("programmes.assess", id=application.id, status=403)
+    browser.get("programmes.assess", id=application.id, expect=403)
     assert "a colleague has to" not in browser.response.text
