@@ -6,7 +6,7 @@ from datetime import UTC, date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from portal.core.wording import N_, Sentence
-from portal.models import Assessment, AssessmentState
+from portal.models import Assessment, AssessmentExpert, AssessmentState, PersonState
 from portal.platform import language
 
 #: Evidence is frozen so long before a visit: at the earliest, and better not later.
@@ -113,3 +113,8 @@ def not_preparing(assessment: Assessment) -> Sentence | None:
     if assessment.state is AssessmentState.GIVEN_UP:
         return GIVEN_UP
     return None if assessment.state is AssessmentState.PREPARING else FROZEN
+
+
+def gets_letters(expert: AssessmentExpert) -> bool:
+    """Tell whether an expert is written to: their part goes on, and their account is in use."""
+    return expert.ended_at is None and expert.person.state is PersonState.ACTIVE

@@ -31,6 +31,7 @@ from portal.models import (
     InitiativeRole,
     InitiativeState,
     PartnerRole,
+    PersonState,
     initiative_article,
     initiative_event,
 )
@@ -158,9 +159,8 @@ def discard_initiative(initiative: Initiative, *, actor: Actor, now: datetime) -
     if initiative.state is not InitiativeState.DRAFT:
         raise Refused(NOT_A_DRAFT)
     audit.record(InitiativeAction.DISCARDED, initiative, actor=actor, now=now)
-    mail.queue(
-        *(letters.farewell_letter(row) for row in initiative.team if row.person_id != actor.id)
-    )
+    for colleague in initiative.team:
+        notify_of_end(colleague, actor=actor)
     delete_contracts(initiative)
     for table in (initiative_article, initiative_event):
         db.session.execute(delete(table).where(table.c.initiative_id == initiative.id))
@@ -309,7 +309,12 @@ def end_person(row: InitiativePerson, *, actor: Actor, now: datetime) -> None:
     """Let somebody work in an initiative no more."""
     row.ended_at = now
     audit.record(InitiativeAction.PERSON_LEFT, row, actor=actor, now=now)
-    if row.person_id != actor.id:
+    notify_of_end(row, actor=actor)
+
+
+def notify_of_end(row: InitiativePerson, *, actor: Actor) -> None:
+    """Tell somebody with an account in use that another has ended their role."""
+    if row.person_id != actor.id and row.person.state is PersonState.ACTIVE:
         mail.queue(letters.farewell_letter(row))
 
 

@@ -369,3 +369,14 @@ def test_an_event_of_it_that_is_a_draft_again_can_be_thrown_away(browser, make, 
     event.state = "draft"
     browser.sign_in(make.staff("events"))
     browser.send("events.discard_event", slug=event.slug)
+
+
+def test_who_is_blocked_gets_no_letter_when_their_role_ends(browser, make, session):
+    draft = make.Initiative(state=InitiativeState.DRAFT)
+    first, _second = (
+        make.InitiativePerson(initiative=draft, person__state="blocked") for _each in range(2)
+    )
+    browser.sign_in(make.staff("programmes"))
+    browser.send("initiatives.end_person", id=first.id)
+    browser.press("initiatives.manage", "Throw the draft away", slug=draft.slug)
+    assert session.scalars(select(OutgoingMail)).all() == []

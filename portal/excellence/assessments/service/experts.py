@@ -75,10 +75,11 @@ def end_part(expert: AssessmentExpert, *, actor: Actor, now: datetime) -> None:
     if not policy.prepares(actor, expert):
         raise NotAllowed
     if expert.ended_at is None:
+        was_told = expert.assessment.state is AssessmentState.GIVEN_UP
+        if rules.gets_letters(expert) and not was_told:
+            mail.queue(mails.part_ended(expert))
         expert.ended_at = now
         audit.record(AssessmentAction.EXPERT_ENDED, expert.assessment, actor=actor, now=now)
-        if expert.assessment.state is not AssessmentState.GIVEN_UP:  # they were told already
-            mail.queue(mails.part_ended(expert))
 
 
 def give_score(
@@ -143,5 +144,5 @@ def answer(
     is_new = question.answer != text
     question.answer, question.answered_at, question.answered_by_id = text, now, actor.id
     audit.record(AssessmentAction.QUESTION_ANSWERED, assessment, actor=actor, now=now)
-    if is_new and question.expert.ended_at is None:
+    if is_new and rules.gets_letters(question.expert):
         mail.queue(mails.answer_letter(question))

@@ -189,3 +189,19 @@ def test_many_tasks_hide_no_question_of_an_expert(browser, make, office, expert,
     desk = browser.get("site.desk")
     assert desk.select_one(f"a[href$='/asked/{question.id}']")
     assert "Book a room" in desk.text
+
+
+def test_a_blocked_expert_gets_no_letters(browser, session, make, office, indicators):
+    assessment = make.Assessment(
+        indicator_set=indicators[0].indicator_set, visit_starts_at=days(20), visit_ends_at=days(22)
+    )
+    first, _second = (
+        make.AssessmentExpert(assessment=assessment, person__state=PersonState.BLOCKED)
+        for _each in range(2)
+    )
+    browser.send("assessments.freeze", id=assessment.id)
+    question = make.ExpertQuestion(expert=first)
+    browser.fill("assessments.answer", {"answer": "All of them."}, id=question.id)
+    browser.send("assessments.end_expert", id=first.id)
+    browser.send("assessments.give_up", {"reason": "Too early"}, id=assessment.id)
+    assert session.scalars(select(OutgoingMail.subject)).all() == []
