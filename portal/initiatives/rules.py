@@ -32,8 +32,13 @@ def is_offered(item: CatalogueItem) -> bool:
 
 def missing_right(item: CatalogueItem, tier_id: UUID | None, *, company: str) -> Sentence | None:
     """Say why a company may not ask for something. `tier_id` is its kind of membership, if any."""
-    if not is_offered(item):
-        return NOT_OFFERED
+    return missing_membership(item, tier_id, company=company) if is_offered(item) else NOT_OFFERED
+
+
+def missing_membership(
+    item: CatalogueItem, tier_id: UUID | None, *, company: str
+) -> Sentence | None:
+    """Say that something is not for a company with this kind of membership, or with none."""
     values = {"what": Bilingual.of(item, "name"), "company": company}
     if item.audience is not HelpAudience.EVERYBODY and tier_id is None:
         return Sentence(FOR_MEMBERS, values)

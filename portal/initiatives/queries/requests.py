@@ -157,9 +157,10 @@ def messages(request: HelpRequest) -> Sequence[Row[bool, str, datetime, str]]:
 
 
 def noted_between(request: HelpRequest) -> tuple[datetime | None, datetime | None]:
-    """Return when it was noted first, and last, how much a company got."""
+    """Return when the delivery that counts was noted, and when it was last put right or noted."""
+    delivered_at = func.max(AuditEvent.at).filter(AuditEvent.action == HelpAction.DELIVERED.value)
     actions = (HelpAction.DELIVERED.value, HelpAction.CORRECTED.value)
-    query = select(func.min(AuditEvent.at), func.max(AuditEvent.at)).where(
+    query = select(delivered_at, func.max(AuditEvent.at)).where(
         AuditEvent.subject_type == request.__tablename__,
         AuditEvent.subject_id == request.id,
         AuditEvent.action.in_(actions),

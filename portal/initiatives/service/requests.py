@@ -96,10 +96,9 @@ def agree(
     """
     lock(request.item)
     lock_unanswered(request)
+    require_membership(request, now=now)
     day = today(now=now)
-    promised = catalogue_queries.count_promised(request.item, year=day.year)
-    if reason := rules.too_many(request.item, quantity, promised=promised):
-        raise Mistake("quantity", reason)
+    require_enough_left(request, quantity, year=day.year)
     offers = rules.needs_signature(request, quantity)
     with db.session.no_autoflush:  # constraints hold only once all is set
         step = HELP.make("offer" if offers else "agree", request, actor=actor, now=now)
@@ -113,6 +112,21 @@ def agree(
     granted = letters.AGREED if quantity >= request.quantity else letters.AGREED_IN_PART
     words = letters.OFFERED if offers else granted
     notify_company(request, words, text=text, binding=offers, now=now)
+
+
+def require_membership(request: HelpRequest, *, now: datetime) -> None:
+    """Refuse a yes to a company that no longer has the membership that it takes."""
+    tier_id = catalogue_queries.tier_of(request.organisation_id, now=now)
+    company = request.organisation.display_name
+    if reason := rules.missing_membership(request.item, tier_id, company=company):
+        raise Mistake("answer", reason)
+
+
+def require_enough_left(request: HelpRequest, quantity: int, *, year: int) -> None:
+    """Refuse more of a locked item than other requests have left of it in a year."""
+    others = catalogue_queries.count_promised(request.item, year=year) - (request.delivered or 0)
+    if reason := rules.too_many(request.item, quantity, promised=others):
+        raise Mistake("quantity", reason)
 
 
 def promise_aid(request: HelpRequest, *, offers: bool, actor: Actor, now: datetime) -> None:
@@ -216,6 +230,7 @@ def correct(
     """Put right how much a company got, or that it got nothing yet; aid and benefit follow."""
     if not policy.answers(actor, request):
         raise NotAllowed
+    lock(request.item)
     lock(request)
     first, last = queries.noted_between(request)
     if not rules.can_be_corrected(request, first, now=now):
@@ -224,6 +239,7 @@ def correct(
         still_deliver(request, corrects=last, actor=actor, now=now)
         return
     require_possible(request, quantity, delivered_on, now=now)
+    require_free_again(request, quantity)
     more = quantity - (request.delivered or 0)
     request.aid_ore = rules.aid_of_part(request, quantity)
     request.delivered, request.delivered_on = quantity, delivered_on
@@ -239,6 +255,7 @@ def still_deliver(
     request: HelpRequest, *, corrects: datetime | None, actor: Actor, now: datetime
 ) -> None:
     """Undo a delivery that was noted by mistake: the request is agreed again."""
+    require_free_again(request, request.agreed or 0)
     day, unused = request.delivered_on, (request.agreed or 0) - (request.delivered or 0)
     with db.session.no_autoflush:  # constraints hold only once all is set
         step = HELP.make("still_deliver", request, actor=actor, now=now)
@@ -249,6 +266,12 @@ def still_deliver(
         grant_again(request, unused, actor=actor, now=now)
     count_as_benefit(request, 0, day, corrects=corrects, actor=actor, now=now)
     record(HelpAction.CORRECTED, request, step, actor=actor, now=now)
+
+
+def require_free_again(request: HelpRequest, quantity: int) -> None:
+    """Refuse to count more than was delivered, where others were promised what was given up."""
+    if request.agreed_on and quantity > (request.delivered or 0):
+        require_enough_left(request, quantity, year=request.agreed_on.year)
 
 
 def grant_again(request: HelpRequest, more: int, *, actor: Actor, now: datetime) -> None:

@@ -61,11 +61,15 @@ def test_what_was_delivered_is_put_right_with_its_aid_and_its_benefit(
     assert (only(session).state, only(session).aid_ore) == (HelpState.AGREED, 10 * 1150_00)
     assert sum(session.scalars(select(AidEntry.cents))) == 10 * 100_00
     assert sum(session.scalars(select(BenefitUse.quantity))) == 0
+    at(NOW + timedelta(days=20))
+    browser.sign_in(expert.person, now=NOW + timedelta(days=20))
     browser.fill("initiatives.deliver", {"quantity": "10"}, id=id)
     assert sum(session.scalars(select(BenefitUse.quantity))) == 10
-    at(NOW + timedelta(days=30))
-    browser.sign_in(expert.person, now=NOW + timedelta(days=30))
-    assert "Put it right" not in browser.get("initiatives.help_request", id=id).text
+    for days_later, is_offered in ((49, True), (50, False)):  # from the delivery that counts
+        at(NOW + timedelta(days=days_later))
+        browser.sign_in(expert.person, now=NOW + timedelta(days=days_later))
+        page = browser.get("initiatives.help_request", id=id)
+        assert ("Put it right" in page.text) is is_offered
     browser.fill("initiatives.correct", {"quantity": "9", "was_all": "y"}, id=id, expect=409)
 
 

@@ -411,3 +411,34 @@ def test_the_team_writes_to_who_binds_the_company_once_whoever_asked_has_left(
     assert [link["href"] for link in page.select("main a[href^='mailto:']")] == [
         f"mailto:{boss.email}"
     ]
+
+
+def test_a_company_that_is_no_member_any_more_gets_no_yes(
+    browser, make, session, member, item, expert
+):
+    ask(browser, make, member, item)
+    period = session.scalars(select(MembershipPeriod)).one()
+    period.membership.ends_on, period.membership.end_reason = NOW.date(), "resigned"
+    browser.sign_in(expert.person, now=NOW)
+    page = browser.fill("initiatives.answer", {"answer": "yes"}, id=only(session).id, expect=422)
+    assert "is for members, and Nordlys is none" in page.select_one("#answer-error").text
+    period.membership.ends_on = period.membership.end_reason = None
+    item.is_open = False  # for new requests
+    answer(browser, only(session), expert.person)
+
+
+def test_a_correction_takes_no_more_than_is_left_of_the_year(
+    browser, make, session, member, item, expert
+):
+    ask(browser, make, member, item)
+    request = only(session)
+    answer(browser, request, expert.person)
+    browser.fill("initiatives.deliver", {"quantity": "3", "was_all": "y"}, id=request.id)
+    make.HelpRequest(item=item, quantity=15, agreed=15, agreed_on=NOW.date(), state="agreed")
+    for too_many in ("6", "0"):  # with none delivered, all ten are promised again
+        sent = {"quantity": too_many, "was_all": "y"}
+        page = browser.fill("initiatives.correct", sent, id=request.id, expect=422)
+        assert "only 5" in page.select_one("#quantity-error").text
+    browser.fill("initiatives.correct", {"quantity": "5", "was_all": "y"}, id=request.id)
+    item.yearly = 10
+    browser.fill("initiatives.correct", {"quantity": "4", "was_all": "y"}, id=request.id)
