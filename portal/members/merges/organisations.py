@@ -100,6 +100,7 @@ def merge(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now:
     successions.cancel_successions(Succession.organisation_id == duplicate.id, actor=actor, now=now)
     unite_partners(survivor, duplicate)
     move_rows(survivor, duplicate)
+    lapse_unused_votes(duplicate, now=now)
     duplicate.merged_into_id, duplicate.listed = survivor.id, False
     if duplicate.number and not survivor.number:
         move_number(survivor, duplicate)
@@ -215,6 +216,24 @@ def entitlement_stays(survivor: Organisation) -> ColumnElement[bool]:
         BallotEntitlement.ballot_id.not_in(open_ballots),
         BallotEntitlement.ballot_id.in_(own),
     )
+
+
+def lapse_unused_votes(duplicate: Organisation, *, now: datetime) -> None:
+    """Take the votes that stayed with the duplicate out of open ballots: nobody can cast them.
+
+    Of a secret ballot nobody knows here who has voted.
+    """
+    unused = select(BallotEntitlement).filter_by(organisation_id=duplicate.id, voted_at=None)
+    ballots = select(Ballot).where(
+        Ballot.id.in_(unused.with_only_columns(BallotEntitlement.ballot_id)),
+        Ballot.state == BallotState.OPEN,
+        Ballot.closes_at > now,
+        Ballot.secret.is_(False),
+    )
+    for ballot in db.session.scalars(ballots.order_by(Ballot.id).with_for_update()).all():
+        for entitlement in db.session.scalars(unused.filter_by(ballot_id=ballot.id)).all():
+            ballot.total_votes = (ballot.total_votes or 0) - entitlement.weight
+            db.session.delete(entitlement)
 
 
 def move_number(survivor: Organisation, duplicate: Organisation) -> None:

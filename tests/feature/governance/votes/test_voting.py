@@ -354,5 +354,20 @@ def test_a_merge_gives_no_second_vote_and_changes_no_closed_one(
         ballot.state = BallotState.CLOSED
     entitled = select(BallotEntitlement.organisation_id)
     before = set(session.scalars(entitled))
+    lapsed = {strime.id} if case == "both are members" else set()
     merge_organisations(app, session, make, survivor, strime)
-    assert set(session.scalars(entitled)) == before
+    assert set(session.scalars(entitled)) == before - lapsed
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("case", ["unused", "used", "over"])
+def test_a_vote_that_lapses_by_a_merge_does_not_count_for_the_quorum(
+    app, browser, session, make, strime, by_tier, ballot, case
+):
+    survivor = make.voting_member()
+    for member in (survivor, strime) if case == "used" else (survivor,):
+        cast_for(browser, make, ballot, member)
+    if case == "over":
+        ballot.opens_at, ballot.closes_at = days(-8), days(-1)
+    merge_organisations(app, session, make, survivor, strime)
+    assert ballot.total_votes == (1 if case == "unused" else 3)
