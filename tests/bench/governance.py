@@ -12,6 +12,8 @@ from uuid_utils.compat import uuid7
 
 from portal.core import clock
 from portal.extensions import db
+from portal.governance.meetings import jobs as meeting_jobs
+from portal.governance.strategy import jobs as strategy_jobs
 from portal.models import (
     AgendaItem,
     AgendaPurpose,
@@ -108,6 +110,10 @@ def seed(app: Flask, size: int) -> dict[str, str]:
         tune_for_load(connection)
         with connection.begin():
             ids |= seed_bulk(connection, size, ids)
+    refresh_statistics(app)
+    with app.app_context():  # what approval and closing store
+        meeting_jobs.freeze_counts()
+        strategy_jobs.store_tallies()
     refresh_statistics(app)
     [browser] = sign_in(app, [ids["staff"]])
     named = ("board", "meeting", "minuted", "assembly", "annual", "vote", "thought")

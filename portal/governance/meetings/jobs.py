@@ -5,10 +5,12 @@ from uuid import UUID
 
 from portal.core import clock
 from portal.extensions import db
-from portal.governance.meetings.service import letters, meetings, written
-from portal.models import BodySeat
+from portal.governance.meetings.queries import approval
+from portal.governance.meetings.service import letters, meetings, minutes, written
+from portal.models import BodyMeeting, BodyMeetingState, BodySeat
 from portal.platform import jobs
 from portal.platform.database import transaction
+from portal.platform.locks import lock
 
 
 @jobs.job("written_procedures.close", every=timedelta(minutes=10))
@@ -16,6 +18,19 @@ def close_written_procedures() -> None:
     """Count the answers to proposals whose time is over."""
     with transaction():
         written.close_due(now=clock.now())
+
+
+@jobs.job("body_meetings.freeze_counts", every=timedelta(days=1))
+def freeze_counts() -> None:
+    """Store the counts of minutes that were approved under a version that stored none."""
+    with transaction(writing=False):
+        due = approval.approved_without_counts()
+    for id in due:
+        with transaction():
+            meeting = db.session.get_one(BodyMeeting, id)
+            lock(meeting)
+            if meeting.state is BodyMeetingState.APPROVED:
+                minutes.freeze_counts(meeting, now=clock.now())
 
 
 @jobs.job(meetings.CALL_NEWCOMER)

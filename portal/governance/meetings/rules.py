@@ -161,6 +161,19 @@ def quorum_of(
     )
 
 
+def approved_quorum(meeting: BodyMeeting) -> Quorum | None:
+    """Return the votes at a meeting as its last minutes were approved with them, if they were."""
+    there, of = meeting.approved_votes_there, meeting.approved_votes_in_all
+    if there is None or of is None or meeting.approved_votes_needed is None:
+        return None
+    return Quorum(there=there, of=of, needed=meeting.approved_votes_needed)
+
+
+def final_quorum(meeting: BodyMeeting) -> Quorum | None:
+    """Return the approved votes at a meeting, unless who came is being corrected."""
+    return approved_quorum(meeting) if meeting.state is BodyMeetingState.APPROVED else None
+
+
 def seats_with_vote(
     places: Sequence[Place], *, without: Collection[UUID] = ()
 ) -> Sequence[BodySeat]:

@@ -1,4 +1,4 @@
-"""What the worker does for consultations: it asks, reminds, and tells what became of thoughts."""
+"""What the worker does for consultations: it asks, reminds, counts, and tells the outcome."""
 
 import logging
 from collections.abc import Callable, Iterable
@@ -10,13 +10,16 @@ from portal.core.errors import Missing
 from portal.extensions import db
 from portal.governance.strategy import rules
 from portal.governance.strategy.queries import consultations as queries
-from portal.governance.strategy.service import responses
+from portal.governance.strategy.service import consultations, responses
 from portal.governance.strategy.service.consultations import TELL
 from portal.models import Consultation, ConsultationResponse
 from portal.platform import jobs
 from portal.platform.database import transaction
+from portal.platform.locks import lock
 
 log = logging.getLogger("portal.jobs")
+#: Counting waits this long for answers that were sent in the last seconds.
+STILL_ARRIVING = timedelta(minutes=2)
 
 
 @jobs.job(responses.INVITE, every=timedelta(minutes=10))
@@ -39,6 +42,20 @@ def remind() -> None:
     with transaction(writing=False):
         due = queries.responses_to_remind(now=now)
     for_each(due, responses.remind, now=now)
+
+
+@jobs.job("consultations.tally", every=timedelta(minutes=10))
+def store_tallies() -> None:
+    """Count what came in to the consultations that have closed."""
+    today = rules.local_day(now=clock.now() - STILL_ARRIVING)
+    with transaction(writing=False):
+        due = queries.closed_without_tallies(today=today)
+    for id in due:
+        with transaction():
+            consultation = db.session.get_one(Consultation, id)
+            lock(consultation)
+            if consultation.closes_on < today:
+                consultations.store_tallies(consultation)
 
 
 @jobs.job(TELL)

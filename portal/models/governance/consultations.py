@@ -7,6 +7,7 @@ from typing import Any
 from uuid import UUID
 
 from sqlalchemy import (
+    JSON,
     CheckConstraint,
     Column,
     ColumnElement,
@@ -48,6 +49,8 @@ class Consultation(Row):
     """Questions to members, to bodies, or to both, from a day to another, that day included.
 
     Its `audience` reads what came in, and what became of it; BODY is those who were asked.
+    Once it is closed, the counts of who was asked and who answered are stored, and `tallies`: by
+    the id of each question, how often each number was chosen.
     """
 
     __tablename__ = "consultation"
@@ -66,6 +69,9 @@ class Consultation(Row):
     opens_on: Mapped[date]
     closes_on: Mapped[date]
     state: Mapped[ConsultationState] = mapped_column(default=ConsultationState.DRAFT)
+    asked_count: Mapped[int | None]
+    answered_count: Mapped[int | None]
+    tallies: Mapped[dict[str, Any] | None] = mapped_column(JSON(none_as_null=True))
 
     bodies: Mapped[list[Body]] = relationship(secondary=consultation_body, order_by=Body.name_en)
     questions: Mapped[list[ConsultationQuestion]] = relationship(
@@ -180,6 +186,8 @@ class ConsultationAnswer(WithReason, Row):
     __table_args__ = (
         Index("uq_consultation_answer_question", "response_id", "question_id", unique=True),
         Index("ix_consultation_answer_question", "question_id", "id"),
+        Index("ix_consultation_answer_aim", "aim_id", "question_id"),
+        Index("ix_consultation_answer_action", "action_id", "question_id"),
         CheckConstraint("aim_id IS NULL OR action_id IS NULL", name="went_into_one"),
     )
 
@@ -188,8 +196,8 @@ class ConsultationAnswer(WithReason, Row):
     number: Mapped[int | None]
     text: Mapped[str] = mapped_column(default="")
     outcome: Mapped[ThoughtOutcome | None]
-    aim_id: Mapped[UUID | None] = mapped_column(ForeignKey("strategy_aim.id"), index=True)
-    action_id: Mapped[UUID | None] = mapped_column(ForeignKey("strategy_action.id"), index=True)
+    aim_id: Mapped[UUID | None] = mapped_column(ForeignKey("strategy_aim.id"))
+    action_id: Mapped[UUID | None] = mapped_column(ForeignKey("strategy_action.id"))
 
     response: Mapped[ConsultationResponse] = relationship(back_populates="answers")
     question: Mapped[ConsultationQuestion] = relationship()

@@ -25,7 +25,7 @@ from sqlalchemy.orm import Mapped, mapped_column, relationship
 from portal.core import clock
 from portal.core.wording import Bilingual
 from portal.models.actor import Actor
-from portal.models.base import Row, never_changed
+from portal.models.base import BY_LETTER, Row, never_changed
 from portal.models.governance.bodies import Body, BodySeat
 from portal.models.governance.words import (
     AgendaPurpose,
@@ -48,6 +48,9 @@ class BodyMeeting(Row):
     `short_notice` says why it was called later than the body asks for; `called_elsewhere` how and
     when people were called who were not called here, and then there is no `called_at`. Of the
     members' assembly, `electorate` is how many members had a vote that day, once it was held.
+
+    The `approved_…` counts are stored when its minutes are approved, and stay until others are
+    sent: the votes that were there, that there were in all and that it took, and the members there.
     """
 
     __tablename__ = "body_meeting"
@@ -74,6 +77,10 @@ class BodyMeeting(Row):
     cancel_reason: Mapped[str] = mapped_column(default="")
     changed_at: Mapped[datetime] = mapped_column(default=clock.now)
     electorate: Mapped[int | None]
+    approved_votes_there: Mapped[int | None]
+    approved_votes_in_all: Mapped[int | None]
+    approved_votes_needed: Mapped[int | None]
+    approved_members_there: Mapped[int | None]
 
     body: Mapped[Body] = relationship()
     items: Mapped[list[AgendaItem]] = relationship(
@@ -194,19 +201,24 @@ class MemberAttendance(Row):
     """Whether a member comes, or came, to a meeting of the assembly, whoever speaks for it.
 
     What one of its people said last counts; of the minutes that it got last, what one said first:
-    that it approved this version, or the `correction` that it asks for.
+    that it approved this version, or the `correction` that it asks for. Where approved minutes
+    say that it was there, the `approved_name` and `approved_votes` are those that they give it.
     """
 
     __tablename__ = "member_attendance"
     __table_args__ = (
         UniqueConstraint("meeting_id", "organisation_id"),
         Index(None, "meeting_id", "presence"),
+        Index("ix_member_attendance_by_name", "meeting_id", "approved_name_key", "organisation_id"),
     )
 
     meeting_id: Mapped[UUID] = mapped_column(ForeignKey("body_meeting.id"))
     organisation_id: Mapped[UUID] = mapped_column(ForeignKey("organisation.id"), index=True)
     presence: Mapped[Presence]
     approved_number: Mapped[int | None]
+    approved_name: Mapped[str | None]
+    approved_name_key: Mapped[str | None] = mapped_column(BY_LETTER)
+    approved_votes: Mapped[int | None]
     correction: Mapped[str] = mapped_column(default="")
 
     meeting: Mapped[BodyMeeting] = relationship()

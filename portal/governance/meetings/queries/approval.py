@@ -5,6 +5,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
+from uuid import UUID
 
 from sqlalchemy import ColumnElement, Row, Select, and_, exists, func, literal, or_, select
 from sqlalchemy.orm import joinedload
@@ -92,8 +93,11 @@ def read_approval(
 
 
 def members_on_minutes(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> MembersOnMinutes:
-    """Read what members say of the minutes of their assembly; of other bodies there are none."""
-    if not of_members(meeting):
+    """Read what members say of the minutes of their assembly; of other bodies there are none.
+
+    Nor are there once the minutes are approved: nobody answers then, or asks for a correction.
+    """
+    if not of_members(meeting) or meeting.state is BodyMeetingState.APPROVED:
         return MembersOnMinutes()
     own = MemberAttendance.organisation_id.in_(actor.represented_ids)
     is_listed = and_(*were_there(meeting), or_(own, MemberAttendance.correction != ""))
@@ -163,6 +167,14 @@ def is_disputed(meeting: BodyMeeting) -> bool:
     """Tell whether somebody asks for a correction of the minutes."""
     query = select(BodyMeeting.id).where(BodyMeeting.id == meeting.id, IS_DISPUTED)
     return db.session.scalar(query) is not None
+
+
+def approved_without_counts() -> Sequence[UUID]:
+    """Return the meetings whose minutes were approved before counts were stored with them."""
+    query = select(BodyMeeting.id).where(
+        BodyMeeting.state == BodyMeetingState.APPROVED, BodyMeeting.approved_votes_there.is_(None)
+    )
+    return db.session.scalars(query.order_by(BodyMeeting.id)).all()
 
 
 def count_waiting(meeting: BodyMeeting, *, now: datetime) -> int:

@@ -6,7 +6,7 @@ from datetime import date, datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Row, Select, func, select
+from sqlalchemy import ColumnElement, Row, Select, func, select
 
 from portal.extensions import db
 from portal.governance.bodies.queries.electorate import is_member, select_voting_members
@@ -91,31 +91,39 @@ class MemberAnswers:
 
 
 def read_answers(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> MemberAnswers:
-    """Count what members answered, in one statement."""
-    presence, own = MemberAttendance.presence, Organisation.id.in_(actor.represented_ids)
+    """Read what members answered, in one statement: counted, until the minutes are approved."""
+    own = Organisation.id.in_(actor.represented_ids)
     members = select_members(meeting, now=now).where(own).subquery()
-    still_member = MemberAttendance.organisation.has(is_member(now=min(now, meeting.starts_at)))
-    counts = {
-        "coming": func.count().filter(presence == Presence.COMING, still_member),
-        "away": func.count().filter(presence == Presence.APOLOGIES, still_member),
-        "there": func.count().filter(presence == Presence.PRESENT),
-        "votes": select_votes_there(meeting).scalar_subquery(),
-        "represents": select(func.count()).select_from(members).scalar_subquery(),
-        "presence": select(func.min(members.c.presence)).scalar_subquery(),
-    }
-    row = db.session.execute(
-        select(*(column.label(name) for name, column in counts.items())).where(
-            MemberAttendance.meeting_id == meeting.id
-        )
-    ).one()
+    own_answer = (
+        select(members).exists().label("represents"),
+        select(func.min(members.c.presence)).scalar_subquery().label("presence"),
+    )
+    if quorum := rules.final_quorum(meeting):
+        row = db.session.execute(select(*own_answer)).one()
+        coming, away, there = 0, 0, meeting.approved_members_there or 0
+    else:
+        row = db.session.execute(select_counts(meeting, now=now).add_columns(*own_answer)).one()
+        coming, away, there, quorum = row.coming, row.away, row.there, quorum_of(meeting, row.votes)
     return MemberAnswers(
-        coming=row.coming,
-        away=row.away,
-        there=row.there,
-        quorum=quorum_of(meeting, row.votes),
-        represents=row.represents > 0,
+        coming=coming,
+        away=away,
+        there=there,
+        quorum=quorum,
+        represents=row.represents,
         presence=row.presence,
     )
+
+
+def select_counts(meeting: BodyMeeting, *, now: datetime) -> Select[int, int, int, int]:
+    """Select how many members are `coming`, `away` and `there`, and the `votes` there."""
+    presence = MemberAttendance.presence
+    still_member = MemberAttendance.organisation.has(is_member(now=min(now, meeting.starts_at)))
+    return select(
+        func.count().filter(presence == Presence.COMING, still_member).label("coming"),
+        func.count().filter(presence == Presence.APOLOGIES, still_member).label("away"),
+        func.count().filter(presence == Presence.PRESENT).label("there"),
+        select_votes_there(meeting).scalar_subquery().label("votes"),
+    ).where(MemberAttendance.meeting_id == meeting.id)
 
 
 def who_comes(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Mapping[str, object]:
@@ -123,7 +131,8 @@ def who_comes(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Mapping[s
     places = people_at(meeting, now=now)
     mine = next((each for each in places if each.seat.person_id == actor.id), None)
     if not of_members(meeting):
-        return {"places": places, "mine": mine, "quorum": rules.quorum_of(meeting, places)}
+        quorum = rules.final_quorum(meeting) or rules.quorum_of(meeting, places)
+        return {"places": places, "mine": mine, "quorum": quorum}
     answers = read_answers(meeting, actor=actor, now=now)
     own = answers if answers.represents else mine
     return {"answers": answers, "mine": own, "quorum": answers.quorum}
@@ -202,14 +211,19 @@ class MembersThere:
 
 def members_there(meeting: BodyMeeting, *, most: int | None) -> MembersThere:
     """Return who was there, each with the votes that it had, and the quorum that all made."""
-    voting = select_voting_members(day_of(meeting))
-    own = voting.with_only_columns(voting.selected_columns.weight).where(
-        Membership.organisation_id == MEMBER_ID
-    )
-    query = (
+    quorum = rules.approved_quorum(meeting)
+    query = select_approved_members(meeting) if quorum else select_members_there(meeting)
+    rows = db.session.execute(query.limit(most + 1 if most else None)).all()
+    quorum = quorum or quorum_of(meeting, rows[0].counted if rows else 0)
+    return MembersThere(rows=rows[:most], more=len(rows) > (most or len(rows)), quorum=quorum)
+
+
+def select_members_there(meeting: BodyMeeting) -> Select[*tuple[Any, ...]]:
+    """Select the members that were there by name, with their votes and how many are `counted`."""
+    return (
         select(
             Organisation.display_name.label("name"),
-            func.coalesce(own.scalar_subquery(), 0).label("votes"),
+            votes_of_member(meeting).label("votes"),
             MemberAttendance.approved_number,
             select_votes_there(meeting).scalar_subquery().label("counted"),
         )
@@ -218,9 +232,29 @@ def members_there(meeting: BodyMeeting, *, most: int | None) -> MembersThere:
         .where(MemberAttendance.presence == Presence.PRESENT)
         .order_by(Organisation.name_key, Organisation.id)
     )
-    rows = db.session.execute(query.limit(most + 1 if most else None)).all()
-    quorum = quorum_of(meeting, rows[0].counted if rows else 0)
-    return MembersThere(rows=rows[:most], more=len(rows) > (most or len(rows)), quorum=quorum)
+
+
+def select_approved_members(meeting: BodyMeeting) -> Select[*tuple[Any, ...]]:
+    """Select the members that were there as approved minutes name them, with their votes."""
+    return (
+        select(
+            MemberAttendance.approved_name.label("name"),
+            MemberAttendance.approved_votes.label("votes"),
+            MemberAttendance.approved_number,
+        )
+        .where(MemberAttendance.meeting_id == meeting.id)
+        .where(MemberAttendance.approved_name_key.is_not(None))
+        .order_by(MemberAttendance.approved_name_key, MemberAttendance.organisation_id)
+    )
+
+
+def votes_of_member(meeting: BodyMeeting) -> ColumnElement[int]:
+    """Return how many votes an organisation has on the day of a meeting."""
+    voting = select_voting_members(day_of(meeting))
+    own = voting.with_only_columns(voting.selected_columns.weight).where(
+        Membership.organisation_id == MEMBER_ID
+    )
+    return func.coalesce(own.scalar_subquery(), 0)
 
 
 def quorum_of(meeting: BodyMeeting, there: int) -> Quorum:

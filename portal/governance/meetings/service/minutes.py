@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import select, update
+from sqlalchemy import func, select, update
 
 from portal.core.errors import Refused, present
 from portal.core.wording import N_, Sentence
@@ -15,7 +15,12 @@ from portal.governance.meetings.audit_actions import MeetingAction
 from portal.governance.meetings.mails import minutes as letters
 from portal.governance.meetings.queries import approval
 from portal.governance.meetings.queries import meetings as queries
-from portal.governance.meetings.queries.members import of_members, votes_on
+from portal.governance.meetings.queries.members import (
+    count_quorum,
+    of_members,
+    votes_of_member,
+    votes_on,
+)
 from portal.governance.meetings.queries.minutes import attendances, latest_minutes
 from portal.governance.meetings.service.letters import MINUTES, write_later
 from portal.governance.meetings.workflow import MEETING
@@ -28,12 +33,14 @@ from portal.models import (
     MeetingAttendance,
     MeetingMinutes,
     MemberAttendance,
+    Organisation,
     Person,
     Resolution,
     seat_counts,
 )
 from portal.models.members.people import is_notified
 from portal.platform import audit, mail
+from portal.platform.database import allow_seconds
 from portal.platform.locks import lock
 from portal.platform.versions import require_version
 
@@ -92,6 +99,7 @@ def send(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> MeetingMinutes
     )  # fmt: skip
     db.session.add(minutes)
     forget_answers(meeting, there)
+    forget_counts(meeting)
     audit.record(MeetingAction.MINUTES_SENT, meeting, actor=actor, now=now)
     readers = people_to_approve(there)
     others = [person for person in readers if person.id != actor.id]
@@ -111,6 +119,44 @@ def forget_answers(meeting: BodyMeeting, there: Sequence[MeetingAttendance]) -> 
         row.correction, row.approved_number = "", None
     members = update(MemberAttendance).where(MemberAttendance.meeting_id == meeting.id)
     db.session.execute(members.values(correction="", approved_number=None))
+
+
+def freeze_counts(meeting: BodyMeeting, *, now: datetime) -> None:
+    """Store the counts of approved minutes: other statutes or memberships do not change them."""
+    quorum = count_quorum(meeting, queries.places(meeting, now=now))
+    if of_members(meeting):
+        freeze_members(meeting)
+    meeting.approved_votes_there, meeting.approved_votes_in_all = quorum.there, quorum.of
+    meeting.approved_votes_needed = quorum.needed
+
+
+def freeze_members(meeting: BodyMeeting) -> None:
+    """Store the name and the votes of each member that was there, and how many they are."""
+    there = approval.were_there(meeting)
+    members = update(MemberAttendance).where(
+        *there, MemberAttendance.organisation_id == Organisation.id
+    )
+    allow_seconds(60)  # tens of thousands may have been there
+    db.session.execute(
+        members.values(
+            approved_name=Organisation.display_name,
+            approved_name_key=Organisation.name_key,
+            approved_votes=votes_of_member(meeting),
+        )
+    )
+    meeting.approved_members_there = db.session.scalar(select(func.count()).where(*there))
+
+
+def forget_counts(meeting: BodyMeeting) -> None:
+    """Count anew who was there: the minutes that were approved count no more."""
+    meeting.approved_votes_there = meeting.approved_votes_in_all = None
+    meeting.approved_votes_needed = meeting.approved_members_there = None
+    members = update(MemberAttendance).where(
+        MemberAttendance.meeting_id == meeting.id, MemberAttendance.approved_votes.is_not(None)
+    )
+    db.session.execute(
+        members.values(approved_name=None, approved_name_key=None, approved_votes=None)
+    )
 
 
 def require_quorum(
@@ -225,6 +271,7 @@ def approve(
     audit.record(MeetingAction.MINUTES_APPROVED, meeting, actor=actor, now=now)
     if not is_waited_for(meeting, now=now) and not approval.is_disputed(meeting):
         MEETING.make("approve", meeting, actor=actor, now=now)
+        freeze_counts(meeting, now=now)
 
 
 def ask_correction(meeting: BodyMeeting, text: str, *, actor: Actor, now: datetime) -> None:
@@ -248,6 +295,7 @@ def close_approval(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> None
     if approval.is_disputed(meeting):
         raise Refused(CORRECT_FIRST)
     MEETING.make("settle", meeting, actor=actor, now=now)
+    freeze_counts(meeting, now=now)
     audit.record(MeetingAction.MINUTES_SETTLED, meeting, actor=actor, now=now)
 
 

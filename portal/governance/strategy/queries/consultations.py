@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, and_, func, or_, select
+from sqlalchemy import ColumnElement, Select, and_, exists, func, or_, select
 from sqlalchemy.orm import joinedload, selectinload
 
 from portal.core.errors import present
@@ -209,6 +209,13 @@ class Turnout:
 
 
 def turnout(consultation: Consultation) -> Turnout:
+    """Return how many were invited to a consultation and answered: as stored, else counted."""
+    if consultation.asked_count is None or consultation.answered_count is None:
+        return count_turnout(consultation)
+    return Turnout(asked=consultation.asked_count, answered=consultation.answered_count)
+
+
+def count_turnout(consultation: Consultation) -> Turnout:
     """Count who was invited to a consultation, and who answered."""
     query = select(
         func.count(ConsultationResponse.id), func.count(ConsultationResponse.sent_at)
@@ -218,6 +225,13 @@ def turnout(consultation: Consultation) -> Turnout:
 
 
 def tallies(consultation: Consultation) -> Mapping[UUID, Mapping[int, int]]:
+    """Return how often each number was answered to each question: as stored, else counted."""
+    if consultation.tallies is None:
+        return count_tallies(consultation)
+    return {UUID(id): dict(pairs) for id, pairs in consultation.tallies.items()}
+
+
+def count_tallies(consultation: Consultation) -> Mapping[UUID, Mapping[int, int]]:
     """Count the answers to each question that is chosen or rated, by their number."""
     query = (
         select(ConsultationAnswer.question_id, ConsultationAnswer.number, func.count())
@@ -234,6 +248,16 @@ def tallies(consultation: Consultation) -> Mapping[UUID, Mapping[int, int]]:
     for question_id, number, times in db.session.execute(query):
         counts[question_id][number or 0] = times
     return counts
+
+
+def closed_without_tallies(*, today: date) -> Sequence[UUID]:
+    """Return the consultations that are closed on a day, and whose answers are not counted yet."""
+    query = select(Consultation.id).where(
+        Consultation.state != ConsultationState.DRAFT,
+        Consultation.closes_on < today,
+        Consultation.tallies.is_(None),
+    )
+    return db.session.scalars(query.order_by(Consultation.id)).all()
 
 
 def is_thought_of(consultation: Consultation) -> ColumnElement[bool]:
@@ -323,13 +347,12 @@ def reviews_since(thought: ConsultationAnswer, strategy: Strategy) -> Sequence[S
 
 def strategies_from(consultation: Consultation, *, actor: Actor | None) -> Sequence[Strategy]:
     """Return the versions of the strategy that thoughts of a consultation went into."""
-    aims = (
-        select(func.coalesce(ConsultationAnswer.aim_id, StrategyAction.aim_id))
-        .select_from(ConsultationAnswer)
-        .outerjoin(ConsultationAnswer.action)
-        .where(is_thought_of(consultation))
+    thought = exists().where(is_thought_of(consultation))
+    of_actions = select(StrategyAction.aim_id).where(
+        thought.where(ConsultationAnswer.action_id == StrategyAction.id)
     )
-    went = select(StrategyAim.strategy_id).where(StrategyAim.id.in_(aims))
+    into_aim = thought.where(ConsultationAnswer.aim_id == StrategyAim.id)
+    went = select(StrategyAim.strategy_id).where(or_(into_aim, StrategyAim.id.in_(of_actions)))
     query = Strategy.visible_to(actor).where(Strategy.id.in_(went))
     loaded = query.options(joinedload(Strategy.resolution).joinedload(Resolution.body))
     return db.session.scalars(loaded.order_by(Strategy.number).limit(MOST_PARTS)).all()

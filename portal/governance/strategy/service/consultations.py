@@ -112,6 +112,8 @@ def edit_consultation(
     if consultation.state is ConsultationState.PUBLISHED:
         require_possible_days(consultation, terms, now=now)
     require_free_year(consultation, terms.closes_on.year)
+    if terms.closes_on != consultation.closes_on:  # it may take answers again
+        consultation.asked_count = consultation.answered_count = consultation.tallies = None
     change(consultation, terms)
     consultation.bodies = [*bodies]
     audit.record(ConsultationAuditAction.EDITED, consultation, actor=actor, now=now)
@@ -253,11 +255,19 @@ def count_details(number: int) -> dict[str, object]:
     return {"number": number}
 
 
+def store_tallies(consultation: Consultation) -> None:
+    """Count what came in to a closed consultation, so that its page need not."""
+    turnout, tallies = queries.count_turnout(consultation), queries.count_tallies(consultation)
+    consultation.asked_count, consultation.answered_count = turnout.asked, turnout.answered
+    consultation.tallies = {str(id): sorted(counts.items()) for id, counts in tallies.items()}
+
+
 def publish_answers(consultation: Consultation, *, actor: Actor, now: datetime) -> None:
     """Let everybody read what became of each thought; their givers are told by mail, once."""
     if queries.unanswered_thought(consultation):
         raise Refused(UNANSWERED)
     step = CONSULTATION.make("answer", consultation, actor=actor, now=now)
+    store_tallies(consultation)
     about = About(step=step)
     audit.record(ConsultationAuditAction.ANSWERED, consultation, actor=actor, now=now, about=about)
     jobs.enqueue(TELL, {"consultation": str(consultation.id)}, key=f"{TELL}:{consultation.id}")

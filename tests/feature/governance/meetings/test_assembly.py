@@ -408,3 +408,63 @@ def test_answers_of_members_that_left_or_were_merged_since_are_not_counted(
     browser.sign_in(chair)
     page = browser.get("governance.meeting", id=meeting.id)
     assert page.find("dt", string=label).find_next("dd").text == "1"
+
+
+def change_the_statutes(make, session, meeting, member):
+    """Ask for all votes, count them by tier, and let a member have left before the meeting."""
+    meeting.body.quorum_percent = 100
+    make.MembershipTerms(votes_counted="by_tier")
+    membership = session.scalars(select(Membership).filter_by(organisation_id=member.id)).one()
+    membership.ends_on, membership.end_reason = days(-3).date(), EndReason.RESIGNED
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("way", ["by all", "by silence", "before counts were stored"])
+def test_approved_minutes_keep_their_numbers(
+    app, browser, make, session, meeting, chair, there, at, way
+):
+    friends = make.voting_member(votes=0, display_name="Friends")
+    make.MemberAttendance(meeting=meeting, organisation=friends, presence=Presence.PRESENT)
+    make.MemberAttendance(meeting=meeting, presence=Presence.APOLOGIES)
+    meeting.electorate = 3
+    send_minutes(browser, meeting, chair)
+    if way == "by all":
+        for firm in (*there, friends):
+            browser.sign_in(make.colleague(firm))
+            browser.press("governance.minutes", "Approve the minutes", id=meeting.id)
+    elif way == "by silence":
+        at(days(8))
+        browser.sign_in(chair)
+        browser.press("governance.minutes", "Close the approval", id=meeting.id)
+    else:
+        meeting.state = BodyMeetingState.APPROVED
+        session.commit()
+        with app.app_context():
+            meeting_jobs.freeze_counts()
+    change_the_statutes(make, session, meeting, there[0])
+    there[1].display_name = "Austavind"
+    browser.sign_in(chair)
+    page = browser.get("governance.meeting", id=meeting.id)
+    assert "2 of 3 present; it takes 2 to decide." in page.aside.text
+    assert page.find("dt", string="Was there").find_next("dd").text == "3"
+    aside = browser.get("governance.minutes", id=meeting.id).aside.text
+    assert "2 of 3 present; it takes 2 to decide." in aside
+    assert "Friends (0), Nordlys (1), Sørvind (1)" in aside
+
+
+def test_approved_minutes_count_until_their_correction_is_sent(
+    browser, make, meeting, chair, there, at
+):
+    meeting.electorate, late = 3, make.voting_member(display_name="Alta")
+    send_minutes(browser, meeting, chair)
+    at(days(8))
+    browser.sign_in(chair)
+    for button in ("Close the approval", "Correct the minutes"):
+        browser.press("governance.minutes", button, id=meeting.id)
+    make.MemberAttendance(meeting=meeting, organisation=late, presence=Presence.PRESENT)
+    assert "3 of 3 present" in browser.get("governance.meeting", id=meeting.id).aside.text
+    aside = browser.get("governance.minutes", id=meeting.id).aside.text
+    assert ("2 of 3 present" in aside, "Alta" in aside) == (True, False)
+    browser.press("governance.meeting", "Send the minutes", id=meeting.id)
+    aside = browser.get("governance.minutes", id=meeting.id).aside.text
+    assert ("3 of 3 present" in aside, "Alta (1)" in aside) == (True, True)

@@ -330,3 +330,12 @@ def test_their_file_is_named_after_the_day_that_it_was_where_the_cluster_is(brow
     sent.starts_at = datetime(2025, 12, 31, 23, 30, tzinfo=UTC)
     browser.get("governance.minutes_document", id=sent.id)
     assert "minutes-2026-01-01.pdf" in browser.response.headers["Content-Disposition"]
+
+
+def test_approved_minutes_keep_the_quorum_of_their_board(browser, sent, people, elect):
+    for person in people:
+        approve(browser, person, sent)
+    sent.body.quorum_percent = 100
+    elect("Ola Berg", starts_at=days(-9))
+    aside = browser.get("governance.meeting", id=sent.id).aside.text
+    assert "3 of 3 present; it takes 2 to decide." in aside

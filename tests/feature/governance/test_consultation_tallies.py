@@ -1,0 +1,71 @@
+"""What came in is counted once a consultation is closed, and anew when it was reopened."""
+
+from datetime import timedelta
+
+import pytest
+
+from portal.core import clock
+from portal.governance.strategy import jobs
+from tests.factories.base import days
+from tests.factories.members import today
+from tests.support.statements import recorded_statements
+
+pytestmark = pytest.mark.both_databases
+
+
+@pytest.fixture
+def rating(browser, make):
+    """The question of a consultation that is closed, with the office signed in."""
+    browser.sign_in(make.staff("membership"))
+    closed = make.Consultation(
+        opens_on=today() - timedelta(days=9), closes_on=today() - timedelta(days=2), text_en="Why?"
+    )
+    make.ConsultationResponse(consultation=closed)
+    return make.ConsultationQuestion(consultation=closed, kind="rating")
+
+
+def rate(make, rating, number):
+    response = make.ConsultationResponse(consultation=rating.consultation, sent_at=clock.now())
+    make.ConsultationAnswer(response=response, question=rating, number=number, text="")
+
+
+def work(app, session):
+    session.commit()
+    with app.app_context():
+        jobs.store_tallies()
+
+
+def read_stored(browser, session, consultation):
+    """Return the text of a consultation's page, which must count nothing."""
+    id = consultation.id
+    session.commit()
+    with recorded_statements() as statements:
+        page = browser.get("governance.consultation", id=id)
+    assert [each for each in statements if "count(" in each] == []
+    return " ".join(page.main.text.split())
+
+
+def test_one_that_was_reopened_is_counted_anew(app, browser, make, session, rating, at):
+    consultation = rating.consultation
+    rate(make, rating, 5)
+    work(app, session)
+    assert "1 answer · 5 of 5" in read_stored(browser, session, consultation)
+    reopened = {"closes_on": today().isoformat()}
+    browser.fill("governance.edit_consultation", reopened, id=consultation.id)
+    work(app, session)
+    rate(make, rating, 2)
+    assert (
+        "2 of 3 have answered." in browser.get("governance.consultation", id=consultation.id).text
+    )
+    at(days(2))
+    work(app, session)
+    browser.sign_in(make.staff("membership"))
+    text = read_stored(browser, session, consultation)
+    assert "2 of 3 have answered." in text
+    assert "2 answers · 3.5 of 5" in text
+
+
+def test_what_is_published_is_counted_without_the_worker(browser, make, session, rating):
+    rate(make, rating, 4)
+    browser.press("governance.consultation", "Publish what became", id=rating.consultation_id)
+    assert "1 answer · 4 of 5" in read_stored(browser, session, rating.consultation)
