@@ -1,14 +1,17 @@
 """What the news room writes to people who proposed something, and to editors who look at it."""
 
+from dataclasses import replace
+from datetime import datetime
+
 from portal.core.wording import N_, InZone, Sentence
 from portal.models import Article, Person
+from portal.news.queries.articles import proposers
 from portal.platform import mail
 from portal.platform.mail import Letter
 
 OPEN = Sentence(N_("Open the proposal"))
 WHY = N_("You get this because you proposed news for %(organisation)s.")
-
-
+WHY_REPRESENTATIVE = N_("You get this because you represent %(applicant)s.")
 WHY_EDITOR = N_("You get this because you are one of the editors.")
 REVIEW = Sentence(N_("Read the proposal"))
 
@@ -110,3 +113,13 @@ def letter(article: Article, title: str, *, subject: str, paragraphs: tuple[str,
         button=(OPEN, mail.link(f"/news/proposals/{article.id}")),
         why=Sentence(WHY, values),
     )
+
+
+def to_proposers(article: Article, answer: Letter, *, now: datetime) -> list[Letter]:
+    """Address a letter to the proposer, or to those who hear of the proposal in their place."""
+    name = article.proposed_for.display_name if article.proposed_for else ""
+    why = Sentence(WHY_REPRESENTATIVE, {"applicant": name})
+    return [
+        answer if person is article.author else replace(answer, **mail.to(person), why=why)
+        for person in proposers(article, now=now)
+    ]

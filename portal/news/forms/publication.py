@@ -1,5 +1,6 @@
 """Forms for an article's details, its publication, and answers to proposals."""
 
+from collections import Counter
 from typing import Self
 from uuid import UUID
 
@@ -71,7 +72,7 @@ class DetailsFields(Form):
             audience=article.audience,
             tier_id=str(article.tier_id or ""),
             tags=[tag.key for tag in article.tags],
-            members="\n".join(each.display_name for each in article.organisations),
+            members="\n".join(distinct_names(article.organisations)),
             success=article.success,
         )
         form.audience.choices = choices(Audience)
@@ -110,6 +111,15 @@ class DetailsFields(Form):
             organisations=find_organisations(names),
             success=self.success.data,
         )
+
+
+def distinct_names(organisations: list[Organisation]) -> list[str]:
+    """Return what finds each organisation again: its name, or its address if others have that."""
+    names = [each.display_name for each in organisations]
+    counts = Counter(row.name_key for row in queries.organisations_called(names)) if names else {}
+    return [
+        each.display_name if counts.get(each.name_key) == 1 else each.slug for each in organisations
+    ]
 
 
 def find_organisations(names: list[str]) -> list[Organisation]:

@@ -13,6 +13,7 @@ from portal.core.errors import present
 from portal.extensions import db
 from portal.models import (
     Actor,
+    Affiliation,
     Article,
     ArticlePhase,
     ArticleRevision,
@@ -31,6 +32,7 @@ from portal.models.members.people import is_notified
 from portal.platform.auth.roles import in_force
 from portal.platform.auth.who import request_time
 from portal.platform.moments import moments
+from portal.platform.organisations import people_to_notify, people_who_bind
 from portal.platform.paging import Order, PageOfRows, page
 
 BY_EDITED = Order(Article.edited_at, Article.id, descending=True)
@@ -129,9 +131,12 @@ def version(article: Article, number: int) -> ArticleRevision:
 
 
 def version_of_proposer(article: Article) -> ArticleRevision:
-    """Return what its proposer wrote last, whatever the editors made of it."""
+    """Return what its proposer or a representative wrote last, whatever the editors made of it."""
+    by = ArticleRevision.by_id
+    colleagues = select(Affiliation.person_id).filter_by(organisation_id=article.proposed_for_id)
+    by_colleague = by.in_(colleagues) & by.not_in(select(StaffGrant.person_id))
     theirs = select(ArticleRevision).where(
-        ArticleRevision.article_id == article.id, ArticleRevision.by_id == article.author_id
+        ArticleRevision.article_id == article.id, (by == article.author_id) | by_colleague
     )
     return present(db.session.scalar(theirs.order_by(ArticleRevision.number.desc()).limit(1)))
 
@@ -214,7 +219,8 @@ def organisations_called(names: Sequence[str]) -> Sequence[Organisation]:
     """Return the organisations that have one of these names or addresses."""
     keys = [organisation_key(name) for name in names]
     matches = or_(Organisation.name_key.in_(keys), Organisation.slug.in_([*names]))
-    return db.session.scalars(select(Organisation).where(matches).limit(200)).all()
+    query = select(Organisation).where(matches, Organisation.merged_into_id.is_(None))
+    return db.session.scalars(query.limit(200)).all()
 
 
 def taken_slugs(prefix: str, *, but: UUID | None = None) -> set[str]:
@@ -271,3 +277,11 @@ def editors(*, now: datetime) -> Sequence[Person]:
         if recipients := db.session.scalars(people.order_by(Person.id)).all():
             return recipients
     return ()
+
+
+def proposers(article: Article, *, now: datetime) -> Sequence[Person]:
+    """Return who hears of a proposal: its author; if they are gone, the representatives."""
+    if article.proposed_for_id is None:
+        return ()
+    author = people_to_notify(article.proposed_for_id, Person.id == article.author_id, now=now)
+    return author or people_who_bind(article.proposed_for_id, now=now)

@@ -183,10 +183,12 @@ def tag(key: str, *, actor: Actor | None) -> Subject:
 
 
 def member(slug: str, *, actor: Actor | None) -> Subject:
-    """Find a member that has a public page. Raises Missing otherwise."""
+    """Find a member that has a public page, also by one that was merged into it. Raises Missing."""
     at = moments(now=request_time())
     is_public = shown_to_all(at.today, at.grace_since)
-    query = select(Organisation).where(Organisation.slug == slug, *is_public)
+    surviving_id = func.coalesce(Organisation.merged_into_id, Organisation.id)
+    meant = select(surviving_id).where(Organisation.slug == slug).correlate(None).scalar_subquery()
+    query = select(Organisation).where(Organisation.id == meant, *is_public)
     member = present(db.session.scalar(query))
     name = member.display_name
     return Subject(kind=ABOUT, id=member.id, key=member.slug, label_en=name, label_nb=name)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from uuid import UUID
 
-from sqlalchemy import ScalarSelect, Table, func, or_, select
+from sqlalchemy import ScalarSelect, Table, select
 
 from portal.core.errors import present
 from portal.extensions import db
@@ -52,11 +52,12 @@ def taken_keys(prefix: str) -> set[str]:
 
 
 def tag_called(label_en: str, label_nb: str, *, but: UUID | None = None) -> Tag | None:
-    """Find another tag that has one of these names."""
-    alike = or_(
-        func.lower(Tag.label_en) == label_en.lower(), func.lower(Tag.label_nb) == label_nb.lower()
-    )
-    return db.session.scalar(select(Tag).where(alike, Tag.id != (but or UUID(int=0))).limit(1))
+    """Find another tag that has one of these names. Compared here: SQLite cannot lower “Ø”."""
+    english, norwegian = label_en.casefold(), label_nb.casefold()
+    for other in db.session.scalars(select(Tag).where(Tag.id != but).order_by(Tag.key)).all():
+        if other.label_en.casefold() == english or other.label_nb.casefold() == norwegian:
+            return other
+    return None
 
 
 def rows_with_tag(tag_id: UUID) -> Iterator[tuple[str, Sequence[UUID]]]:

@@ -90,7 +90,8 @@ def take_up(article: Article, *, actor: Actor, now: datetime) -> None:
     article.answer, article.edited_at = "", now
     about = audit_context(article, step=step)
     audit.record(NewsAction.TAKEN_UP, article, actor=actor, now=now, about=about)
-    mail.queue(mails.taken_up(article, queries.newest_version(article).title))
+    letter = mails.taken_up(article, queries.newest_version(article).title)
+    mail.queue(*mails.to_proposers(article, letter, now=now))
 
 
 def decline(article: Article, reason: str, *, actor: Actor, now: datetime) -> None:
@@ -99,4 +100,5 @@ def decline(article: Article, reason: str, *, actor: Actor, now: datetime) -> No
     article.answer, article.edited_at = reason, now
     about = audit_context(article, step=step, note=reason)
     audit.record(NewsAction.DECLINED, article, actor=actor, now=now, about=about)
-    mail.queue(mails.decline_letter(article, queries.newest_version(article).title))
+    letter = mails.decline_letter(article, queries.newest_version(article).title)
+    mail.queue(*mails.to_proposers(article, letter, now=now))

@@ -62,7 +62,8 @@ def publish(
     audit.record(action, article, actor=actor, now=now, about=audit_context(article, step))
     if article.proposed_for_id:
         write = mails.publication_letter if out else mails.schedule_letter
-        mail.queue(write(article, queries.newest_version(article).title))
+        letter = write(article, queries.newest_version(article).title)
+        mail.queue(*mails.to_proposers(article, letter, now=now))
 
 
 def audit_context(article: Article, step: Step) -> About:
@@ -119,7 +120,8 @@ def call_back(article: Article, *, actor: Actor, now: datetime) -> None:
     """Take an article out of the schedule before anybody saw it, and tell who proposed it."""
     letters = []
     if article.proposed_for_id:  # the day that was planned stands in the letter
-        letters = [mails.called_back(article, queries.newest_version(article).title)]
+        letter = mails.called_back(article, queries.newest_version(article).title)
+        letters = mails.to_proposers(article, letter, now=now)
     step = ARTICLE.make("call_back", article, actor=actor, now=now)
     unpublish(article, now=now)
     audit.record(NewsAction.CALLED_BACK, article, actor=actor, now=now, about=About(step=step))
@@ -139,7 +141,8 @@ def archive(article: Article, *, version: int | None = None, actor: Actor, now: 
     note_change(article, was_public=was_public, now=now)
     audit.record(NewsAction.ARCHIVED, article, actor=actor, now=now, about=About(step=step))
     if waits:
-        mail.queue(mails.put_away(article, queries.newest_version(article).title))
+        letter = mails.put_away(article, queries.newest_version(article).title)
+        mail.queue(*mails.to_proposers(article, letter, now=now))
 
 
 def restore(article: Article, *, actor: Actor, now: datetime) -> None:

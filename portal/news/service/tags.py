@@ -1,6 +1,6 @@
 """How editors keep the tags: add one, call it otherwise, make two into one.
 
-Organisations have them too, as their sectors; what is done here holds for both.
+Organisations, mentors and reviewers have them too, as sectors; what is done here holds for all.
 """
 
 from dataclasses import dataclass
@@ -20,7 +20,9 @@ from portal.models import (
     FormerTag,
     Tag,
     article_tag,
+    mentor_tag,
     organisation_tag,
+    reviewer_tag,
 )
 from portal.news import policy
 from portal.news.audit_actions import NewsAction
@@ -76,7 +78,7 @@ def merge_tags(tag: Tag, into_id: UUID, *, actor: Actor, now: datetime) -> Tag:
     into = rows.get(into_id)
     if into is None or into_id == tag.id:
         raise Mistake("into", ITSELF)
-    for link in (article_tag, organisation_tag):
+    for link in (article_tag, organisation_tag, mentor_tag, reviewer_tag):
         move_links(link, tag.id, into.id)
     leads = update(FormerTag).where(FormerTag.tag_id == tag.id)
     db.session.execute(leads.values(tag_id=into.id))

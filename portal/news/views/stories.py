@@ -49,7 +49,9 @@ def tag(subject: Subject) -> ResponseReturnValue:
 @bp.get("/members/<slug>")
 @sees(on=queries.member, public=True)
 def member(subject: Subject) -> ResponseReturnValue:
-    """List the news that is about a member."""
+    """List the news that is about a member; one that was merged into another leads there."""
+    if (request.view_args or {})["slug"] != subject.key:
+        return redirect(url_for(".member", slug=subject.key), code=301)
     return render_list(subject, "news.member", slug=subject.key)
 
 

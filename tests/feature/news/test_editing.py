@@ -242,6 +242,16 @@ def test_of_two_members_of_one_name_the_address_says_which(desk, session, make):
     assert "nord, nord-2" in page.select_one("#members-error").text
     desk.fill("news.edit_details", {"members": "nord-2"}, id=article.id)
     assert [each.slug for each in article.organisations] == ["nord-2"]
+    desk.fill("news.edit_details", {"byline": "Eline"}, id=article.id)
+    assert [each.slug for each in article.organisations] == ["nord-2"]
+
+
+@pytest.mark.usefixtures("noon")
+def test_a_duplicate_that_was_merged_is_no_second_of_its_name(desk, session, make, member):
+    make.Organisation(display_name=member.display_name, slug="twin", merged_into_id=member.id)
+    article = written(desk, session)
+    desk.fill("news.edit_details", {"members": member.display_name}, id=article.id)
+    assert article.organisations == [member]
 
 
 @pytest.mark.usefixtures("noon")

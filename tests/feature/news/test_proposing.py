@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select, update
 
-from portal.models import Affiliation, Article, OutgoingMail
+from portal.models import Affiliation, Article, OutgoingMail, PersonState
 from tests.factories.members import LONG_AGO
 
 WORDS = {
@@ -197,3 +197,27 @@ def test_who_left_sees_nothing_of_it_any_more(ours, session, proposal):
     ours.get("news.proposal", id=proposal.id)
     session.execute(update(Affiliation).values(ends_at=LONG_AGO))
     ours.get("news.proposal", id=proposal.id, expect=404)
+
+
+@pytest.mark.parametrize("gone", ["left", "blocked"])
+def test_representatives_hear_the_answer_in_place_of_a_proposer_who_is_gone(
+    theirs, session, make, member, colleague, proposal, gone
+):
+    if gone == "left":
+        session.execute(update(Affiliation).values(ends_at=LONG_AGO))
+    else:
+        colleague.state = PersonState.BLOCKED
+    boss = make.colleague(member, "representative")
+    theirs.fill("news.decline", {"reason": "We told it last week."}, id=proposal.id)
+    answers = select(OutgoingMail).where(OutgoingMail.subject.startswith("About your news"))
+    [letter] = session.scalars(answers)
+    assert letter.recipient == boss.email
+    assert "because you represent Fjord Media" in letter.text
+
+
+def test_what_a_representative_changed_is_what_was_sent(ours, theirs, make, member, proposal):
+    ours.sign_in(make.colleague(member, "representative"))
+    ours.fill("news.edit_proposal", {"body": "In Rotterdam."}, id=proposal.id)
+    theirs.press("news.article", "Take it up", id=proposal.id)
+    theirs.fill("news.edit_text", {"body": "Unpolished words."}, id=proposal.id)
+    assert "In Rotterdam." in ours.get("news.proposal", id=proposal.id).text

@@ -170,3 +170,12 @@ def test_a_reader_without_a_cookie_may_keep_a_story_and_ask_again(browser, make)
     browser.get("news.story", slug="ferry")
     etag = browser.response.headers["ETag"]
     browser.open("GET", "/news/ferry", expect=304, headers={"If-None-Match": etag})
+
+
+def test_the_news_and_the_feed_of_a_merged_member_lead_to_the_one_that_stays(browser, make, member):
+    make.Organisation(slug="fjord-film", listed=False, merged_into_id=member.id)
+    make.story(title="It sails", organisations=[member])
+    browser.get("news.member", slug="fjord-film", expect=301)
+    assert browser.response.location == "/news/members/fjord-media"
+    browser.get("news.member_feed", slug="fjord-film", kind="json")
+    assert "It sails" in browser.response.text

@@ -1,9 +1,9 @@
 """How editors keep the tags: one is added, called otherwise, made a part of another."""
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import insert, select
 
-from portal.models import Article, FormerTag, Organisation, Tag
+from portal.models import Article, FormerTag, Organisation, Tag, mentor_tag, reviewer_tag
 from portal.platform import jobs
 
 FERRIES = {"label_en": "Ferries", "label_nb": "Ferjer"}
@@ -77,3 +77,18 @@ def test_a_new_tag_takes_no_address_that_leads_elsewhere(desk, make, session):
     session.add(FormerTag(key="ferries", tag_id=make.Tag(key="ships").id))
     desk.fill("news.add_tag", FERRIES)
     assert session.scalar(select(Tag.key).where(Tag.label_en == "Ferries")) == "ferries-2"
+
+
+def test_mentors_and_reviewers_get_the_tag_that_stays(desk, make, session):
+    boats, ships = make.Tag(key="boats"), make.Tag(key="ships")
+    links = {mentor_tag: make.Mentor(), reviewer_tag: make.Reviewer()}
+    for link, owner in links.items():
+        session.execute(insert(link).values((owner.id, boats.id)))
+    desk.fill("news.merge_tag", {"into": str(ships.id)}, id=boats.id)
+    assert [session.scalars(select(link.c.tag_id)).one() for link in links] == [ships.id] * 2
+
+
+def test_a_name_with_a_norwegian_capital_is_one_tags_alone(desk, make):
+    make.Tag(key="economy", label_en="Economy", label_nb="Økonomi")
+    page = desk.fill("news.add_tag", {"label_en": "Finance", "label_nb": "Økonomi"}, expect=422)
+    assert "Another tag is called so." in page.select_one("#label_nb-error").text
