@@ -14,10 +14,14 @@ from portal.web.access import everyone, request_time
 from portal.web.statics import asset
 
 MOST = 50_000  # the sitemap protocol's limit for one file
-PRIVATE = (
-    "/admin", "/account", "/desk", "/mailbox", "/setup", "/search",
+#: Rules match by their beginning, and these stand beside addresses such as /news/mineral-finds.
+BESIDE_PUBLIC = (
     "/events/manage", "/events/registrations", "/news/manage", "/news/proposals", "/news/mine",
     "/programmes/manage", "/programmes/applications",
+)  # fmt: skip
+PRIVATE = (
+    "/admin", "/account", "/desk", "/mailbox", "/setup", "/search",
+    *(path + end for path in BESIDE_PUBLIC for end in "$/?"),
 )  # fmt: skip
 
 

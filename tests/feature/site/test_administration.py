@@ -1,5 +1,6 @@
 """The administration, failed work, and what machines ask."""
 
+import re
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
@@ -158,6 +159,15 @@ def test_machines_are_told_what_to_read(browser):
     for path in ("/", "/about", "/privacy", "/terms", "/contact", "/accessibility"):
         assert f"{path}</loc>" in sitemap.text
     assert browser.client.get("/site.webmanifest").json["name"] == "Test Cluster"
+
+
+def test_machines_are_not_kept_from_what_only_begins_like_a_private_page(browser):
+    rules = re.findall(r"Disallow: (.+)", browser.client.get("/robots.txt").text)
+    closed = re.compile("|".join(re.escape(rule).replace(r"\$", "$") for rule in rules))
+    for path in ("/news/mine", "/news/manage/new", "/news/manage?phase=draft"):
+        assert closed.match(path)
+    for path in ("/news/mineral-finds", "/news/manager-of-the-year", "/events/management-course"):
+        assert not closed.match(path)
 
 
 def test_a_page_can_be_shared(browser):
