@@ -12,6 +12,8 @@ from portal.extensions import db
 from portal.models import Affiliation, AffiliationRole, Organisation, Person, PersonState
 from portal.models.members.people import is_notified
 
+#: The reason that a role keeps which ended in a merge.
+MERGE_REASON = "merged"
 #: Those who may bind their organisation.
 BINDING = (AffiliationRole.REPRESENTATIVE, AffiliationRole.ADMINISTRATOR)
 
@@ -65,6 +67,15 @@ def people_to_notify(
 def people_who_bind(organisation_id: UUID, *, now: datetime) -> Sequence[Person]:
     """Return who represents an organisation and may be written to."""
     return people_to_notify(organisation_id, Affiliation.role.in_(BINDING), now=now)
+
+
+def ended_in_merge(person_id: UUID, organisation_id: UUID) -> bool:
+    """Tell whether somebody's last role in an organisation ended because two were made one."""
+    reasons = select(Affiliation.reason).where(
+        Affiliation.person_id == person_id, Affiliation.organisation_id == organisation_id
+    )
+    latest = reasons.order_by(Affiliation.starts_at.desc(), Affiliation.id.desc()).limit(1)
+    return db.session.scalar(latest) == MERGE_REASON
 
 
 def select_affiliated(organisation_id: UUID, *, now: datetime) -> Select[Person]:

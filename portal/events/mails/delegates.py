@@ -14,6 +14,7 @@ from portal.events.mails.letters import (
     reader,
     to_both,
     to_delegate,
+    to_holder,
 )
 from portal.events.mails.registrations import FOLLOWS, OTHERWISE, OWN, WHERE
 from portal.models import Actor, Delegate, DelegateState, Event, Person
@@ -99,7 +100,7 @@ def offer_ends(delegate: Delegate) -> list[Letter]:
 def starts_soon(delegate: Delegate) -> list[Letter]:
     """Remind somebody with a place of when and where the event is."""
     words = Words(N_("On %(starts)s: “%(event)s”"), (WHERE, OTHERWISE, ASK))
-    return [to_delegate(delegate, words, values=about(delegate))]
+    return to_holder(delegate, words, values=about(delegate))
 
 
 def without_place(delegate: Delegate) -> list[Letter]:
@@ -220,7 +221,7 @@ def event_moved(delegate: Delegate) -> list[Letter]:
         with_entry=delegate.state is DelegateState.CONFIRMED,
     )  # fmt: skip
     values = about(delegate, before=before, reason=event.quote_reason(event.move_reason))
-    return [to_delegate(delegate, words, values=values)]
+    return to_holder(delegate, words, values=values)
 
 
 def event_cancelled(delegate: Delegate) -> list[Letter]:

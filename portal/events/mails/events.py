@@ -8,6 +8,9 @@ from portal.platform import mail
 from portal.platform.mail import Letter
 
 CONTACT = Sentence(N_("You get this because delegates are told to ask you about this event."))
+NO_CONTACT = Sentence(
+    N_("You get this because the contact person of this event no longer looks after events.")
+)
 
 
 #: What happens with free places once registration is closed, by whether they are offered longer.
@@ -73,11 +76,14 @@ def closes_soon(event: Event, person: Person) -> Letter:
     return to_coordinator(event, person, words)
 
 
-def closes_soon_for_staff(event: Event, *, requested: int, waiting: int) -> Letter:
+def closes_soon_for_staff(
+    event: Event, *, requested: int, waiting: int, reader: Person | None = None
+) -> Letter:
     """Remind whoever answers for an event what is open when registration closes."""
+    reader = reader or event.contact
     values = about_event(event) | {"requested": requested, "waiting": waiting}
     return Letter(
-        **mail.to(event.contact),
+        **mail.to(reader),
         subject=Sentence(N_("Registration for “%(event)s” closes on %(closes)s"), values),
         paragraphs=(
             Sentence(N_("Awaiting approval: %(requested)s. Waiting: %(waiting)s."), values),
@@ -87,5 +93,5 @@ def closes_soon_for_staff(event: Event, *, requested: int, waiting: int) -> Lett
             Sentence(N_("Open the delegates")),
             mail.link(f"/events/{event.slug}/delegates"),
         ),
-        why=CONTACT,
+        why=CONTACT if reader is event.contact else NO_CONTACT,
     )

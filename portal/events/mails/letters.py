@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from portal.core.wording import N_, Bilingual, InZone, Sentence
 from portal.events.presentation.calendars import delegate_entry
+from portal.events.queries.delegates import is_given_up
 from portal.events.rules import link_purpose, offers_end, purpose_of
 from portal.models import ACTIVE_STATES, Delegate, DelegateState, Event, UnconfirmedRegistration
 from portal.platform import language, mail, tokens
@@ -122,6 +123,16 @@ def to_delegate(delegate: Delegate, words: Words, *, values: Mapping[str, object
     )
 
 
+def to_holder(delegate: Delegate, words: Words, *, values: Mapping[str, object]) -> list[Letter]:
+    """Write to the delegate, unless they have left the organisation whose place it is.
+
+    That it has ended they hear all the same: the letter strikes it from their calendar.
+    """
+    if delegate.state in ACTIVE_STATES and is_given_up(delegate):
+        return []
+    return [to_delegate(delegate, words, values=values)]
+
+
 def to_coordinator(
     delegate: Delegate, words: Words, *, values: Mapping[str, object]
 ) -> list[Letter]:
@@ -145,6 +156,6 @@ def to_both(delegate: Delegate, own: Words, other: Words, **more: object) -> lis
     """Write to the delegate, and of the delegate to whoever registered them."""
     values = about(delegate, **more)
     return [
-        to_delegate(delegate, own, values=values),
+        *to_holder(delegate, own, values=values),
         *to_coordinator(delegate, other, values=values),
     ]

@@ -6,20 +6,23 @@ from dataclasses import dataclass, replace
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Select, func, select
+from sqlalchemy import Select, exists, func, select
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import Missing, Refused, present
 from portal.core.wording import N_, Sentence
+from portal.events.queries.eligibility import COUNTS_FOR
 from portal.events.rules import link_purpose, purpose_of
 from portal.extensions import db
 from portal.models import (
     ACTIVE_STATES,
     Actor,
     Delegate,
+    DelegateHistory,
     DelegateState,
     EmailAddress,
     Event,
+    FormerDelegate,
     Organisation,
     Person,
     Registration,
@@ -42,6 +45,9 @@ SORTS = {
 HEX = re.compile(r"[0-9a-f]{32}")
 GIVEN_AWAY = Sentence(
     N_("A colleague has this place now. Is that you? Use the link in your own e-mail.")
+)
+GIVEN_UP = Sentence(
+    N_("This place stays with the organisation that you have left. Ask them if you want to come.")
 )
 
 
@@ -154,13 +160,28 @@ def offered_delegate(token: str, *, actor: Actor | None) -> Delegate:
     delegate = present(db.session.scalar(query))
     if not tokens.is_signed(token, purpose=purpose_of(delegate)):
         raise Missing
+    if is_given_up(delegate):
+        raise Refused(GIVEN_UP)
     return delegate
+
+
+def is_given_up(delegate: Delegate) -> bool:
+    """Tell whether the holder of a place has left its organisation, and nobody got it since."""
+    if delegate.person_id or not (delegate.organisation_id and delegate.sequence):
+        return False  # somebody holds it, it is no organisation's, or it never changed
+    passed_on = exists().where(
+        DelegateHistory.delegate_id == delegate.id,
+        DelegateHistory.move == "substitute",
+        DelegateHistory.at >= FormerDelegate.left_at,
+    )
+    left = select(FormerDelegate.id).where(FormerDelegate.delegate_id == delegate.id, ~passed_on)
+    return db.session.scalar(left.limit(1)) is not None
 
 
 def registration_by_link(token: str, *, actor: Actor | None) -> Delegate | UnconfirmedRegistration:
     """Return what the link in a letter to somebody without an account leads to. Raises Missing.
 
-    Raises Refused once a colleague has the place: nobody else knows the id in such a link.
+    Raises Refused once the place is no longer theirs: nobody else knows the id in such a link.
     Whoever has confirmed a registration meanwhile, by another letter to the same address, finds it.
     """
     key = token.partition(".")[0]
@@ -172,7 +193,10 @@ def registration_by_link(token: str, *, actor: Actor | None) -> Delegate | Uncon
         if delegate and delegate.replaced_name:
             raise Refused(GIVEN_AWAY)
         raise Missing
-    return delegate or find_registered(row.event_id, row.email) or row
+    delegate = delegate or find_registered(row.event_id, row.email)
+    if delegate and is_given_up(delegate):
+        raise Refused(GIVEN_UP)
+    return delegate or row
 
 
 def delegate_by_link(token: str, *, actor: Actor | None) -> Delegate:
@@ -294,12 +318,12 @@ def registered_addresses(
 
 def largest_delegation(event_id: UUID, ticket_id: UUID | None = None) -> int:
     """Return the most that one organisation has at an event, perhaps of one ticket."""
-    active = select(func.count()).where(
-        Delegate.event_id == event_id,
-        Delegate.state.in_(ACTIVE_STATES),
-        Delegate.organisation_id.is_not(None),
+    active = (
+        select(func.count())
+        .join_from(Delegate, Organisation)
+        .where(Delegate.event_id == event_id, Delegate.state.in_(ACTIVE_STATES))
     )
     if ticket_id:
         active = active.where(Delegate.ticket_id == ticket_id)
-    largest = active.group_by(Delegate.organisation_id).order_by(func.count().desc()).limit(1)
+    largest = active.group_by(COUNTS_FOR).order_by(func.count().desc()).limit(1)
     return db.session.scalar(largest) or 0

@@ -20,8 +20,12 @@ from portal.models import (
     Quota,
     Registration,
     Reminder,
+    StaffGrant,
+    StaffRole,
     ticket_quota,
 )
+from portal.models.members.people import is_notified
+from portal.platform.auth.roles import in_force
 
 AT_ONCE = 500
 OFFER_RULE = "event-offer-ends"
@@ -148,6 +152,21 @@ def coordinators(event: Event) -> Sequence[Person]:
     """Return those who registered somebody else who still comes or waits."""
     query = select(Person).where(Person.id.in_(registered_others(event, "moved")))
     return db.session.scalars(query.order_by(Person.id)).all()
+
+
+def staff_to_remind(event: Event, *, now: datetime) -> Sequence[Person]:
+    """Return the contact of an event; if they left the team, the team, else the administrators."""
+    roles = (StaffRole.EVENTS, StaffRole.ADMINISTRATOR)
+    staff = (
+        select(StaffGrant.role, Person)
+        .join(Person, Person.id == StaffGrant.person_id)
+        .where(StaffGrant.role.in_(roles), *in_force(StaffGrant, now=now), *is_notified())
+    )
+    rows = db.session.execute(staff.order_by(Person.id)).all()
+    people = [person for _role, person in rows]
+    if event.contact in people:
+        return [event.contact]
+    return [person for role, person in rows if role is StaffRole.EVENTS] or people
 
 
 def registered_others(event: Event, change: str) -> Select[UUID]:

@@ -6,7 +6,7 @@ from datetime import datetime
 from enum import StrEnum
 from uuid import UUID
 
-from sqlalchemy import func, or_, select
+from sqlalchemy import ColumnElement, func, or_, select
 
 from portal.extensions import db
 from portal.models import (
@@ -22,6 +22,9 @@ from portal.models import (
 )
 from portal.models.members.membership import counts_now, is_latest
 from portal.platform import cluster
+
+#: The organisation for whose maximum a delegate counts: theirs, or the one it was merged into.
+COUNTS_FOR = func.coalesce(Organisation.merged_into_id, Organisation.id)
 
 
 class Obstacle(StrEnum):
@@ -74,37 +77,36 @@ def withheld_tickets(
     return for_members
 
 
+def is_of(ids: Collection[UUID]) -> ColumnElement[bool]:
+    """Return the condition for the delegates of some organisations.
+
+    Those of an organisation that was merged into one of them, and could not move, count too.
+    """
+    merged = select(Organisation.id).where(Organisation.merged_into_id.in_(ids)).correlate(None)
+    return or_(Delegate.organisation_id.in_(ids), Delegate.organisation_id.in_(merged))
+
+
 def with_maximum(event: Event, ids: Collection[UUID]) -> set[UUID]:
     """Return which organisations have as many people at an event as they may."""
     if not (event.max_per_organisation and ids):
         return set()
     full = (
-        select(Delegate.organisation_id)
-        .where(
-            Delegate.event_id == event.id,
-            Delegate.organisation_id.in_(ids),
-            Delegate.state.in_(ACTIVE_STATES),
-        )
-        .group_by(Delegate.organisation_id)
+        select(COUNTS_FOR)
+        .join_from(Delegate, Organisation)
+        .where(Delegate.event_id == event.id, is_of(ids), Delegate.state.in_(ACTIVE_STATES))
+        .group_by(COUNTS_FOR)
         .having(func.count() >= event.max_per_organisation)
     )
     return {id for id in db.session.scalars(full) if id}
 
 
 def active_by_ticket(event_id: UUID, organisation_id: UUID) -> Counter[UUID]:
-    """Count an organisation's active delegates at an event by ticket.
-
-    Those of an organisation that was merged into it, and could not move, count too.
-    """
-    merged = select(Organisation.id).where(Organisation.merged_into_id == organisation_id)
+    """Count an organisation's active delegates at an event by ticket."""
     query = (
         select(Delegate.ticket_id, func.count())
         .where(
             Delegate.event_id == event_id,
-            or_(
-                Delegate.organisation_id == organisation_id,
-                Delegate.organisation_id.in_(merged),
-            ),
+            is_of([organisation_id]),
             Delegate.state.in_(ACTIVE_STATES),
         )
         .group_by(Delegate.ticket_id)

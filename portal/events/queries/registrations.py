@@ -82,10 +82,7 @@ def colleagues(organisation_id: UUID, event: Event, *, now: datetime) -> Sequenc
 
     With what its representatives may see of them.
     """
-    comes = exists().where(
-        Delegate.event_id == event.id, Delegate.email == Person.email,
-        Delegate.state.in_(ACTIVE_STATES),
-    )  # fmt: skip
+    comes = exists().where(Delegate.event_id == event.id, Delegate.state.in_(ACTIVE_STATES))
     query = (
         select(
             Person.id,
@@ -100,7 +97,8 @@ def colleagues(organisation_id: UUID, event: Event, *, now: datetime) -> Sequenc
             Affiliation.organisation_id == organisation_id,
             *in_force(Affiliation, now=now),
             Person.state == PersonState.ACTIVE,
-            ~comes,
+            ~comes.where(Delegate.email == Person.email),
+            ~comes.where(Delegate.person_id == Person.id),
         )
         .order_by(Person.name_key, Person.id)
         .limit(200)

@@ -13,7 +13,7 @@ from portal.core.wording import N_, Bilingual, Sentence
 from portal.events import policy, rules
 from portal.events.audit_actions import DelegateAction
 from portal.events.mails import delegates as letters
-from portal.events.queries.delegates import owners_of, registered_addresses
+from portal.events.queries.delegates import is_given_up, owners_of, registered_addresses
 from portal.events.queries.eligibility import active_by_ticket, withheld_tickets
 from portal.events.service import capacity, place_aid, registrations
 from portal.events.service.delegate_history import add_change, make_step, record_action
@@ -192,16 +192,13 @@ def substitute(delegate: Delegate, new: Substitute, *, actor: Actor, now: dateti
     registrations.check_name(new.name, field="name")
     name = " ".join(new.name.split())
     holder = delegate.name, delegate.email, delegate.phone, delegate.title
-    if holder == (name, email, new.phone, new.title):  # sent twice
+    if holder == (name, email, new.phone, new.title) and not is_given_up(delegate):  # sent twice
         return
     owners = owners_of([email])
     if registered_addresses(delegate.event_id, [email], owners, besides=delegate.id):
         raise Mistake("email", registrations.REGISTERED)
-    farewell, former_id, person = (
-        letters.replacement_letters(delegate),
-        delegate.person_id,
-        owners.get(email),
-    )
+    farewell = letters.replacement_letters(delegate) if email != delegate.email else []
+    former_id, person = delegate.person_id, owners.get(email)
     delegate.replaced_name = delegate.name
     delegate.name, delegate.email = name, email
     delegate.phone, delegate.title = new.phone, new.title

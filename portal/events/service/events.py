@@ -171,7 +171,8 @@ def edit_event(
     for name in WHEN_AND_WHERE if event.state is EventState.PUBLISHED else ():
         if getattr(event, name) != getattr(terms, name):
             raise Mistake(name, ANNOUNCED)
-    require_maximum(terms.max_per_organisation, largest_delegation(event.id))
+    if terms.max_per_organisation != event.max_per_organisation:  # a merge may have passed it
+        require_maximum(terms.max_per_organisation, largest_delegation(event.id))
     if event.address != terms.address:
         event.sequence += 1
     for name, value in terms.columns().items():

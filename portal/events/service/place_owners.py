@@ -5,6 +5,7 @@ from uuid import UUID
 
 from sqlalchemy import exists, select, update
 
+from portal.events.queries.eligibility import is_of
 from portal.events.service.delegates import save_former_holder
 from portal.extensions import db
 from portal.models import (
@@ -15,6 +16,7 @@ from portal.models import (
     FormerDelegate,
     Person,
 )
+from portal.platform.organisations import ended_in_merge
 
 
 def claim_places(person: Person, *, now: datetime) -> None:
@@ -41,14 +43,16 @@ def give_up_places(person_id: UUID, organisation_id: UUID, *, now: datetime) -> 
     """Take from somebody the places that a company booked for them at events to come.
 
     The company gives them to a colleague, or cancels them. From the holder's own calendar they
-    fall away.
+    fall away. Whose role ends in a merge has not left, and keeps them.
     """
+    if ended_in_merge(person_id, organisation_id):
+        return
     theirs = (
         select(Delegate)
         .join(Event, Event.id == Delegate.event_id)
         .where(
             Delegate.person_id == person_id,
-            Delegate.organisation_id == organisation_id,
+            is_of([organisation_id]),
             Delegate.state.in_(ACTIVE_STATES),
             Event.ends_at > now,
         )

@@ -67,11 +67,12 @@ def remind_of_closing(event: Event, *, now: datetime) -> bool:
         return False
     db.session.add(Reminder(subject_id=event.id, rule=rule, sent_at=now))
     audit.record(EventAction.CLOSING_REMINDED, event, actor=PORTAL, now=now)
+    requested = number_in(event, DelegateState.REQUESTED)
+    waiting = number_in(event, DelegateState.WAITLISTED)
     mail.queue(
-        events.closes_soon_for_staff(
-            event,
-            requested=number_in(event, DelegateState.REQUESTED),
-            waiting=number_in(event, DelegateState.WAITLISTED),
+        *(
+            events.closes_soon_for_staff(event, requested=requested, waiting=waiting, reader=person)
+            for person in due.staff_to_remind(event, now=now)
         ),
         *(events.closes_soon(event, person) for person in due.coordinators(event)),
     )

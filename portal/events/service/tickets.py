@@ -167,7 +167,8 @@ def edit_ticket(
         ticket, version, theirs={name: getattr(ticket, name) for name in terms.columns()}
     )
     check_price(terms)
-    require_maximum(terms.max_per_organisation, largest_delegation(event.id, ticket.id))
+    if terms.max_per_organisation != ticket.max_per_organisation:  # a merge may have passed it
+        require_maximum(terms.max_per_organisation, largest_delegation(event.id, ticket.id))
     quotas = chosen_quotas(event, terms.quota_ids)
     if {quota.id for quota in quotas} != {quota.id for quota in ticket.quotas}:
         if was_given_out(ticket):

@@ -16,9 +16,10 @@ from portal.members.organisations.workflow import REQUEST
 from portal.models import Actor, Affiliation, JoinRequest, Person, RequestState
 from portal.models.members.merges import Mergeable
 from portal.platform import mail
+from portal.platform.organisations import MERGE_REASON
 
 #: Why a role ended, as its row keeps it.
-REASON = "merged"
+REASON = MERGE_REASON
 
 
 def live_roles(of: Mergeable) -> Sequence[Affiliation]:

@@ -28,7 +28,7 @@ from portal.models.events.events import Event, TicketType
 from portal.models.events.words import ACTIVE_STATES, DelegateState, VatCode
 from portal.models.members.organisations import Affiliation, Organisation
 from portal.models.members.people import Person, StaffGrant
-from portal.models.members.words import StaffRole
+from portal.models.members.words import PersonState, StaffRole
 from portal.models.names import Named
 from portal.models.platform import SEQUENCE
 
@@ -65,7 +65,7 @@ class Registration(Row):
     language: Mapped[str] = mapped_column(default="en")
 
     #: Whether whoever registered them still works for the organisation, or for the cluster; who
-    #: does not hears no more of them.
+    #: does not, or is blocked, hears no more of them.
     coordinates_still: Mapped[bool] = column_property(
         or_(
             exists()
@@ -77,6 +77,9 @@ class Registration(Row):
             .where(StaffGrant.person_id == registered_by_id, StaffGrant.ends_at.is_(None))
             .correlate_except(StaffGrant),
         )
+        & exists()
+        .where(Person.id == registered_by_id, Person.state == PersonState.ACTIVE)
+        .correlate_except(Person)
     )
 
     event: Mapped[Event] = relationship()

@@ -1,8 +1,12 @@
 """Leaving an organisation ends whatever came from it, in the same transaction."""
 
+from datetime import timedelta
+
 import pytest
 from sqlalchemy import select
 
+from portal.events import jobs
+from portal.events.mails.letters import link_token, offer_token
 from portal.extensions import db
 from portal.models import (
     Affiliation,
@@ -14,6 +18,7 @@ from portal.models import (
     InvitationState,
     LoginSession,
     Milestone,
+    OutgoingMail,
     Participation,
     Person,
     Succession,
@@ -94,6 +99,66 @@ def test_places_at_events_stay_the_companys(session, make, firm, leave, another_
     assert session.get(Delegate, delegate.id).person_id is None
     [left] = session.scalars(select(FormerDelegate)).all()
     assert (left.delegate_id, left.person_id) == (delegate.id, person.id)
+
+
+@pytest.fixture
+def given_up(make, firm, leave):
+    """Return a place that the company booked for Kari, who has left since."""
+
+    def place(state="confirmed"):
+        kari = make.colleague(firm, "member", name="Kari", email="kari@example.org")
+        booked = {"organisation": firm, "name": "Kari", "email": kari.email, "person": kari}
+        delegate = make.delegate(make.ticket(make.Event()), state, **booked)
+        leave(kari)
+        return delegate
+
+    return place
+
+
+@pytest.mark.parametrize(
+    ("endpoint", "sign", "state", "answer"),
+    [
+        ("events.registration_by_link", link_token, "confirmed", "withdraw"),
+        ("events.answer_offer", offer_token, "offered", "decline"),
+    ],
+)
+def test_links_in_their_letters_give_the_companys_place_away_no_more(
+    app, session, given_up, another_browser, endpoint, sign, state, answer
+):
+    delegate = given_up(state)
+    with app.app_context():
+        token = sign(delegate)
+    page = another_browser.get(endpoint, token=token, expect=409)
+    assert "This place stays with the organisation" in page.main.text
+    another_browser.send(endpoint, {"answer": answer}, token=token, expect=409)
+    session.expire_all()
+    assert delegate.state == state
+
+
+def test_they_are_not_reminded_of_a_place_that_is_theirs_no_more(app, session, given_up, at):
+    at(given_up().event.starts_at - timedelta(days=2))
+    session.commit()
+    with app.app_context():
+        jobs.remind()
+    session.commit()
+    assert not session.scalar(select(OutgoingMail).where(OutgoingMail.subject.startswith("On ")))
+
+
+@pytest.mark.parametrize(
+    ("name", "email"), [("Bo", "bo@example.org"), ("Kari", "kari@example.org")]
+)
+def test_whoever_is_given_the_place_then_has_a_link_that_works(
+    app, browser, session, given_up, another_browser, name, email
+):
+    delegate = given_up()
+    browser.fill("events.substitute", {"name": name, "email": email}, id=delegate.id)
+    session.expire_all()
+    with app.app_context():
+        token = link_token(delegate)
+    another_browser.get("events.registration_by_link", token=token)
+    subjects = session.scalars(select(OutgoingMail.subject).filter_by(recipient=email)).all()
+    assert any(subject.startswith("You have a place") for subject in subjects)
+    assert not any(subject.startswith("A colleague comes") for subject in subjects)
 
 
 def test_a_private_news_feed_tells_what_is_for_members_no_more(browser, make, firm, leave):

@@ -4,7 +4,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.events import checks
-from portal.models import Delegate, MergeRecord, Registration
+from portal.models import AffiliationRole, Delegate, MergeRecord, Registration
 from portal.platform.database import transaction
 from tests.factories.base import days
 
@@ -88,6 +88,9 @@ def test_beyond_the_maximum_they_stay_as_they_are_and_count_together(
     browser.sign_in(boss)
     page = browser.get("events.register", slug=event.slug)
     ticket = page.select_one("[name='people-0-ticket_id']")
+    if limit == "most":
+        assert not page.select("main form"), "no form is offered that would be refused"
+        return
     answers = {"people-0-name": "Ada", "people-0-email": "ada@example.org"}
     if ticket is not None and ticket.get("type") == "radio":
         answers["people-0-ticket_id"] = ticket["value"]
@@ -105,3 +108,37 @@ def test_people_of_the_past_go_along(app, session, make, both, merged):
     assert {row[0] for row in booked(session)} == {kept.id}
     assert len(booked(session)) == 2
     assert findings(app) == []
+
+
+def test_a_maximum_is_not_lowered_below_what_they_have_together(browser, make, both, merged):
+    event, kept, lost = both(most=3, numbers=(2, 2))
+    merged(kept, lost)
+    browser.sign_in(make.staff("events"))
+    page = browser.fill(
+        "events.edit_event", {"max_per_organisation": "2"}, slug=event.slug, expect=422
+    )
+    assert "One organisation has 4 already" in page.main.text
+    browser.fill("events.edit_event", {"show": "NAB"}, slug=event.slug)
+
+
+def test_people_keep_their_places_when_their_company_is_merged(session, make, both, merged):
+    event, kept, lost = both()
+    kari = make.colleague(lost, "member")
+    place = make.delegate(event.tickets[0], organisation=lost, person=kari, email=kari.email)
+    merged(kept, lost)
+    assert (place.organisation_id, place.person_id) == (kept.id, kari.id)
+
+
+def test_who_leaves_later_gives_up_a_place_that_could_not_move(
+    browser, session, make, both, merged
+):
+    event, kept, lost = both(most=3)
+    boss, kari = make.colleague(kept), make.colleague(lost, "member")
+    role = make.Affiliation(person=kari, organisation=kept, role=AffiliationRole.MEMBER)
+    place = make.delegate(event.tickets[0], organisation=lost, person=kari, email=kari.email)
+    merged(kept, lost)
+    assert (place.organisation_id, place.person_id) == (lost.id, kari.id)
+    browser.sign_in(boss)
+    browser.fill("members.end_affiliation", slug=kept.slug, id=role.id)
+    session.expire_all()
+    assert place.person_id is None

@@ -8,7 +8,7 @@ from sqlalchemy import func, select
 from portal.core import clock
 from portal.events import jobs
 from portal.events.service import delegates
-from portal.models import OutgoingMail
+from portal.models import OutgoingMail, PersonState
 
 
 @pytest.fixture
@@ -84,6 +84,7 @@ def test_nobody_is_reminded_on_the_heels_of_a_short_offer(
 def test_coordinators_and_staff_are_reminded_once_of_each_end_of_registration(
     app, session, actions, event, ticket, company, coordinator, make, at
 ):
+    event.contact = make.staff("events")
     other = make.Organisation()
     alone = make.colleague(other)
     actions.register(ticket, "Ola Vik", "Liv Dal", "Per Moe", by=coordinator, organisation=company)
@@ -109,6 +110,25 @@ def test_coordinators_and_staff_are_reminded_once_of_each_end_of_registration(
     sweep(app, jobs.remind, session)
     sweep(app, jobs.remind, session)
     assert session.scalar(about_it) == 4
+
+
+def test_the_team_is_reminded_in_place_of_a_contact_who_has_left(
+    app, session, actions, event, staff, make, at
+):
+    event.contact, head = make.Person(), make.staff("administrator")
+    at(event.registration_closes_at - timedelta(days=2))
+    sweep(app, jobs.remind, session)
+    assert [len(actions.letters_to(p.email)) for p in (event.contact, staff, head)] == [0, 1, 0]
+
+
+def test_a_blocked_coordinator_hears_no_more_of_the_delegates(
+    actions, ticket, company, coordinator, staff
+):
+    [ola] = actions.register(ticket, "Ola Vik", by=coordinator, organisation=company)
+    before = actions.letters_to(coordinator.email)
+    coordinator.state = PersonState.BLOCKED
+    actions(delegates.cancel, ola, reason="No room.", by=staff)
+    assert actions.letters_to(coordinator.email) == before
 
 
 def test_who_has_a_place_is_told_once_when_and_where_it_is(

@@ -339,3 +339,13 @@ def test_staff_ask_a_company_on_the_phone_for_other_aid(browser, make, company, 
     page = browser.fill("events.register_for", anna, expect=422, slug="ibc")
     assert "Ask the company first" in page.select_one("#declares-error").text
     browser.fill("events.register_for", anna | {"declares": True}, slug="ibc")
+
+
+def test_a_colleague_who_comes_under_another_address_is_not_offered(
+    browser, make, boss, company, ticket
+):
+    kari, ola = (make.colleague(company, "member") for _ in range(2))
+    make.delegate(ticket, person=kari, email="kari@home.example")
+    page = browser.get("events.register", slug="ibc")
+    offered = {option["value"] for option in page.select("[name='people-0-who'] option")}
+    assert offered & {str(kari.id), str(ola.id)} == {str(ola.id)}
