@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from portal.core.wording import N_, Bilingual, InZone, Sentence
 from portal.events.presentation.calendars import delegate_entry
-from portal.events.queries.delegates import is_given_up
+from portal.events.queries.delegates import is_given_up, owners_of
 from portal.events.rules import link_purpose, offers_end, purpose_of
 from portal.models import ACTIVE_STATES, Delegate, DelegateState, Event, UnconfirmedRegistration
 from portal.platform import language, mail, tokens
@@ -71,9 +71,14 @@ def about(delegate: Delegate, **more: object) -> dict[str, object]:
 
 
 def reader(delegate: Delegate) -> mail.Recipient:
-    """Return whom a letter to a delegate goes to, whether we know them or not."""
-    if delegate.person is not None:
-        return {**mail.to(delegate.person), "address": delegate.email}
+    """Return whom a letter to a delegate goes to, whether we know them or not.
+
+    It goes to the address of the place, unless they have taken that from their account since.
+    """
+    if person := delegate.person:
+        address = delegate.email
+        is_theirs = address == person.email or owners_of([address]).get(address) is person
+        return {**mail.to(person), "address": address if is_theirs else person.email}
     return {
         "address": delegate.email,
         "name": delegate.name,

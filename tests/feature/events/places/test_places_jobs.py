@@ -131,6 +131,15 @@ def test_a_blocked_coordinator_hears_no_more_of_the_delegates(
     assert actions.letters_to(coordinator.email) == before
 
 
+def test_letters_follow_a_delegate_who_has_dropped_the_address_of_their_place(
+    actions, make, ticket, staff
+):
+    ola = make.Person()
+    place = make.delegate(ticket, person=ola, email="dropped@example.org")
+    actions(delegates.cancel, place, reason="No room.", by=staff)
+    assert [len(actions.letters_to(each)) for each in (place.email, ola.email)] == [0, 1]
+
+
 def test_who_has_a_place_is_told_once_when_and_where_it_is(
     app, session, actions, make, event, company, coordinator, at
 ):
