@@ -1,7 +1,9 @@
 """Keeping everybody else from a row until the deed is done."""
 
 from sqlalchemy import inspect
+from sqlalchemy.exc import InvalidRequestError
 
+from portal.core.errors import Missing
 from portal.extensions import db
 from portal.models import Row
 
@@ -9,7 +11,11 @@ from portal.models import Row
 def lock(row: Row, *, shared: bool = False) -> None:
     """Lock a row and read its columns afresh; what was loaded around it stays.
 
-    Those who `shared` the lock keep only those away who want the row for themselves.
+    Those who `shared` the lock keep only those away who want the row for themselves. Raises
+    Missing for a row that somebody deleted meanwhile.
     """
     columns = [column.key for column in inspect(type(row)).column_attrs]
-    db.session.refresh(row, columns, with_for_update={"read": shared, "key_share": shared})
+    try:
+        db.session.refresh(row, columns, with_for_update={"read": shared, "key_share": shared})
+    except InvalidRequestError as error:
+        raise Missing from error

@@ -47,6 +47,7 @@ def propose_link(
     """
     if parent.id == child.id:
         raise Mistake("parent", ITSELF)
+    lock_schemes()
     same = select(ControlLink.id).where(
         ControlLink.parent_id == parent.id,
         ControlLink.child_id == child.id,

@@ -170,6 +170,7 @@ def move_up(item: AgendaItem, *, actor: Actor, now: datetime) -> None:
     if not policy.prepares_item(actor, item):
         raise NotAllowed
     lock_agenda(item.meeting)
+    lock(item)
     before = (
         select(AgendaItem)
         .where(AgendaItem.meeting_id == item.meeting_id, AgendaItem.position < item.position)

@@ -10,6 +10,7 @@ from portal.governance.votes.queries import candidates as queries
 from portal.governance.votes.service.ballots import require_draft
 from portal.models import Actor, Ballot, BallotAnswer, BallotKind, BallotOption, Organisation
 from portal.platform import audit
+from portal.platform.locks import lock
 
 NOBODY = Sentence(N_("We know nobody with this address. Ask them to open an account first."))
 STANDS = Sentence(N_("This person is on the list already."))
@@ -55,6 +56,7 @@ def remove_candidate(option: BallotOption, *, actor: Actor, now: datetime) -> No
     """Take somebody off the list before members know of it."""
     ballot = option.ballot
     require_draft(ballot, actor=actor)
+    lock(option)
     ballot.options.remove(option)
     db.session.flush()
     audit.record(BallotAction.CANDIDATE_REMOVED, ballot, actor=actor, now=now)
