@@ -22,7 +22,14 @@ ACTIONS = {
 }
 REMOVALS = [name for name in ACTIONS if re.search(r"\.(remove|discard)|make_report_again", name)]
 #: Of each pair only one can be done.
-RIVALS = [("aid.add_link", "aid.add_link")]
+RIVALS = [
+    ("aid.add_link", "aid.add_link"),
+    ("events.remove_quota", "events.raise_quota"),
+    ("members.remove_address", "members.primary_address"),
+    ("programmes.remove_start_requirement", "programmes.raise_start_requirement"),
+    ("programmes.section", "programmes.send"),
+    ("programmes.send", "programmes.answer"),
+]
 
 pytestmark = [pytest.mark.on_postgresql, pytest.mark.usefixtures("no_throttle")]
 

@@ -29,6 +29,7 @@ from portal.models import (
 )
 from portal.platform import audit
 from portal.platform.audit import About
+from portal.platform.locks import lock
 from portal.platform.versions import require_version
 
 IN_USE = Sentence(N_("People have this ticket, or had it. Take it off sale instead."))
@@ -204,6 +205,7 @@ def move_part(row: Quota | TicketType, *, up: bool, actor: Actor, now: datetime)
     """Put a quota or a ticket one place earlier or later, and number all afresh."""
     event = row.event
     lock_for_editing(event, actor=actor, now=now)
+    lock(row)
     rows: list[Quota | TicketType]
     rows = list(event.quotas) if isinstance(row, Quota) else list(event.tickets)
     place = rows.index(row)

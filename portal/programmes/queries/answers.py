@@ -211,8 +211,12 @@ def newest_revision(application: Application) -> ApplicationRevision | None:
 
 
 def answers_of(application: Application) -> Mapping[str, Answer]:
-    """Return the answers of a draft by their keys, with who edited each."""
+    """Return the answers of a draft by their keys, with who edited each.
+
+    They are read afresh: a colleague may have saved one while the caller waited for the lock.
+    """
     statement = select(Answer).where(Answer.application_id == application.id)
+    statement = statement.execution_options(populate_existing=True)
     edited_by = joinedload(Answer.edited_by).load_only(Person.name)
     answers = db.session.scalars(statement.options(edited_by, raiseload("*")))
     return {answer.key: answer for answer in answers}

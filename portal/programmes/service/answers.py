@@ -55,9 +55,9 @@ def answer(
 
     Raises AnswersClash when somebody else answered one of them since it was on the screen.
     """
+    lock(application)  # first: staff may help only until it is sent
     if not policy.edits(actor, application):
         raise NotAllowed
-    lock(application)
     if reason := rules.not_answerable(application, now=now):
         raise Refused(reason)
     questionnaire = queries.questionnaire_of(application)

@@ -2,6 +2,8 @@
 
 from typing import Protocol, TypeVar
 
+from portal.core.errors import Missing
+
 
 class Positioned(Protocol):
     """Anything that has a place among others."""
@@ -15,8 +17,10 @@ P = TypeVar("P", bound=Positioned)
 def shift(rows: list[P], row: P, *, up: bool) -> bool:
     """Move a row one place; number all afresh, so that old gaps and ties are gone.
 
-    Returns False when it stood at the edge already.
+    Returns False when it stood at the edge already. Raises Missing when somebody removed it.
     """
+    if row not in rows:
+        raise Missing
     place = rows.index(row)
     goal = place - 1 if up else place + 1
     if not 0 <= goal < len(rows):

@@ -19,6 +19,7 @@ from portal.programmes.audit_actions import ProgrammeAction
 from portal.programmes.queries import stages as queries
 from portal.programmes.rules import stages as rules
 from portal.programmes.service import positions
+from portal.programmes.service.locks import lock
 
 TOO_MANY_FROM_TRADE = Sentence(N_("Write at most as many as there are reviews."))
 BLIND_STAYS = Sentence(N_("Reviews were handed in. Who reads blind goes on reading blind."))
@@ -91,6 +92,7 @@ def remove_stage(stage: CallStage, *, actor: Actor, now: datetime) -> None:
 def move_stage(stage: CallStage, *, up: bool, actor: Actor, now: datetime) -> None:
     """Put a stage one place earlier or later; none that applications reached changes its place."""
     require_planned(stage.call)
+    lock(stage)
     rows = list(queries.stages(stage.call))
     place = rows.index(stage)
     for each in rows[max(place - 1, 0) : place + 1] if up else rows[place : place + 2]:

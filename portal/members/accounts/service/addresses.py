@@ -28,6 +28,7 @@ from portal.models import (
 )
 from portal.platform import audit, mail, signals, tokens
 from portal.platform.audit import About
+from portal.platform.locks import lock
 
 ONE_OF_US = Sentence(
     N_("This person works for the cluster. Only an administrator of the portal marks their"
@@ -107,7 +108,7 @@ def make_primary(row: EmailAddress, *, actor: Actor, now: datetime) -> None:
     )
     person, old = row.person, row.person.email
     switch_primary(person.id, row.id)
-    db.session.refresh(row)
+    lock(row)  # read afresh; another browser may have removed it
     person.email, person.verified_at = row.address, row.verified_at
     consume_tokens(person.id, TokenPurpose.VERIFY, now=now)
     revoke_mailed_links(person.id, now=now)

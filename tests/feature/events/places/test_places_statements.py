@@ -37,9 +37,11 @@ def test_a_registration_takes_few_statements(statements):
 
 
 def test_places_are_looked_up_by_the_address_and_the_person_and_not_among_all_of_an_event(
-    statements, session
+    statements, session, dialect
 ):
     """Else each registration would take the longer, the more people were registered."""
+    if dialect != "sqlite":
+        pytest.skip("It reads the plans of SQLite")
     asked = [each for each in statements if "FROM delegate" in each and " IN (?)" in each]
     plans = [
         step.detail
