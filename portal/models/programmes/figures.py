@@ -74,14 +74,15 @@ class PlannedFigure(Row):
     """That a programme asks its companies for a figure, and when.
 
     `afterwards` is once a year for five years after the programme; applicants who were turned down
-    and agreed to it are asked for the same.
+    and agreed to it are asked for the same. The row without a figure is for “Alive or sold”, which
+    is no number; a programme that has no such row asks it along with every figure.
     """
 
     __tablename__ = "planned_figure"
     __table_args__ = (Index(None, "programme_id", "figure_id", unique=True),)
 
     programme_id: Mapped[UUID] = mapped_column(ForeignKey("programme.id"))
-    figure_id: Mapped[UUID] = mapped_column(ForeignKey("figure.id"))
+    figure_id: Mapped[UUID | None] = mapped_column(ForeignKey("figure.id"))
     position: Mapped[int]
     at_start: Mapped[bool]
     rhythm: Mapped[FigureRhythm]
@@ -89,7 +90,7 @@ class PlannedFigure(Row):
     afterwards: Mapped[bool]
 
     programme: Mapped[Programme] = relationship()
-    figure: Mapped[Figure] = relationship()
+    figure: Mapped[Figure | None] = relationship()
 
 
 class FigureRequest(Row):
@@ -100,6 +101,7 @@ class FigureRequest(Row):
     `contact` is who got the link last; `contact_email` has the colleagues who were to
     take over, with spaces between them, the last one last.
     `question` is what staff ask back, and `reply` what the company writes about it.
+    `asks_fate` is whether “Alive or sold” is asked; staff and registers can give a `fate` anyway.
     """
 
     __tablename__ = "figure_request"
@@ -151,6 +153,7 @@ class FigureRequest(Row):
     as_of: Mapped[date]
     due_on: Mapped[date]
     state: Mapped[FigureRequestState] = mapped_column(default=FigureRequestState.OPEN)
+    asks_fate: Mapped[bool] = mapped_column(default=True)
     fate: Mapped[CompanyFate | None]
     contact_id: Mapped[UUID | None] = mapped_column(ForeignKey("person.id"))
     contact_email: Mapped[str] = mapped_column(default="")

@@ -81,7 +81,7 @@ class EditFigureForm(Edited, FigureForm):
     """Edit an existing figure."""
 
 
-def fields_of(figure: Figure) -> dict[str, Field]:
+def fields_of(figure: Figure | None) -> dict[str, Field]:
     """Return the fields that say when a figure is asked."""
     fields = (
         BooleanField(_("At the start")),
@@ -93,7 +93,7 @@ def fields_of(figure: Figure) -> dict[str, Field]:
 
 
 class PlanForm(Form):
-    """When a programme asks for each figure of the dictionary."""
+    """When a programme asks for each figure of the dictionary; None stands for “Alive or sold”."""
 
     figures: ClassVar[Sequence[Figure]] = ()
 
@@ -102,25 +102,27 @@ class PlanForm(Form):
         """Show what is asked; a programme that asks for nothing yet begins with all, as usual."""
         figures = queries.figures_to_ask()
         plan = {row.figure_id: row for row in queries.planned_figures(programme)}
-        fields = {name: field for each in figures for name, field in fields_of(each).items()}
-        usual = {} if plan else {each.id: USUAL for each in figures}
+        entries = [None, *figures]
+        fields = {name: field for each in entries for name, field in fields_of(each).items()}
+        usual = {} if plan else {each.id if each else None: USUAL for each in entries}
         values = field_values(figures, plan or usual)
         form: Self = type(cls.__name__, (cls,), {"figures": figures, **fields})(data=values)
         for figure, parts in form.rows:
             parts[1].choices = choices(FigureRhythm)
             for field in parts:
-                field.about = says(figure, "name")
+                field.about = says(figure, "name") if figure else _("Alive or sold")
         return form
 
     @property
-    def rows(self) -> Sequence[tuple[Figure, Sequence[Field]]]:
+    def rows(self) -> Sequence[tuple[Figure | None, Sequence[Field]]]:
         """The figures with their fields."""
-        return [(each, [self[field_name(each, part)] for part in PARTS]) for each in self.figures]
+        entries = [None, *self.figures]
+        return [(each, [self[field_name(each, part)] for part in PARTS]) for each in entries]
 
-    def plan(self) -> Mapping[UUID, FigurePlan]:
+    def plan(self) -> Mapping[UUID | None, FigurePlan]:
         """Return when each figure is asked."""
         return {
-            figure.id: FigurePlan(
+            figure.id if figure else None: FigurePlan(
                 **{part: field.data for part, field in zip(PARTS, fields, strict=True)}
             )
             for figure, fields in self.rows

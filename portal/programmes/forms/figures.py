@@ -18,6 +18,7 @@ from portal.platform.language import say, says, translate
 from portal.programmes.presentation.figures import write_figure, write_number
 from portal.programmes.queries.figure_sheets import FigureSheet, SheetEntry
 from portal.programmes.rules.answers import NOT_A_NUMBER, NOT_AN_AMOUNT
+from portal.programmes.rules.figure_times import OVER
 from portal.programmes.rules.figure_values import guess_meant, is_counted_whole, read_figure
 from portal.programmes.service.figure_answers import SubmittedAnswer, SubmittedFigure
 from portal.web.forms.fields import DisplayValue, Prose, Trimmed
@@ -39,6 +40,7 @@ AS_BEFORE = N_("What you had not written is filled in as last time.")
 NOTHING_NEW = N_("Where only what is new since then counts, that is 0.")
 STILL_EMPTY = N_("What you did not answer then is empty, which is no answer, and not 0.")
 NOTHING = _("Write at least one figure, or say what has become of the company.")
+NO_FIGURE = _("Write at least one figure.")
 #: In these states a value that was filled in from a register is not saved.
 GONE = frozenset({CompanyFate.SOLD, CompanyFate.UNREACHABLE})
 #: How many colleagues one company may send its link to.
@@ -151,6 +153,8 @@ class FiguresForm(Form):
         form.fate.choices = choices(cls.company_states())
         if sheet.closing and sheet.closing.hint:
             form.fate.description = say(sheet.closing.hint)
+        if not cls.asks_fate(sheet):
+            del form.fate
         if form.edited_version.data is None:
             form.edited_version.data = sheet.request.version
         return form
@@ -159,6 +163,16 @@ class FiguresForm(Form):
     def company_states() -> Sequence[CompanyFate]:
         """Return what a company can say has become of it."""
         return [fate for fate in CompanyFate if fate is not CompanyFate.UNREACHABLE]
+
+    @staticmethod
+    def asks_fate(sheet: FigureSheet) -> bool:
+        """Tell whether to ask how the company is: as planned, or to confirm that it is gone."""
+        return sheet.request.asks_fate or bool(sheet.closing) or sheet.request.fate in OVER
+
+    @property
+    def chosen_fate(self) -> CompanyFate | None:
+        """What has become of the company, if that is asked."""
+        return self.fate.data if "fate" in self else None
 
     @property
     def figures(self) -> Sequence[tuple[SheetEntry, Field]]:
@@ -174,9 +188,9 @@ class FiguresForm(Form):
         for entry, field in self.figures:
             if not field.errors:
                 self.ask_what_was_meant(entry, field)
-        nothing = all(field.data is None for _entry, field in self.figures)
-        if self.accepted and nothing and self.fate.data is CompanyFate.TRADING:
-            self.form_errors.append(str(NOTHING))
+        nothing = self.figures and all(field.data is None for _entry, field in self.figures)
+        if self.accepted and nothing and self.chosen_fate in {None, CompanyFate.TRADING}:
+            self.form_errors.append(str(NOTHING if self.chosen_fate else NO_FIGURE))
             self.accepted = False
 
     def fill_as_before(self) -> None:
@@ -221,7 +235,7 @@ class FiguresForm(Form):
         """Return the submitted answer."""
         return SubmittedAnswer(
             figures=[self.with_source(entry, field.data) for entry, field in self.figures],
-            fate=self.fate.data,
+            fate=self.chosen_fate,
             reply=self.reply.data or "" if "reply" in self else "",
             version=self.edited_version.data,
         )
@@ -236,7 +250,7 @@ class FiguresForm(Form):
             if entry.from_register and entry.from_register.hundredths == value
             else None
         )
-        if from_register and entry.current is None and self.fate.data in GONE:
+        if from_register and entry.current is None and self.chosen_fate in GONE:
             from_register, value = None, None
         return SubmittedFigure(
             figure_id=entry.figure.id,
@@ -276,6 +290,11 @@ class EnterFiguresForm(FiguresForm):
     def company_states() -> Sequence[CompanyFate]:
         """Return everything that may have become of a company."""
         return list(CompanyFate)
+
+    @staticmethod
+    def asks_fate(_sheet: FigureSheet) -> bool:
+        """Let staff always say that a company closed, was sold or cannot be reached."""
+        return True
 
     def answer(self) -> SubmittedAnswer:
         """Return what was told, and where staff know it from."""

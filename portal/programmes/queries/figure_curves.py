@@ -116,7 +116,7 @@ def values_of_others(
             FigureRequest.moment == request.moment,
             FigureRequest.months == request.months,
             FigureRequest.state.in_(REPORTED),
-            FigureRequest.fate != CompanyFate.UNREACHABLE,  # their values are from registers
+            FigureRequest.fate.is_distinct_from(CompanyFate.UNREACHABLE),  # theirs are registers'
             FigureRequest.organisation_id.not_in(own),
         )
         .order_by(FigureRequest.answered_at, FigureRequest.id, FigureValue.number)

@@ -9,7 +9,7 @@ from typing import Any
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Row, Select, and_, case, exists, func, or_, select
-from sqlalchemy.orm import InstrumentedAttribute, aliased, joinedload
+from sqlalchemy.orm import InstrumentedAttribute, aliased, contains_eager, joinedload
 from sqlalchemy.orm.interfaces import ORMOption
 
 from portal.core.dates import months_after
@@ -232,11 +232,15 @@ def plan_of(programme_id: UUID) -> Sequence[PlannedFigure]:
 
 def plans(*conditions: ColumnElement[bool]) -> Plans:
     """Return what programmes ask for, by programme."""
-    statement = select(PlannedFigure).join(PlannedFigure.figure).where(Figure.archived_at.is_(None))
-    whole = joinedload(PlannedFigure.figure, innerjoin=True)
-    in_order = statement.where(*conditions).options(whole).order_by(PlannedFigure.position)
+    statement = (
+        select(PlannedFigure)
+        .outerjoin(PlannedFigure.figure)
+        .where(Figure.archived_at.is_(None), *conditions)
+        .options(contains_eager(PlannedFigure.figure))
+        .order_by(PlannedFigure.position)
+    )
     by_programme = defaultdict(list)
-    for planned in db.session.scalars(in_order):
+    for planned in db.session.scalars(statement):
         by_programme[planned.programme_id].append(planned)
     return by_programme
 

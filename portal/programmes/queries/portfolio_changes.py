@@ -206,12 +206,14 @@ def start_and_now(columns: Sequence[Any]) -> StartAndNow:
 def count_company_states(
     scope: Scope, *, today: date, actor: Actor
 ) -> Mapping[bool, Counter[CompanyFate | None]]:
-    """Count companies by the state in their last due request, by whether they were turned down."""
+    """Count companies by the last state that is known or due, by whether they were turned down."""
     company = select_companies(scope, actor=actor)
+    has_state = or_(FigureRequest.asks_fate, FigureRequest.fate.is_not(None))
+    requests = select_requests(scope, company).where(is_due(today), has_state)
     counts = (
         select(company.c.turned_down, Last.fate, func.count())
         .select_from(company)
-        .join(Last, Last.id == newest(select_requests(scope, company).where(is_due(today))))
+        .join(Last, Last.id == newest(requests))
         .group_by(company.c.turned_down, Last.fate)
     )
     states: dict[bool, Counter[CompanyFate | None]] = {False: Counter(), True: Counter()}

@@ -58,11 +58,12 @@ class SubmittedFigure:
 class SubmittedAnswer:
     """An answer to a request, with the version of the request that its form showed.
 
-    `source` is where staff know it from, also where there is no figure.
+    `source` is where staff know it from, also where there is no figure. `fate` is None where the
+    company was not asked how it is.
     """
 
     figures: Sequence[SubmittedFigure]
-    fate: CompanyFate = CompanyFate.TRADING
+    fate: CompanyFate | None = CompanyFate.TRADING
     reply: str = ""
     source: str = ""
     version: int | None

@@ -1,6 +1,6 @@
 """The figures that companies can be asked for, and when each programme asks for which."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from datetime import datetime
 from uuid import UUID
@@ -151,23 +151,26 @@ def restore_figure(figure: Figure, *, actor: Actor, now: datetime) -> None:
 
 def plan_figures(
     programme: Programme,
-    plan: Mapping[UUID, FigurePlan],
+    plan: Mapping[UUID | None, FigurePlan],
     *,
     version: int | None,
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Say which figures a programme asks for, and when. What was asked before stays as it is."""
+    """Say which figures a programme asks for, and when. What was asked before stays as it is.
+
+    The key None is for “Alive or sold”.
+    """
     lock(programme)
     figures = queries.figures_to_ask()
-    if not {figure.id for figure in figures} >= plan.keys():
+    if not {None, *(figure.id for figure in figures)} >= plan.keys():
         raise Refused(NO_SUCH)
     current_rows = {row.figure_id: row for row in queries.planned_figures(programme)}
     require_version(programme, version, theirs=field_values(figures, current_rows))
     bump_version(programme)
     for position, (figure_id, times) in enumerate(plan.items(), start=1):
         row = current_rows.get(figure_id)
-        if times.is_empty:
+        if figure_id and times.is_empty:
             if row:
                 db.session.delete(row)
             continue
@@ -180,17 +183,33 @@ def plan_figures(
     audit.record(FigureAction.PLANNED, programme, actor=actor, now=now)
 
 
-def field_name(figure: Figure, part: str) -> str:
-    """Return the name of the field that says whether a figure is asked at a time."""
-    return f"{part}_{figure.key}"
+def field_name(figure: Figure | None, part: str) -> str:
+    """Return the name of the field that says when a figure is asked, or else “Alive or sold”."""
+    return f"{part}_{figure.key}" if figure else f"fate_{part}"
+
+
+def combine_plans(plans: Collection[PlannedFigure | FigurePlan]) -> FigurePlan:
+    """Return the times at which at least one of some figures is asked."""
+    rhythms = {plan.rhythm for plan in plans}
+    oftenest_first = FigureRhythm.QUARTER, FigureRhythm.YEAR
+    return FigurePlan(
+        at_start=any(plan.at_start for plan in plans),
+        rhythm=next((each for each in oftenest_first if each in rhythms), FigureRhythm.NEVER),
+        at_end=any(plan.at_end for plan in plans),
+        afterwards=any(plan.afterwards for plan in plans),
+    )
 
 
 def field_values(
-    figures: Sequence[Figure], planned: Mapping[UUID, PlannedFigure | FigurePlan]
+    figures: Sequence[Figure], planned: Mapping[UUID | None, PlannedFigure | FigurePlan]
 ) -> dict[str, object]:
     """Return when figures are asked, by the names of the form's fields."""
+    plans: dict[Figure | None, PlannedFigure | FigurePlan] = {
+        figure: planned.get(figure.id, FigurePlan()) for figure in figures
+    }
+    plans[None] = planned.get(None) or combine_plans(plans.values())
     return {
-        field_name(figure, part): getattr(planned.get(figure.id, FigurePlan()), part)
-        for figure in figures
+        field_name(figure, part): getattr(plan, part)
+        for figure, plan in plans.items()
         for part in PARTS
     }

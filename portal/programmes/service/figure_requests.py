@@ -86,7 +86,8 @@ def ask(
     if due is None or (is_unreachable and not may_be_looked_up(place.organisation)):
         return None
     request = make_request(place, due, now=now)
-    request.figures = [each.figure for each in plan if times.is_asked_at(each, due)]
+    request.figures = [each.figure for each in plan if each.figure and times.is_asked_at(each, due)]
+    request.asks_fate = all(times.is_asked_at(each, due) for each in plan if not each.figure)
     company_state = (
         CompanyFate.UNREACHABLE if is_unreachable else queries.end_reported_elsewhere(place)
     )

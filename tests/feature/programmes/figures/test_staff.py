@@ -86,15 +86,16 @@ def test_a_programme_says_when_each_figure_is_asked(
     answers = {"rhythm_employees": "quarter", "rhythm_turnover": "never"}
     browser.fill("programmes.plan_figures", answers, id=programme.id)
     rows = session.scalars(select(PlannedFigure).order_by(PlannedFigure.position)).all()
-    assert [(row.figure.key, row.rhythm) for row in rows] == [
-        ("employees", FigureRhythm.QUARTER), ("turnover", FigureRhythm.NEVER),
+    assert [(row.figure, row.rhythm) for row in rows] == [
+        (None, FigureRhythm.YEAR), (employees, FigureRhythm.QUARTER),
+        (turnover, FigureRhythm.NEVER),
     ]  # fmt: skip
     nothing = {"rhythm_employees": "never", "rhythm_turnover": "never"}
     late = nothing | {"edited_version": "1"}
     page = browser.fill("programmes.plan_figures", late, id=programme.id, expect=409)
     assert "Each quarter" in page.select_one(".theirs").text
     browser.send("programmes.plan_figures", nothing, id=programme.id)
-    assert session.scalars(select(PlannedFigure)).all() == []
+    assert session.scalars(select(PlannedFigure.figure_id)).all() == [None]
 
 
 def test_staff_ask_back_and_accept(browser, session, figure_request, link, team, founder):
