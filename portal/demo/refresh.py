@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Sequence
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import Connection, Date, RowMapping, Table, Update, bindparam, select, text, update
@@ -18,6 +18,7 @@ from portal.extensions import db
 from portal.members.memberships.service.status_changes import LAST_DAY_COUNTER
 from portal.models import (
     Base,
+    BudgetLine,
     Cluster,
     CompanyAccounts,
     Counter,
@@ -70,11 +71,19 @@ def refresh(*, now: datetime) -> None:
             day.value = today.toordinal()
             if announced_until := db.session.get(Counter, LAST_DAY_COUNTER):
                 announced_until.value += days
+            move_budget(days, zone=zone)
             db.session.flush()
             db.session.expire_all()
             for table in Base.metadata.sorted_tables:
                 move_table(connection, table, days, zone=zone, now=now)
             reschedule_fairs(connection, today=today)
+
+
+def move_budget(days: int, *, zone: str) -> None:
+    """Move each line of a budget by as many years as the day on which it was planned moves."""
+    for line in db.session.scalars(select(BudgetLine)):
+        planned_on = line.created_at.astimezone(ZoneInfo(zone)).date()
+        line.year += (planned_on + timedelta(days=days)).year - planned_on.year
 
 
 def move_table(

@@ -14,6 +14,7 @@ from portal.core.errors import Refused
 from portal.extensions import db
 from portal.models import (
     AuditEvent,
+    BudgetLine,
     Call,
     CallState,
     MembershipApplication,
@@ -86,10 +87,13 @@ def test_refreshing_by_exactly_a_year_meets_no_period_of_the_same_membership(
     demo_portal: DemoPortal, server: str | None, tmp_path: Path
 ) -> None:
     with demo_portal.copy(server, tmp_path) as database, database.app.app_context():
+        [year] = set(db.session.scalars(select(BudgetLine.year)))
+        db.session.rollback()
         for days in (365, 0):
             demo.refresh(now=NOW + timedelta(days=days))
             newest = db.session.scalar(select(func.max(AuditEvent.at)))
             assert newest.date() < date(2026, 11, 24) + timedelta(days=days)
+            assert set(db.session.scalars(select(BudgetLine.year))) == {year + days // 365}
             db.session.rollback()
 
 
