@@ -25,6 +25,8 @@ MOST_COLUMNS = 6
 MISSPELLED = 0.85
 #: What an answer has to fit, beside the words of its question and the options.
 FITTED = ("required", "word_limit", "unit", "condition_key", "condition_code")
+#: A page names the hidden fields of a question by its key and these; no key may look like one.
+FIELD_ENDINGS = ("_version", "_seen", "_remove")
 
 
 def not_editable(form: FormVersion) -> Sentence | None:
@@ -77,8 +79,7 @@ def unmatched_options(english: Sequence[str], norwegian: Sequence[str]) -> Sente
                " are %(en)s in English and %(nb)s in Norwegian."),
             {"en": len(english), "nb": len(norwegian)},
         )  # fmt: skip
-    options = english or norwegian
-    if len({text.casefold() for text in options}) != len(options):
+    if any(len({text.casefold() for text in each}) != len(each) for each in (english, norwegian)):
         return Sentence(N_("Two options are called the same. Give each its own name."))
     return None
 
@@ -149,4 +150,5 @@ def is_misspelled(one: str, other: str) -> bool:
 
 def key_for(label: str, taken: Sequence[str]) -> str:
     """Return the permanent key under which answers to a new question are stored."""
-    return distinct(slug(label, between="_")[:40].strip("_") or "question", taken, between="_")
+    key = slug(label, between="_")[:40].strip("_") or "question"
+    return distinct(key, [*taken, key] if key.endswith(FIELD_ENDINGS) else taken, between="_")

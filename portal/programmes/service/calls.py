@@ -45,6 +45,7 @@ ANSWERED = Sentence(
        " still edit its text, begin a new version of its questions, or cancel it.")
 )  # fmt: skip
 NO_LIMIT = Sentence(N_("Write the lowest or the highest number that is fine."))
+BELOW_LOWEST = Sentence(N_("Write a number that is not below the lowest."))
 UNPREPARED = Sentence(N_("Decisions are prepared for this call. Take them back first."))
 STILL_EXTENDED = N_("Somebody was given more time to apply, until %(when)s. Decide after that.")
 NO_AGREEMENT = Sentence(N_("Write the agreement that companies sign to join the cohort first."))
@@ -157,9 +158,11 @@ def add_criterion(
 
 
 def require_limits(limits: Limits) -> None:
-    """Require a number where there is something to measure."""
+    """Require a number where there is something to measure, and limits that somebody can meet."""
     if limits.measure and limits.at_least is None and limits.at_most is None:
         raise Mistake("at_most", NO_LIMIT)
+    if limits.at_most is not None and limits.at_most < (limits.at_least or 0):
+        raise Mistake("at_most", BELOW_LOWEST)
 
 
 def edit_criterion(

@@ -217,6 +217,9 @@ def test_a_term_that_is_measured_needs_a_limit(browser, session, draft):
     term = {"text_en": "A small company", "measure": "employees"}
     page = browser.fill("programmes.criteria", term, id=draft.id, expect=422)
     assert "Write the lowest or the highest number" in page.select_one("#at_most-error").text
+    nobody_fits = term | {"at_least": "249", "at_most": "5"}
+    page = browser.fill("programmes.criteria", nobody_fits, id=draft.id, expect=422)
+    assert "not below the lowest" in page.select_one("#at_most-error").text
     browser.fill("programmes.criteria", term | {"at_most": "249"}, id=draft.id)
     found = session.scalars(select(Criterion)).one()
     assert (found.measure, found.at_least, found.at_most) == ("employees", None, 249)

@@ -144,3 +144,10 @@ def test_a_question_is_removed(browser, session, call, page_of):
     page_of("One", "a", "b")
     browser.press("programmes.questions", "Remove", id=call.id)
     assert as_read(session) == [("One", ["b"])]
+
+
+def test_two_options_are_not_called_the_same_in_norwegian_either(browser, page_of):
+    asked = {"label_en": "Aim", "options_en": "Safe\nSecure", "options_nb": "Sikker\nSikker"}
+    section = page_of("One")
+    page = browser.fill("programmes.add_question", asked, id=section.id, kind="single", expect=422)
+    assert "called the same" in page.select_one("#options_nb-error").text

@@ -203,3 +203,11 @@ def test_a_call_that_asks_nothing_yet_says_so_and_a_version_can_be_begun(browser
     assert "No questions yet." in page.select_one(".empty").text
     browser.press("programmes.questions", "Begin a new version", id=silent.id)
     assert browser.get("programmes.questions", id=silent.id).find("button", string="Add page")
+
+
+@pytest.mark.parametrize("word", ["version", "seen", "remove"])
+def test_no_key_is_the_name_of_a_hidden_field_of_another_question(browser, session, page_of, word):
+    section = page_of("One")
+    for label in (f"Product {word}", "Product"):
+        browser.fill("programmes.add_question", {"label_en": label}, id=section.id, kind="short")
+    assert as_read(session) == [("One", [f"product_{word}_2", "product"])]
