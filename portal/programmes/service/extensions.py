@@ -56,6 +56,8 @@ def extend(
     if extension is None:
         extension = DeadlineExtension(call_id=call.id, organisation=organisation, created_at=now)
         db.session.add(extension)
+    elif extension.until <= max(now, call.closes_at):
+        extension.created_at = now  # what was sent before was not sent in this time
     extension.until, extension.reason, extension.granted_by_id = until, reason, actor.id
     extension.save_reason(by_language)
     application = application or queries.lapsed_application(call, organisation.id)

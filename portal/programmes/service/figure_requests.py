@@ -6,7 +6,7 @@ from uuid import UUID
 
 from sqlalchemy import select
 
-from portal.core.errors import Refused
+from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.core.workflow import Step
 from portal.extensions import db
@@ -44,6 +44,7 @@ from portal.programmes.service.locks import lock
 from portal.programmes.workflow import FIGURES
 
 ANSWERED = Sentence(N_("These figures are in already."))
+NOT_THERE = Sentence(N_("We cannot send the link to this address. Choose another colleague."))
 #: Requests whose links show figures.
 LINKED = (*queries.UNANSWERED, FigureRequestState.ANSWERED)
 #: Writes a letter to each of some people.
@@ -211,6 +212,8 @@ def hand_over(request: FigureRequest, address: str, *, now: datetime) -> None:
     lock(request)
     if times.is_answered(request):
         raise Refused(ANSWERED)
+    if queries.is_blocked_address(address):
+        raise Mistake("email", NOT_THERE)
     others = [each for each in request.contact_email.split() if each != address]
     request.contact_email = " ".join([*others, address])
     db.session.flush()

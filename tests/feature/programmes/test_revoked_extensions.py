@@ -119,3 +119,20 @@ def test_what_has_passed_is_not_taken_back(browser, at, call, team, give):
     page = browser.get("programmes.extensions", id=call.id)
     assert "They have no more time than others." in page.main.text
     browser.send("programmes.take_extension_back", id=extension.id, expect=409)
+
+
+def test_what_was_sent_before_it_was_given_again_does_not_keep_the_time(
+    browser, at, make, company, founder, give
+):
+    call = make.Call(closes_at=days(2))
+    give(call)
+    take_back(browser, call)
+    sent = make.Application(call=call, organisation=company, sent=True)
+    make.ApplicationRevision(
+        application_id=sent.id, submitted_by_id=founder.id, submitted_at=days(0),
+        form_version_id=make.questions(call).id,
+    )  # fmt: skip
+    at(days(0) + timedelta(minutes=5))
+    give(call)
+    take_back(browser, call)
+    assert sent.closes_at == call.closes_at

@@ -454,3 +454,10 @@ def test_a_colleague_who_took_over_and_is_blocked_has_no_link_and_gets_no_remind
     browser.get("figures.answer", token=theirs, expect=404)
     browser.get("figures.answer", token=link)
     assert [to for to, _subject in mails(session)] == [founder.email, per.email, founder.email]
+
+
+def test_the_link_is_not_handed_over_to_a_blocked_address(browser, session, make, link, founder):
+    blocked = make.Person(state=PersonState.BLOCKED)
+    page = browser.fill("figures.hand_over", {"email": blocked.email}, token=link, expect=422)
+    assert "cannot send the link" in page.select_one("#email-error").text
+    assert [to for to, _subject in mails(session)] == [founder.email]
