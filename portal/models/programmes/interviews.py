@@ -22,6 +22,7 @@ class InterviewTime(Row):
     __tablename__ = "interview_time"
     __table_args__ = (
         Index(None, "stage_id", "starts_at"),
+        Index(None, "application_id", "stage_id", unique=True),
         CheckConstraint("minutes BETWEEN 5 AND 480", name="minutes_sensible"),
     )
 
@@ -29,7 +30,7 @@ class InterviewTime(Row):
     starts_at: Mapped[datetime]
     minutes: Mapped[int]
     place: Mapped[str] = mapped_column(default="")
-    application_id: Mapped[UUID | None] = mapped_column(ForeignKey("application.id"), unique=True)
+    application_id: Mapped[UUID | None] = mapped_column(ForeignKey("application.id"))
 
     stage: Mapped[CallStage] = relationship()
     application: Mapped[Application | None] = relationship()

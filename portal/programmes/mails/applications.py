@@ -7,6 +7,7 @@ from portal.models import Application, ApplicationState, Call, Person
 from portal.platform import mail
 from portal.platform.mail import Letter
 from portal.programmes.rules.answers import Progress
+from portal.programmes.rules.applications import promised_on
 
 BELONGING = N_("You get this because you belong to %(applicant)s, which applies.")
 OPEN = Sentence(N_("Open the application"))
@@ -125,7 +126,7 @@ def sentence_values(application: Application) -> dict[str, object]:
         "reference": application.reference or "",
         "sent": InZone(application.submitted_at, call.zone) if application.submitted_at else "",
         "closes": InZone(application.closes_at, call.zone),
-        "promised": call.decision_on,
+        "promised": promised_on(application),
         "reason": application.quote_reason(application.closed_reason),
         "about": str(application.id),
     }

@@ -3,7 +3,15 @@
 from collections.abc import Iterable, Sequence
 
 from portal.core.wording import N_, Bilingual, InZone, Quotation, Sentence
-from portal.models import Application, ApplicationDecision, Offer, Outcome, Participation, Person
+from portal.models import (
+    Application,
+    ApplicationDecision,
+    Offer,
+    Outcome,
+    Participation,
+    Person,
+    StageKind,
+)
 from portal.platform import mail
 from portal.platform.mail import Letter
 from portal.programmes.mails.applications import why_contact
@@ -46,6 +54,11 @@ ANSWERS = {
            " was not compared with the others."),
     ),
 }  # fmt: skip
+#: Takes the place of "nothing to do" where the next stage is a talk.
+CHOOSE_TIME = N_(
+    "We would like to talk with you. Choose a time on the page of your application, as soon as"
+    " times stand there. You hear from us by %(promised)s."
+)
 FEEDBACK = N_("What we want to tell you: %(feedback)s")
 
 
@@ -60,7 +73,10 @@ def decision_notice(
     values = sentence_values(application, offer) | {
         "feedback": decision.quote_reason(decision.feedback)
     }
-    paragraphs = ANSWERS[decision.outcome] + ((FEEDBACK,) if decision.feedback else ())
+    paragraphs, stage = ANSWERS[decision.outcome], application.stage
+    if decision.outcome is Outcome.ADVANCE and stage and stage.kind is StageKind.INTERVIEW:
+        paragraphs = (paragraphs[0], CHOOSE_TIME)
+    paragraphs += (FEEDBACK,) if decision.feedback else ()
     return [
         letter(
             application,

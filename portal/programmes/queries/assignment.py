@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import CompoundSelect, Select, and_, literal, null, select, union_all
+from sqlalchemy import CompoundSelect, Select, and_, literal, null, or_, select, union_all
 from sqlalchemy.orm import joinedload, selectinload
 
 from portal.core.alphabet import organisation_key
@@ -64,25 +64,27 @@ class Pool:
 
 
 def pool(stage: CallStage) -> Pool:
-    """Return the input of the assignment for a stage."""
-    statement = select(Review.application_id, Review.reviewer_id, Review.state).where(
-        Review.stage_id == stage.id
+    """Return the input of the assignment for a stage. Who cannot sign in reads nothing more."""
+    will_come = and_(Review.state == ReviewState.ASSIGNED, Person.state == PersonState.ACTIVE)
+    counts = or_(Review.state == ReviewState.SUBMITTED, will_come)
+    statement = (
+        select(Review.application_id, Review.reviewer_id, counts.label("counts"))
+        .join(Review.reviewer)
+        .join(Reviewer.person)
+        .where(Review.stage_id == stage.id)
     )
-    reviews = [
-        (application, reviewer, state)
-        for application, reviewer, state in db.session.execute(statement)
-    ]
-    counted = [row for row in reviews if row[2] is not ReviewState.VOID]
+    reviews = db.session.execute(statement).all()
+    counted = [row for row in reviews if row.counts]
     ties = detect_ties(stage)
     barred: dict[UUID, set[UUID]] = defaultdict(set)
     for application_id, reviewer_id in [
-        *((application, reviewer) for application, reviewer, _state in reviews),
+        *((row.application_id, row.reviewer_id) for row in reviews),
         *((tie.application_id, tie.reviewer_id) for tie in ties),
     ]:
         barred[application_id].add(reviewer_id)
     return Pool(
-        readers=readers(stage, Counter(reviewer for _application, reviewer, _state in counted)),
-        needs=needs(stage, Counter(application for application, *_rest in counted), barred),
+        readers=readers(stage, Counter(row.reviewer_id for row in counted)),
+        needs=needs(stage, Counter(row.application_id for row in counted), barred),
         ties=ties,
     )
 

@@ -7,7 +7,7 @@ from typing import Any
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Row, Select, and_, func, or_, select
-from sqlalchemy.orm import joinedload, selectinload
+from sqlalchemy.orm import aliased, joinedload, selectinload
 from sqlalchemy.orm.interfaces import ORMOption
 
 from portal.core.errors import present
@@ -38,6 +38,7 @@ from portal.models import (
 )
 from portal.models.members.people import is_notified
 from portal.programmes.queries.answers import files_in, sections_of_version
+from portal.programmes.rules.stages import PLANNED
 
 #: So many stand on a reviewer's desk; nobody reads more in one stage.
 MOST = 500
@@ -125,8 +126,11 @@ def applicants_by_reviewer(stage: CallStage, *, actor: Actor) -> Mapping[UUID, S
 
 def own_reviewers(actor: Actor) -> Sequence[Reviewer]:
     """Return the stages in which somebody reads or was asked to."""
-    states = (ReviewerState.INVITED, ReviewerState.READY)
-    statement = select(Reviewer).where(Reviewer.person_id == actor.id, Reviewer.state.in_(states))
+    goes_on = Reviewer.stage.has(CallStage.call.has(Call.state.in_(PLANNED)))
+    is_asked = and_(Reviewer.state == ReviewerState.INVITED, goes_on)
+    statement = select(Reviewer).where(
+        Reviewer.person_id == actor.id, or_(Reviewer.state == ReviewerState.READY, is_asked)
+    )
     return db.session.scalars(
         statement.options(*with_stage()).order_by(Reviewer.id.desc()).limit(50)
     ).all()
@@ -135,8 +139,13 @@ def own_reviewers(actor: Actor) -> Sequence[Reviewer]:
 def own_reviews(actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
     """Return a reviewer's reviews in order of assignment.
 
-    `open_tie` is false in a blind stage, where it would reveal the applicant.
+    `open_tie` is false in a blind stage, where it would reveal the applicant. `number` is that of
+    `number_of`.
     """
+    earlier = aliased(Review)
+    number = select(func.count()).where(
+        earlier.reviewer_id == Review.reviewer_id, earlier.id <= Review.id
+    )
     open_tie = select(ConflictOfInterest.id).where(
         ConflictOfInterest.application_id == Review.application_id,
         ConflictOfInterest.person_id == actor.id,
@@ -148,6 +157,7 @@ def own_reviews(actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
             Review.id, Review.state, Review.reviewer_id, Application.applicant_name,
             CallStage.blind, begun.exists().label("begun"), is_changeable().label("changeable"),
             and_(~CallStage.blind, open_tie.exists()).label("open_tie"),
+            number.correlate(Review).scalar_subquery().label("number"),
         )
         .join(Review.reviewer)
         .join(Review.application)
@@ -326,6 +336,7 @@ def reviewers_to_remind(*, now: datetime, within: timedelta) -> Sequence[UUID]:
         .join(Reviewer.stage)
         .where(CallStage.reviews_due_at > now, CallStage.reviews_due_at <= now + within)
         .where(Reviewer.state == ReviewerState.READY)
+        .where(Reviewer.person.has(Person.state == PersonState.ACTIVE))
     )
     return db.session.scalars(statement.order_by(Reviewer.id).limit(MOST)).all()
 
@@ -338,6 +349,8 @@ def any_reviewer(id: UUID) -> Reviewer:
 
 def free_reviewers(application: Application) -> Sequence[Reviewer]:
     """Return those who read in the stage of an application and were not given it yet."""
+    if application.state is not ApplicationState.IN_REVIEW:
+        return []
     assigned = select(Review.reviewer_id).where(
         Review.application_id == application.id, Review.state != ReviewState.VOID
     )

@@ -5,6 +5,8 @@ from collections.abc import Sequence
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.models import Call, CallStage, CallState, FormVersion
 
+#: The states of a call that is not over.
+PLANNED = (CallState.DRAFT, CallState.PUBLISHED)
 CLOSED_TO_BLIND = N_(
     "In “%(stage)s” reviewers do not learn who applied, and none of the answers is open to them."
     " Edit the questions whose answers they should read."
@@ -13,7 +15,7 @@ CLOSED_TO_BLIND = N_(
 
 def not_planned(call: Call) -> Sentence | None:
     """Say that nothing more is planned for a call that is over, if so."""
-    if call.state in {CallState.DRAFT, CallState.PUBLISHED}:
+    if call.state in PLANNED:
         return None
     return Sentence(N_("This call is over. Its stages stay as they were."))
 

@@ -63,7 +63,10 @@ def give(
     if tie := queries.tie_between(reviewer, application):
         save_ties([tie], now=now)
         return None
-    return reviews.assign(application, reviewer, actor=actor, now=now)
+    review = reviews.assign(application, reviewer, actor=actor, now=now)
+    if review.submitted_at is None:
+        mail.queue(letters.to_read(reviewer, 1))
+    return review
 
 
 def fingerprint(proposal: rules.Proposal) -> str:

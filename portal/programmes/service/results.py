@@ -21,7 +21,7 @@ UNEXPLAINED = Sentence(N_("Write why, so that the decision can be explained."))
 
 def enter_stage(application: Application, stage: CallStage) -> None:
     """Put an application into a stage. The caller writes the audit."""
-    application.stage_id = stage.id
+    application.stage, application.stage_id = stage, stage.id  # both are read before a flush
     if queries.result(application.id, stage.id) is None:
         db.session.add(StageResult(application_id=application.id, stage_id=stage.id))
 

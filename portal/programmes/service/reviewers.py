@@ -15,6 +15,7 @@ from portal.extensions import db
 from portal.models import (
     Actor,
     CallStage,
+    PersonState,
     Reminder,
     Reviewer,
     ReviewerState,
@@ -40,6 +41,7 @@ from portal.programmes.workflow import REVIEWER
 
 ALREADY = Sentence(N_("This person was asked already."))
 COMPETES = Sentence(N_("Their own company applies to this call. Ask somebody else."))
+CALL_OVER = Sentence(N_("This call is over, so there is nothing more to read. Thank you."))
 IN_A_ROW = "%(one)s %(other)s"
 
 
@@ -113,6 +115,8 @@ def link_for(reviewer: Reviewer, *, now: datetime) -> str:
 
 def accept(reviewer: Reviewer, commitment: Commitment, *, actor: Actor, now: datetime) -> None:
     """Accept an invitation to review, with capacity, trades, ties and confidentiality."""
+    if stage_rules.not_planned(reviewer.stage.call):
+        raise Refused(CALL_OVER)
     REVIEWER.make("accept", reviewer, actor=actor, now=now)
     reviewer.capacity, reviewer.answered_at = commitment.capacity, now
     reviewer.confidential_since = reviewer.confidential_since or now
@@ -160,7 +164,8 @@ def remind_all(stage: CallStage, *, actor: Actor, now: datetime) -> int:
     for reviewer in queries.reviewers(stage):
         unread = progress.get((reviewer.id, ReviewState.ASSIGNED), 0)
         is_invited = reviewer.state is ReviewerState.INVITED
-        if not (unread or is_invited) or was_reminded(reviewer.id, rule):
+        can_sign_in = reviewer.person.state is PersonState.ACTIVE
+        if not (can_sign_in and (unread or is_invited)) or was_reminded(reviewer.id, rule):
             continue
         db.session.add(Reminder(subject_id=reviewer.id, rule=rule, sent_at=now))
         again = letters.invitation(reviewer, link_for(reviewer, now=now)) if is_invited else None

@@ -3,9 +3,11 @@
 from dataclasses import asdict, dataclass
 from datetime import datetime
 
+from sqlalchemy import delete
+
 from portal.core.errors import Refused
 from portal.extensions import db
-from portal.models import Actor, CallStage, CommentRule, RubricCriterion
+from portal.models import Actor, CallStage, CommentRule, ReviewScore, RubricCriterion
 from portal.platform.versions import require_version
 from portal.programmes.queries import stages as queries
 from portal.programmes.rules import stages as rules
@@ -62,9 +64,10 @@ def edit_criterion(
 
 
 def remove_criterion(criterion: RubricCriterion, *, actor: Actor, now: datetime) -> None:
-    """Remove a scoring criterion."""
+    """Remove a scoring criterion, also from reviews that are begun."""
     require_unscored(criterion.stage)
     record_stage(criterion.stage.call, criterion.stage, actor=actor, now=now)
+    db.session.execute(delete(ReviewScore).where(ReviewScore.criterion_id == criterion.id))
     db.session.delete(criterion)
 
 

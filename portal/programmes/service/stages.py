@@ -3,6 +3,8 @@
 from dataclasses import asdict, dataclass
 from datetime import date, datetime
 
+from sqlalchemy import delete, select
+
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
@@ -10,6 +12,10 @@ from portal.models import (
     Actor,
     Call,
     CallStage,
+    InterviewTime,
+    Reminder,
+    Reviewer,
+    ReviewerState,
     StageKind,
 )
 from portal.platform import audit
@@ -17,12 +23,15 @@ from portal.platform.audit import About
 from portal.platform.versions import require_version
 from portal.programmes.audit_actions import ProgrammeAction
 from portal.programmes.queries import stages as queries
+from portal.programmes.queries.reviews import reviewers
 from portal.programmes.rules import stages as rules
 from portal.programmes.service import positions
+from portal.programmes.service.assignment import REMINDERS
 from portal.programmes.service.locks import lock
 
 TOO_MANY_FROM_TRADE = Sentence(N_("Write at most as many as there are reviews."))
 BLIND_STAYS = Sentence(N_("Reviews were handed in. Who reads blind goes on reading blind."))
+STILL_ASKED = Sentence(N_("People are asked to read in this stage. Release them first."))
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -67,9 +76,18 @@ def edit_stage(
     require_sensible(plan)
     if plan.blind != stage.blind and queries.has_reviews(stage):
         raise Mistake("blind", BLIND_STAYS)
+    if plan.reviews_due_at != stage.reviews_due_at:
+        remind_anew(stage, plan.reviews_due_at, now=now)
     for name, value in asdict(plan).items():
         setattr(stage, name, value)
     record_stage(stage.call, stage, actor=actor, now=now)
+
+
+def remind_anew(stage: CallStage, due_at: datetime | None, *, now: datetime) -> None:
+    """Let the reminders to reviewers go out again whose time is yet to come."""
+    to_come = [name for name, before in REMINDERS if due_at and now < due_at - before]
+    theirs = Reminder.subject_id.in_(select(Reviewer.id).where(Reviewer.stage_id == stage.id))
+    db.session.execute(delete(Reminder).where(theirs, Reminder.rule.in_(to_come)))
 
 
 def require_sensible(plan: StagePlan) -> None:
@@ -79,11 +97,15 @@ def require_sensible(plan: StagePlan) -> None:
 
 
 def remove_stage(stage: CallStage, *, actor: Actor, now: datetime) -> None:
-    """Drop a stage that no application has reached."""
+    """Drop a stage that no application has reached, with its criteria and its times for talks."""
     require_planned(stage.call)
     require_unreached(stage)
-    for criterion in stage.criteria:
-        db.session.delete(criterion)
+    asked = reviewers(stage)
+    if any(each.state in {ReviewerState.INVITED, ReviewerState.READY} for each in asked):
+        raise Refused(STILL_ASKED)
+    for row in (*stage.criteria, *asked):
+        db.session.delete(row)
+    db.session.execute(delete(InterviewTime).where(InterviewTime.stage_id == stage.id))
     record_stage(stage.call, stage, actor=actor, now=now)
     db.session.flush()
     db.session.delete(stage)

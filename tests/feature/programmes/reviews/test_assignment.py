@@ -212,3 +212,34 @@ def test_who_cannot_sign_in_is_given_nothing_to_read(browser, session, make, sta
     assert "Ann Gone" not in browser.get("programmes.application_reviews", id=applied.id).text
     share_out(browser, stage)
     assert session.scalars(select(Review.reviewer_id)).all() == [present.id] * 3
+
+
+@pytest.mark.both_databases
+def test_what_somebody_left_unread_when_they_were_blocked_is_shared_out_again(
+    browser, session, make, stage
+):
+    blocked = make.Reviewer(stage=stage, capacity=5)
+    share_out(browser, stage)
+    done = session.scalars(select(Review)).first()
+    done.state, done.submitted_at, blocked.person.state = "submitted", days(0), "blocked"
+    present = make.Reviewer(stage=stage, capacity=5)
+    assert "Blocked" in browser.get("programmes.reviewers", id=stage.id).table.text
+    share_out(browser, stage)
+    assert session.query(Review).filter_by(reviewer_id=present.id).count() == 2
+
+
+def test_who_is_given_one_application_by_hand_gets_a_letter(browser, session, make, stage):
+    reviewer = make.Reviewer(stage=stage)
+    id = session.scalars(select(StageResult.application_id)).first()
+    browser.fill("programmes.application_reviews", {"reviewer_id": reviewer.id}, id=id)
+    assert session.scalars(select(OutgoingMail.recipient)).all() == [reviewer.person.email]
+
+
+def test_a_withdrawn_application_is_given_to_nobody(browser, session, make, stage):
+    reviewer = make.Reviewer(stage=stage)
+    application = session.scalars(select(StageResult)).first().application
+    application.state = ApplicationState.WITHDRAWN
+    page = browser.get("programmes.application_reviews", id=application.id)
+    assert not page.select("#reviewer_id")
+    given = {"reviewer_id": reviewer.id}
+    browser.send("programmes.application_reviews", given, id=application.id, expect=422)

@@ -70,3 +70,16 @@ def test_the_time_of_who_withdraws_is_free_for_others(browser, session, invited)
     browser.send("programmes.take_interview_time", {"time_id": str(time.id)}, id=other.id)
     session.refresh(time)
     assert time.application_id == other.id
+
+
+@pytest.mark.both_databases
+def test_a_time_is_taken_in_each_of_two_stages_with_talks(browser, session, make, read, invited):
+    [(application, founder), _other] = invited
+    second = make.CallStage(call=read.stage.call, position=2, kind="interview")
+    browser.fill("programmes.interview_times", TIMES, id=second.id)
+    browser.sign_in(founder)
+    for stage in (read.stage, second):
+        application.stage = stage
+        time = session.scalars(select(InterviewTime).filter_by(stage_id=stage.id)).first()
+        browser.fill("programmes.take_interview_time", {"time_id": time.id}, id=application.id)
+    assert session.query(InterviewTime).filter_by(application_id=application.id).count() == 2

@@ -115,3 +115,15 @@ def test_publishing_says_that_blind_reviewers_would_read_nothing(browser, sessio
     form.sections[0].questions[0].for_blind_reviewers = True
     session.commit()
     assert caution not in browser.get("programmes.publish_call", id=call.id).text
+
+
+@pytest.mark.both_databases
+def test_a_blind_application_has_one_number_also_after_another_was_taken_away(
+    browser, session, read
+):
+    read.stage.blind = True
+    first, second = (read(name, 50.0)[0] for name in ("Alfa", "Beta"))
+    first.state = "void"
+    browser.sign_in(second.reviewer.person)
+    listed = browser.get("programmes.reviews").select_one(".rows a").text
+    assert listed == browser.get("programmes.review", id=second.id).h1.text == "Application 2"

@@ -420,3 +420,45 @@ def test_a_cleared_conflict_gives_nothing_back_to_who_was_released(
     browser.send("programmes.clear_conflict", id=conflict.id)
     session.refresh(given)
     assert given.state is ReviewState.VOID
+
+
+def test_a_withdrawn_application_does_not_stand_as_unread(browser, reader, withdrawn):
+    withdrawn.independent_since = days(0)
+    browser.sign_in(reader)
+    listed = browser.get("programmes.reviews")
+    for page in (listed, browser.get("programmes.review", id=withdrawn.id)):
+        assert "To be read" not in page.text
+        assert "0 of 1" not in page.text
+
+
+def test_who_is_blocked_is_not_reminded(app, browser, session, team, reader, given):
+    given.stage.reviews_due_at, reader.state = days(0.5), "blocked"
+    browser.sign_in(team)
+    browser.send("programmes.remind_reviewers", id=given.stage_id)
+    with app.app_context():
+        jobs.remind_of_reviews()
+    assert session.scalars(select(OutgoingMail.recipient)).all() == []
+
+
+def test_reviewers_are_reminded_of_a_later_deadline_too(app, browser, session, at, team, given):
+    given.stage.reviews_due_at = days(0.5)
+    session.commit()
+    with app.app_context():
+        jobs.remind_of_reviews()
+    browser.sign_in(team)
+    later = {"reviews_due_at": f"{days(10):%Y-%m-%dT%H:%M}"}
+    browser.fill("programmes.edit_stage", later, id=given.stage_id)
+    at(days(9.5))
+    with app.app_context():
+        jobs.remind_of_reviews()
+    assert session.query(OutgoingMail).count() == 2
+
+
+def test_nobody_says_yes_to_a_call_that_was_cancelled(browser, make, reader):
+    stage = make.CallStage()
+    invited = make.Reviewer(stage=stage, person=reader, state=ReviewerState.INVITED)
+    stage.call.state = "cancelled"
+    browser.sign_in(reader)
+    assert "You are asked to read" not in browser.get("programmes.reviews").text
+    yes = {"capacity": "3", "confidential": "y"}
+    browser.fill("programmes.accept_reviewing", yes, id=invited.id, expect=409)

@@ -1,9 +1,21 @@
 """Staff plan the stages of a call, and applications go through them."""
 
+from datetime import date
+
 import pytest
 from sqlalchemy import select
 
-from portal.models import CallStage, Review, ReviewState, RubricCriterion, StageResult
+from portal.models import (
+    CallStage,
+    InterviewTime,
+    OutgoingMail,
+    Review,
+    ReviewScore,
+    ReviewState,
+    RubricCriterion,
+    StageResult,
+)
+from tests.factories.base import days
 
 STAGE = {
     "name_en": "Read by two", "name_nb": "Lest av to", "kind": "scoring", "reviews_wanted": "2",
@@ -137,9 +149,44 @@ def test_an_application_goes_on_when_two_agree(
     browser.sign_in(founder)
     page = browser.get("programmes.application", id=application.id)
     assert "Your application is in this stage: Interview." in page.text
+    letter = session.scalars(select(OutgoingMail.text).filter_by(recipient=founder.email)).one()
+    assert "the next stage: Interview." in letter
+    assert "Choose a time" in letter
+    assert "nothing that you need to do" not in letter
 
 
 def test_nobody_goes_on_from_the_last_stage(browser, signed_in, read):
     application = read("Alfa", 90.0)[0].application
     page = browser.get("programmes.prepare_decision", id=application.id)
     assert page.select("input[value=advance]") == []
+
+
+@pytest.mark.both_databases
+def test_a_stage_is_removed_with_its_times_once_its_reviewers_are_released(
+    browser, session, make, signed_in
+):
+    stage = make.CallStage()
+    reviewer = make.Reviewer(stage=stage, trades=[make.Tag()])
+    session.add(InterviewTime(stage=stage, starts_at=days(3), minutes=30))
+    page = browser.send("programmes.remove_stage", id=stage.id, expect=409)
+    assert "Release them first" in page.text
+    browser.send("programmes.release_reviewer", id=reviewer.id)
+    browser.send("programmes.remove_stage", id=stage.id)
+    assert session.scalars(select(CallStage.id)).all() == []
+
+
+@pytest.mark.both_databases
+def test_a_criterion_is_removed_though_a_review_was_begun(browser, session, make, signed_in, read):
+    review = read("Alfa", 50.0)[0]
+    review.state, review.submitted_at = ReviewState.ASSIGNED, None
+    scored = make.RubricCriterion(stage=read.stage)
+    review.scores.append(ReviewScore(criterion=scored, value=3))
+    browser.send("programmes.remove_scored", id=scored.id)
+    assert session.scalars(select(RubricCriterion.id)).all() == []
+
+
+def test_letters_promise_the_day_of_the_stage(browser, session, make, signed_in, company, founder):
+    stage = make.CallStage(call=make.Call(), answer_on=date(2041, 3, 4))
+    sent = make.Application(call=stage.call, organisation=company, sent=True)
+    browser.send("programmes.take_in", id=sent.id)
+    assert "4 March 2041" in " ".join(session.scalars(select(OutgoingMail.text)).one().split())
