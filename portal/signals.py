@@ -13,7 +13,13 @@ from portal.initiatives.service import initiatives
 from portal.members.memberships.service import benefits
 from portal.members.organisations.service import successions
 from portal.platform import signals
-from portal.programmes.service import cohorts, figure_dictionary, figure_requests, mentors
+from portal.programmes.service import (
+    cohort_endings,
+    cohorts,
+    figure_dictionary,
+    figure_requests,
+    mentors,
+)
 
 RECEIVERS: tuple[tuple[list[Any], Callable[..., None]], ...] = (
     (signals.ACCOUNT_ENDED, departures.end_with_account),
@@ -30,6 +36,7 @@ RECEIVERS: tuple[tuple[list[Any], Callable[..., None]], ...] = (
     (signals.CLUSTER_FOUNDED, figure_dictionary.write_first_figures),
     (signals.CLUSTER_FOUNDED, first_set.write_first_set),
     (signals.HELP_GIVEN, benefits.record_help),
+    (signals.ORGANISATION_MERGED, cohort_endings.end_places_of_duplicate),
     (signals.SEAT_GIVEN, meetings.call_newcomer),
 )
 

@@ -30,6 +30,13 @@ class AffiliationReceiver(Protocol):
         """Do it, in the transaction of the sender."""
 
 
+class OrganisationReceiver(Protocol):
+    """What a room does when something happens to an organisation."""
+
+    def __call__(self, organisation_id: UUID, *, now: datetime) -> None:
+        """Do it, in the transaction of the sender."""
+
+
 class AddressReceiver(Protocol):
     """What a room does when something happens to an address, whoever’s it is."""
 
@@ -89,6 +96,8 @@ SEAT_GIVEN: list[SeatReceiver] = []
 AFFILIATION_ENDED: list[AffiliationReceiver] = []
 #: Somebody's account is no more: it was erased, or became a part of another.
 ACCOUNT_ENDED: list[PersonReceiver] = []
+#: An organisation became a part of another, and all that moves there has moved.
+ORGANISATION_MERGED: list[OrganisationReceiver] = []
 
 
 def connect(signal: list[T], receiver: T) -> None:

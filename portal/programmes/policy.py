@@ -217,6 +217,11 @@ def guides(actor: Actor, participation: Participation) -> bool:
     return runs_programmes(actor) and not actor.belongs_to(participation.organisation_id)
 
 
+def portal_or_guides(actor: Actor, participation: Participation) -> bool:
+    """The portal when the company has become a part of another, and those who guide it."""
+    return actor is PORTAL or guides(actor, participation)
+
+
 def checks_start(actor: Actor, part: PartOfCompany) -> bool:
     """The programme team, except for an organisation of their own."""
     return guides(actor, part.participation)

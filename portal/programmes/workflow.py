@@ -187,8 +187,8 @@ PARTICIPATION: Workflow[Participation, Actor] = Workflow(
          target=P.FINISHED, may=policy.guides),
     Move(name="leave", label=N_("Leave the cohort"), target=P.LEFT_EARLY, may=policy.leaves,
          sources=(P.ONBOARDING, P.ACTIVE, P.PAUSED)),
-    Move(name="terminate", label=N_("End participation"), target=P.TERMINATED, may=policy.guides,
-         sources=(P.ONBOARDING, P.ACTIVE, P.PAUSED)),
+    Move(name="terminate", label=N_("End participation"), target=P.TERMINATED,
+         may=policy.portal_or_guides, sources=(P.ONBOARDING, P.ACTIVE, P.PAUSED)),
 )  # fmt: skip
 
 MILESTONE: Workflow[Milestone, Actor] = Workflow(

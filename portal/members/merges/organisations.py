@@ -48,7 +48,7 @@ from portal.models import (
     article_organisation,
 )
 from portal.models.members.applications import OPEN_JOINING
-from portal.platform import cluster, mail
+from portal.platform import cluster, mail, signals
 from portal.platform.organisations import people_to_notify
 
 APPLIES = Sentence(
@@ -105,6 +105,7 @@ def merge(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now:
     if duplicate.number and not survivor.number:
         move_number(survivor, duplicate)
     db.session.flush()
+    signals.send(signals.ORGANISATION_MERGED, duplicate.id, now=now)
 
 
 def revoke_invitations(duplicate: Organisation, *, actor: Actor, now: datetime) -> None:

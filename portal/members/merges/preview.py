@@ -76,6 +76,12 @@ def clashes_of_organisations(survivor: Organisation, duplicate: Organisation) ->
         stays = rows_that_stay(survivor)[model.__tablename__]
         rows = select(func.count()).where(model.organisation_id == duplicate.id, stays)
         yield {"what": "rows_stay", "table": model.__tablename__, "number": db.session.scalar(rows)}
+    places = select(func.count()).where(
+        Participation.organisation_id == duplicate.id,
+        Participation.left_on.is_(None),
+        rows_that_stay(survivor)[Participation.__tablename__],
+    )
+    yield {"what": "places_end", "number": db.session.scalar(places)}
     if duplicate.number and (duplicate.country, duplicate.number) != (
         survivor.country,
         survivor.number,
@@ -141,6 +147,8 @@ CLASH_TEXTS: Mapping[str, str] = {
                              " the delegates, by the name of that organisation."),
     "rows_stay": N_("%(table)s that stay where they are, since the other has the like:"
                     " %(number)s."),
+    "places_end": N_("Places in cohorts that end today, since the one that is kept is in the same"
+                     " cohort, or was: %(number)s."),
     "number_moves": N_("The number %(number)s goes along: the one that is kept has none."),
     "number_stays": N_("The number %(number)s stays with the row that goes, so that nobody"
                        " registers it again."),

@@ -256,7 +256,8 @@ def participations_to_ask(*, now: datetime) -> Sequence[UUID]:
             Cohort.starts_on, Cohort.ends_on, Participation.created_at,
         )
         .join(Participation.cohort)
-        .where(Cohort.starts_on <= today, last > oldest)
+        .join(Participation.organisation)
+        .where(Cohort.starts_on <= today, last > oldest, Organisation.merged_into_id.is_(None))
         .where(Cohort.state != CohortState.CANCELLED, ~never_began())
     )  # fmt: skip
     rows = [(row.id, row.programme_id, times_of(row)) for row in db.session.execute(statement)]

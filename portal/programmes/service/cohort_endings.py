@@ -1,16 +1,19 @@
 """Ending a cohort with all that is open in it, and reopening it."""
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 from uuid import UUID
+
+from sqlalchemy import select
 
 from portal.aid.service.ledger import release as release_aid
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import Bilingual, Quotation
 from portal.extensions import db
 from portal.models import (
+    PORTAL,
     Actor,
     Application,
     ApplicationState,
@@ -62,6 +65,10 @@ from portal.programmes.workflow import (
     PARTICIPATION,
 )
 
+MERGED = Bilingual(
+    "The company was merged with another in this cohort.",
+    "Bedriften ble slått sammen med en annen i dette kullet.",
+)
 #: The moves that end a participation or a call, by audit action.
 ENDINGS = {
     CohortAction.GRADUATED.value: "graduate",
@@ -149,6 +156,19 @@ def end_participation(
         cohorts.terminate(participation, by_language=texts, **by)
 
 
+def end_places_of_duplicate(organisation_id: UUID, *, now: datetime) -> None:
+    """End the places that stayed with a merged company, and waive the figures that it owes."""
+    places_left = select(Participation).where(Participation.organisation_id == organisation_id)
+    for participation in db.session.scalars(places_left.order_by(Participation.id)).all():
+        if participation.left_on is None:
+            cohorts.end_participation(
+                participation, "terminate", reason=MERGED.en, actor=PORTAL, now=now
+            )
+            participation.save_reason(MERGED)
+        for request in queries.lock_owed_figures(participation):
+            figure_requests.waive(request, actor=PORTAL, now=now)
+
+
 def close_figure_requests(
     participation: Participation, plan: ClosingPlan, *, actor: Actor, now: datetime
 ) -> None:
@@ -219,13 +239,24 @@ def reopen_cohort(
     about = About(step=step, note=reason)
     audit.record(ProgrammeAction.COHORT_REOPENED, cohort, actor=actor, now=now, about=about)
     why = Quotation(by_language.en, by_language.nb) if by_language else reason
+    reinstate_all(ended, reason=why, actor=actor, now=now)
+    restore_mentorings_and_sessions(cohort, ending, actor=actor, now=now)
+
+
+def reinstate_all(
+    ended: Sequence[AuditEvent], *, reason: Quotation | str, actor: Actor, now: datetime
+) -> None:
+    """Bring back what ended with a cohort, with more time for what came due meanwhile."""
     for event in ended:
         kind, bring_back = REINSTATED[event.subject_type]
         row = db.session.get_one(kind, event.subject_id)
         lock(row)
         if row.state.value == ended_as(event):  # else it has moved on by itself
-            bring_back(row, event, reason=why, actor=actor, now=now)
-    restore_mentorings_and_sessions(cohort, ending, actor=actor, now=now)
+            bring_back(row, event, reason=reason, actor=actor, now=now)
+    for event in ended:  # once their milestones are back, too
+        if event.subject_type == Participation.__tablename__:
+            participation = db.session.get_one(Participation, event.subject_id)
+            milestones.give_time_after_pause(participation, actor=actor, now=now)
 
 
 def restore_mentorings_and_sessions(

@@ -263,7 +263,7 @@ def drop_open(
 
 
 def give_time_after_pause(participation: Participation, *, actor: Actor, now: datetime) -> None:
-    """Give a company that goes on again a week for what came due while it was paused."""
+    """Give a company that goes on again a week for what came due while it was paused or out."""
     soon = today(now=now) + cohort_rules.MILESTONE_NEAR
     waiting = [each for each in participation.milestones if each.state in cohort_rules.EDITABLE]
     for milestone in waiting:

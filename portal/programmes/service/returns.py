@@ -10,12 +10,13 @@ from portal.programmes import policy
 from portal.programmes.queries import cohort_endings as queries
 from portal.programmes.queries.cohorts import lock_waiting_applications
 from portal.programmes.rules.offers import COHORT_OVER, OVER
-from portal.programmes.service import mentorings
+from portal.programmes.service import mentorings, milestones
 from portal.programmes.service.cohort_endings import reinstate_milestone, reinstate_participation
 from portal.programmes.service.cohorts import end_waits
 from portal.programmes.service.locks import lock
 
 NOT_GONE = Sentence(N_("This company has not left the cohort."))
+MERGED = Sentence(N_("This company has become a part of another, which is in this cohort or was."))
 
 
 def readmit(
@@ -40,9 +41,12 @@ def readmit(
         raise Refused(NOT_GONE)
     if participation.cohort.state in OVER:
         raise Refused(COHORT_OVER)
+    if participation.organisation.merged_into_id:
+        raise Refused(MERGED)
     why = Quotation(by_language.en, by_language.nb) if by_language else reason
     reinstate_participation(participation, departure, reason=why, actor=actor, now=now)
     bring_back_parts(participation, departure, reason=why, actor=actor, now=now)
+    milestones.give_time_after_pause(participation, actor=actor, now=now)
     end_waits(participation, waiting, actor=actor, now=now)
 
 

@@ -26,6 +26,7 @@ from portal.models import (
     RequestState,
 )
 from portal.platform.database import transaction
+from portal.programmes.queries.figure_requests import participations_to_ask
 from tests.factories.base import days
 
 NUMBER = "974760673"
@@ -285,3 +286,25 @@ def test_people_from_a_list_are_asked_for_like_their_colleagues(session, make, m
     make.colleague(lost, verified_at=None, password_hash="chosen")
     merged(lost, kept)
     assert session.scalars(select(JoinRequest.person_id)).all() == [from_a_list.id]
+
+
+@pytest.mark.both_databases
+def test_of_two_places_in_one_cohort_the_duplicates_ends(app, browser, session, make, merged):
+    cohort = make.Cohort(held=2, state="running", starts_on=days(-30).date())
+    make.PlannedFigure(programme=cohort.programme)
+    kept, lost = (
+        make.Participation(cohort=cohort, state="active", joined_on=cohort.starts_on)
+        for _each in range(2)
+    )
+    elsewhere = make.Participation(organisation=lost.organisation, state="active")
+    mentoring = make.Mentoring(participation=lost)
+    owed = make.FigureRequest(participation=lost, as_of=cohort.starts_on)
+    row = merged(lost.organisation, kept.organisation)
+    assert {"what": "places_end", "number": 1} in row.counted["clashes"]
+    assert (kept.state, lost.state, elsewhere.state) == ("active", "terminated", "active")
+    assert (cohort.held, owed.state, bool(mentoring.ended_on)) == (1, "waived", True)
+    with app.app_context():
+        assert participations_to_ask(now=days(0)) == [kept.id]
+    browser.sign_in(make.staff("programmes"))
+    assert "Take it back" not in browser.get("programmes.participation", id=lost.id).text
+    browser.send("programmes.readmit", {"reason": "A mistake."}, id=lost.id, expect=409)

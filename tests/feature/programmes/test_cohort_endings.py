@@ -401,3 +401,21 @@ def test_what_nobody_has_read_or_ticked_is_named_before_a_cohort_ends(
     assert "Pitching" in text
     assert "Prices" not in text
     assert "Hours that it booked with mentors are cancelled." not in text
+
+
+@pytest.mark.parametrize("whole_cohort", [False, True])
+def test_what_came_due_while_a_company_was_out_has_a_week_more(
+    browser, make, team, colleague, cohort, active, whole_cohort
+):
+    milestone = make.Milestone(participation=active)
+    browser.sign_in(team)
+    if whole_cohort:
+        ending = REASON | becomes("finishes", active)
+        browser.fill("programmes.end_cohort", ending, id=cohort.id, move="complete")
+    else:
+        browser.fill("programmes.end_participation", REASON, id=active.id)
+    milestone.due_on = days(-20).date()
+    browser.sign_in(colleague)
+    page, id = ("reopen_cohort", cohort.id) if whole_cohort else ("readmit", active.id)
+    browser.fill(f"programmes.{page}", {"reason": "A mistake."}, id=id)
+    assert (milestone.state, milestone.due_on) == (MilestoneState.PLANNED, days(7).date())

@@ -65,6 +65,7 @@ TABLE = {
     "portal_or_checks_figures": (PARTICIPATION, IMPARTIAL | {"portal"}),
     "works_towards": (MILESTONE, COMPANY | IMPARTIAL),
     "judges": (MILESTONE, IMPARTIAL),
+    "portal_or_guides": (PARTICIPATION, IMPARTIAL | {"portal"}),
     "portal_or_judges": (MILESTONE, IMPARTIAL | {"portal"}),
     "is_mentor": (MENTOR, {"nobody's"}),
     "manages_hours": (MENTOR, TEAM | {"nobody's"}),
