@@ -8,7 +8,7 @@ branch_labels = None
 depends_on = None
 
 IN_ALL = "uq_interview_time_application_id"
-IN_EACH_STAGE = "ix_interview_time_application_id_stage_id"
+IN_EACH_STAGE = "uq_interview_time_in_stage"
 
 
 def upgrade() -> None:

@@ -22,7 +22,7 @@ class InterviewTime(Row):
     __tablename__ = "interview_time"
     __table_args__ = (
         Index(None, "stage_id", "starts_at"),
-        Index(None, "application_id", "stage_id", unique=True),
+        Index("uq_interview_time_in_stage", "application_id", "stage_id", unique=True),
         CheckConstraint("minutes BETWEEN 5 AND 480", name="minutes_sensible"),
     )
 
