@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from datetime import datetime, timedelta
+from uuid import UUID
 
 from sqlalchemy import select
 
@@ -48,7 +49,7 @@ def plan_figures(demo: Demo, entry: Entry, *, now: datetime) -> None:
         select(Figure).where(Figure.key.in_(FIGURE_KEYS)).order_by(Figure.id)
     )
     figure_plan = replace(PLAN, rhythm=FigureRhythm.of(entry["rhythm"]))
-    plans = {figure.id: figure_plan for figure in figures}
+    plans: dict[UUID | None, FigurePlan] = {figure.id: figure_plan for figure in figures}
     programme, actor = demo.programmes[entry["programme"]], demo.actor(PROGRAMME_LEAD, now=now)
     figure_dictionary.plan_figures(
         programme, plans, version=programme.version, actor=actor, now=now
