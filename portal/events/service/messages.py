@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
-from uuid import UUID
+from uuid import UUID, uuid5
 
 from sqlalchemy import select
 from sqlalchemy.orm import joinedload
@@ -12,13 +12,18 @@ from portal.core.wording import N_, Sentence
 from portal.events.audit_actions import EventAction
 from portal.events.mails import delegates as letters
 from portal.events.service.events import require_staff
+from portal.events.service.reminders import was_reminded
 from portal.extensions import db
-from portal.models import Actor, Delegate, Event, Person, Registration
+from portal.models import Actor, Delegate, Event, Person, Registration, Reminder
 from portal.platform import audit, mail
 from portal.platform.audit import About
+from portal.platform.cluster import today
+from portal.platform.locks import lock
 
 #: The most letters that one message may send.
 MOST = 200
+#: The rule under which it is noted that a message went out.
+SENT = "event-message"
 
 NOBODY = Sentence(N_("Choose whom to write to."))
 TOO_MANY = Sentence(N_("Write to at most %(most)s people at once."), {"most": MOST})
@@ -29,7 +34,10 @@ NO_TEXT = Sentence(N_("Write what you want to say."))
 def message_delegates(
     event: Event, ids: Sequence[UUID], *, subject: str, text: str, actor: Actor, now: datetime
 ) -> int:
-    """Write to delegates of an event, each in a letter of their own. Returns to how many."""
+    """Write to delegates of an event, each in a letter of their own. Returns to how many.
+
+    The same message to the same people goes out once a day.
+    """
     require_staff(actor=actor)
     if not subject.strip():
         raise Mistake("subject", NO_SUBJECT)
@@ -50,8 +58,20 @@ def message_delegates(
     delegates = db.session.scalars(query).all()
     if not delegates:
         raise Refused(NOBODY)
-    about = About(note=subject, internal=True, details={"people": len(delegates)})
-    audit.record(EventAction.WRITTEN_TO, event, actor=actor, now=now, about=about)
+    lock(event)
+    key = uuid5(event.id, repr((today(now=now), subject, text, [each.id for each in delegates])))
+    if not was_reminded(key, SENT):
+        db.session.add(Reminder(subject_id=key, rule=SENT, sent_at=now))
+        about = About(note=subject, internal=True, details={"people": len(delegates)})
+        audit.record(EventAction.WRITTEN_TO, event, actor=actor, now=now, about=about)
+        queue_letters(event, delegates, subject=subject, text=text, actor=actor)
+    return len(delegates)
+
+
+def queue_letters(
+    event: Event, delegates: Sequence[Delegate], *, subject: str, text: str, actor: Actor
+) -> None:
+    """Queue a letter to each delegate, and a copy to whoever registered them."""
     words = {"subject": subject, "text": text}
     mail.queue(
         *(letters.message(each, **words, writer=actor) for each in delegates),
@@ -60,7 +80,6 @@ def message_delegates(
             for coordinator, names in delegates_by_coordinator(delegates).items()
         ),
     )
-    return len(delegates)
 
 
 def delegates_by_coordinator(delegates: Sequence[Delegate]) -> Mapping[Person, Sequence[str]]:

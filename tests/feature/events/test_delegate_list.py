@@ -171,6 +171,13 @@ def test_those_who_are_ticked_are_written_to(browser, session, ticket, team, del
     assert all("It is cold." in mail.text for mail in mails)
 
 
+def test_a_message_that_is_sent_twice_goes_out_once(browser, session, ticket, team, delegates):
+    words = {"subject": "Coats", "text": "It is cold.", "ids": [str(delegates["Bo"].id)]}
+    for text in ("It is cold.", "It is cold.", "It is wet, too."):
+        browser.send("events.message_delegates", words | {"text": text}, slug="ibc")
+    assert len(session.scalars(select(OutgoingMail)).all()) == 2
+
+
 def test_a_message_is_shown_before_it_is_sent(browser, session, ticket, team, delegates):
     words = {"subject": "Coats", "text": "It is **cold**.", "ids": [str(delegates["Bo"].id)]}
     page = browser.send(
