@@ -142,6 +142,8 @@ def book(
 def plan(mentoring: Mentoring, when: Appointment, *, actor: Actor, now: datetime) -> MentorSession:
     """Plan a time with a company that a mentor follows, or write down one that they had lately."""
     require(policy.plans_hours(actor, mentoring))
+    lock(mentoring.mentor)
+    lock(mentoring)
     if mentoring.ended_on is not None or cohort_rules.not_in_cohort(mentoring.participation):
         raise Refused(ENDED)
     if when.starts_at < now - LATE:

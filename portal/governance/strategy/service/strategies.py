@@ -272,6 +272,8 @@ def adopt(strategy: Strategy, resolution: Resolution, *, actor: Actor, now: date
 
     Of the version in force that puts right which one it was.
     """
+    lock(strategy)
+    db.session.expire(strategy, ["aims"])
     if not strategy.aims:
         raise Refused(EMPTY)
     lock(resolution)
