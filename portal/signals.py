@@ -24,6 +24,7 @@ from portal.programmes.service import (
 RECEIVERS: tuple[tuple[list[Any], Callable[..., None]], ...] = (
     (signals.ACCOUNT_ENDED, departures.end_with_account),
     (signals.ACCOUNT_ENDED, mentors.end_with_account),
+    (signals.ACCOUNT_ENDED, place_owners.end_with_account),
     (signals.ADDRESS_PROVEN, place_owners.claim_places),
     (signals.ADDRESS_UNREACHABLE, successions.on_unreachable),
     (signals.AFFILIATION_ENDED, place_owners.give_up_places),

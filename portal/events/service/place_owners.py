@@ -1,15 +1,17 @@
-"""Whose places are when accounts change: an address is proven, or somebody leaves a company."""
+"""Whose places are when accounts change: an address is proven, somebody leaves, or is erased."""
 
 from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import exists, select, update
 
+from portal.events.audit_actions import DelegateAction
 from portal.events.queries.eligibility import is_of
-from portal.events.service.delegates import save_former_holder
+from portal.events.service.delegates import end, save_former_holder
 from portal.extensions import db
 from portal.models import (
     ACTIVE_STATES,
+    PORTAL,
     Delegate,
     EmailAddress,
     Event,
@@ -63,3 +65,24 @@ def give_up_places(person_id: UUID, organisation_id: UUID, *, now: datetime) -> 
         delegate.person_id, delegate.updated_at = None, now
         delegate.sequence += 1
         save_former_holder(delegate, person_id, now=now)
+
+
+def end_with_account(person: Person, *, now: datetime) -> None:
+    """Withdraw somebody from the events to come that they attend by themselves, without a letter.
+
+    What a company booked stays the company's.
+    """
+    own = (
+        select(Delegate)
+        .join(Event, Event.id == Delegate.event_id)
+        .where(
+            Delegate.person_id == person.id,
+            Delegate.organisation_id.is_(None),
+            Delegate.state.in_(ACTIVE_STATES),
+            Event.starts_at > now,
+        )
+        .order_by(Event.id)
+    )
+    action = DelegateAction.WITHDRAWN
+    for delegate in db.session.scalars(own).all():
+        end(delegate, "withdraw", action, letters_to=lambda _delegate: [], actor=PORTAL, now=now)

@@ -54,8 +54,8 @@ def merge(survivor: Person, duplicate: Person, *, actor: Actor, now: datetime) -
     roles.end_roles(survivor, duplicate, actor=actor, now=now)
     roles.lapse_requests(survivor, duplicate, actor=actor, now=now)
     end_grants(duplicate, actor=actor, now=now)
+    end_access(duplicate, now=now)  # first: places at events are detached, not given up
     signals.send(signals.ACCOUNT_ENDED, duplicate, now=now)
-    end_access(duplicate, now=now)
     narrow_visibility(survivor, duplicate, now=now)
     asked_of_both = select(Succession.organisation_id).where(
         Succession.person_id == survivor.id, Succession.state == SuccessionState.OPEN

@@ -227,3 +227,10 @@ def test_history_stays_with_whom_it_is_about(session, make, merged):
     assert {"merge.proposed", "merge.done"} <= told
     assert session.get(Person, lost.id).name == lost.name
     assert session.scalar(select(MergeRecord.answered_at)) > LONG_AGO
+
+
+def test_a_place_of_the_account_that_goes_is_not_given_up(make, merged):
+    lost, kept = make.Person(), make.Person()
+    place = make.guest(make.ticket(make.Event(), 1), person=lost, email=lost.email)
+    merged(lost, kept)
+    assert (place.state, place.person_id) == ("confirmed", None)
