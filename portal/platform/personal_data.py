@@ -3,6 +3,7 @@
 Each room names its tables, once, with the reason why rows go or stay. Nobody else lists them.
 """
 
+import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from json import dumps
@@ -37,6 +38,11 @@ ERASED = "erased.invalid"
 MERGED = "merged.invalid"
 #: So many of one category are counted for a preview; it says "or more" then.
 MOST = 1_000
+#: Parts of regular expressions that Python, for SQLite, and PostgreSQL read alike. In JSON an
+#: escape such as that of a line break ends in a letter, and one of a letter begins with none.
+LETTER = "[A-Za-zÀ-ÖØ-öø-ɏ]"
+WORD_START = rf"(?:(?<!{LETTER})|(?<=\\[nrt])|(?<=\\u....))"
+WORD_END = rf"(?!{LETTER}|\\u00[c-f])"
 
 
 class Erasure(Word):
@@ -94,10 +100,11 @@ class DataCategory:
     joined: Joins = lambda rows: rows
     cleared: Mapping[str, object] = field(default_factory=dict)
 
-    def rows(self, subject: DataSubject) -> Iterator[dict[str, object]]:
-        """Read what a copy has of somebody, row by row."""
+    def rows(self, subject: DataSubject, *merged: DataSubject) -> Iterator[dict[str, object]]:
+        """Read what a copy has of somebody and of the accounts merged into theirs, row by row."""
+        theirs = or_(*map(self.belongs_to, (subject, *merged)))
         wanted = self.joined(select(*self.exported).select_from(self.model))
-        for row in db.session.execute(wanted.where(self.belongs_to(subject))).mappings():
+        for row in db.session.execute(wanted.where(theirs)).mappings():
             yield dict(row)
 
     def count(self, subject: DataSubject) -> Select[str, int]:
@@ -158,10 +165,21 @@ def mentions(text: ColumnElement[str], subject: DataSubject) -> Iterator[ColumnE
     """Yield the ways in which a text may mention somebody."""
     for word in subject.identifiers:
         for written in {word, dumps(word)[1:-1]}:  # as it is, and as it stands in JSON
-            yield text.icontains(written, autoescape=True)
+            yield contains_whole(text, written)
     if subject.name and not subject.has_distinct_name:
         yield text == subject.name
         yield text.contains(dumps(subject.name), autoescape=True)
+
+
+def contains_whole(text: SQLColumnExpression[str], identifier: str) -> ColumnElement[bool]:
+    """Return what is true of a text with this name or address, not as a part of a longer one.
+
+    A name may have the s of the genitive. The regular expression is slow, so LIKE is asked first.
+    """
+    escaped = re.escape(identifier)
+    whole = rf"(?<!{LETTER}[._-]){escaped}" if "@" in identifier else f"{escaped}s?"
+    pattern = f"(?i){WORD_START}{whole}{WORD_END}"
+    return text.icontains(identifier, autoescape=True) & text.regexp_match(pattern)
 
 
 def erased_address(id: UUID) -> str:

@@ -97,21 +97,24 @@ def write_export(id: UUID) -> None:
             return
         person = db.session.get_one(Person, row.person_id)
         whose, language = requests.data_subject(person), person.language
+        merged = [requests.data_subject(each) for each in requests.merged_accounts(person.id)]
     content = BytesIO()
     with ZipFile(content, "w", ZIP_DEFLATED) as archive:
         for number, holding in enumerate(personal_data.exported_categories(), start=1):
-            enclose_rows(archive, holding, whose)
+            enclose_rows(archive, holding, whose, *merged)
             with transaction():
                 db.session.get_one(PersonalExport, id).handled = number
-        left_out = enclose_files(archive, whose)
+        left_out = enclose_files(archive, whose, *merged)
         archive.writestr("README.txt", read_me(language, left_out))
     finish_export(id, content.getvalue())
 
 
-def enclose_rows(archive: ZipFile, holding: DataCategory, whose: DataSubject) -> None:
+def enclose_rows(
+    archive: ZipFile, holding: DataCategory, whose: DataSubject, *merged: DataSubject
+) -> None:
     """Put one kind of data into a copy, where there is any."""
     with transaction(writing=False):
-        rows: Rows = [readable(row) for row in holding.rows(whose)]
+        rows: Rows = [readable(row) for row in holding.rows(whose, *merged)]
         if not rows:
             return
         archive.writestr(f"{holding.key}.json", json.dumps(rows, indent=2, ensure_ascii=False))
@@ -133,11 +136,11 @@ def plain(value: object) -> object:
     return str(value) if isinstance(value, UUID) else value
 
 
-def enclose_files(archive: ZipFile, whose: DataSubject) -> list[str]:
+def enclose_files(archive: ZipFile, whose: DataSubject, *merged: DataSubject) -> list[str]:
     """Put the files that somebody uploaded into a copy; return the names of those left out."""
     left_out, size = [], 0
     with transaction(writing=False):
-        for row in uploaded_files(whose):
+        for row in uploaded_files(whose, *merged):
             size += row.size
             if size > MOST:
                 left_out.append(row.name)
@@ -147,9 +150,10 @@ def enclose_files(archive: ZipFile, whose: DataSubject) -> list[str]:
     return left_out
 
 
-def uploaded_files(whose: DataSubject) -> Iterator[StoredFile]:
+def uploaded_files(whose: DataSubject, *merged: DataSubject) -> Iterator[StoredFile]:
     """Find the files that somebody uploaded."""
-    rows = select(StoredFile).where(StoredFile.uploaded_by_id == whose.id)
+    ids = [account.id for account in (whose, *merged)]
+    rows = select(StoredFile).where(StoredFile.uploaded_by_id.in_(ids))
     yield from db.session.scalars(rows.order_by(StoredFile.id))
 
 

@@ -16,6 +16,7 @@ from portal.models import (
     Affiliation,
     AuditEvent,
     Base,
+    Delegate,
     Job,
     MailState,
     MergeRecord,
@@ -29,6 +30,7 @@ from portal.models import (
 from portal.platform import audit, jobs, mail
 from portal.platform.auth import actor_of
 from portal.platform.database import transaction
+from tests.factories.members import LONG_AGO
 from tests.feature.members.conftest import PASSWORD
 from tests.support.browser import Browser
 
@@ -377,3 +379,40 @@ def test_a_name_that_is_a_common_word_empties_no_letters_of_others(
 
 def letter(person, told):
     return mail.Letter(**mail.to(person), subject=Sentence("A letter"), paragraphs=(told,))
+
+
+@pytest.mark.both_databases
+def test_their_own_places_at_coming_events_go_to_who_waits(
+    app, browser, another_browser, session, make, somebody, two_of_us, letters
+):
+    ticket, theirs = make.ticket(make.Event(), 1), {"person": somebody, "email": ADDRESS}
+    own, waiting = make.guest(ticket, **theirs), make.guest(ticket, "waitlisted")
+    ask(app, session, somebody)
+    erase(browser, another_browser, session, two_of_us)
+    assert (own.state, waiting.state) == ("withdrawn", "offered")
+    of_company = select(Delegate.state).where(Delegate.organisation_id.is_not(None))
+    assert session.scalars(of_company).all() == ["confirmed"]
+    assert [letter.subject for letter in letters(ADDRESS)] == ["Your data is erased"]
+
+
+@pytest.mark.both_databases
+def test_a_name_or_an_address_within_a_longer_one_is_somebody_elses(
+    app, browser, another_browser, session, make, two_of_us, letters
+):
+    ole, firm = make.Person(name="Ole Berg", email="berg@x.example"), make.Organisation()
+    others = {"Ole Bergersen rang", "Nicole Berg", "Ole Bergø", "kari.berg@x.example"}
+    his = {"Ask OLE BERG.", "Ole Bergs søknad", "«Ole Berg»", "Hei\nOle Berg", "(berg@x.example)"}
+    for number, text in enumerate(others | his):
+        audit_line = {"action": "x", "subject_type": "organisation", "subject_id": firm.id}
+        session.add(AuditEvent(at=clock.now(), actor_name="", note=text, details={}, **audit_line))
+        session.add(Job(name="x", arguments={"text": text}, run_at=LONG_AGO, done_at=LONG_AGO))
+        letter = {"recipient": "else@example.org", "subject": "-", "html": "", "language": "en"}
+        sent = {"state": "sent", "sent_at": LONG_AGO, "message_id": f"{number}@x"}
+        session.add(OutgoingMail(text=text, named=f"\n{text}\n", **letter, **sent))
+    ask(app, session, ole)
+    erase(browser, another_browser, session, two_of_us)
+    notes = session.scalars(select(AuditEvent.note).where(AuditEvent.action == "x"))
+    assert set(notes) == others | {""}
+    work = session.scalars(select(Job.arguments).where(Job.name == "x"))
+    assert {arguments["text"] for arguments in work} == others
+    assert {letter.text for letter in letters("else@example.org")} == others | {""}

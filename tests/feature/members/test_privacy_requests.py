@@ -290,3 +290,26 @@ def test_every_deed_leaves_one_line_in_the_audit(app, browser, keeper, session, 
     leaves_one(browser.fill, "members.text_changes")
     leaves_one(keeper.send, "members.clearings", {"rules": ["sessions"]})
     leaves_one(keeper.send, "members.run_clearing", id=only(session, RetentionRun).id)
+
+
+def test_a_copy_holds_the_accounts_that_became_a_part_of_ones_own(app, browser, session, make):
+    person = make.Person(name="Kari Nes")
+    former = make.Person(name="Kari Berg", state="closed", merged_into_id=person.id)
+    upload = make.StoredFile(key="organisation/old", name="old.pdf", uploaded_by_id=former.id)
+    with app.app_context():
+        files.store().put(upload.key, b"%PDF-1.7 old")
+    browser.sign_in(person)
+    browser.send("members.ask_for_copy")
+    worked(app)
+    browser.open("GET", f"/files/{only(session, PersonalExport).file_id}")
+    archive = zipfile.ZipFile(io.BytesIO(browser.response.data))
+    names = {row["name"] for row in json.loads(archive.read("account.json"))}
+    assert names == {"Kari Nes", "Kari Berg"}
+    assert any(name.endswith("old.pdf") for name in archive.namelist())
+
+
+def test_staff_are_not_led_to_their_own_request(keeper):
+    keeper.fill("members.ask_privacy", {"kind": "rectify", "wish": "It is Anne."})
+    [row] = keeper.get("members.privacy_requests").select("main tbody tr")
+    assert not row.select("a")
+    assert "A colleague answers it" in row.text

@@ -19,6 +19,7 @@ from portal.platform.personal_data import (
     DataSubject,
     Erasure,
     by_person,
+    contains_whole,
     mentioned_in,
 )
 
@@ -46,13 +47,14 @@ def letters_about(whose: DataSubject) -> ColumnElement[bool]:
     them; where that is not kept, in all of it.
     """
     named, name = OutgoingMail.named, whose.name
-    filled = name if whose.has_distinct_name else f"\n{name}\n"
+    alone = named.icontains(f"\n{name}\n", autoescape=True)
+    in_gaps = contains_whole(named, name) if whose.has_distinct_name else alone
     unknown = func.coalesce(named, "") == ""
-    anywhere = or_(false(), *(column.icontains(name, autoescape=True) for column in WORDS))
+    anywhere = or_(false(), *(contains_whole(column, name) for column in WORDS))
     return or_(
         false(),
-        *(column.icontains(at, autoescape=True) for column in WORDS for at in whose.addresses),
-        named.icontains(filled, autoescape=True) if name else false(),
+        *(contains_whole(column, at) for column in WORDS for at in whose.addresses),
+        in_gaps if name else false(),
         unknown & anywhere if len(name) >= SHORT else false(),
     )
 
