@@ -2,7 +2,7 @@
 
 from portal.core.wording import N_
 from portal.members.accounts.policy import membership_staff
-from portal.members.accounts.service import staff_roles
+from portal.members.accounts.service import addresses, staff_roles
 from portal.members.organisations import jobs
 from portal.members.organisations.audit_actions import ContactAction, DomainAction
 from portal.members.organisations.service import successions
@@ -75,3 +75,4 @@ def init_app() -> None:
     audit.learn(ContactAction)
     signals.connect(staff_roles.PERSON_BLOCKED, successions.on_blocked)
     signals.connect(staff_roles.PERSON_UNBLOCKED, successions.on_unblocked)
+    signals.connect(addresses.PERSON_REACHABLE, successions.on_reachable)

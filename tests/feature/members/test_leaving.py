@@ -13,6 +13,7 @@ from portal.models import (
     AffiliationRole,
     Audience,
     Delegate,
+    EmailAddress,
     FormerDelegate,
     Invitation,
     InvitationState,
@@ -324,3 +325,38 @@ def test_an_invitation_that_they_never_used_is_no_way_back(
     leave(person)
     another_browser.sign_in(person)
     another_browser.send("members.accept_invitation", key=invitation.id, expect=409)
+
+
+def mark_address(browser, session, person, mark):
+    address = session.scalar(select(EmailAddress).filter_by(person_id=person.id, is_primary=True))
+    browser.send("members.mark_address", id=person.id, address_id=address.id, mark=mark)
+
+
+@pytest.mark.parametrize(
+    "ways_back", [("reachable",), ("reachable", "unblock"), ("unblock", "reachable")]
+)
+def test_no_successor_is_needed_once_nothing_keeps_them_away(
+    browser, session, make, boss, ways_back
+):
+    browser.sign_in(make.staff("administrator"))
+    mark_address(browser, session, boss, "unreachable")
+    if "unblock" in ways_back:
+        browser.send("members.run_account", id=boss.id, move="block")
+    for way in ways_back:
+        assert session.scalars(select(Succession.state)).all() == ["open"]
+        if way == "unblock":
+            browser.send("members.run_account", id=boss.id, move=way)
+        else:
+            mark_address(browser, session, boss, way)
+    assert session.scalars(select(Succession.state)).all() == ["dropped"]
+
+
+def test_no_successor_is_needed_for_who_is_reached_at_another_address(browser, session, make, boss):
+    other = EmailAddress(person=boss, address="b@x.example", domain="x.example")
+    other.verified_at = days(-1)
+    session.add(other)
+    browser.sign_in(make.staff("administrator"))
+    mark_address(browser, session, boss, "unreachable")
+    browser.sign_in(boss)
+    browser.send("members.primary_address", id=other.id)
+    assert session.scalars(select(Succession.state)).all() == ["dropped"]

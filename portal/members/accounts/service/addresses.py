@@ -1,5 +1,6 @@
 """Adding, choosing and removing addresses, and what is known of whether letters arrive."""
 
+from collections.abc import Callable
 from datetime import datetime
 from uuid import UUID
 
@@ -34,6 +35,8 @@ ONE_OF_US = Sentence(
     N_("This person works for the cluster. Only an administrator of the portal marks their"
        " addresses.")
 )  # fmt: skip
+#: Signal: letters to somebody get through again, or go to another address.
+PERSON_REACHABLE: list[Callable[..., None]] = []
 
 
 def raise_refusal(reason: Sentence | None) -> None:
@@ -113,6 +116,7 @@ def make_primary(row: EmailAddress, *, actor: Actor, now: datetime) -> None:
     consume_tokens(person.id, TokenPurpose.VERIFY, now=now)
     revoke_mailed_links(person.id, now=now)
     mail.queue(*addresses_mails.primary_changed(person, (old, row.address), row.address))
+    signals.send(PERSON_REACHABLE, person, actor=actor, now=now)
     audit.record(AddressAction.MADE_PRIMARY, person, actor=actor, now=now)
 
 
@@ -165,6 +169,8 @@ def mark_reachable(row: EmailAddress, *, actor: Actor, now: datetime) -> None:
     if row.delivery is Delivery.FINE:
         return
     row.delivery, row.unreachable_since, row.refusal = Delivery.FINE, None, ""
+    if row.is_primary:
+        signals.send(PERSON_REACHABLE, row.person, actor=actor, now=now)
     audit.record(AddressAction.REACHABLE, row.person, actor=actor, now=now)
 
 

@@ -14,6 +14,7 @@ from portal.models import (
     EmailAddress,
     Organisation,
     Person,
+    PersonState,
     Succession,
     SuccessionCause,
     SuccessionState,
@@ -108,8 +109,16 @@ def require_successors(person: Person, *, cause: SuccessionCause, now: datetime)
 
 
 def on_unblocked(person: Person, *, actor: Actor, now: datetime) -> None:
-    """Cancel the successions of somebody who may sign in again."""
-    theirs = (Succession.person_id == person.id, Succession.cause == SuccessionCause.BLOCKED)
+    """Cancel the successions of somebody who may sign in again, if letters reach them."""
+    on_reachable(person, actor=actor, now=now)
+
+
+def on_reachable(person: Person, *, actor: Actor, now: datetime) -> None:
+    """Cancel the successions of somebody who is neither blocked nor unreachable any more."""
+    if person.state is not PersonState.ACTIVE or mail.is_unreachable(person.email):
+        return
+    causes = (SuccessionCause.BLOCKED, SuccessionCause.UNREACHABLE)
+    theirs = (Succession.person_id == person.id, Succession.cause.in_(causes))
     cancel_successions(*theirs, actor=actor, now=now)
 
 
