@@ -4,12 +4,13 @@ Fixed windows by the `limits` library over a table of ours, so that all processe
 and a restart forgets nothing. If the database cannot count, the attempt fails with it: closed.
 """
 
+from collections.abc import Iterable
 from datetime import UTC, datetime, timedelta
 
 from limits import RateLimitItem, parse
 from limits.storage import Storage
 from limits.strategies import FixedWindowRateLimiter
-from sqlalchemy import case, delete, select, update
+from sqlalchemy import case, delete, false, or_, select, update
 from sqlalchemy.exc import DBAPIError
 
 from portal.core import clock
@@ -117,3 +118,15 @@ def is_full(limit: str, *names: str) -> bool:
 def forget(limit: str, *names: str) -> None:
     """Begin again with nothing counted."""
     LIMITER.clear(item(limit), *names)
+
+
+def forget_all(prefixes: Iterable[str]) -> None:
+    """Forget every counter whose key begins with one of these, in all its windows."""
+    begins = (Throttle.key.startswith(prefix, autoescape=True) for prefix in prefixes)
+    with separate_transaction() as connection:
+        connection.execute(delete(Throttle).where(or_(false(), *begins)))
+
+
+def allowed_tries(key: str) -> int:
+    """Return how many tries a counter allows: the library ends its key as in “/10/5/minute”."""
+    return int(key.split("/")[-3])

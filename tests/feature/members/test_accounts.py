@@ -220,7 +220,8 @@ def test_an_old_link_has_a_new_one_sent_and_tells_nobody_whose_it_was(
         browser.open("POST", form["action"], data={"csrf_token": token}, expect=302)
         pages.append((page.select_one("main").text, browser.response.location))
         work()
-    assert pages[0] == pages[1]
+    assert pages == [(pages[0][0], "/forgotten/sent"), (pages[0][0], "/forgotten")]
+    assert "We no longer know" in browser.get("members.forgotten").text
     browser.open("GET", path_in(letters("known@example.org")[2], "/reset/"))
 
 

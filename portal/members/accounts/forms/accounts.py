@@ -144,9 +144,9 @@ class AnotherLinkForm(Form):
         return form
 
     def read(self) -> None:
-        """Count the letter, whether there is an address or not."""
+        """Count the letter, where one is sent."""
         super().read()
-        if self.accepted:
+        if self.accepted and self.address:
             throttling.count_letter_to_account("forgotten", self.address)
 
 

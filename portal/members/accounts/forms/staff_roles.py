@@ -55,4 +55,4 @@ class UnlockForm(Form):
         """Forget the tries that were counted."""
         super().read()
         if self.accepted:
-            throttling.unlock((request.view_args or {})["id"])
+            throttling.lift_locks((request.view_args or {})["id"])

@@ -26,14 +26,16 @@ from portal.platform.auth.who import request_time
 [LETTERS_TO_ONE] = limits.LETTERS_TO.allowed
 [LETTERS_THERE_FROM_ONE] = limits.LETTERS_TO_FROM.allowed
 [LETTERS_HOME] = limits.LETTERS_KNOWN.allowed
-TRIES = 10
+#: The fewest tries that lock an account.
+TRIES = 5
 SIGN_IN = "sign-in"
 COOKIE = "browser"
 A_YEAR = 365 * 24 * 3600
 #: How many accounts one browser is known to.
 MOST = 5
-#: How the counters of sign-ins begin, as the library writes them.
-PREFIX = f"LIMITER/{SIGN_IN}/"
+LOCKS = (limits.SIGN_IN, limits.SIGN_IN_KNOWN, limits.FACTOR, limits.FACTOR_KNOWN)
+#: How the counters that lock an account begin, as the library writes them; its id follows.
+PREFIXES = tuple(f"LIMITER/{limit.counts}/" for limit in LOCKS)
 
 
 def count_sign_in(
@@ -150,8 +152,13 @@ def network() -> str:
 
 
 def unlock(person_id: UUID) -> None:
-    """Forget the tries for an account."""
+    """Forget the passwords that unknown browsers tried for an account."""
     throttle.forget(ACCOUNT, SIGN_IN, str(person_id))
+
+
+def lift_locks(person_id: UUID) -> None:
+    """Forget all tries for an account: of passwords and second factors, from any browser."""
+    throttle.forget_all(f"{prefix}{person_id}/" for prefix in PREFIXES)
 
 
 def signer() -> URLSafeSerializer:

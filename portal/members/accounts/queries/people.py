@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import Select, exists, select
+from sqlalchemy import Select, exists, or_, select
 from sqlalchemy.orm import joinedload
 
 from portal.core.addresses import email_address
@@ -24,6 +24,7 @@ from portal.models import (
     StaffGrant,
     Throttle,
 )
+from portal.platform import throttle
 from portal.platform.auth.who import IDLE
 from portal.platform.names import are_called
 from portal.platform.paging import Order, PageOfRows, page
@@ -119,30 +120,41 @@ def staff_grant(id: UUID, *, actor: Actor) -> StaffGrant:
 
 
 def locked_people(
-    prefix: str, *, most: int, now: datetime, actor: Actor
+    prefix: str | Sequence[str], *, most: int, now: datetime, actor: Actor
 ) -> Sequence[tuple[Person, datetime]]:
     """Return the people whose sign-in is throttled, and until when.
 
-    They are counted `most` times under a key that begins with a prefix and their id. An address
-    that is nobody's is counted under its digest, which is longer.
+    An address that is nobody's is counted under its digest, which is longer than an id.
     """
-    counters = db.session.execute(select_exhausted_counters(prefix, most=most, now=now))
-    ends = {row.key.removeprefix(prefix).partition("/")[0]: row.expires_at for row in counters}
-    ids = [UUID(text) for text in ends if len(text) == 36]
+    ends = lock_ends(prefix, most=most, now=now)
+    ids = [UUID(account) for account in ends if len(account) == 36]
     if not ids:
         return ()
     rows = Person.visible_to(actor).where(Person.id.in_(ids)).order_by(Person.email)
     return [(person, ends[str(person.id)]) for person in db.session.scalars(rows)]
 
 
-def is_locked(person_id: UUID, prefix: str, *, most: int, now: datetime) -> bool:
-    """Tell whether browsers that are not known have used up their tries for an account."""
-    used = select_exhausted_counters(f"{prefix}{person_id}/", most=most, now=now)
-    return db.session.execute(used).first() is not None
+def is_locked(person_id: UUID, prefix: str | Sequence[str], *, most: int, now: datetime) -> bool:
+    """Tell whether some tries for an account are used up."""
+    return str(person_id) in lock_ends(prefix, most=most, now=now)
 
 
-def select_exhausted_counters(prefix: str, *, most: int, now: datetime) -> Select[str, datetime]:
-    """Select the throttle counters that are at their limit. No key holds a “%” or a “_”."""
+def lock_ends(prefix: str | Sequence[str], *, most: int, now: datetime) -> dict[str, datetime]:
+    """Return when the last lock of each account ends; a key is “LIMITER/deed/account/…”."""
+    counters = select_exhausted_counters(prefix, most=most, now=now).add_columns(Throttle.count)
+    return {
+        key.split("/")[2]: expires_at
+        for key, expires_at, count in db.session.execute(counters.order_by(Throttle.expires_at))
+        if count >= throttle.allowed_tries(key)
+    }
+
+
+def select_exhausted_counters(
+    prefix: str | Sequence[str], *, most: int, now: datetime
+) -> Select[str, datetime]:
+    """Select the counters of one prefix or several that reached `most`. None holds “%” or “_”."""
+    prefixes = [prefix] if isinstance(prefix, str) else prefix
+    begins = or_(*(Throttle.key.like(f"{each}%") for each in prefixes))
     return select(Throttle.key, Throttle.expires_at).where(
-        Throttle.key.like(f"{prefix}%"), Throttle.count >= most, Throttle.expires_at > now
+        begins, Throttle.count >= most, Throttle.expires_at > now
     )

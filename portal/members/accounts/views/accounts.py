@@ -107,7 +107,10 @@ def address_of_letter(token: str, *, actor: Actor | None) -> str:
 @bp.post("/reset/<token>/again")
 @sees(on=address_of_letter, form=AnotherLinkForm, public=True)
 def ask_for_another_link(address: str, form: AnotherLinkForm) -> ResponseReturnValue:
-    """Send another letter to where the first one went. The answer is the same for any link."""
+    """Send another letter to where the first one went; where that is not known, ask for it."""
+    if not address:
+        flash(_("We no longer know where this link was sent. Write your address."), "warning")
+        return redirect(url_with_next(".forgotten"))
     accounts.ask_for_reset(address, after=next_path())
     return redirect(url_with_next(".forgotten_sent"))
 

@@ -6,7 +6,7 @@ from flask_babel import gettext as _
 
 from portal.members.accounts import policy
 from portal.members.accounts.forms.staff_roles import GrantForm, InviteStaffForm, UnlockForm
-from portal.members.accounts.forms.throttling import PREFIX, TRIES
+from portal.members.accounts.forms.throttling import PREFIXES, TRIES
 from portal.members.accounts.queries import people
 from portal.members.accounts.service import sessions, staff_roles
 from portal.members.accounts.workflow import PERSON
@@ -24,7 +24,7 @@ def staff_people() -> ResponseReturnValue:
     actor = current_actor()
     search = request.args.get("begins", "").strip()
     page = people.people(search, request.args.get("mark"), actor=actor)
-    locked = people.locked_people(PREFIX, most=TRIES, now=request_time(), actor=actor)
+    locked = people.locked_people(PREFIXES, most=TRIES, now=request_time(), actor=actor)
     return render_template(
         "members/staff_people.html",
         found=page,
@@ -57,7 +57,7 @@ def staff_person(person: Person) -> ResponseReturnValue:
         affiliations=people.affiliations(person.id, actor=actor),
         grants=people.staff_grants(person.id, actor=actor),
         sessions=people.live_sessions(person.id, now=now, actor=actor),
-        locked=people.is_locked(person.id, PREFIX, most=TRIES, now=now),
+        locked=people.is_locked(person.id, PREFIXES, most=TRIES, now=now),
         kinds=people.kinds_of_factors(person.id),
         moves=PERSON.open_to(person, actor=actor),
         timeline=audit.timeline(person, request.args.get("mark"), internal=True),

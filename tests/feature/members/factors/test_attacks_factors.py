@@ -2,6 +2,8 @@
 
 from datetime import timedelta
 
+import pytest
+
 from tests.feature.members.factors.conftest import NOON, code_at, enter
 from tests.support.browser import Browser
 
@@ -49,3 +51,24 @@ def test_the_mark_of_one_account_is_none_of_another(app, browser, holder, with_a
     for _ in range(5):
         thief.fill("members.second_step", {"code": "123456"}, expect=422)
     browser.fill("members.second_step", {"code": "123456"}, expect=429)
+
+
+@pytest.mark.parametrize("is_known", [False, True])
+def test_an_administrator_lifts_the_lock_of_the_second_step(
+    browser, another_browser, make, with_app, at, is_known
+):
+    one = with_app()
+    at(LATER)
+    if is_known:
+        enter(browser, one.person)
+        browser.fill("members.second_step", {"code": code_at(one.secret, LATER)})
+        browser.sign_out()
+    enter(browser, one.person)
+    for _ in range(5):
+        browser.fill("members.second_step", {"code": "123456"}, expect=422)
+    enter(browser, one.person)  # the right password lifts nothing
+    browser.fill("members.second_step", {"code": "123456"}, expect=429)
+    another_browser.sign_in(make.staff("administrator", factor_since=NOON), now=LATER)
+    assert "Locked out for a while" in another_browser.get("members.staff_people").text
+    another_browser.press("members.staff_person", "Let them try again", id=one.person.id)
+    browser.fill("members.second_step", {"code": "123456"}, expect=422)
