@@ -68,4 +68,5 @@ class MembershipApplicationAction(AuditAction):
     APPROVED = "joining.approved", N_("Approved the application")
     DECLINED = "joining.declined", N_("Declined the application")
     WITHDRAWN = "joining.withdrawn", N_("Withdrew the application")
+    SUPERSEDED = "joining.superseded", N_("Closed the application: the organisation is a member")
     LAPSED = "joining.lapsed", N_("Nobody answered the question in time")

@@ -181,6 +181,20 @@ JOINING: Workflow[MembershipApplication, Actor] = Workflow(
         may=policy.speaks_for_applicant,
     ),
     Move(
+        name="fulfil",
+        label=N_("Approve"),
+        sources=(S.SUBMITTED, S.ASKED, S.DEFERRED),
+        target=S.APPROVED,
+        may=policy.continues_application,
+    ),
+    Move(
+        name="supersede",
+        label=N_("Withdraw"),
+        sources=OPEN_JOINING,
+        target=S.WITHDRAWN,
+        may=policy.continues_application,
+    ),
+    Move(
         name="lapse",
         label=N_("Give up waiting"),
         sources=(S.ASKED,),

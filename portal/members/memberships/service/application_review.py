@@ -76,6 +76,8 @@ def assign(row: MembershipApplication, handler: Person, *, actor: Actor, now: da
         raise Mistake("handler", NOT_A_HANDLER)
     if affiliations.live_affiliation(handler.id, row.organisation_id):
         raise Mistake("handler", THEIRS)
+    if row.handler_id == handler.id:
+        return
     row.handler_id = handler.id
     if handler.id != actor.id:
         mail.queue(*applications_mails.application_assigned(row, handler, actor.name))

@@ -20,8 +20,10 @@ from portal.members.memberships.service.application_steps import (
     lock_application,
     staff_recipients,
 )
+from portal.members.memberships.service.memberships import periods_of
 from portal.members.memberships.workflow import JOINING
 from portal.members.organisations.queries.organisations import membership_status, today
+from portal.members.organisations.rules import memberships as memberships_rules
 from portal.members.organisations.service import affiliations, seats
 from portal.members.organisations.service.organisations import CONFIRM_FIRST
 from portal.models import (
@@ -30,12 +32,13 @@ from portal.models import (
     ConsentEvent,
     JoiningMessage,
     JoiningState,
+    Membership,
     MembershipApplication,
     MembershipStatus,
     MembershipTier,
     Organisation,
 )
-from portal.platform import audit, mail
+from portal.platform import audit, cluster, mail
 from portal.platform.counters import following
 from portal.platform.versions import require_version
 
@@ -205,3 +208,50 @@ def withdraw(row: MembershipApplication, reason: str, *, actor: Actor, now: date
         now=now,
         about=audit_context(row, step=step),
     )
+
+
+def close_fulfilled(
+    membership: Membership, *, actor: Actor, now: datetime
+) -> MembershipApplication | None:
+    """Close the open application of an organisation that became a member another way.
+
+    It is approved, and returned, if it was sent for the kind that was given; else it is withdrawn.
+    One that is locked is being answered, by somebody who waits for the organisation's lock.
+    """
+    waiting = select(MembershipApplication).where(
+        MembershipApplication.organisation_id == membership.organisation_id,
+        MembershipApplication.state.in_(OPEN_JOINING),
+    )
+    row = db.session.scalar(waiting.with_for_update(skip_locked=True))
+    if row is None:
+        return None
+    periods, grace = periods_of(membership), cluster.grace()
+    if (
+        memberships_rules.status(membership, periods, today=today(now=now), grace=grace)
+        not in COUNTS
+    ):
+        return None
+    if row.submitted_at is None or row.tier_id != periods[-1].tier_id:
+        close(row, "supersede", MembershipApplicationAction.SUPERSEDED, actor=actor, now=now)
+        return None
+    membership.billing_email = row.billing_email or membership.billing_email
+    membership.invoice_reference = row.invoice_reference or membership.invoice_reference
+    with db.session.no_autoflush:  # the row meets its constraints only when it is approved
+        row.membership = membership
+        close(row, "fulfil", MembershipApplicationAction.APPROVED, actor=actor, now=now)
+    return row
+
+
+def close(
+    row: MembershipApplication,
+    move: str,
+    action: MembershipApplicationAction,
+    *,
+    actor: Actor,
+    now: datetime,
+) -> None:
+    """Make the last move of an application, and record it."""
+    step = JOINING.make(move, row, actor=actor, now=now)
+    row.answer_by = row.deferred_until = None
+    row.decided_at, row.decided_by_id = now, actor.id
+    audit.record(action, row, actor=actor, now=now, about=audit_context(row, step=step))

@@ -4,12 +4,21 @@ from datetime import date, datetime
 
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
+from portal.members.memberships.mails.applications import application_approved
 from portal.members.memberships.queries import terms
-from portal.members.memberships.service.memberships import change_tier, renew, start_membership
+from portal.members.memberships.service import applications
+from portal.members.memberships.service.application_steps import applicant_recipients
+from portal.members.memberships.service.memberships import (
+    Span,
+    change_tier,
+    renew,
+    start_membership,
+)
 from portal.members.memberships.service.status_changes import note_return
 from portal.members.memberships.service.tier_changes import announce_tier
 from portal.members.memberships.service.tier_requests import announce_grant, close_fulfilled
 from portal.models import Actor, Membership, MembershipPeriod, MembershipTier, Organisation
+from portal.platform import mail
 
 TWO = Sentence(
     N_("Here two people approve a new member: the organisation applies, and one of you approves it"
@@ -34,7 +43,17 @@ def start_at_once(
     if terms.tier_requires_two(tier):
         raise Refused(TWO)
     span = {"from_on": from_on, "to_on": to_on}
-    return start_membership(organisation, tier, **span, actor=actor, now=now)
+    membership = start_membership(organisation, tier, **span, actor=actor, now=now)
+    answer_application(membership, (from_on, to_on), actor=actor, now=now)
+    return membership
+
+
+def answer_application(membership: Membership, span: Span, *, actor: Actor, now: datetime) -> None:
+    """Close the application of a new member, and welcome those who got what they applied for."""
+    if row := applications.close_fulfilled(membership, actor=actor, now=now):
+        readers, number = applicant_recipients(row), membership.number
+        mail.queue(*application_approved(row, number=number, period=span, readers=readers))
+        note_return(membership, span[0], now=now)
 
 
 def renew_at_once(
@@ -53,6 +72,7 @@ def renew_at_once(
     for request in close_fulfilled({membership.id: tier.id}, actor=actor, now=now):
         note_return(membership, from_on, now=now)
         announce_grant(request, from_on, now=now)
+    answer_application(membership, (from_on, to_on), actor=actor, now=now)
     return period
 
 

@@ -327,3 +327,34 @@ def test_what_was_declined_is_not_taken_up_for_a_member(browser, make, submissio
     browser.fill("members.decline_joining", {"reason": "No."}, id=submission.id)
     make.MembershipPeriod(membership=make.Membership(organisation=firm))
     browser.send("members.resume_joining", id=submission.id, expect=409)
+
+
+def test_an_application_that_is_given_twice_is_told_of_once(
+    browser, submission, staff, make, letters
+):
+    other = make.staff("membership")
+    browser.sign_in(staff)
+    for _time in range(2):
+        browser.send("members.assign_joining", {"handler": str(other.id)}, id=submission.id)
+    assert len(letters(other.email)) == 1
+
+
+@pytest.mark.both_databases
+def test_a_membership_started_by_hand_answers_the_application(
+    browser, open_question, staff, firm, tier, founder, letters
+):
+    open_question.invoice_reference = "PO 7"
+    browser.sign_in(staff)
+    browser.fill("members.start_membership", {"tier": str(tier.id)}, slug=firm.slug)
+    assert (open_question.state, open_question.membership.invoice_reference) == ("approved", "PO 7")
+    assert [each.subject for each in letters(founder.email)] == ["Welcome: Nordlys is a member"]
+
+
+@pytest.mark.parametrize("sent", [False, True])
+def test_a_draft_or_an_application_for_another_kind_is_closed_by_it(
+    browser, make, staff, firm, tier, founder, sent
+):
+    application = make.MembershipApplication(organisation=firm, applicant=founder, sent=sent)
+    browser.sign_in(staff)
+    browser.fill("members.start_membership", {"tier": str(tier.id)}, slug=firm.slug)
+    assert application.state is JoiningState.WITHDRAWN
