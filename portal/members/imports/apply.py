@@ -25,7 +25,7 @@ from portal.members.imports.plan.rows import plan_row, update_records
 from portal.members.imports.queries import organisations_above
 from portal.members.imports.reader.values import Finding, Values, number_kind, read_rows
 from portal.members.imports.workflow import IMPORT
-from portal.members.memberships.service import memberships
+from portal.members.memberships.service import applications, memberships
 from portal.members.organisations.service import affiliations, organisations
 from portal.models import (
     PORTAL,
@@ -56,6 +56,10 @@ MEANWHILE = Sentence(
        " meanwhile. Import the row again.")
 )  # fmt: skip
 CLASH = Sentence(N_("Somebody saved the same at the same moment. Import the row again."))
+OWN = Sentence(
+    N_("Nobody imports a role for themselves, or the number or membership of an organisation of"
+       " their own. A colleague has to import this row.")
+)  # fmt: skip
 
 
 def write_batch(list_id: UUID, *, now: datetime) -> bool:
@@ -116,6 +120,8 @@ def write_row(
         return plan.findings
     if plan.steps and [to_json(step) for step in plan.steps] != one.steps:
         return [Finding(field="", reason=MEANWHILE)]
+    if is_own_matter(plan, actor=actor) or first_has_own_matter(plan, of, now=now):
+        return [Finding(field="", reason=OWN)]
     try:
         with db.session.begin_nested():
             apply_plan(plan, listed=of.defaults.get("listed", True), actor=actor, now=now)
@@ -125,6 +131,25 @@ def write_row(
         return [Finding(field="", reason=CLASH)]
     update_records(plan)
     return ()
+
+
+def is_own_matter(plan: Plan, *, actor: Actor) -> bool:
+    """Tell whether a row does for somebody's own good what no page lets them do."""
+    id = plan.company.id if plan.company else None
+    own_role = any(each.role and each.record.id == actor.id for each in plan.people)
+    if own_role and not actor.administers(id):
+        return True
+    changes_invoices = plan.invoices and not actor.represents(id)
+    decides = plan.number or plan.periods or plan.ends_on or changes_invoices
+    return bool(decides) and actor.belongs_to(id)
+
+
+def first_has_own_matter(plan: Plan, of: MemberImport, *, now: datetime) -> bool:
+    """Tell whether a row begins a membership that is the own matter of the first of two."""
+    if not plan.begins or of.first_confirmed_by_id is None:
+        return False
+    first = db.session.get_one(Person, of.first_confirmed_by_id)
+    return is_own_matter(plan, actor=actor_of(first, now=now))
 
 
 def apply_plan(plan: Plan, *, listed: bool = True, actor: Actor, now: datetime) -> None:
@@ -257,6 +282,8 @@ def apply_membership(
             memberships.renew(row, tier, **span, actor=actor, now=now)
         else:
             row = memberships.start_membership(organisation, tier, **span, actor=actor, now=now)
+    if row and plan.periods and not plan.ends_on:
+        applications.close_fulfilled(row, actor=actor, now=now)
     if row and plan.invoices:
         memberships.write_invoices(row, plan.invoices, actor=actor, now=now)
     if row and plan.ends_on:

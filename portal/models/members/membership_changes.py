@@ -180,9 +180,10 @@ class Exclusion(WithReason, Row):
 
     @classmethod
     def visible_to(cls, actor: Actor) -> Select[Exclusion]:
-        """Select what this person may see: staff who look after membership, everything."""
-        everything = select(cls)
-        return everything if actor.works_on(StaffRole.MEMBERSHIP) else everything.where(false())
+        """Select what this person may see: membership staff, but not about their own."""
+        if not actor.works_on(StaffRole.MEMBERSHIP):
+            return select(cls).where(false())
+        return select(cls).where(cls.membership.has(actor.is_outside(Membership.organisation_id)))
 
 
 class TierRequest(WithReason, Row):

@@ -324,3 +324,43 @@ def test_the_number_of_a_company_that_was_taken_over_makes_no_new_one(browser, s
     row = checked(browser, session, work, csv(HEADINGS, FJORD))
     assert verdicts(session, row) == {2: "wrong"}
     assert "is a part of Kept" in browser.get("members.member_import", id=row.id).main.text
+
+
+def test_staff_import_no_role_for_themselves_and_no_membership_of_their_own(
+    browser, session, work, make, staff
+):
+    make.MembershipTier(code="gold")
+    own = make.Organisation(display_name="Own", legal_name="Own")
+    make.Affiliation(person=staff, organisation=own, role="member")
+    content = csv(
+        ["Navn", "Kontaktperson", "E-post", "Rolle", "Medlemskap", "Fra"],
+        ["Own", staff.name, staff.email, "Administrator", "", ""],
+        ["Other", staff.name, staff.email, "Administrator", "", ""],
+        ["Own", "", "", "", "gold", str(today())],
+        ["Own", "Kari Ås", "kari@own.example", "Administrator", "", ""],
+    )
+    row = written(browser, session, work, content)
+    assert {number for number, _field in reasons(session, row)} == {2, 3, 4}
+    assert session.scalars(select(Membership)).all() == []
+    assert session.scalars(select(Affiliation.role).filter_by(person=staff)).all() == ["member"]
+    assert row.tallies["written"] == 1
+
+
+def test_the_first_of_two_confirms_no_membership_of_their_own(browser, session, work, make, staff):
+    make.MembershipTier(code="gold", two_approve=True)
+    make.Affiliation(person=staff, organisation=make.Organisation(display_name="Own"))
+    row = checked(browser, session, work, csv(MEMBERS, ["Own", "", "gold", str(today()), ""]))
+    for person in (staff, make.staff("membership")):
+        browser.sign_in(person)
+        browser.send("members.confirm_import", {"edited_version": str(row.version)}, id=row.id)
+    work()
+    session.rollback()
+    assert (row.state, session.scalars(select(Membership)).all()) == ("done", [])
+
+
+@pytest.mark.parametrize(("last", "state"), [("", "approved"), ("2020-12-31", "submitted")])
+def test_a_membership_that_runs_answers_an_application(browser, session, work, make, last, state):
+    tier, firm = make.MembershipTier(code="gold"), make.Organisation(display_name="Nordlys")
+    application = make.MembershipApplication(organisation=firm, tier=tier, sent=True)
+    written(browser, session, work, csv(MEMBERS, ["Nordlys", "", "gold", "2020-01-01", last]))
+    assert application.state == state
