@@ -57,6 +57,8 @@ class PeriodForm(Form):
                 (p.to_on for p in periods), default=organisations.today(now=request_time())
             )
             form.from_on.data, form.to_on.data = begins, a_year_after(begins)
+            if isinstance(subject, Membership) and subject.ends_on and subject.ends_on > begins:
+                form.to_on.data = min(form.to_on.data, subject.ends_on)
             form.tier.data = next((str(p.tier_id) for p in periods if p.to_on == begins), None)
         return form
 

@@ -15,6 +15,7 @@ from portal.models import MembershipTier
 from portal.platform import cluster
 from portal.platform.auth.who import request_time
 from portal.platform.language import says
+from portal.web.forms.fields import NewKey
 from portal.web.forms.form import Edited, Form
 
 
@@ -25,6 +26,7 @@ class StartForm(Edited, Form):
 class RenewalsForm(Form):
     """Which memberships a run renews."""
 
+    key = NewKey()
     last_from = day_field(_("The period ends on this day or later"))
     last_until = day_field(_("The period ends on this day or earlier"))
     tier = SelectField(_("Kind of membership"), [Optional()])

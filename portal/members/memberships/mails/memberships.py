@@ -187,17 +187,25 @@ def notice_withdrawn(
     )
 
 
+PERIOD_COSTS = N_("This period costs %(price)s, excluding VAT.")
+YEAR_COSTS = N_("A whole year costs %(price)s, excluding VAT.")
+LAST_PERIOD = Sentence(N_("It is the last period: the membership ends with it."))
+
+
 def membership_renewed(
-    line: RenewalLine, organisation: Organisation, tier: Bilingual, *, to: Person
+    line: RenewalLine,
+    organisation: Organisation,
+    tier: Bilingual,
+    *,
+    to: Person,
+    is_last: bool = False,
 ) -> Letter:
-    """Tell a member that its membership goes on, and what it pays for that."""
+    """Tell a member that its membership goes on, and its price; the last may be no whole year."""
     words = {
         "organisation": organisation.display_name, "tier": tier, "first": line.from_on,
         "last": day_before(line.to_on),
     }  # fmt: skip
-    costs = Sentence(
-        N_("This period costs %(price)s, excluding VAT."), {"price": Money(line.price_ore or 0)}
-    )
+    costs = Sentence(YEAR_COSTS if is_last else PERIOD_COSTS, {"price": Money(line.price_ore or 0)})
     return Letter(
         **mail.to(to),
         subject=Sentence(N_("The membership of %(organisation)s goes on"), words),
@@ -205,6 +213,7 @@ def membership_renewed(
             hello(to),
             Sentence(N_("The membership of %(organisation)s is renewed: %(tier)s, from %(first)s to"
                         " %(last)s. Thank you for being with us."), words),
+            *([LAST_PERIOD] if is_last else []),
             *([costs] if line.price_ore else []),
             Sentence(N_("There you see what it brings, what of it is used, and how it can be"
                         " changed or ended.")),

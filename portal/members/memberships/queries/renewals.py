@@ -12,6 +12,7 @@ from sqlalchemy import (
     String,
     cast,
     exists,
+    extract,
     func,
     literal,
     null,
@@ -96,10 +97,11 @@ def memberships_to_renew(
 def select_due(*, now: datetime) -> TaskQuery:
     """Count, for the desk, the last periods that nobody renewed: over, or in the next weeks.
 
-    Members that gave notice, have lapsed or are suspended are none of them. `name` is the first day
-    after the earliest.
+    Members that leave before they would lapse, have lapsed or are suspended are none of them.
+    `name` is the first day after the earliest.
     """
     today = cluster.today(now=now)
+    seconds_left = extract("epoch", Membership.ends_on) - extract("epoch", MembershipPeriod.to_on)
     renewed = exists().where(
         LaterPeriod.membership_id == MembershipPeriod.membership_id,
         LaterPeriod.to_on > MembershipPeriod.to_on,
@@ -116,7 +118,7 @@ def select_due(*, now: datetime) -> TaskQuery:
         .where(
             MembershipPeriod.to_on > today - cluster.grace(),
             MembershipPeriod.to_on <= today + SOON,
-            Membership.ends_on.is_(None),
+            or_(Membership.ends_on.is_(None), seconds_left > cluster.grace().total_seconds()),
             or_(Membership.suspended_from.is_(None), Membership.suspended_to <= today),
             ~renewed,
         )

@@ -110,7 +110,7 @@ def renew(
         for line in lines
         if last_periods.get(line.membership_id) == (line.from_on, line.tier_id)
         and members[line.membership_id].organisation_id == line.organisation_id
-        and still_fits(members[line.membership_id], today=today)
+        and still_fits(members[line.membership_id], today=today, to_on=line.to_on)
         and companies[line.organisation_id].confirmed_at is not None
     ]
     db.session.add_all(period(line, now=now) for line in good)
@@ -142,11 +142,10 @@ def last_periods_of(ids: Sequence[UUID]) -> dict[UUID, tuple[date, UUID]]:
     return {id: (to_on, tier_id) for id, to_on, tier_id in db.session.execute(rows)}
 
 
-def still_fits(membership: Membership, *, today: date) -> bool:
-    """Tell whether a membership may still be renewed as the preview said."""
-    return membership.ends_on is None and not memberships_rules.is_suspended(
-        membership, today=today
-    )
+def still_fits(membership: Membership, *, today: date, to_on: date = date.max) -> bool:
+    """Tell whether a membership may still be renewed up to a day, as the preview said."""
+    lasts = membership.ends_on is None or membership.ends_on >= to_on
+    return lasts and not memberships_rules.is_suspended(membership, today=today)
 
 
 def period(line: RenewalLine, *, now: datetime) -> MembershipPeriod:
@@ -174,10 +173,16 @@ def letters(
     """Tell the people of each member that it goes on."""
     names = {tier.id: tier_name(tier) for tier in tiers_queries.tiers()}
     recipients = exclusions.people_to_notify([company.id for _line, company in renewed], now=now)
+    of_lines = Membership.id.in_([line.membership_id for line, _company in renewed])
+    ends = {
+        id: day
+        for id, day in db.session.execute(select(Membership.id, Membership.ends_on).where(of_lines))
+    }
     for line, company in renewed:
+        is_last = ends[line.membership_id] == line.to_on
         for person in recipients.get(company.id, ()):
             yield memberships_mails.membership_renewed(
-                line, company, names[line.tier_id], to=person
+                line, company, names[line.tier_id], to=person, is_last=is_last
             )
 
 

@@ -42,14 +42,23 @@ Tally = Mapping[str, int]
 
 
 def begin(
-    last_from: date, last_until: date, *, tier: MembershipTier | None, actor: Actor, now: datetime
+    last_from: date,
+    last_until: date,
+    *,
+    tier: MembershipTier | None,
+    key: UUID | None = None,
+    actor: Actor,
+    now: datetime,
 ) -> RenewalRun:
-    """Begin a run for members whose last day lies in a window. Nobody is renewed by that."""
+    """Begin a run for members whose last day lies in a window, once for each key."""
     if not accounts_policy.membership_staff(actor):
         raise NotAllowed
+    if key and (existing := db.session.get(RenewalRun, key)):
+        return existing
     if last_until < last_from:
         raise Mistake("last_until", BACKWARDS)
     row = RenewalRun(
+        id=key or uuid7(),
         last_from=last_from,
         last_until=last_until,
         tier_id=tier.id if tier else None,
@@ -105,14 +114,19 @@ def plan_line(each: Any, *, today: date) -> dict[str, Any]:
         "organisation_id": each.organisation_id,
         "tier_id": each.tier_id,
         "from_on": from_on,
-        "to_on": to_on,
+        "to_on": min(to_on, each.ends_on) if outlasts_grace(each) else to_on,
         "verdict": verdict(each, today=today),
     }
 
 
+def outlasts_grace(each: Any) -> bool:
+    """Tell whether a membership has a last day, and would lapse before it without a renewal."""
+    return each.ends_on is not None and each.ends_on > each.to_on + cluster.grace()
+
+
 def verdict(each: Any, *, today: date) -> RenewalVerdict:
     """Say whether a member is renewed, or why not."""
-    if each.ends_on is not None:
+    if each.ends_on is not None and not outlasts_grace(each):
         return RenewalVerdict.RESIGNED
     if memberships.is_suspended(each, today=today):
         return RenewalVerdict.SUSPENDED

@@ -52,6 +52,7 @@ def new_renewals(form: RenewalsForm) -> ResponseReturnValue:
         form.last_from.data,
         form.last_until.data,
         tier=form.chosen_tier(),
+        key=form.key.data,
         actor=current_actor(),
         now=request_time(),
     )

@@ -22,6 +22,7 @@ from portal.models import (
     VatCode,
 )
 from portal.platform.database import transaction
+from tests.support.browser import filled_in
 
 WINDOW = {"last_from": "2026-12-01", "last_until": "2026-12-31", "tier": ""}
 YEAR = ("2026-01-01", "2027-01-01")
@@ -253,3 +254,33 @@ def test_a_run_answers_who_asked_for_the_period_that_it_gives(
     work()
     session.expire_all()
     assert [each.state for each in requests] == ["granted", "asked"]
+
+
+@pytest.mark.both_databases
+def test_who_would_lapse_before_their_notice_is_over_is_renewed_to_its_last_day(
+    browser, session, make, member, silver, begun, work, letters, time_machine
+):
+    time_machine.move_to("2026-12-10T09:00:00+01:00", tick=False)
+    make.TierPrice(tier=silver, from_on=date(2020, 1, 1))
+    leaves = member(YEAR, ends_on=date(2027, 6, 10), end_reason="resigned")
+    in_grace = member(YEAR, ends_on=date(2027, 3, 2), end_reason="resigned")
+    chair = make.colleague(leaves.organisation, "representative")
+    run = begun()
+    assert "Renew one membership" in browser.get("site.desk").text
+    form = browser.get("members.renew", slug=leaves.organisation.slug)
+    assert form.select_one("[name=to_on]")["value"] == "2027-06-10"
+    browser.press("members.renewal_run", "Renew 1 member", id=run.id)
+    assert browser.get("members.renewal_run", id=run.id).main.h2.text == "0 of 1 member"
+    work()
+    [letter] = letters(chair.email)
+    assert "It is the last period" in letter.text
+    assert "This period costs" not in letter.text
+    assert (len(in_grace.periods), periods(session)[-1]) == (1, (date(2027, 1, 1), leaves.ends_on))
+
+
+def test_a_run_that_is_begun_twice_is_there_once(browser, session, staff):
+    browser.sign_in(staff)
+    answers = filled_in(browser.get("members.new_renewals").select_one("main form"))
+    for _time in range(2):
+        browser.send("members.new_renewals", answers)
+    assert len(session.scalars(select(RenewalRun)).all()) == 1
