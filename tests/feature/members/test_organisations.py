@@ -17,6 +17,7 @@ from portal.models import (
     StoredFile,
 )
 from tests.feature.members.conftest import FACTS, NUMBER
+from tests.support.browser import filled_in
 from tests.support.statements import recorded_statements
 
 
@@ -315,3 +316,33 @@ def test_every_page_of_the_room_speaks_norwegian(browser, make, make_listed):
         browser.get(f"members.{page}", slug=organisation.slug)
     for page in ("account", "change_password", "new_organisation", "register", "directory"):
         browser.get(f"members.{page}")
+
+
+def test_an_organisation_without_a_number_that_is_sent_twice_is_there_once(
+    browser, session, make, founder
+):
+    answers = filled_in(browser.get("members.register").select_one("main form")) | FACTS
+    for _time in range(2):
+        browser.send("members.register", answers)
+    assert len(session.scalars(select(Organisation)).all()) == 1
+    browser.sign_in(make.Person())
+    browser.send("members.register", FACTS | {"key": answers["key"]})
+    assert browser.response.location == "/organisations/nordlys-robotics-2"
+
+
+def test_staff_who_send_an_organisation_twice_register_it_once(browser, make, letters):
+    browser.sign_in(make.staff("membership"))
+    answers = filled_in(browser.get("members.register_for").select_one("main form")) | FACTS
+    answers |= {"number_kind": "none", "person_name": "Ola", "person_email": "ola@example.org"}
+    for _time in range(2):
+        browser.send("members.register_for", answers | {"another": "y"})
+    assert len(letters("ola@example.org")) == 1
+
+
+def test_a_preview_links_to_all_news_only_where_there_is_such_a_page(browser, make, make_listed):
+    for organisation, links in ((make_listed(), 1), (make.Organisation(), 0)):
+        make.story(title="We won", organisations=[organisation])
+        browser.sign_in(make.colleague(organisation))
+        page = browser.get("members.preview", slug=organisation.slug, viewer="member")
+        assert "We won" in page.text
+        assert len(page.select("a[href^='/news/members/']")) == links

@@ -324,3 +324,12 @@ def test_who_joins_by_an_invitation_asks_to_join_no_more(another_browser, make, 
     another_browser.sign_in(person)
     press(another_browser, address, "Accept")
     assert request.state == "withdrawn"
+
+
+def test_who_is_blocked_is_listed_without_a_link(browser, make, firm):
+    blocked, active = make.colleague(firm, "member", state="blocked"), make.colleague(firm)
+    browser.sign_in(make.staff("programmes"))
+    page = browser.get("members.people", slug=firm.slug)
+    assert blocked.name in page.main.text
+    assert not page.select(f"a[href='/people/{blocked.id}']")
+    assert page.select(f"a[href='/people/{active.id}']")

@@ -21,7 +21,7 @@ from portal.models import (
 )
 from tests.factories.members import today
 from tests.feature.members.conftest import PASSWORD
-from tests.support.browser import Browser
+from tests.support.browser import Browser, filled_in
 from tests.support.statements import recorded_statements
 
 
@@ -355,3 +355,25 @@ def test_the_home_page_shows_members_in_one_statement(browser, make):
         page = browser.get("site.home")
     assert "Shown 2" in page.text
     assert len(after) == len(before)
+
+
+def test_the_lock_of_a_known_browser_is_lifted_too(browser, another_browser, holder, admin):
+    person = holder()
+    right = {"email": person.email, "password": PASSWORD}
+    another_browser.fill("members.sign_in", right)
+    another_browser.sign_out()
+    for _ in range(10):
+        another_browser.fill("members.sign_in", right | {"password": "a guess"}, expect=422)
+    another_browser.fill("members.sign_in", right, expect=429)
+    browser.press("members.staff_person", "Let them try again", id=person.id)
+    another_browser.fill("members.sign_in", right)
+
+
+def test_an_enquiry_that_is_sent_twice_is_there_once_unless_it_was_corrected(
+    browser, session, letters
+):
+    answers = filled_in(browser.get("members.enquire").select_one("main form")) | WISH
+    for email in ("ola@example.org", "ola@example.org", "ola@example.com"):
+        browser.send("members.enquire", answers | {"email": email})
+    assert (len(letters("ola@example.org")), len(letters("ola@example.com"))) == (1, 1)
+    assert len(session.scalars(select(MembershipEnquiry)).all()) == 2

@@ -15,7 +15,7 @@ from portal.members.organisations.queries import organisations
 from portal.models import Benefit, BenefitYear, Membership, MembershipTier
 from portal.platform.auth.who import request_time
 from portal.platform.language import says
-from portal.web.forms.fields import WholeField
+from portal.web.forms.fields import NewKey, WholeField
 from portal.web.forms.form import Form
 from portal.web.forms.words import WordField, choices
 
@@ -77,6 +77,7 @@ class BenefitForm(Form):
 class UseForm(Form):
     """That a member used some of a benefit."""
 
+    key = NewKey()
     benefit = SelectField(_("Benefit"), [InputRequired(_("Choose a benefit."))])
     used_on = day_field(_("Day"))
     quantity = WholeField(

@@ -2,8 +2,10 @@
 
 from dataclasses import asdict, dataclass
 from datetime import date, datetime
+from uuid import UUID
 
 from sqlalchemy import or_, select
+from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Bilingual, Sentence
@@ -90,9 +92,15 @@ def change_benefit(
 
 
 def use_benefit(
-    membership: Membership, benefit: Benefit, use: Use, *, actor: Actor, now: datetime
+    membership: Membership,
+    benefit: Benefit,
+    use: Use,
+    *,
+    key: UUID | None = None,
+    actor: Actor,
+    now: datetime,
 ) -> BenefitUse:
-    """Note that a member used some of a benefit.
+    """Note that a member used some of a benefit, once for each key.
 
     The membership is locked first: of two who note the last one at once, the second is refused.
     What is given as goodwill is noted and not counted.
@@ -100,20 +108,29 @@ def use_benefit(
     if not memberships_policy.records_use(actor, membership):
         raise NotAllowed
     lock_membership(membership, now=now)
+    if key and (existing := db.session.get(BenefitUse, key)):
+        return existing
     require_right_to_benefit(membership, benefit, use, now=now)
     remaining = periods.quantity_left(
         benefit.quantity, benefits.used_quantity(membership, benefit, day=use.used_on)
     )
     if use.quantity > remaining and not use.goodwill:
         raise Mistake("quantity", Sentence(TOO_MUCH, {"left": remaining}))
-    return write_use(membership, benefit, use, actor=actor, now=now)
+    return write_use(membership, benefit, use, key=key, actor=actor, now=now)
 
 
 def write_use(
-    membership: Membership, benefit: Benefit, use: Use, *, actor: Actor, now: datetime
+    membership: Membership,
+    benefit: Benefit,
+    use: Use,
+    *,
+    key: UUID | None = None,
+    actor: Actor,
+    now: datetime,
 ) -> BenefitUse:
     """Add a line to the ledger of a membership."""
     row = BenefitUse(
+        id=key or uuid7(),
         membership_id=membership.id,
         benefit_id=benefit.id,
         recorded_by_id=actor.id,

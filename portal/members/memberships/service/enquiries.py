@@ -2,6 +2,9 @@
 
 from dataclasses import asdict, dataclass
 from datetime import datetime
+from uuid import UUID
+
+from uuid_utils.compat import uuid7
 
 from portal.extensions import db
 from portal.members.accounts.service.staff_roles import people_who_work_on
@@ -31,9 +34,16 @@ class Enquiry:
     language: str = "en"
 
 
-def enquire(enquiry: Enquiry, *, now: datetime) -> MembershipEnquiry:
-    """Ask to become a member: thanked by mail, and put on the desk of staff."""
-    row = MembershipEnquiry(**asdict(enquiry), created_at=now)
+def enquire(enquiry: Enquiry, *, key: UUID | None = None, now: datetime) -> MembershipEnquiry:
+    """Ask to become a member: thanked by mail, and put on the desk of staff.
+
+    Once for each key, unless somebody went back to the form and corrected it.
+    """
+    answers = asdict(enquiry)
+    existing = db.session.get(MembershipEnquiry, key) if key else None
+    if existing and all(getattr(existing, name) == value for name, value in answers.items()):
+        return existing
+    row = MembershipEnquiry(id=key if key and not existing else uuid7(), **answers, created_at=now)
     db.session.add(row)
     db.session.flush()
     mail.queue(enquiries.enquiry_received(row))

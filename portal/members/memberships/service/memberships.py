@@ -282,11 +282,13 @@ def split(period: MembershipPeriod, tier: MembershipTier, from_on: date) -> None
 def suspend(
     membership: Membership, from_on: date, *, to_on: date | None, actor: Actor, now: datetime
 ) -> None:
-    """Suspend a membership from a day, perhaps to one."""
+    """Suspend a membership from a day, perhaps to one; not before an earlier suspension is over."""
     require_membership_staff(actor=actor)
     lock_membership(membership, now=now)
     if wrong := memberships.wrong_suspension(membership, from_on, to_on):
         raise Mistake("from_on", wrong)
+    if membership.suspended_to and membership.suspended_to > organisations.today(now=now):
+        raise Mistake("from_on", memberships.SUSPENDED_ALREADY)
     archive_suspension(membership)
     membership.suspended_from, membership.suspended_to = from_on, to_on
     record(MemberAction.MEMBERSHIP_SUSPENDED, membership, actor=actor, now=now)

@@ -63,7 +63,8 @@ def use_benefit(membership: Membership, form: UseForm) -> ResponseReturnValue:
     actor, now = current_actor(), request_time()
     promise = next(each for each in form.promised if str(each.id) == form.benefit.data)
     benefit = benefits_queries.benefit(promise.id, actor=actor)
-    benefits_service.use_benefit(membership, benefit, form.use(), actor=actor, now=now)
+    use, key = form.use(), form.key.data
+    benefits_service.use_benefit(membership, benefit, use, key=key, actor=actor, now=now)
     flash(_("Noted."))
     return redirect(url_for(".use_benefit", slug=membership.organisation.slug))
 

@@ -22,6 +22,7 @@ from portal.platform import language
 from portal.platform.auth.who import current_actor
 from portal.platform.language import say
 from portal.registers.companies import without_legal_form
+from portal.web.forms.fields import NewKey
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
 
@@ -90,6 +91,8 @@ class NumberForm(Form):
 class RegisterForm(FactsFields, Form):
     """Register an organisation whose number was given on the page before."""
 
+    key = NewKey()
+
     @classmethod
     def about(cls, *_subjects: object) -> Self:
         """Offer the tags, and begin with the name that somebody looked for."""
@@ -124,6 +127,7 @@ class RegisterForm(FactsFields, Form):
 class RegisterForForm(NumberForm, FactsFields):
     """Register an organisation on behalf of somebody, on one page: for staff."""
 
+    key = NewKey()
     person_name = name_field(_("Name of the person"))
     person_email = email_field(
         _("E-mail address of the person"),

@@ -93,6 +93,7 @@ def active_people(organisation_id: UUID, *, actor: Actor) -> Sequence[Any]:
             Affiliation.starts_at,
             Person.id.label("person_id"),
             Person.name,
+            Person.state,
             case((mine, Person.email), else_=visible_column(Field.EMAIL, viewer=viewer)).label(
                 "email"
             ),

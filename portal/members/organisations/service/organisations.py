@@ -3,8 +3,10 @@
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass, replace
 from datetime import datetime
+from uuid import UUID
 
 from sqlalchemy import select
+from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
@@ -93,22 +95,27 @@ def create_organisation(
     tags: Sequence[Tag] = (),
     logo: Upload | None = None,
     person: Person | None = None,
+    key: UUID | None = None,
     actor: Actor,
     now: datetime,
 ) -> Organisation:
     """Register an organisation; whoever does it is its administrator, until staff confirm it.
 
-    Staff may register one for `person`, who then is its administrator.
+    Staff may register one for `person`, who then is its administrator. It is made once for each
+    key; the key of somebody else's organisation counts as none.
     """
     if not actor.verified:
         raise NotAllowed(CONFIRM_FIRST)
     if person and person.id != actor.id and not accounts_policy.membership_staff(actor):
         raise NotAllowed
-    row = build_organisation(registration, facts, now=now)
+    holder = person or db.session.get_one(Person, actor.id)
+    existing = db.session.get(Organisation, key) if key else None
+    if existing and affiliations.live_affiliation(holder.id, existing.id):
+        return existing
+    row = build_organisation(registration, facts, key=None if existing else key, now=now)
     row.tags = list(tags)
     if logo:
         save_logo(row, logo, actor=actor)
-    holder = person or db.session.get_one(Person, actor.id)
     role = AffiliationRole.ADMINISTRATOR
     affiliations.grant(holder, row, role=role, actor=actor, now=now)
     behalf = row.id if holder.id != actor.id else None
@@ -119,7 +126,9 @@ def create_organisation(
     return row
 
 
-def build_organisation(registration: Registration, facts: Facts, *, now: datetime) -> Organisation:
+def build_organisation(
+    registration: Registration, facts: Facts, *, key: UUID | None = None, now: datetime
+) -> Organisation:
     """Make the row of an organisation whose number nobody else has."""
     number = organisations_rules.tidy_number(registration.number_kind, registration.number or "")
     wrong = organisations_rules.wrong_number(
@@ -130,6 +139,7 @@ def build_organisation(registration: Registration, facts: Facts, *, now: datetim
     if number and organisation_by_number(registration.country, number):
         raise Mistake("number", HERE_ALREADY)
     row = Organisation(
+        id=key or uuid7(),
         number_kind=registration.number_kind,
         number=number,
         country=registration.country,

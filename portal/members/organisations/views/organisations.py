@@ -109,6 +109,7 @@ def register(form: RegisterForm) -> ResponseReturnValue:
         form.facts(),
         tags=form.chosen_tags(),
         logo=form.logo.upload,
+        key=form.key.data,
         actor=current_actor(),
         now=request_time(),
     )
@@ -179,7 +180,7 @@ def organisation_timeline(organisation_id: UUID, *, actor: Actor) -> PageOfRows:
         Organisation,
         organisation_id,
         request.args.get("mark"),
-        internal=actor.is_staff_of_any,
+        internal=actor.is_staff_of_any and not actor.belongs_to(organisation_id),
         with_organisation=True,
     )
 
@@ -233,11 +234,16 @@ def preview(organisation: Organisation) -> ResponseReturnValue:
     """
     now, viewer = request_time(), chosen_viewer(AS)
     actor = actor_as_viewer(viewer, organisation, actor=current_actor())
+    own_profile = profile.profile(organisation, viewer=viewer, now=now)
+    own_panels = [
+        replace(panel, context={**panel.context, "has_public_page": own_profile.public})
+        for panel in panels.of_organisation(organisation, actor=actor, now=now)
+    ]
     return render_template(
         "members/show.html",
         organisation=organisation,
-        profile=profile.profile(organisation, viewer=viewer, now=now),
-        panels=panels.of_organisation(organisation, actor=actor, now=now),
+        profile=own_profile,
+        panels=own_panels,
         preview=viewer,
         viewers=AS,
     )

@@ -109,6 +109,7 @@ def register_organisation(form: RegisterForForm) -> Organisation:
         tags=form.chosen_tags(),
         logo=form.logo.upload,
         person=holder(form),
+        key=form.key.data,
         actor=current_actor(),
         now=request_time(),
     )

@@ -4,6 +4,7 @@ import pytest
 from sqlalchemy import func, select
 
 from portal.models import Benefit, BenefitUse, BenefitYear
+from tests.support.browser import filled_in
 
 YEAR = ("2026-01-01", "2027-01-01")
 
@@ -92,3 +93,12 @@ def test_its_own_people_see_what_is_left_and_others_do_not(browser, make, member
     browser.get("members.use_benefit", expect=403, **where)
     browser.sign_in(make.colleague(make.Organisation()))
     browser.get("members.use_benefit", expect=404, **where)
+
+
+def test_a_use_that_is_sent_twice_is_counted_once(browser, session, make, member, silver):
+    where, tickets = {"slug": member(YEAR).organisation.slug}, make.Benefit(tier=silver, quantity=2)
+    browser.sign_in(make.staff("membership"))
+    answers = filled_in(browser.get("members.use_benefit", **where).select_one("main form"))
+    for _time in range(2):
+        browser.send("members.use_benefit", answers, **where)
+    assert used(session, tickets) == 1

@@ -274,3 +274,28 @@ def test_an_exclusion_is_no_task_for_staff_who_belong_to_the_member(browser, mak
     for person, tasks in ((make.staff("membership"), 1), (own, 0)):
         browser.sign_in(person)
         assert len(browser.get("site.desk").select("a[href^='/admin/exclusions/']")) == tasks
+
+
+@pytest.mark.both_databases
+def test_staff_who_belong_to_the_member_do_not_read_a_proposed_exclusion(
+    browser, session, make, member
+):
+    row, own = member(YEAR), make.staff("membership")
+    where = {"slug": row.organisation.slug}
+    make.Affiliation(person=own, organisation=row.organisation)
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.exclude", {"reason": "Broke the statutes."}, **where)
+    assert "Broke the statutes." in browser.get("members.organisation", **where).text
+    browser.sign_in(own)
+    assert "Broke the statutes." not in browser.get("members.organisation", **where).text
+    assert "proposed to exclude" not in browser.get("members.membership", **where).text
+    assert row.organisation.display_name not in browser.get("members.exclusions_list").main.text
+    browser.get("members.exclusion", id=session.scalar(select(Exclusion.id)), expect=404)
+
+
+def test_a_later_suspension_does_not_take_the_place_of_one_that_runs(browser, make, member):
+    row = member(YEAR, suspended_from=date(2026, 6, 1), suspended_to=date(2026, 7, 1))
+    browser.sign_in(make.staff("membership"))
+    later = {"from_on": "2026-08-01"}
+    browser.send("members.suspend", later, slug=row.organisation.slug, expect=422)
+    assert row.suspended_from == date(2026, 6, 1)
