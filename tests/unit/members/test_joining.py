@@ -72,11 +72,18 @@ TABLE = [
     ("withdraw", "submitted", "withdrawn", APPLICANTS),
     ("withdraw", "asked", "withdrawn", APPLICANTS),
     ("withdraw", "deferred", "withdrawn", APPLICANTS),
+    ("fulfil", "submitted", "approved", f"{STAFF} portal"),
+    ("fulfil", "asked", "approved", f"{STAFF} portal"),
+    ("fulfil", "deferred", "approved", f"{STAFF} portal"),
+    ("supersede", "draft", "withdrawn", f"{STAFF} portal"),
+    ("supersede", "submitted", "withdrawn", f"{STAFF} portal"),
+    ("supersede", "asked", "withdrawn", f"{STAFF} portal"),
+    ("supersede", "deferred", "withdrawn", f"{STAFF} portal"),
     ("lapse", "asked", "withdrawn", "portal"),
 ]
 MOVES = (
     "submit", "approve_first", "approve", "ask", "answer", "defer", "resume", "decline", "withdraw",
-    "lapse",
+    "fulfil", "supersede", "lapse",
 )  # fmt: skip
 STATES = ("draft", "submitted", "asked", "deferred", "approved", "declined", "withdrawn")
 
