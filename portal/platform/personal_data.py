@@ -171,7 +171,7 @@ def mentions(text: ColumnElement[str], subject: DataSubject) -> Iterator[ColumnE
         yield text.contains(dumps(subject.name), autoescape=True)
 
 
-def contains_whole(text: SQLColumnExpression[str], identifier: str) -> ColumnElement[bool]:
+def contains_whole(text: SQLColumnExpression[str | None], identifier: str) -> ColumnElement[bool]:
     """Return what is true of a text with this name or address, not as a part of a longer one.
 
     A name may have the s of the genitive. The regular expression is slow, so LIKE is asked first.
