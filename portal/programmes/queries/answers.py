@@ -211,15 +211,17 @@ def newest_revision(application: Application) -> ApplicationRevision | None:
 
 
 def answers_of(application: Application) -> Mapping[str, Answer]:
-    """Return the answers of a draft by their keys, with who edited each.
-
-    They are read afresh: a colleague may have saved one while the caller waited for the lock.
-    """
+    """Return the answers of a draft by their keys, with who edited each."""
     statement = select(Answer).where(Answer.application_id == application.id)
-    statement = statement.execution_options(populate_existing=True)
     edited_by = joinedload(Answer.edited_by).load_only(Person.name)
     answers = db.session.scalars(statement.options(edited_by, raiseload("*")))
     return {answer.key: answer for answer in answers}
+
+
+def refresh_answers(application: Application) -> None:
+    """Read answers that are loaded afresh: a colleague may have saved one before we got a lock."""
+    statement = select(Answer).where(Answer.application_id == application.id)
+    db.session.scalars(statement.execution_options(populate_existing=True)).all()
 
 
 def questionnaire_of(application: Application) -> Questionnaire:

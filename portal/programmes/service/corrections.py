@@ -42,6 +42,7 @@ def send(
     sends once.
     """
     lock_with_deadline(application)
+    queries.refresh_answers(application)
     if application.state is ApplicationState.DRAFT:
         return submit(application, seen=seen, actor=actor, now=now)
     if not policy.binds(actor, application):
