@@ -25,6 +25,10 @@ REMOVALS = [name for name in ACTIONS if re.search(r"\.(remove|discard)|make_repo
 RIVALS = [
     ("aid.add_link", "aid.add_link"),
     ("events.remove_quota", "events.raise_quota"),
+    ("governance.remove_aim", "governance.adopt_strategy"),
+    ("governance.remove_consultation_question", "governance.publish_consultation"),
+    ("mentors.end_mentoring", "mentors.plan_session"),
+    ("programmes.finish_participation", "programmes.move_milestone (reopen)"),
     ("members.remove_address", "members.primary_address"),
     ("programmes.remove_start_requirement", "programmes.raise_start_requirement"),
     ("programmes.section", "programmes.send"),

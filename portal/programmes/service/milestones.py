@@ -211,6 +211,7 @@ def forget_note(milestone: Milestone) -> None:
 
 def reopen(milestone: Milestone, *, actor: Actor, now: datetime) -> None:
     """Let a company go on with a milestone that it missed, or that was dropped by mistake."""
+    lock(milestone.participation)
     step = make_move("reopen", milestone, actor=actor, now=now)
     if step.before is MilestoneState.DROPPED:
         forget_note(milestone)

@@ -212,6 +212,8 @@ def discard_consultation(consultation: Consultation, *, actor: Actor, now: datet
 
 def publish(consultation: Consultation, *, actor: Actor, now: datetime) -> None:
     """Announce a consultation. Whoever has a voice is asked by mail when it opens."""
+    lock(consultation)
+    db.session.expire(consultation, ["questions"])
     step = CONSULTATION.make("publish", consultation, actor=actor, now=now)
     if rules.is_open(consultation, now=now):
         responses.add_responses(consultation, now=now)
