@@ -51,6 +51,7 @@ FAR = Decimal("0.25")
 FAR_FROM_LAST = N_(
     "This is far from the last rate that we know, %(rate)s on %(day)s. Look where the comma is."
 )
+NAME_THE_LAW = InputRequired(_("Name the law or the regulation."))
 WORDS = Length(max=200, message=_("Write at most 200 characters."))
 REASON = [
     InputRequired(_("Write why.")),
@@ -406,8 +407,8 @@ class SchemeForm(Form):
 
     name_en = Trimmed(_("Name in English"), [InputRequired(_("Write a name.")), WORDS])
     name_nb = Trimmed(_("Name in Norwegian"), [InputRequired(_("Write a name.")), WORDS])
-    basis_en = Trimmed(_("Legal basis, in English"), [InputRequired(_("Write it.")), WORDS])
-    basis_nb = Trimmed(_("Legal basis, in Norwegian"), [InputRequired(_("Write it.")), WORDS])
+    basis_en = Trimmed(_("Legal basis, in English"), [NAME_THE_LAW, WORDS])
+    basis_nb = Trimmed(_("Legal basis, in Norwegian"), [NAME_THE_LAW, WORDS])
     ceiling = EuroSum(_("Ceiling, in euro"), [InputRequired(_("Write an amount.")), above_zero])
     years = WholeField(
         _("Over how many years"), [InputRequired(_("Write a number.")), NumberRange(min=1, max=10)]

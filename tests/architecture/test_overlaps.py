@@ -28,6 +28,7 @@ RIVALS = [
     ("governance.remove_aim", "governance.adopt_strategy"),
     ("governance.remove_consultation_question", "governance.publish_consultation"),
     ("mentors.end_mentoring", "mentors.plan_session"),
+    ("programmes.cancel_call", "programmes.begin"),
     ("programmes.finish_participation", "programmes.move_milestone (reopen)"),
     ("members.remove_address", "members.primary_address"),
     ("programmes.remove_start_requirement", "programmes.raise_start_requirement"),

@@ -276,6 +276,7 @@ def cancel_call(
     by_language: Bilingual | None = None,
 ) -> None:
     """Cancel a call: its applications end, and those who sent or began one are told why."""
+    lock(call)  # nobody begins another meanwhile
     applications = queries.lock_applications_to_call_off(call)
     if queries.has_pending_decisions(call):
         raise Refused(UNPREPARED)
