@@ -43,11 +43,11 @@ from portal.programmes.rules.cohorts import IN_A_PLACE, LEFT, PRESENT
 
 
 def cohort(id: UUID, *, actor: Actor) -> Cohort:
-    """Return a cohort to staff, and to the companies in it. Raises Missing otherwise."""
+    """Return a cohort to staff, and to its companies also when archived. Raises Missing."""
     mine = Participation.visible_to(actor).where(Participation.cohort_id == Cohort.id)
     seen = mine.with_only_columns(Participation.id).exists()
-    staff = Cohort.visible_to(actor).where(Cohort.id == id)
-    statement = staff if sees_all(actor) else staff.where(seen)
+    visible = Cohort.visible_to(actor) if sees_all(actor) else select(Cohort).where(seen)
+    statement = visible.where(Cohort.id == id)
     whole = statement.options(joinedload(Cohort.programme), joinedload(Cohort.manager))
     return present(db.session.scalar(whole))
 

@@ -101,7 +101,7 @@ def public_participations(organisation_id: UUID) -> Sequence[Row[*tuple[Any, ...
         select(
             Participation.state, Cohort.name_en, Cohort.name_nb, Cohort.starts_on, Cohort.ends_on,
             Programme.slug, Programme.name_en.label("programme_en"),
-            Programme.name_nb.label("programme_nb"),
+            Programme.name_nb.label("programme_nb"), Programme.archived_at,
         )
         .join(Participation.cohort)
         .join(Cohort.programme)

@@ -291,6 +291,15 @@ def test_closing_it_to_strangers_twice_does_not_open_it_again(office, make):
     assert strategy.audience is GovernanceAudience.MEMBERS
 
 
+def test_the_resolution_is_a_link_only_for_those_who_may_read_it(office, another_browser, make):
+    strategy = make.Strategy(audience=GovernanceAudience.EVERYBODY)
+    strategy.resolution.audience = GovernanceAudience.MEMBERS
+    link = f"a[href='/resolutions/{strategy.resolution.id}']"
+    assert office.get("governance.strategy").select(link)
+    another_browser.sign_in(make.Person())
+    assert not another_browser.get("governance.strategy").select(link)
+
+
 def test_who_may_not_read_the_strategy_any_more_is_not_asked_about_an_action(browser, make):
     action = make.StrategyAction(title_en="Grow")
     browser.sign_in(action.owner)
