@@ -128,12 +128,15 @@ def manage_event(event: Event) -> ResponseReturnValue:
     """Show staff one event: its terms, quotas and tickets, and what happened to it."""
     actor, now = current_actor(), request_time()
     lacking = service.what_lacks(event, now=now) if event.state is EventState.DRAFT else ()
+    moves = {move.name for move in EVENT.open_to(event, actor=actor)}
     return render_template(
         "events/manage/event.html",
         event=event,
         phase=rules.phase(event, now=now),
         by_hand=rules.offers_by_hand(event, now=now),
-        moves={move.name for move in EVENT.open_to(event, actor=actor)},
+        moves=moves,
+        settled=rules.why_not_editable(event, now=now),
+        may_unpublish="unpublish" in moves and not service.has_registrations(event),
         lacking=lacking,
         history=audit.timeline(event, request.args.get("mark"), internal=True, most=20),
     )

@@ -437,3 +437,21 @@ def test_one_language_is_enough_and_readers_of_the_other_are_told(browser, sessi
     page = browser.get("events.event", slug=event.slug)
     assert page.select_one("h1 [lang=nb]").text == "Fellesstand på IBC"
     assert page.select_one("meta[property='og:title']")["content"] == "Fellesstand på IBC"
+
+
+@pytest.mark.parametrize("over", [{"past": True}, {"state": "cancelled", "cancelled_at": NOW}])
+def test_an_event_that_is_over_offers_no_change(browser, make, team, over):
+    event = make.Event(**over)
+    for size in (1, 2):
+        make.ticket(event, size)
+    page = browser.get("events.manage_event", slug=event.slug)
+    assert [each.text.strip() for each in page.select(".grid button, .grid section a, .reach")] == [
+        "Draft it again for next year"
+    ]
+    assert "It stays as it was." in page.text
+
+
+def test_unpublishing_is_not_offered_once_somebody_has_registered(browser, make, team, ibc):
+    assert "Unpublish" in browser.get("events.manage_event", slug="ibc").text
+    make.delegate(ibc.tickets[0], "requested")
+    assert "Unpublish" not in browser.get("events.manage_event", slug="ibc").text
