@@ -55,6 +55,13 @@ def has_applications(stage: CallStage) -> bool:
     return bool(db.session.scalar(select(statement.exists())))
 
 
+def reached_stage_ids(call: Call) -> set[UUID]:
+    """Return which stages of a call an application has reached."""
+    reached = select(StageResult.id).where(StageResult.stage_id == CallStage.id).exists()
+    statement = select(CallStage.id).where(CallStage.call_id == call.id, reached)
+    return set(db.session.scalars(statement))
+
+
 def has_reviews(stage: CallStage) -> bool:
     """Tell whether a review was handed in by the criteria of a stage."""
     statement = select(Review.id).where(

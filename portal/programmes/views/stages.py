@@ -29,8 +29,15 @@ def stages(call: Call, form: NewStageForm) -> ResponseReturnValue:
         stage = service.add_stage(call, form.plan(), actor=current_actor(), now=request_time())
         flash(_("The stage is planned. Write what is scored in it."), "good")
         return redirect(url_for(".rubric", id=stage.id))
-    planned, over = queries.stages(call), rules.not_planned(call)
-    return form.page("programmes/stages/stages.html", call=call, stages=planned, over=over)
+    planned = queries.stages(call)
+    unstaged = not planned and queries.is_assessed_without_stages(call)
+    return form.page(
+        "programmes/stages/stages.html",
+        call=call,
+        stages=planned,
+        reached=queries.reached_stage_ids(call),
+        locked=rules.not_planned(call) or rules.assessed_without_stages(applications=unstaged),
+    )
 
 
 @bp.route("/manage/stages/<uuid:id>/edit", methods=["GET", "POST"])

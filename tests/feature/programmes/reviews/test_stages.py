@@ -190,3 +190,20 @@ def test_letters_promise_the_day_of_the_stage(browser, session, make, signed_in,
     sent = make.Application(call=stage.call, organisation=company, sent=True)
     browser.send("programmes.take_in", id=sent.id)
     assert "4 March 2041" in " ".join(session.scalars(select(OutgoingMail.text)).one().split())
+
+
+def test_a_stage_that_was_reached_is_not_offered_another_place(browser, make, signed_in, read):
+    read("Alfa")
+    for later in (1, 2):
+        make.CallStage(call=read.stage.call, position=read.stage.position + later)
+    rows = browser.get("programmes.stages", id=read.stage.call_id).select("main .rows li")
+    buttons = [[each.text.strip() for each in row.select("button")] for row in rows]
+    assert buttons == [[], ["Down", "Remove"], ["Up", "Remove"]]
+    assert "It stays where it is." in rows[0].text
+
+
+def test_no_stage_is_offered_while_a_call_is_assessed_without(browser, make, signed_in, call):
+    make.Application(call=call, reviewed=True)
+    page = browser.get("programmes.stages", id=call.id)
+    assert "being assessed without stages" in page.text
+    assert "Plan a stage" not in page.text
