@@ -68,7 +68,7 @@ def tasks_of_staff(actor: Actor, *, now: datetime) -> Iterator[TaskQuery]:
         yield mfa_resets.select_tasks(actor.id)
         yield from first_steps(actor.id, now=now)
     if policy.membership_staff(actor):
-        yield join_requests()
+        yield join_requests().where(JoinRequest.person_id != actor.id)
         yield select_unconfirmed(actor.id)
         yield enquiries()
         yield pending_applications.select_to_decide(actor.id)

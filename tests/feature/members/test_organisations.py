@@ -346,3 +346,16 @@ def test_a_preview_links_to_all_news_only_where_there_is_such_a_page(browser, ma
         page = browser.get("members.preview", slug=organisation.slug, viewer="member")
         assert "We won" in page.text
         assert len(page.select("a[href^='/news/members/']")) == links
+
+
+def test_staff_are_not_led_to_their_own_request_to_join(browser, make):
+    own = make.JoinRequest(person=make.staff("membership"))
+    other = make.JoinRequest(organisation=own.organisation)
+    browser.sign_in(own.person)
+    for page in (
+        browser.get("site.desk"),
+        browser.get("members.staff_requests"),
+        browser.get("members.people", slug=own.organisation.slug),
+    ):
+        assert not page.select(f"a[href$='/requests/{own.id}']")
+        assert page.select(f"a[href$='/requests/{other.id}']")

@@ -166,11 +166,13 @@ def parse_id(text: str) -> UUID | None:
 
 
 def join_requests(organisation_id: UUID, *, actor: Actor) -> Sequence[JoinRequest]:
-    """Return the requests to join an organisation that wait for an answer."""
+    """Return the requests to join an organisation that wait for this person's answer."""
     rows = (
         JoinRequest.visible_to(actor)
         .where(
-            JoinRequest.organisation_id == organisation_id, JoinRequest.state == RequestState.OPEN
+            JoinRequest.organisation_id == organisation_id,
+            JoinRequest.state == RequestState.OPEN,
+            JoinRequest.person_id != actor.id,
         )
         .options(joinedload(JoinRequest.person))
     )

@@ -87,7 +87,9 @@ def organisations_alike(
 
 
 def waiting_requests(mark: str | None, *, actor: Actor) -> PageOfRows:
-    """Return a page of the requests to join that nobody answered, the oldest first."""
-    rows = JoinRequest.visible_to(actor).where(JoinRequest.state == RequestState.OPEN)
+    """Return a page of the requests to join that wait for this person, the oldest first."""
+    rows = JoinRequest.visible_to(actor).where(
+        JoinRequest.state == RequestState.OPEN, JoinRequest.person_id != actor.id
+    )
     with_both = joinedload(JoinRequest.organisation), joinedload(JoinRequest.person)
     return page(rows.options(*with_both), OLDEST_REQUEST, mark)
