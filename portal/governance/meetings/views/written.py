@@ -22,6 +22,12 @@ def redirect_to_procedure(procedure: WrittenProcedure) -> ResponseReturnValue:
     return redirect(url_for("governance.procedure", id=procedure.id))
 
 
+def takes_answers(procedure: WrittenProcedure) -> bool:
+    """Tell whether a proposal is open, and its time is not over."""
+    in_time = rules.written_is_open(procedure, now=request_time())
+    return procedure.state is WrittenState.OPEN and in_time
+
+
 @bp.route("/boards/<slug>/written/new", methods=["GET", "POST"])
 @allows(policy.plans, on=meeting_queries.body, form=ProposalForm)
 def propose_in_writing(body: Body, form: ProposalForm) -> ResponseReturnValue:
@@ -45,7 +51,7 @@ def procedure(procedure: WrittenProcedure) -> ResponseReturnValue:
     Who stepped out reads its title, and how they are let back in.
     """
     actor, now = current_actor(), request_time()
-    is_open = procedure.state is WrittenState.OPEN and rules.written_is_open(procedure, now=now)
+    is_open = takes_answers(procedure)
     if departure := queries.own_departure(procedure, actor=actor):
         page = "governance/written/left.html"
         return render_template(page, procedure=procedure, answer=departure, is_open=is_open)
@@ -74,6 +80,8 @@ def answer_in_writing(procedure: WrittenProcedure, form: AnswerForm) -> Response
     if queries.own_departure(procedure, actor=actor):
         return redirect_to_procedure(procedure)
     if not form.accepted:
+        if not takes_answers(procedure):
+            return redirect_to_procedure(procedure)
         reads = is_readable(procedure.replaces, actor=actor)
         page = "governance/written/answer.html"
         return form.page(page, procedure=procedure, reads_earlier=reads)

@@ -220,6 +220,13 @@ def test_who_stepped_out_by_mistake_is_let_back(browser, asked, people):
     answer(browser, people[1], asked, "yes")
 
 
+def test_once_its_time_is_over_no_answer_is_asked_for(at, browser, asked, people):
+    at(clock.now() + timedelta(days=4))
+    browser.sign_in(people[1])
+    assert not browser.get("governance.procedure", id=asked.id).select("[name=choice]")
+    browser.get("governance.answer_in_writing", id=asked.id, expect={302, 303})
+
+
 def test_once_its_time_is_over_it_is_counted_and_not_taken_back(at, browser, asked, people):
     at(clock.now() + timedelta(days=4))
     browser.sign_in(people[0])
