@@ -89,7 +89,8 @@ def make_call(
         copies.copy_words(like, call)
         copies.copy_criteria(like, call)
         copies.copy_stages(like, call)
-        copies.copy_questions(question_queries.newest_form(like, actor=actor), form)
+        published = question_queries.newest_form(like, actor=actor, published=True)
+        copies.copy_questions(published or question_queries.newest_form(like, actor=actor), form)
         programmes.copy_agreement(like.cohort, cohort, actor=actor, now=now)
     audit.record(ProgrammeAction.CALL_MADE, call, actor=actor, now=now)
     return call

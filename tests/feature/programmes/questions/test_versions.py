@@ -211,3 +211,18 @@ def test_no_key_is_the_name_of_a_hidden_field_of_another_question(browser, sessi
     for label in (f"Product {word}", "Product"):
         browser.fill("programmes.add_question", {"label_en": label}, id=section.id, kind="short")
     assert as_read(session) == [("One", [f"product_{word}_2", "product"])]
+
+
+def test_a_copy_of_a_call_asks_what_was_published(browser, session, call, page_of):
+    page_of("One", "a")
+    browser.fill("programmes.publish_call", id=call.id)
+    browser.send("programmes.draft_form", id=call.id)
+    drafted = select(Question).join(FormVersion).where(FormVersion.state == "draft")
+    session.scalars(drafted).one().label_en = "Half a thought"
+    answers = {
+        "title_en": "Next", "opens_at": "2040-01-01T12:00", "closes_at": "2040-02-01T12:00",
+        "decision_on": "2040-03-01", "like": str(call.id),
+    }  # fmt: skip
+    browser.fill("programmes.make_call", answers, id=call.cohort_id)
+    copied = session.scalars(drafted.where(FormVersion.call_id != call.id)).one()
+    assert copied.label_en == "What about a?"
