@@ -19,6 +19,7 @@ from portal.models import (
     ArticleRevision,
     ArticleSlug,
     ArticleState,
+    AuditEvent,
     Membership,
     MembershipTier,
     Organisation,
@@ -29,6 +30,7 @@ from portal.models import (
 )
 from portal.models.members.membership import counts_now
 from portal.models.members.people import is_notified
+from portal.news.audit_actions import NewsAction
 from portal.platform.auth.roles import in_force
 from portal.platform.auth.who import request_time
 from portal.platform.moments import moments
@@ -236,6 +238,17 @@ def taken_slugs(prefix: str, *, but: UUID | None = None) -> set[str]:
 def former_slug(slug: str) -> ArticleSlug | None:
     """Return the note that an article once had this address."""
     return db.session.scalar(select(ArticleSlug).where(ArticleSlug.slug == slug))
+
+
+def was_archived(article: Article) -> bool:
+    """Tell whether an article was archived before, and has not been scheduled since."""
+    actions = select(AuditEvent.action).where(
+        AuditEvent.subject_type == Article.__tablename__,
+        AuditEvent.subject_id == article.id,
+        AuditEvent.action.in_((NewsAction.ARCHIVED.value, NewsAction.SCHEDULED.value)),
+    )
+    latest = db.session.scalar(actions.order_by(AuditEvent.seq.desc()).limit(1))
+    return latest == NewsAction.ARCHIVED.value
 
 
 def waiting_for_editors() -> Sequence[Row[UUID, ArticleState, datetime, str, str | None]]:

@@ -131,9 +131,11 @@ def call_back(article: Article, *, actor: Actor, now: datetime) -> None:
 def archive(article: Article, *, version: int | None = None, actor: Actor, now: datetime) -> None:
     """Archive an article: it leaves the site and the feeds.
 
-    Whoever proposed it and waits for it to be published hears that it is not.
+    Whoever proposed it and waits for it to be published hears that it is not. Of one that was
+    archived before they know the outcome.
     """
-    was_public, waits = rules.is_public(article, now=now), rules.proposer_waits(article, now=now)
+    was_public = rules.is_public(article, now=now)
+    waits = rules.proposer_waits(article, now=now) and not queries.was_archived(article)
     step = ARTICLE.make("archive", article, actor=actor, now=now)
     if version is not None:  # somebody may have published it since
         require_version(article, version, theirs={})

@@ -124,6 +124,16 @@ def test_of_a_story_that_is_scheduled_it_is_not_said_that_it_is_published(
     assert subjects(session)[-1] == "Your news is not published: “We won a prize”"
 
 
+def test_of_a_story_that_was_out_it_is_never_said_that_it_was_not(theirs, session, proposal):
+    theirs.press("news.article", "Take it up", id=proposal.id)
+    theirs.press("news.article", "Send to review", id=proposal.id)
+    theirs.fill("news.publish", id=proposal.id)
+    theirs.fill("news.archive", id=proposal.id)
+    theirs.send("news.restore", id=proposal.id)
+    theirs.fill("news.archive", id=proposal.id)
+    assert subjects(session)[-1] == "Your news is published: “We won a prize”"
+
+
 def test_the_page_of_the_organisation_tells_the_outcome_in_its_own_words(
     ours, theirs, member, proposal
 ):
