@@ -116,10 +116,15 @@ def agree(
 
 def require_membership(request: HelpRequest, *, now: datetime) -> None:
     """Refuse a yes to a company that no longer has the membership that it takes."""
+    if reason := missing_membership(request, now=now):
+        raise Mistake("answer", reason)
+
+
+def missing_membership(request: HelpRequest, *, now: datetime) -> Sentence | None:
+    """Say that the company no longer has the membership that its request takes, if so."""
     tier_id = catalogue_queries.tier_of(request.organisation_id, now=now)
     company = request.organisation.display_name
-    if reason := rules.missing_membership(request.item, tier_id, company=company):
-        raise Mistake("answer", reason)
+    return rules.missing_membership(request.item, tier_id, company=company)
 
 
 def require_enough_left(request: HelpRequest, quantity: int, *, year: int) -> None:
@@ -145,6 +150,8 @@ def promise_aid(request: HelpRequest, *, offers: bool, actor: Actor, now: dateti
 def take(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
     """Take what was offered, for the company."""
     lock(request)
+    if request.state is HelpState.OFFERED and (reason := missing_membership(request, now=now)):
+        raise Refused(reason)
     step = HELP.make("take", request, actor=actor, now=now)
     aid.grant(request, actor=actor, now=now)
     record(HelpAction.TAKEN, request, step, actor=actor, now=now)

@@ -62,12 +62,14 @@ def render_request(help_request: HelpRequest, form: Form) -> tuple[str, int]:
     actor, now = current_actor(), request_time()
     ours, day = policy.speaks(actor, help_request), today(now=now)
     find_contact = queries.contact_about if ours else queries.company_contact
+    offered = help_request.state is HelpState.OFFERED
     return form.page(
         "initiatives/request.html",
         help_request=help_request,
         messages=queries.messages(help_request),
         moves={move.name for move in HELP.open_to(help_request, actor=actor)},
         ours=ours,
+        no_member=service.missing_membership(help_request, now=now) if offered else None,
         may_correct=not ours and queries.can_be_corrected(help_request, now=now),
         by_nobody=ours and queries.is_answered_by_nobody(help_request, now=now),
         is_late=help_request.state is HelpState.ASKED and rules.is_late(help_request, day),

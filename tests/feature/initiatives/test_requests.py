@@ -442,3 +442,17 @@ def test_a_correction_takes_no_more_than_is_left_of_the_year(
     browser.fill("initiatives.correct", {"quantity": "5", "was_all": "y"}, id=request.id)
     item.yearly = 10
     browser.fill("initiatives.correct", {"quantity": "4", "was_all": "y"}, id=request.id)
+
+
+def test_a_company_that_is_no_member_any_more_takes_no_offer(
+    browser, make, session, member, item, expert, aid
+):
+    ask(browser, make, member, item, role="member")
+    answer(browser, only(session), expert.person)
+    membership = session.scalars(select(MembershipPeriod)).one().membership
+    membership.ends_on, membership.end_reason = NOW.date(), "resigned"
+    browser.sign_in(make.colleague(member[0], "representative"), now=NOW)
+    browser.send("initiatives.take", id=only(session).id, expect=409)
+    page = browser.get("initiatives.help_request", id=only(session).id)
+    assert "is for members, and Nordlys is none" in page.text
+    assert "Take it" not in page.text
