@@ -28,6 +28,9 @@ from portal.models import (
     Job,
     LoginSession,
     OneTimeToken,
+    Row,
+    Strategy,
+    StrategyReview,
     Throttle,
 )
 from portal.models.base import Moment
@@ -72,6 +75,7 @@ def refresh(*, now: datetime) -> None:
             if announced_until := db.session.get(Counter, LAST_DAY_COUNTER):
                 announced_until.value += days
             move_budget(days, zone=zone)
+            move_strategy(days, zone=zone)
             db.session.flush()
             db.session.expire_all()
             for table in Base.metadata.sorted_tables:
@@ -82,8 +86,25 @@ def refresh(*, now: datetime) -> None:
 def move_budget(days: int, *, zone: str) -> None:
     """Move each line of a budget by as many years as the day on which it was planned moves."""
     for line in db.session.scalars(select(BudgetLine)):
-        planned_on = line.created_at.astimezone(ZoneInfo(zone)).date()
-        line.year += (planned_on + timedelta(days=days)).year - planned_on.year
+        line.year += count_years(line, days, zone=zone)
+
+
+def move_strategy(days: int, *, zone: str) -> None:
+    """Move the years of each strategy as a budget's, and of all reviews as the first one's."""
+    for strategy in db.session.scalars(select(Strategy)):
+        years = count_years(strategy, days, zone=zone)
+        strategy.first_year += years
+        strategy.last_year += years
+    reviews = db.session.scalars(select(StrategyReview).order_by(StrategyReview.year)).all()
+    for review in reversed(reviews) if days > 0 else reviews:
+        review.year += count_years(reviews[0], days, zone=zone)
+        db.session.flush()  # a year has one review at a time
+
+
+def count_years(row: Row, days: int, *, zone: str) -> int:
+    """Return by how many calendar years the day moves on which a row was made."""
+    made_on = row.created_at.astimezone(ZoneInfo(zone)).date()
+    return (made_on + timedelta(days=days)).year - made_on.year
 
 
 def move_table(

@@ -22,6 +22,8 @@ from portal.models import (
     OutgoingMail,
     PrivacyRequest,
     Row,
+    Strategy,
+    StrategyReview,
 )
 from tests.support.demo_portal import NOW, DemoPortal
 
@@ -88,12 +90,17 @@ def test_refreshing_by_exactly_a_year_meets_no_period_of_the_same_membership(
 ) -> None:
     with demo_portal.copy(server, tmp_path) as database, database.app.app_context():
         [year] = set(db.session.scalars(select(BudgetLine.year)))
+        of_strategy = select(Strategy.first_year, Strategy.last_year, StrategyReview.year).join(
+            StrategyReview
+        )
+        years = db.session.execute(of_strategy).one()
         db.session.rollback()
         for days in (365, 0):
             demo.refresh(now=NOW + timedelta(days=days))
             newest = db.session.scalar(select(func.max(AuditEvent.at)))
             assert newest.date() < date(2026, 11, 24) + timedelta(days=days)
             assert set(db.session.scalars(select(BudgetLine.year))) == {year + days // 365}
+            assert list(db.session.execute(of_strategy).one()) == [y + days // 365 for y in years]
             db.session.rollback()
 
 
