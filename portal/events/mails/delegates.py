@@ -6,6 +6,7 @@ from dataclasses import replace
 from portal.core.wording import N_, Bilingual, InZone, Sentence
 from portal.events.mails.letters import (
     COORDINATES,
+    OPEN,
     OPEN_EVENT,
     WHY,
     Words,
@@ -185,6 +186,25 @@ def substitute_letters(delegate: Delegate) -> list[Letter]:
         opening = N_("The place of somebody else was given to you.")
     words = replace(OWN[DelegateState.CONFIRMED], paragraphs=(opening, WHERE, FOLLOWS, OTHERWISE))
     return [to_delegate(delegate, words, values=about(delegate))]
+
+
+def vacancy_letter(delegate: Delegate, person: Person) -> Letter:
+    """Tell somebody who binds an organisation that one of its delegates has left it.
+
+    It has no name in it: a letter that names somebody who is being erased is emptied.
+    """
+    values = about(delegate)
+    opening = N_("Somebody who is registered for “%(event)s” has left %(organisation)s.")
+    advice = N_("Withdraw the registration, and register a colleague if somebody is to come.")
+    if delegate.state is DelegateState.CONFIRMED:
+        advice = N_("The place stays yours. Give it to a colleague, or withdraw the registration.")
+    return Letter(
+        **mail.to(person),
+        subject=Sentence(N_("Who comes to “%(event)s” instead?"), values),
+        paragraphs=(Sentence(opening, values), Sentence(advice)),
+        button=(OPEN, mail.link(f"/events/delegates/{delegate.id}")),
+        why=Sentence(N_("You get this because you may act for %(organisation)s."), values),
+    )
 
 
 def ticket_changed(delegate: Delegate) -> list[Letter]:

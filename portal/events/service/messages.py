@@ -11,6 +11,7 @@ from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.events.audit_actions import EventAction
 from portal.events.mails import delegates as letters
+from portal.events.queries.delegates import is_given_up
 from portal.events.service.events import require_staff
 from portal.events.service.reminders import was_reminded
 from portal.extensions import db
@@ -36,7 +37,8 @@ def message_delegates(
 ) -> int:
     """Write to delegates of an event, each in a letter of their own. Returns to how many.
 
-    The same message to the same people goes out once a day.
+    The same message to the same people goes out once a day. Who has left the organisation whose
+    place it is gets none.
     """
     require_staff(actor=actor)
     if not subject.strip():
@@ -59,13 +61,14 @@ def message_delegates(
     if not delegates:
         raise Refused(NOBODY)
     lock(event)
+    number = sum(not is_given_up(each) for each in delegates)
     key = uuid5(event.id, repr((today(now=now), subject, text, [each.id for each in delegates])))
     if not was_reminded(key, SENT):
         db.session.add(Reminder(subject_id=key, rule=SENT, sent_at=now))
-        about = About(note=subject, internal=True, details={"people": len(delegates)})
+        about = About(note=subject, internal=True, details={"people": number})
         audit.record(EventAction.WRITTEN_TO, event, actor=actor, now=now, about=about)
         queue_letters(event, delegates, subject=subject, text=text, actor=actor)
-    return len(delegates)
+    return number
 
 
 def queue_letters(
@@ -74,7 +77,11 @@ def queue_letters(
     """Queue a letter to each delegate, and a copy to whoever registered them."""
     words = {"subject": subject, "text": text}
     mail.queue(
-        *(letters.message(each, **words, writer=actor) for each in delegates),
+        *(
+            letters.message(each, **words, writer=actor)
+            for each in delegates
+            if not is_given_up(each)
+        ),
         *(
             letters.message_copy(event, coordinator, names, **words, writer=actor)
             for coordinator, names in delegates_by_coordinator(delegates).items()

@@ -6,6 +6,7 @@ from uuid import UUID
 from sqlalchemy import exists, select, update
 
 from portal.events.audit_actions import DelegateAction
+from portal.events.mails.delegates import vacancy_letter
 from portal.events.queries.eligibility import is_of
 from portal.events.service.delegates import end, save_former_holder
 from portal.extensions import db
@@ -18,7 +19,8 @@ from portal.models import (
     FormerDelegate,
     Person,
 )
-from portal.platform.organisations import ended_in_merge
+from portal.platform import mail
+from portal.platform.organisations import ended_in_merge, people_who_bind
 
 
 def claim_places(person: Person, *, now: datetime) -> None:
@@ -44,8 +46,8 @@ def claim_places(person: Person, *, now: datetime) -> None:
 def give_up_places(person_id: UUID, organisation_id: UUID, *, now: datetime) -> None:
     """Take from somebody the places that a company booked for them at events to come.
 
-    The company gives them to a colleague, or cancels them. From the holder's own calendar they
-    fall away. Whose role ends in a merge has not left, and keeps them.
+    The company is told, and gives them to a colleague or cancels them. From the holder's own
+    calendar they fall away. Whose role ends in a merge has not left, and keeps them.
     """
     if ended_in_merge(person_id, organisation_id):
         return
@@ -65,6 +67,8 @@ def give_up_places(person_id: UUID, organisation_id: UUID, *, now: datetime) -> 
         delegate.person_id, delegate.updated_at = None, now
         delegate.sequence += 1
         save_former_holder(delegate, person_id, now=now)
+        people = people_who_bind(organisation_id, now=now)
+        mail.queue(*(vacancy_letter(delegate, person) for person in people))
 
 
 def end_with_account(person: Person, *, now: datetime) -> None:

@@ -11,6 +11,27 @@ from portal.programmes.mails.applications import why_contact
 BELONGING = N_("You get this because you belong to %(applicant)s, which applied.")
 
 
+def times_offered(application: Application, people: Iterable[Person]) -> Sequence[Letter]:
+    """Tell an applicant that there are times to choose from."""
+    values: dict[str, object] = {
+        "applicant": application.applicant_name,
+        "call": Bilingual.of(application.call, "title"),
+        "about": str(application.id),
+    }
+    text = N_("There are times for our talk with %(applicant)s now. Choose the one that suits you.")
+    link = mail.link(f"/programmes/applications/{application.id}")
+    return [
+        Letter(
+            **mail.to(person),
+            subject=Sentence(N_("Choose a time for our talk: “%(call)s”"), values),
+            paragraphs=(Sentence(text, values),),
+            button=(Sentence(N_("Open the application")), link),
+            why=Sentence(BELONGING, values),
+        )
+        for person in people
+    ]
+
+
 def time_taken(
     application: Application,
     time: InterviewTime,

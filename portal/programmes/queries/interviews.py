@@ -9,7 +9,7 @@ from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
 from portal.extensions import db
-from portal.models import Actor, Application, Call, CallStage, InterviewTime
+from portal.models import Actor, Application, ApplicationState, Call, CallStage, InterviewTime
 
 #: So many times fit on a page; no stage has more talks.
 MOST = 500
@@ -37,6 +37,20 @@ def free_times(application: Application, *, now: datetime) -> Sequence[Interview
         InterviewTime.starts_at > now,
     )
     return db.session.scalars(statement.order_by(InterviewTime.starts_at).limit(MOST)).all()
+
+
+def waiting_applications(stage: CallStage, *, now: datetime) -> Sequence[Application]:
+    """Return the applications in a stage that have no time, and find none free."""
+    of_stage = select(InterviewTime.id).where(InterviewTime.stage_id == stage.id)
+    statement = select(Application).where(
+        Application.stage_id == stage.id,
+        Application.state == ApplicationState.IN_REVIEW,
+        ~of_stage.where(InterviewTime.application_id == Application.id).exists(),
+        ~of_stage.where(
+            InterviewTime.application_id.is_(None), InterviewTime.starts_at > now
+        ).exists(),
+    )
+    return db.session.scalars(statement.order_by(Application.id)).all()
 
 
 def taken_time(application: Application) -> InterviewTime | None:

@@ -37,10 +37,11 @@ class InterviewSeries:
 
 
 def offer_times(stage: CallStage, series: InterviewSeries, *, actor: Actor, now: datetime) -> None:
-    """Offer applicants some times for a talk."""
+    """Offer applicants some times for a talk, and tell those who had none to choose from."""
     if series.starts_at <= now:
         raise Mistake("starts_at", PAST)
     lock(stage)
+    waiting = queries.waiting_applications(stage, now=now)
     there = {(time.starts_at, time.place) for time in queries.times(stage, actor=actor)}
     for number in range(min(series.number, MOST_AT_ONCE)):
         starts_at = series.starts_at + timedelta(minutes=number * series.minutes)
@@ -56,6 +57,10 @@ def offer_times(stage: CallStage, series: InterviewSeries, *, actor: Actor, now:
         db.session.add(row)
     about = About(internal=True)
     audit.record(ProgrammeAction.TIMES_OFFERED, stage.call, actor=actor, now=now, about=about)
+    if waiting and queries.free_times(waiting[0], now=now):
+        for application in waiting:
+            people = applicants_to_notify(application, now=now)
+            mail.queue(*letters.times_offered(application, people))
 
 
 def remove_time(time: InterviewTime, *, actor: Actor, now: datetime) -> None:

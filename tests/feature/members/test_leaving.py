@@ -136,6 +136,25 @@ def test_links_in_their_letters_give_the_companys_place_away_no_more(
     assert delegate.state == state
 
 
+@pytest.mark.parametrize("state", ["confirmed", "waitlisted"])
+def test_the_company_hears_that_their_place_is_vacant(session, boss, given_up, state):
+    delegate = given_up(state)
+    [letter] = session.scalars(select(OutgoingMail).filter_by(recipient=boss.email))
+    assert "has left Firm" in letter.text
+    assert ("to a colleague" in letter.text) == (state == "confirmed")
+    assert f"/events/delegates/{delegate.id}" in letter.text
+
+
+def test_what_staff_write_to_delegates_reaches_them_no_more(browser, session, make, given_up):
+    gone = given_up()
+    stays = make.delegate(gone.ticket)
+    browser.sign_in(make.staff("events"))
+    words = {"subject": "Coats", "text": "It is cold.", "ids": [str(gone.id), str(stays.id)]}
+    browser.send("events.message_delegates", words, slug=gone.event.slug)
+    readers = session.scalars(select(OutgoingMail.recipient).filter_by(subject="Coats")).all()
+    assert (gone.email in readers, stays.email in readers) == (False, True)
+
+
 def test_they_are_not_reminded_of_a_place_that_is_theirs_no_more(app, session, given_up, at):
     at(given_up().event.starts_at - timedelta(days=2))
     session.commit()

@@ -83,3 +83,19 @@ def test_a_time_is_taken_in_each_of_two_stages_with_talks(browser, session, make
         time = session.scalars(select(InterviewTime).filter_by(stage_id=stage.id)).first()
         browser.fill("programmes.take_interview_time", {"time_id": time.id}, id=application.id)
     assert session.query(InterviewTime).filter_by(application_id=application.id).count() == 2
+
+
+def test_who_waits_for_a_time_hears_when_there_are_some(browser, session, read, invited):
+    def count_letters():
+        offers = select(OutgoingMail.recipient).where(OutgoingMail.subject.startswith("Choose a"))
+        return [session.scalars(offers).all().count(person.email) for _row, person in invited]
+
+    assert count_letters() == [1, 1]
+    browser.send("programmes.interview_times", TIMES | {"number": "3"}, id=read.stage.id)
+    assert count_letters() == [1, 1], "there were free times already"
+    times = session.scalars(select(InterviewTime)).all()
+    for number, time in enumerate(times):
+        time.starts_at = time.starts_at.replace(year=2020)
+        time.application_id = None if number else invited[0][0].id
+    browser.send("programmes.interview_times", TIMES, id=read.stage.id)
+    assert count_letters() == [1, 2]
