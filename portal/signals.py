@@ -19,6 +19,7 @@ from portal.programmes.service import (
     figure_dictionary,
     figure_requests,
     mentors,
+    withdrawal,
 )
 
 RECEIVERS: tuple[tuple[list[Any], Callable[..., None]], ...] = (
@@ -38,6 +39,7 @@ RECEIVERS: tuple[tuple[list[Any], Callable[..., None]], ...] = (
     (signals.CLUSTER_FOUNDED, first_set.write_first_set),
     (signals.HELP_GIVEN, benefits.record_help),
     (signals.ORGANISATION_MERGED, cohort_endings.end_places_of_duplicate),
+    (signals.ORGANISATION_MERGED, withdrawal.end_applications_of_duplicate),
     (signals.SEAT_GIVEN, meetings.call_newcomer),
 )
 

@@ -143,8 +143,8 @@ def prepares(actor: Actor, decision: ApplicationDecision) -> bool:
 
 
 def withdraws_from(actor: Actor, decision: ApplicationDecision) -> bool:
-    """Those who bind the organisation, whose withdrawal leaves nothing to decide."""
-    return binds(actor, decision.application)
+    """Those who bind the organisation, and the portal in a merge: nothing is left to decide."""
+    return actor is PORTAL or binds(actor, decision.application)
 
 
 def approves(actor: Actor, decision: ApplicationDecision) -> bool:

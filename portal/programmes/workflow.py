@@ -106,6 +106,8 @@ APPLICATION: Workflow[Application, Actor] = Workflow(
          may=policy.calls_off, sources=(S.SUBMITTED, S.IN_REVIEW, S.OFFERED, S.WAITLISTED)),
     Move(name="end_unsent", label=N_("Call or cohort over"), sources=(S.DRAFT,), target=S.LAPSED,
          may=policy.calls_off),
+    Move(name="end_merged", label=N_("Withdraw"), target=S.WITHDRAWN, may=policy.is_the_portal,
+         sources=(S.DRAFT, S.SUBMITTED, S.IN_REVIEW, S.WAITLISTED)),
     Move(name="withdraw", label=N_("Withdraw"), target=S.WITHDRAWN, may=policy.binds,
          sources=(S.DRAFT, S.SUBMITTED, S.IN_REVIEW, S.OFFERED, S.WAITLISTED, S.ACCEPTED)),
 )  # fmt: skip

@@ -3,8 +3,9 @@
 from collections import Counter
 from datetime import date, datetime
 from enum import StrEnum
+from uuid import UUID
 
-from sqlalchemy import ColumnElement, and_, delete, or_, select, true, update
+from sqlalchemy import ColumnElement, Select, and_, delete, or_, select, true, update
 
 from portal.core import clock
 from portal.core.errors import Refused
@@ -23,6 +24,7 @@ from portal.models import (
     LIVE_STATES,
     Actor,
     Application,
+    ApplicationState,
     Ballot,
     BallotEntitlement,
     BallotState,
@@ -55,6 +57,10 @@ APPLIES = Sentence(
     N_("The one that would become a part of the other is applying for membership. Decide that or"
        " have it taken back first.")
 )  # fmt: skip
+FURTHER = Sentence(
+    N_("Both apply to the same call, and the application that would end has an offer, or is the"
+       " only one that was sent. Have the offer answered, or the draft sent or withdrawn, first.")
+)  # fmt: skip
 
 
 class Outcome(StrEnum):
@@ -69,7 +75,7 @@ class Outcome(StrEnum):
     APART = "registrations_stay"
 
 
-def check(_survivor: Organisation, duplicate: Organisation) -> None:
+def check(survivor: Organisation, duplicate: Organisation) -> None:
     """Refuse what cannot be brought together now."""
     applies = select(MembershipApplication.id).where(
         MembershipApplication.organisation_id == duplicate.id,
@@ -77,6 +83,22 @@ def check(_survivor: Organisation, duplicate: Organisation) -> None:
     )
     if db.session.scalar(applies.limit(1)):
         raise Refused(APPLIES)
+    drafted = select(Application.call_id).filter_by(
+        organisation_id=survivor.id, state=ApplicationState.DRAFT
+    )
+    only_sent = and_(Application.state != ApplicationState.DRAFT, Application.call_id.in_(drafted))
+    further = or_(Application.state == ApplicationState.OFFERED, only_sent)
+    if db.session.scalar(select_ending_applications(survivor, duplicate).where(further).limit(1)):
+        raise Refused(FURTHER)
+
+
+def select_ending_applications(survivor: Organisation, duplicate: Organisation) -> Select[UUID]:
+    """Select the duplicate's open applications to calls to which the survivor applies too."""
+    return select(Application.id).where(
+        Application.organisation_id == duplicate.id,
+        Application.state != ApplicationState.ACCEPTED,
+        rows_that_stay(survivor)[Application.__tablename__],
+    )
 
 
 def have_own_numbers(survivor: Organisation, duplicate: Organisation) -> bool:

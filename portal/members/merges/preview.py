@@ -9,7 +9,12 @@ from sqlalchemy import func, select
 from portal.core.numbers import in_threes
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
-from portal.members.merges.organisations import rows_that_stay, second_membership, shared_events
+from portal.members.merges.organisations import (
+    rows_that_stay,
+    second_membership,
+    select_ending_applications,
+    shared_events,
+)
 from portal.members.merges.reference_rules import (
     RULES,
     TABLE_LABELS,
@@ -76,6 +81,8 @@ def clashes_of_organisations(survivor: Organisation, duplicate: Organisation) ->
         stays = rows_that_stay(survivor)[model.__tablename__]
         rows = select(func.count()).where(model.organisation_id == duplicate.id, stays)
         yield {"what": "rows_stay", "table": model.__tablename__, "number": db.session.scalar(rows)}
+    applications = db.session.scalars(select_ending_applications(survivor, duplicate)).all()
+    yield {"what": "applications_end", "number": len(applications)}
     places = select(func.count()).where(
         Participation.organisation_id == duplicate.id,
         Participation.left_on.is_(None),
@@ -147,6 +154,8 @@ CLASH_TEXTS: Mapping[str, str] = {
                              " the delegates, by the name of that organisation."),
     "rows_stay": N_("%(table)s that stay where they are, since the other has the like:"
                     " %(number)s."),
+    "applications_end": N_("Applications that are withdrawn, since the one that is kept applies to"
+                           " the same call: %(number)s."),
     "places_end": N_("Places in cohorts that end today, since the one that is kept is in the same"
                      " cohort, or was: %(number)s."),
     "number_moves": N_("The number %(number)s goes along: the one that is kept has none."),

@@ -327,7 +327,8 @@ def assess_again(
     """Assess once more what was decided by mistake, and tell the applicant why."""
     lock_organisation(application.organisation_id)
     lock(application)
-    other = live_application(application.call, application.organisation_id)
+    applicant_id = application.organisation.merged_into_id or application.organisation_id
+    other = live_application(application.call, applicant_id)
     if other is not None and other is not application:
         raise Refused(APPLIED_ANEW)
     with db.session.no_autoflush:  # constraints hold only after all changes

@@ -1,10 +1,15 @@
 """What ends with a withdrawn application: an offer, a place, a talk, a pending decision."""
 
 from datetime import datetime
+from uuid import UUID
+
+from sqlalchemy import select
 
 from portal.aid.service.ledger import release as release_aid
+from portal.core.wording import Bilingual
 from portal.core.workflow import Step
-from portal.models import Actor, Application, ApplicationState
+from portal.extensions import db
+from portal.models import PORTAL, Actor, Application, ApplicationState
 from portal.platform import audit
 from portal.platform.audit import About
 from portal.programmes import places
@@ -15,6 +20,11 @@ from portal.programmes.queries.interviews import taken_time
 from portal.programmes.queries.offers import lock_open_offer
 from portal.programmes.service.cohorts import end_participation
 from portal.programmes.workflow import APPLICATION, DECISION, OFFER
+
+MERGED = Bilingual(
+    "The company was merged with another that applied to this call.",
+    "Bedriften ble slått sammen med en annen som har søkt på denne utlysningen.",
+)
 
 
 def end_dependents(application: Application, *, actor: Actor, now: datetime) -> None:
@@ -63,3 +73,19 @@ def end_open_application(application: Application, *, actor: Actor, now: datetim
     """End an application whose call or cohort is over: it was not sent, or got no place."""
     move = "end_unsent" if application.state is ApplicationState.DRAFT else "end_unanswered"
     return APPLICATION.make(move, application, actor=actor, now=now)
+
+
+def end_applications_of_duplicate(organisation_id: UUID, *, now: datetime) -> None:
+    """Withdraw the open applications that stayed with a merged company."""
+    theirs = select(Application).filter_by(organisation_id=organisation_id).order_by(Application.id)
+    locked = theirs.with_for_update().execution_options(populate_existing=True)
+    for application in db.session.scalars(locked).all():
+        if not APPLICATION.offers("end_merged", application, actor=PORTAL):
+            continue
+        step = APPLICATION.make("end_merged", application, actor=PORTAL, now=now)
+        application.waiting_rank, application.closed_reason = None, MERGED.en
+        application.save_reason(MERGED)
+        drop_decision(application, actor=PORTAL, now=now)
+        release_interview_time(application, now=now)
+        about = About(organisation_id=organisation_id, step=step, note=MERGED.en)
+        audit.record(ApplicationAction.WITHDRAWN, application, actor=PORTAL, now=now, about=about)

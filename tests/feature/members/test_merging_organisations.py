@@ -308,3 +308,27 @@ def test_of_two_places_in_one_cohort_the_duplicates_ends(app, browser, session, 
     browser.sign_in(make.staff("programmes"))
     assert "Take it back" not in browser.get("programmes.participation", id=lost.id).text
     browser.send("programmes.readmit", {"reason": "A mistake."}, id=lost.id, expect=409)
+
+
+@pytest.mark.both_databases
+def test_of_two_applications_to_one_call_the_duplicates_ends(browser, make, merged):
+    kept = make.Application(sent=True)
+    lost = make.Application(call=kept.call, reviewed=True)
+    decision = make.ApplicationDecision(application=lost)
+    row = merged(lost.organisation, kept.organisation)
+    assert (kept.state, lost.state, decision.state) == ("submitted", "withdrawn", "revoked")
+    assert {"what": "applications_end", "number": 1} in row.counted["clashes"]
+    browser.sign_in(make.staff("programmes"))
+    assert "Assess it once more" not in browser.get("programmes.assess", id=lost.id).text
+    browser.send("programmes.assess_again", {"reason": "A mistake."}, id=lost.id, expect=409)
+
+
+@pytest.mark.parametrize(("sent", "state"), [(False, "submitted"), (True, "offered")])
+def test_no_merge_ends_the_application_that_has_come_further(browser, make, staff, sent, state):
+    kept = make.Application(sent=sent)
+    lost = make.Application(call=kept.call, sent=True, state=state)
+    browser.sign_in(staff["first"])
+    answers = {"called": kept.organisation.slug, "reason": "So."}
+    slug = lost.organisation.slug
+    page = browser.fill("members.merge_organisation", answers, slug=slug, expect=409)
+    assert "Both apply to the same call" in page.text

@@ -37,7 +37,7 @@ TABLE = {
     "assesses": (APPLICATION, IMPARTIAL),
     "calls_off": (APPLICATION, TEAM),
     "prepares": (DECISION, IMPARTIAL),
-    "withdraws_from": (DECISION, BINDING),
+    "withdraws_from": (DECISION, BINDING | {"portal"}),
     "approves": (DECISION, IMPARTIAL - {"preparer"}),
     "answers": (OFFER, BINDING),
     "offers": (OFFER, IMPARTIAL),
