@@ -6,6 +6,7 @@ from sqlalchemy import delete, select
 
 from portal.extensions import db
 from portal.models import AuthenticatorApp, Passkey, Person, RecoveryCode
+from portal.platform.locks import lock
 
 
 def update_factor_since(person: Person, *, now: datetime) -> None:
@@ -27,5 +28,5 @@ def update_factor_since(person: Person, *, now: datetime) -> None:
 
 def lock_person(person: Person) -> Person:
     """Lock a person's row, so that two changes of factors come one after the other."""
-    db.session.refresh(person, with_for_update=True)
+    lock(person)
     return person

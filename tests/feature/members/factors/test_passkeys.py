@@ -4,8 +4,13 @@ import json
 from datetime import timedelta
 
 import pytest
+from sqlalchemy import select
+from sqlalchemy.orm import load_only
 
-from portal.models import Passkey
+from portal.extensions import db
+from portal.members.accounts.service.factor_locks import lock_person
+from portal.models import Passkey, Person
+from portal.platform.database import transaction
 from tests.feature.members.factors.conftest import (
     NOON,
     add_passkey,
@@ -218,3 +223,11 @@ def test_a_blocked_person_does_not_get_in_with_a_passkey(browser, keyholder, ses
     person.state = "blocked"
     session.commit()
     sign_in_with(browser, phone, expect=422)
+
+
+def test_somebody_of_whom_only_the_name_was_read_can_be_locked(app, session, make):
+    email = make.Person().email
+    session.commit()
+    with app.app_context(), transaction():
+        person = db.session.scalars(select(Person).options(load_only(Person.name))).one()
+        assert lock_person(person).email == email
