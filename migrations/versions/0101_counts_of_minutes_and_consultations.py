@@ -19,7 +19,6 @@ COLUMNS = (
     ("member_attendance", "approved_votes", sa.Integer),
     ("consultation", "asked_count", sa.Integer),
     ("consultation", "answered_count", sa.Integer),
-    ("consultation", "tallies", sa.JSON),
 )
 ANSWERS = "consultation_answer"
 
@@ -27,6 +26,10 @@ ANSWERS = "consultation_answer"
 def upgrade() -> None:
     for table, name, kind in COLUMNS:
         op.add_column(table, sa.Column(name, kind, nullable=True))
+    with op.batch_alter_table("consultation") as batch:
+        batch.add_column(sa.Column("tallies", sa.JSON(), nullable=False, server_default="{}"))
+    with op.batch_alter_table("consultation") as batch:
+        batch.alter_column("tallies", server_default=None)
     by_name = ["meeting_id", "approved_name_key", "organisation_id"]
     op.create_index("ix_member_attendance_by_name", "member_attendance", by_name)
     for part in ("aim", "action"):
@@ -39,5 +42,6 @@ def downgrade() -> None:
         op.create_index(f"ix_{ANSWERS}_{part}_id", ANSWERS, [f"{part}_id"])
         op.drop_index(f"ix_{ANSWERS}_{part}", ANSWERS)
     op.drop_index("ix_member_attendance_by_name", "member_attendance")
+    op.drop_column("consultation", "tallies")
     for table, name, _kind in COLUMNS:
         op.drop_column(table, name)

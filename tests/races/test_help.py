@@ -60,6 +60,8 @@ def answers(make):
     expert = make.InitiativePerson()
     item = make.CatalogueItem(initiative=expert.initiative, yearly=LEFT)
     asked = [make.HelpRequest(item=item, quantity=HOURS) for _company in range(COMPANIES)]
+    for each in asked:
+        make.MembershipPeriod(membership__organisation=each.organisation)
     return [(agree, each.id, expert.person_id) for each in asked]
 
 

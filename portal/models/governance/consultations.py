@@ -71,7 +71,7 @@ class Consultation(Row):
     state: Mapped[ConsultationState] = mapped_column(default=ConsultationState.DRAFT)
     asked_count: Mapped[int | None]
     answered_count: Mapped[int | None]
-    tallies: Mapped[dict[str, Any] | None] = mapped_column(JSON(none_as_null=True))
+    tallies: Mapped[dict[str, Any]] = mapped_column(JSON, default=dict)
 
     bodies: Mapped[list[Body]] = relationship(secondary=consultation_body, order_by=Body.name_en)
     questions: Mapped[list[ConsultationQuestion]] = relationship(

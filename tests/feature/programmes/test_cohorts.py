@@ -39,22 +39,6 @@ def place(make, cohort, company, founder):
     )  # fmt: skip
 
 
-def test_companies_keep_their_cohort_and_no_page_links_to_an_archived_programme(
-    browser, make, cohort, place, company, founder
-):
-    call = make.Call(cohort=cohort)
-    cohort.programme.archived_at = days(-1)
-    browser.sign_in(founder)
-    pages = [
-        browser.get("programmes.cohort", id=cohort.id),
-        browser.get("programmes.call", slug=call.slug),
-        browser.get("members.preview", slug=company.slug),
-    ]
-    for page in pages:
-        assert cohort.programme.name_en in page.text
-        assert not page.select(f"a[href='/programmes/{cohort.programme.slug}']")
-
-
 def test_staff_see_every_company_its_milestones_and_who_is_responsible(
     browser, make, cohort, place, founder, manager
 ):

@@ -6,7 +6,7 @@ from datetime import UTC, date, datetime
 import pytest
 from sqlalchemy import select
 
-from portal.models import StaffGrant
+from portal.models import ParticipationState, StaffGrant
 from portal.programmes.rules.support import SupportLine
 from tests.support.statements import recorded_statements
 
@@ -274,3 +274,20 @@ def test_who_is_too_large_reads_the_limit_and_which_call_fits(browser, make):
     assert "Yes, as far as these numbers tell." in fits.text
     unread = browser.get("programmes.call", slug=call.slug, employees="some")
     assert "Write a whole number" in unread.text
+
+
+def test_companies_keep_their_cohort_and_no_page_links_to_an_archived_programme(
+    browser, make, call, company, founder
+):
+    cohort = call.cohort
+    make.Participation(cohort=cohort, organisation=company, state=ParticipationState.ACTIVE)
+    cohort.programme.archived_at = NOON
+    browser.sign_in(founder)
+    pages = [
+        browser.get("programmes.cohort", id=cohort.id),
+        browser.get("programmes.call", slug=call.slug),
+        browser.get("members.preview", slug=company.slug),
+    ]
+    for page in pages:
+        assert cohort.programme.name_en in page.text
+        assert not page.select(f"a[href='/programmes/{cohort.programme.slug}']")

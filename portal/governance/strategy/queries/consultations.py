@@ -226,7 +226,7 @@ def count_turnout(consultation: Consultation) -> Turnout:
 
 def tallies(consultation: Consultation) -> Mapping[UUID, Mapping[int, int]]:
     """Return how often each number was answered to each question: as stored, else counted."""
-    if consultation.tallies is None:
+    if consultation.answered_count is None:
         return count_tallies(consultation)
     return {UUID(id): dict(pairs) for id, pairs in consultation.tallies.items()}
 
@@ -255,7 +255,7 @@ def closed_without_tallies(*, today: date) -> Sequence[UUID]:
     query = select(Consultation.id).where(
         Consultation.state != ConsultationState.DRAFT,
         Consultation.closes_on < today,
-        Consultation.tallies.is_(None),
+        Consultation.answered_count.is_(None),
     )
     return db.session.scalars(query.order_by(Consultation.id)).all()
 

@@ -113,7 +113,7 @@ def edit_consultation(
         require_possible_days(consultation, terms, now=now)
     require_free_year(consultation, terms.closes_on.year)
     if terms.closes_on != consultation.closes_on:  # it may take answers again
-        consultation.asked_count = consultation.answered_count = consultation.tallies = None
+        consultation.asked_count = consultation.answered_count = None
     change(consultation, terms)
     consultation.bodies = [*bodies]
     audit.record(ConsultationAuditAction.EDITED, consultation, actor=actor, now=now)
