@@ -1,26 +1,50 @@
 """A button that is clicked twice sends its form once."""
 
-from portal.models import Programme
+import pytest
+
+from portal.models import CallStage, Programme
 from tests.journeys.visitor import PASSWORD
 
 
-def test_a_double_click_on_a_slow_line_makes_one_programme(db_session, make, credentials, visitor):
+@pytest.fixture
+def staff(db_session, make, credentials, visitor):
     make.staff("programmes", email="kari@cluster.example", **credentials)
     db_session.commit()
     visitor.sign_in("kari@cluster.example", PASSWORD)
-    visitor.go("/programmes/manage/programmes/new")
-    visitor.page.fill("[name=name_en]", "Harbour")
-    button = visitor.page.locator("main form .btn-primary")
+    return visitor
+
+
+def click_twice_on_a_slow_line(page, button) -> list[str]:
+    """Click twice before any answer comes; return the methods of what the browser asked for."""
     button.scroll_into_view_if_needed()
     box, held = button.bounding_box(), []
-    visitor.page.route("**/programmes/new", lambda route: held.append(route))
-
+    page.route("**/programmes/**", lambda route: held.append(route))
     for _click in range(2):
-        visitor.page.mouse.click(box["x"] + 10, box["y"] + 10)
-        visitor.page.wait_for_timeout(150)
+        page.mouse.click(box["x"] + 10, box["y"] + 10)
+        page.wait_for_timeout(100)
+    methods = [route.request.method for route in held]
+    with page.expect_navigation():
+        page.unroute_all(behavior="ignoreErrors")
+    return methods
 
-    assert len(held) == 1
-    with visitor.page.expect_navigation():
-        held[0].continue_()
+
+def test_a_double_click_makes_one_programme(db_session, staff):
+    staff.go("/programmes/manage/programmes/new")
+    staff.page.fill("[name=name_en]", "Harbour")
+    button = staff.page.locator("main form .btn-primary")
+    assert click_twice_on_a_slow_line(staff.page, button) == ["POST"]
     db_session.rollback()
     assert db_session.query(Programme).count() == 1
+
+
+def test_a_double_click_in_a_dialog_opens_no_link_behind_it(db_session, make, staff):
+    call = make.Call()
+    for position in range(1, 5):
+        make.CallStage(call=call, position=position)
+    db_session.commit()
+    staff.go(f"/programmes/manage/calls/{call.id}/stages")
+    staff.button("Remove").first.click()
+    yes = staff.page.locator("dialog[open] button").first
+    assert click_twice_on_a_slow_line(staff.page, yes) == ["POST"]
+    db_session.rollback()
+    assert db_session.query(CallStage).count() == 3

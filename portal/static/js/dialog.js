@@ -33,8 +33,10 @@ function ask(form, pressed) {
   yes.addEventListener("click", () => {
     form.dataset.confirmed = "yes";
     form.querySelectorAll("input[name^=ask_]").forEach((input) => input.remove());
-    dialog.close();
     form.requestSubmit(pressed);
+    no.disabled = true;
+    // Not at once: the second click of a double click would open a link behind the dialog.
+    setTimeout(() => dialog.close(), 1000);
   });
   no.addEventListener("click", () => dialog.close());
   dialog.addEventListener("close", () => dialog.remove());
