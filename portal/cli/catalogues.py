@@ -74,8 +74,8 @@ def marked_texts(root: Path = ROOT) -> set[Marked]:
     """Return every text that the code and the templates mark; a plural is a pair."""
     with (root / "babel.cfg").open(encoding="utf-8") as mapping:
         methods, options = parse_mapping_cfg(mapping)  # type: ignore[no-untyped-call]
-    found = extract_from_dir(root, methods, options, KEYWORDS)
-    return {message for _, _, message, _, _ in found}
+    messages = extract_from_dir(root, methods, options, KEYWORDS)
+    return {message for _, _, message, _, _ in messages}
 
 
 def extract_policies(

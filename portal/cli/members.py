@@ -215,14 +215,14 @@ def somebody(by: str | None) -> Actor:
         .distinct()
     )
     staff = staff.where(Person.email == by.lower()) if by else staff
-    found = db.session.scalars(staff.limit(2)).all()
-    if len(found) != 1:
+    people = db.session.scalars(staff.limit(2)).all()
+    if len(people) != 1:
         raise click.ClickException(
-            "Nobody with this address looks after membership." if by and not found
+            "Nobody with this address looks after membership." if by and not people
             else "Say with --by in whose name: the e-mail address of somebody who looks after"
             " membership."
         )  # fmt: skip
-    return actor_of(found[0], now=now)
+    return actor_of(people[0], now=now)
 
 
 def write(id: UUID) -> None:

@@ -43,14 +43,14 @@ def read_amount(text: str) -> str | None:
 
     1,2 mill. is 1200000; 1,200 mill. may be two amounts, and is none.
     """
-    found = AMOUNT.fullmatch(text.translate(GAPS))
-    if found is None:
+    match = AMOUNT.fullmatch(text.translate(GAPS))
+    if match is None:
         return None
-    scale = found["before"] or found["behind"]
+    scale = match["before"] or match["behind"]
     if not scale:
-        return read_number(found["number"], decimals=2)
+        return read_number(match["number"], decimals=2)
     times, decimals = SCALES[scale[0].lower()]
-    number = read_number(found["number"], decimals=decimals)
+    number = read_number(match["number"], decimals=decimals)
     whole = f"{(Decimal(number) * times).normalize():f}" if number else ""
     return whole if _is_plain(whole, 2) else None
 
@@ -62,10 +62,10 @@ def named_currencies(text: str) -> set[str]:
 
 def without_euro(text: str) -> str:
     """Return an amount without the sign or name of the euro."""
-    found = WITH_EURO.fullmatch(text.strip())
-    return found["number"].strip() if found else text
+    match = WITH_EURO.fullmatch(text.strip())
+    return match["number"].strip() if match else text
 
 
 def _is_plain(text: str, decimals: int) -> bool:
-    found = PLAIN.fullmatch(text)
-    return found is not None and len(found[1] or "") <= decimals
+    match = PLAIN.fullmatch(text)
+    return match is not None and len(match[1] or "") <= decimals

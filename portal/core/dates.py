@@ -36,10 +36,10 @@ def months_after(day: date, months: int) -> date:
 def read_day(text: str) -> date | None:
     """Return the day that a text means, or None for what is none."""
     plain = " ".join(text.casefold().split())
-    found = next((m for form in (ISO, IN_FIGURES, IN_WORDS) if (m := form.fullmatch(plain))), None)
-    if found is None:
+    match = next((m for form in (ISO, IN_FIGURES, IN_WORDS) if (m := form.fullmatch(plain))), None)
+    if match is None:
         return None
-    parts = found.groupdict()
+    parts = match.groupdict()
     month = MONTHS.get(parts["name"][:3], 0) if "name" in parts else int(parts["month"])
     try:
         return date(int(parts["year"]), month, int(parts["day"]))

@@ -12,13 +12,13 @@ def split_phone(text: str) -> tuple[str, str]:
 
     Ten figures that begin with 47 are Norwegian, and a spreadsheet dropped their plus.
     """
-    found = NUMBER.search(text)
-    if found is None:
+    match = NUMBER.search(text)
+    if match is None:
         return "", text
-    number = " ".join(found[0].rstrip("-( .").replace(".", " ").split())
+    number = " ".join(match[0].rstrip("-( .").replace(".", " ").split())
     figures = re.sub(r"\D", "", number)
     if len(figures) not in LENGTHS:
         return "", text
     lost_plus = len(figures) == 10 and number.startswith("47")
-    rest = text[: found.start()] + text[found.start() + len(found[0].rstrip("-( .")) :]
+    rest = text[: match.start()] + text[match.start() + len(match[0].rstrip("-( .")) :]
     return f"+{number}" if lost_plus else number, rest.strip()

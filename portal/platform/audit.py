@@ -167,8 +167,8 @@ def timeline_of(
     )
     if not internal:
         events = events.where(AuditEvent.internal.is_(False))
-    found = page(events, NEWEST_FIRST, mark, size=most)
-    return replace(found, rows=[timeline_entry(id, row) for row in found.rows])
+    history = page(events, NEWEST_FIRST, mark, size=most)
+    return replace(history, rows=[timeline_entry(id, row) for row in history.rows])
 
 
 def timeline_entry(page_id: UUID, row: Any) -> TimelineEntry:

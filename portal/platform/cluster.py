@@ -54,26 +54,26 @@ def profile() -> Profile | None:
     """Return the cluster, or nothing while the portal is empty. A request reads it once."""
     if "cluster" not in g:
         note(read_columns(PROFILE).first())
-    found: Profile | None = g.cluster
-    return found
+    cached: Profile | None = g.cluster
+    return cached
 
 
 def note(row: Sequence[Any] | None) -> None:
     """Keep the cluster for this request, from a row of `COLUMNS`."""
-    found = Profile(*row) if row else None
-    g.cluster, g.zone = found, found.zone if found else "Europe/Oslo"
+    stored = Profile(*row) if row else None
+    g.cluster, g.zone = stored, stored.zone if stored else "Europe/Oslo"
 
 
 def grace() -> timedelta:
     """Return how long after its last day a membership that was not renewed still counts."""
-    found = profile()
-    return timedelta(days=found.grace_days) if found else GRACE
+    cluster = profile()
+    return timedelta(days=cluster.grace_days) if cluster else GRACE
 
 
 def today(*, now: datetime) -> date:
     """Return the day it is where the cluster is."""
-    found = profile()
-    return now.astimezone(ZoneInfo(found.zone if found else "Europe/Oslo")).date()
+    cluster = profile()
+    return now.astimezone(ZoneInfo(cluster.zone if cluster else "Europe/Oslo")).date()
 
 
 def counting_days(*, now: datetime) -> tuple[date, date]:

@@ -33,10 +33,10 @@ def rate_on(currency: str, day: date) -> ExchangeRate:
     if currency == KRONER:
         return ExchangeRate(currency=KRONER, quoted_on=day, millionths=1_000_000)
     rows = select(ExchangeRate).where(is_rate_of(currency, day))
-    found = db.session.scalar(rows.order_by(ExchangeRate.quoted_on.desc()).limit(1))
-    if found is None:
+    latest = db.session.scalar(rows.order_by(ExchangeRate.quoted_on.desc()).limit(1))
+    if latest is None:
         raise Refused(Sentence(NO_RATE, {"currency": currency, "day": day}))
-    return found
+    return latest
 
 
 def is_rate_of(currency: str, day: date) -> ColumnElement[bool]:

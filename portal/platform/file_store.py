@@ -89,8 +89,8 @@ def init_app(app: Flask) -> None:
 
 def access() -> StoreAccess:
     """Return the way of this process to its store."""
-    found: StoreAccess = current_app.extensions["file_store"]
-    return found
+    store_access: StoreAccess = current_app.extensions["file_store"]
+    return store_access
 
 
 def read(key: str) -> bytes:

@@ -203,8 +203,8 @@ def media_type_of(content: bytes) -> str:
         return "application/pdf"
     if content.startswith(b"PK\x03\x04"):
         return office_type_of(content)
-    found = filetype.guess(content)
-    return str(found.mime) if found else ""
+    file_type = filetype.guess(content)
+    return str(file_type.mime) if file_type else ""
 
 
 def office_type_of(content: bytes) -> str:

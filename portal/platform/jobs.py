@@ -129,8 +129,8 @@ def claim(*among: ColumnElement[bool]) -> ClaimedJob | None:
     """Take the job whose turn it is, if any: only one worker gets it."""
     with transaction():
         now = clock.now()
-        found = waiting(now=now).where(*among).limit(1).with_for_update(skip_locked=True)
-        row = db.session.scalar(found)
+        next_job = waiting(now=now).where(*among).limit(1).with_for_update(skip_locked=True)
+        row = db.session.scalar(next_job)
         if row is None:
             return None
         row.lease, row.leased_until = secrets.token_hex(8), now + LEASE

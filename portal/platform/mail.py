@@ -158,9 +158,9 @@ def placeholder_values(letter: Letter) -> str:
     parts = (letter.subject, *letter.paragraphs, letter.button, letter.why)
     sentences = [each[0] if isinstance(each, tuple) else each for each in parts if each]
     once = {id(sentence.values): sentence for sentence in sentences}  # most share their values
-    found = {" ".join(text.split()) for each in once.values() for text in values_in(each)}
-    found |= {" ".join(part.split()) for part in letter.prose.split("\n\n")} - {""}
-    return "\n".join(["", *sorted(found - {letter.name}), ""])
+    texts = {" ".join(text.split()) for each in once.values() for text in values_in(each)}
+    texts |= {" ".join(part.split()) for part in letter.prose.split("\n\n")} - {""}
+    return "\n".join(["", *sorted(texts - {letter.name}), ""])
 
 
 def values_in(sentence: object) -> Iterator[str]:
@@ -285,8 +285,8 @@ def clear_letters_about(ids: Collection[UUID], *, now: datetime) -> None:
     wanted = {str(id) for id in ids}
     written = select(OutgoingMail.id, OutgoingMail.named).where(OutgoingMail.named != "")
     rows = db.session.execute(written.execution_options(yield_per=1000))
-    found = [id for id, named in rows if not wanted.isdisjoint((named or "").split("\n"))]
-    theirs, quiet = OutgoingMail.id.in_(found), {"synchronize_session": False}
+    letter_ids = [id for id, named in rows if not wanted.isdisjoint((named or "").split("\n"))]
+    theirs, quiet = OutgoingMail.id.in_(letter_ids), {"synchronize_session": False}
     unsent = update(OutgoingMail).where(
         theirs, OutgoingMail.sent_at.is_(None), OutgoingMail.refused_at.is_(None)
     )

@@ -56,5 +56,5 @@ def record(fault: MailFault, answer: str, *, is_first_try: bool, now: datetime) 
 
 def codes(answer: str) -> str:
     """Return what an answer begins with when a mail server gives it again."""
-    found = CODES.match(answer)
-    return found[0] if found else ""
+    codes = CODES.match(answer)
+    return codes[0] if codes else ""

@@ -38,8 +38,8 @@ def are_called(
         and_(NameWord.found_in == found_in, NameWord.word >= word, NameWord.word < word + LAST)
         for word in words
     ]
-    found = (select(NameWord.word).where(each) for each in begins)
-    counts = [select_count(each, up_to=COMMON + 1).scalar_subquery() for each in found]
+    lookups = (select(NameWord.word).where(each) for each in begins)
+    counts = [select_count(each, up_to=COMMON + 1).scalar_subquery() for each in lookups]
     return and_(
         *(
             (is_of or key.in_)(select(NameWord.subject_id).where(each))

@@ -29,10 +29,10 @@ def find_organisation(text: str) -> Organisation | None:
     norwegian = ON_INVOICES.fullmatch(typed.replace(".", ""))
     by_number = Organisation.number == (norwegian[1] if norwegian else typed)
     by_name = Organisation.name_key == organisation_key(text)
-    found = select(Organisation).where(
+    matching = select(Organisation).where(
         or_(by_number, by_name), Organisation.merged_into_id.is_(None)
     )
-    organisations = db.session.scalars(found.limit(2)).all()
+    organisations = db.session.scalars(matching.limit(2)).all()
     return organisations[0] if len(organisations) == 1 else None
 
 
@@ -41,18 +41,18 @@ def similar_names(text: str) -> Sequence[str]:
     first_word = organisation_key(text).partition(" ")[0][:LONGEST]
     if not first_word:
         return []
-    found = select(Organisation.display_name).where(
+    name = select(Organisation.display_name).where(
         Organisation.name_key.startswith(first_word, autoescape=True),
         Organisation.merged_into_id.is_(None),
     )
-    shortest = found.order_by(func.length(Organisation.name_key), Organisation.name_key)
+    shortest = name.order_by(func.length(Organisation.name_key), Organisation.name_key)
     return db.session.scalars(shortest.limit(3)).all()
 
 
 def people_of(organisation_id: UUID, *, now: datetime) -> Sequence[Row[UUID, str, AffiliationRole]]:
     """Return the ids and names of those who belong to an organisation now, and their roles."""
-    found = select_affiliated(organisation_id, now=now).where(Person.state == PersonState.ACTIVE)
-    columns = found.with_only_columns(Person.id, Person.name, Affiliation.role)
+    people = select_affiliated(organisation_id, now=now).where(Person.state == PersonState.ACTIVE)
+    columns = people.with_only_columns(Person.id, Person.name, Affiliation.role)
     return db.session.execute(columns.limit(200)).all()
 
 
@@ -60,8 +60,8 @@ def people_to_notify(
     organisation_id: UUID, concerned: ColumnElement[bool], *, now: datetime
 ) -> Sequence[Person]:
     """Return those of an organisation who are `concerned` and whom we may write to."""
-    found = select_affiliated(organisation_id, now=now).where(concerned, *is_notified())
-    return db.session.scalars(found).all()
+    people = select_affiliated(organisation_id, now=now).where(concerned, *is_notified())
+    return db.session.scalars(people).all()
 
 
 def people_who_bind(organisation_id: UUID, *, now: datetime) -> Sequence[Person]:

@@ -57,8 +57,8 @@ def record(advice: str) -> None:
 
 def failures() -> dict[str, float]:
     """Return what helps against what failed in this process, and when that was."""
-    found: dict[str, float] = current_app.extensions.setdefault("failures", {})
-    return found
+    failed_at: dict[str, float] = current_app.extensions.setdefault("failures", {})
+    return failed_at
 
 
 def recent() -> Sequence[str]:

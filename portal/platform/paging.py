@@ -84,17 +84,17 @@ def page(
     if place is not None:
         rows = rows.where(is_beyond(place, order, descending=descending))
     sort = [column.desc() if descending else column for column in order.columns]
-    found = fetch(rows.order_by(None).order_by(*sort).limit(size + 1))
-    more, found = len(found) > size, found[:size]
+    fetched = fetch(rows.order_by(None).order_by(*sort).limit(size + 1))
+    more, fetched = len(fetched) > size, fetched[:size]
     if backwards:
-        found.reverse()
+        fetched.reverse()
     has_next, has_previous = (True, more) if backwards else (more, place is not None)
-    if not found:
+    if not fetched:
         has_next = has_previous = False
     return PageOfRows(
-        rows=found,
-        next=make_mark(found[-1], order, back=False) if has_next else None,
-        previous=make_mark(found[0], order, back=True) if has_previous else None,
+        rows=fetched,
+        next=make_mark(fetched[-1], order, back=False) if has_next else None,
+        previous=make_mark(fetched[0], order, back=True) if has_previous else None,
     )
 
 

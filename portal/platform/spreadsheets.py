@@ -298,8 +298,8 @@ def decode_text(content: bytes) -> str:
         if broken is not None:
             row = content.count(b"\n", 0, broken) + 1
             raise Refused(Sentence(BROKEN_LETTER, {"row": row})) from error
-    found = (name for name, letters in ALPHABETS.items() if letters.search(content))
-    alphabet = "cp1252" if IN_WINDOWS.search(content) else next(found, "cp1252")
+    encodings = (name for name, letters in ALPHABETS.items() if letters.search(content))
+    alphabet = "cp1252" if IN_WINDOWS.search(content) else next(encodings, "cp1252")
     return content.decode(alphabet, "replace")
 
 
@@ -341,11 +341,11 @@ def read_workbook(content: bytes, title: str) -> ReadSheet:
     chosen = [sheet for sheet in sheets if not title or name_key(sheet.title) == name_key(title)]
     if title and not chosen:
         raise Refused(Sentence(NO_SUCH_SHEET, {"sheet": title}))
-    found = max(chosen, key=lambda sheet: list_score(sheet.rows), default=ReadSheet("", []))
-    if found.hides_rows:
+    best = max(chosen, key=lambda sheet: list_score(sheet.rows), default=ReadSheet("", []))
+    if best.hides_rows:
         raise Refused(HIDDEN)
-    others = [each.title for each in sheets if each is not found and list_score(each.rows)[0] > 1]
-    return replace(found, title=found.title if others else "", others=others)
+    others = [each.title for each in sheets if each is not best and list_score(each.rows)[0] > 1]
+    return replace(best, title=best.title if others else "", others=others)
 
 
 def read_sheets(content: bytes) -> Iterator[ReadSheet]:
@@ -420,12 +420,12 @@ def find_merged(written: bytes) -> Merged:
     from openpyxl.utils import column_index_from_string  # noqa: PLC0415 - as above
 
     behind = written.rpartition(b"sheetData>")[2]
-    found = defaultdict(list)
+    by_first_row = defaultdict(list)
     for name, first, last in MERGED.findall(behind):
         column = column_index_from_string(name.decode()) - 1
         if int(first) < int(last) and column <= MOST_COLUMNS:
-            found[int(first)].append((column, int(last)))
-    return found
+            by_first_row[int(first)].append((column, int(last)))
+    return by_first_row
 
 
 def fill_merged(

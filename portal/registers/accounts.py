@@ -38,12 +38,12 @@ class AnnualAccounts:
 def latest_accounts(register: Register, number: str) -> list[AnnualAccounts]:
     """Return the accounts that are told of a company, the oldest first. May raise Withdrawn."""
     try:
-        found = register.read(f"regnskap/{number}", lambda years: [*map(read_accounts, years)])
+        accounts = register.read(f"regnskap/{number}", lambda years: [*map(read_accounts, years)])
     except Withdrawn:
         raise
     except NotRegistered:
         return []
-    return sorted(found, key=lambda each: (each.last_on, each.of_group))
+    return sorted(accounts, key=lambda each: (each.last_on, each.of_group))
 
 
 def read_accounts(found: Mapping[str, Any]) -> AnnualAccounts:

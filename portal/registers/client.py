@@ -72,9 +72,9 @@ class Register:
         self, path: str, reader: Callable[[Any], T], question: Mapping[str, str] | None = None
     ) -> T:
         """Ask for a document and read it. One that is not as described is no answer."""
-        found = self.json(path, question)
+        body = self.json(path, question)
         try:
-            return reader(found)
+            return reader(body)
         except NOT_AS_DESCRIBED as error:
             raise RegisterUnavailable("the answer is not as described") from error
 

@@ -38,12 +38,12 @@ def ask_for_rates(
     body = register.ask(f"EXR/B.{currency}.NOK.SP", {"format": "csv", **question})
     try:
         rows = csv.DictReader(body.decode("utf-8-sig").splitlines(), delimiter=";")
-        found = sorted(map(read_rate, rows), key=lambda rate: rate.on)
+        quotes = sorted(map(read_rate, rows), key=lambda rate: rate.on)
     except (*NOT_AS_DESCRIBED, csv.Error) as error:
         raise RegisterUnavailable("the answer is no rate") from error
-    if not found:
+    if not quotes:
         raise RegisterUnavailable("the answer is no rate")
-    return found
+    return quotes
 
 
 def read_rate(row: Mapping[str, str]) -> QuotedRate:

@@ -26,13 +26,13 @@ class SampleRegisters(BaseAdapter):
         """Answer a question."""
         parts = urlsplit(request.url or "")
         path, question = str(parts.path).strip("/"), parse_qs(str(parts.query))
-        found = answer(path, question)
+        reply = answer(path, question)
         response = Response()
-        response.status_code = 404 if found is None else 200
+        response.status_code = 404 if reply is None else 200
         if path.removeprefix("accounts/regnskap/") in content()["banks"]:
             response.status_code = 500
         response.request, response.url = request, request.url or ""
-        body = found.encode() if isinstance(found, str) else json.dumps(found).encode()
+        body = reply.encode() if isinstance(reply, str) else json.dumps(reply).encode()
         response.raw = HTTPResponse(BytesIO(body), preload_content=False)
         return response
 
@@ -137,8 +137,8 @@ def group(number: str) -> object:
     top = number
     while above := next((link[0] for link in links if link[1] == top), None):
         top = above
-    found = node(top, {})
-    return found if "children" in found else None
+    tree = node(top, {})
+    return tree if "children" in tree else None
 
 
 def node(number: str, link: dict[str, object]) -> dict[str, object]:

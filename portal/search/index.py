@@ -68,8 +68,8 @@ def index_changes(session: Session) -> None:
     changed = session.info.pop(CHANGED, {})
     subject_ids: dict[str, set[UUID]] = {}
     for (kind, model), ids in changed.items():
-        found = find_subjects(session, SOURCES[kind], model, ids=ids)
-        subject_ids.setdefault(kind, set()).update(found)
+        affected = find_subjects(session, SOURCES[kind], model, ids=ids)
+        subject_ids.setdefault(kind, set()).update(affected)
     for kind, ids in subject_ids.items():
         for batch in batches(sorted(ids)):
             index_rows(session, SOURCES[kind], batch)
@@ -82,10 +82,10 @@ def find_subjects(
     if model is source.model or isinstance(source.follows[model], str):
         return ids
     followed = source.follows[model]
-    found: set[UUID] = set()
+    subject_ids: set[UUID] = set()
     for batch in batches(sorted(ids)):
-        found.update(session.scalars(select(source.model.id).where(followed.in_(batch))))
-    return found
+        subject_ids.update(session.scalars(select(source.model.id).where(followed.in_(batch))))
+    return subject_ids
 
 
 def batches(ids: Sequence[UUID]) -> Iterator[Sequence[UUID]]:

@@ -83,8 +83,8 @@ def read_question(typed: str) -> Question:
     """Read a question. Nothing that can be typed is an error; what has no words finds nothing."""
     text = tidy(legible(typed))[:LONGEST_QUESTION].strip()
     languages = dict.fromkeys(language for s in in_order() for language in s.languages)
-    found = {each: stems(text, each)[:MOST_WORDS] for each in languages}
-    return Question(text, found | {OF_STAFF: search_words(text)[:MOST_WORDS]})
+    by_language = {each: stems(text, each)[:MOST_WORDS] for each in languages}
+    return Question(text, by_language | {OF_STAFF: search_words(text)[:MOST_WORDS]})
 
 
 def search(
@@ -107,10 +107,10 @@ def search(
     rows = read_best(list(wanted.values()))
     groups = []
     for source in in_order():
-        found = once_each(rows.get(source.kind, ()), language=language)
-        if found:
-            results = [result(row, source, question, actor=actor) for row in found[:most]]
-            groups.append(Group(source=source, results=results, more=len(found) > most))
+        documents = once_each(rows.get(source.kind, ()), language=language)
+        if documents:
+            results = [result(row, source, question, actor=actor) for row in documents[:most]]
+            groups.append(Group(source=source, results=results, more=len(documents) > most))
     return groups
 
 
@@ -119,12 +119,12 @@ def read_best(wanted: Sequence[Select[*tuple[Any, ...]]]) -> Mapping[str, Sequen
 
     What has a word in its title comes first, then the newest.
     """
-    found: defaultdict[str, list[Any]] = defaultdict(list)
+    by_kind: defaultdict[str, list[Any]] = defaultdict(list)
     if wanted:
         rows = db.session.execute(union_all(*wanted)).all()
         for row in sorted(rows, key=lambda row: (row.in_title, row.number), reverse=True):
-            found[row.kind].append(row)
-    return found
+            by_kind[row.kind].append(row)
+    return by_kind
 
 
 def best_documents(
@@ -160,14 +160,14 @@ def newest(
     SQLite stops early if it is asked in the order of its index.
     """
     rank = literal_column(str(int(in_title)), Integer).label("in_title")
-    found = select(SearchDocument.number, rank).where(condition)
+    numbers = select(SearchDocument.number, rank).where(condition)
     if on_postgresql():
-        many = found.order_by(SearchDocument.number.desc()).limit(literal_column("1000", Integer))
+        many = numbers.order_by(SearchDocument.number.desc()).limit(literal_column("1000", Integer))
         planned = many.cte(name).prefix_with("MATERIALIZED")
-        found = select(planned).order_by(planned.c.number.desc())
+        numbers = select(planned).order_by(planned.c.number.desc())
     else:
-        found = found.order_by(SQLITE_INDEX.c.rowid.desc())
-    return select(found.limit(most).subquery())  # SQLite wants a limit inside a union wrapped
+        numbers = numbers.order_by(SQLITE_INDEX.c.rowid.desc())
+    return select(numbers.limit(most).subquery())  # SQLite wants a limit inside a union wrapped
 
 
 def on_postgresql() -> bool:
@@ -230,11 +230,11 @@ class Syntax(NamedTuple):
 
 def once_each(rows: Sequence[Any], *, language: str) -> Sequence[Any]:
     """Return each row once, in the order of the best, and rather in the reader's language."""
-    found: dict[UUID, Any] = {}
+    by_subject: dict[UUID, Any] = {}
     for row in rows:
-        if row.subject_id not in found or row.language == language:
-            found[row.subject_id] = row
-    return list(found.values())
+        if row.subject_id not in by_subject or row.language == language:
+            by_subject[row.subject_id] = row
+    return list(by_subject.values())
 
 
 def result(row: Any, source: Source, question: Question, *, actor: Actor | None) -> Result:

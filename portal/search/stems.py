@@ -48,9 +48,9 @@ def words(text: str) -> Iterator[tuple[int, str]]:
 
 def stems(text: str, language: str) -> tuple[str, ...]:
     """Return the stems of a tidy text, each once, in the order in which they stand there."""
-    found = dict.fromkeys(stem(word, language) for word in WORD.findall(text))
-    found.pop("", None)
-    return tuple(found)
+    distinct = dict.fromkeys(stem(word, language) for word in WORD.findall(text))
+    distinct.pop("", None)
+    return tuple(distinct)
 
 
 @lru_cache(maxsize=65_536)

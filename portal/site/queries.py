@@ -31,8 +31,8 @@ EVERY_KEY = (HOME, *PLAIN)
 
 def published_text(key: str) -> PageRevision | None:
     """Return the text of a page as it stands, or nothing while nobody has written it."""
-    found = select(PageRevision).join(Page, Page.revision_id == PageRevision.id)
-    return db.session.scalar(found.where(Page.key == key))
+    revisions = select(PageRevision).join(Page, Page.revision_id == PageRevision.id)
+    return db.session.scalar(revisions.where(Page.key == key))
 
 
 def plain_page(key: str, *, actor: Actor | None) -> PageRevision:
@@ -42,13 +42,13 @@ def plain_page(key: str, *, actor: Actor | None) -> PageRevision:
 
 def page(key: str, *, actor: Actor) -> Page:
     """Find a page with the text that is published now."""
-    found = Page.visible_to(actor).where(Page.key == key)
-    return present(db.session.scalar(found.options(joinedload(Page.revision))))
+    pages = Page.visible_to(actor).where(Page.key == key)
+    return present(db.session.scalar(pages.options(joinedload(Page.revision))))
 
 
 def pages() -> Sequence[Row[*tuple[Any, ...]]]:
     """List the pages that can be edited, with who last changed them."""
-    found = (
+    rows = (
         select(
             Page.key, PageRevision.title_en, PageRevision.title_nb, PageRevision.number,
             PageRevision.at, Person.name,
@@ -57,7 +57,7 @@ def pages() -> Sequence[Row[*tuple[Any, ...]]]:
         .outerjoin(Person, PageRevision.edited_by_id == Person.id)
     )  # fmt: skip
     order = {key: place for place, key in enumerate(EVERY_KEY)}
-    return sorted(db.session.execute(found), key=lambda row: order.get(row.key, len(order)))
+    return sorted(db.session.execute(rows), key=lambda row: order.get(row.key, len(order)))
 
 
 def select_first_pages_since() -> ScalarSelect[datetime]:
@@ -69,7 +69,7 @@ def select_first_pages_since() -> ScalarSelect[datetime]:
 
 def revisions(key: str, mark: str | None) -> PageOfRows:
     """List what a page has said, the newest first."""
-    found = (
+    rows = (
         select(
             PageRevision.id,
             PageRevision.number,
@@ -81,36 +81,36 @@ def revisions(key: str, mark: str | None) -> PageOfRows:
         .outerjoin(Person, PageRevision.edited_by_id == Person.id)
         .where(PageRevision.page_key == key)
     )
-    return paging.page(found, Order(PageRevision.number, PageRevision.id, descending=True), mark)
+    return paging.page(rows, Order(PageRevision.number, PageRevision.id, descending=True), mark)
 
 
 def revision(key: str, number: int, *, actor: Actor) -> PageRevision:
     """Find what a page once said."""
-    found = PageRevision.visible_to(actor).where(
+    revisions = PageRevision.visible_to(actor).where(
         PageRevision.page_key == key, PageRevision.number == number
     )
-    return present(db.session.scalar(found))
+    return present(db.session.scalar(revisions))
 
 
 def cluster(*, actor: Actor) -> Cluster:
     """Find the cluster that this portal serves."""
-    found: Select[Cluster] = select(Cluster)
-    return present(db.session.scalar(found))
+    clusters: Select[Cluster] = select(Cluster)
+    return present(db.session.scalar(clusters))
 
 
 def failed_jobs(mark: str | None, *, actor: Actor) -> PageOfRows:
     """List the work that nobody tries any more, the latest first."""
-    found = Job.visible_to(actor).where(Job.failed_at.is_not(None))
-    found = found.with_only_columns(
+    jobs = Job.visible_to(actor).where(Job.failed_at.is_not(None))
+    jobs = jobs.with_only_columns(
         Job.id, Job.name, Job.arguments, Job.tries, Job.error, Job.failed_at
     )
-    return paging.page(found, Order(Job.failed_at, Job.id, descending=True), mark)
+    return paging.page(jobs, Order(Job.failed_at, Job.id, descending=True), mark)
 
 
 def failed_job(id: UUID, *, actor: Actor) -> Job:
     """Find one piece of failed work, which another administrator may be retrying too."""
-    found = Job.visible_to(actor).where(Job.id == id, Job.failed_at.is_not(None))
-    return present(db.session.scalar(found.with_for_update()))
+    jobs = Job.visible_to(actor).where(Job.id == id, Job.failed_at.is_not(None))
+    return present(db.session.scalar(jobs.with_for_update()))
 
 
 def desk_facts() -> tuple[MailOutage | None, int, datetime | None]:
@@ -120,16 +120,16 @@ def desk_facts() -> tuple[MailOutage | None, int, datetime | None]:
     """
     letters = select(func.count()).where(Job.failed_at.is_not(None), Job.name == mail.SEND)
     always = select(literal(1)).subquery()
-    found = select(MailOutage, letters.scalar_subquery(), select_first_pages_since())
+    outages = select(MailOutage, letters.scalar_subquery(), select_first_pages_since())
     outage, number, since = db.session.execute(
-        found.select_from(always).outerjoin(MailOutage, true())
+        outages.select_from(always).outerjoin(MailOutage, true())
     ).one()
     return outage, number, since
 
 
 def letters(mark: str | None, recipient: str) -> PageOfRows:
     """List the letters of the demo, the newest first."""
-    found = select(
+    letters = select(
         OutgoingMail.id,
         OutgoingMail.created_at,
         OutgoingMail.recipient,
@@ -138,8 +138,8 @@ def letters(mark: str | None, recipient: str) -> PageOfRows:
         OutgoingMail.state,
     )
     if recipient:
-        found = found.where(OutgoingMail.recipient == recipient)
-    return paging.page(found, Order(OutgoingMail.created_at, OutgoingMail.id, True), mark)
+        letters = letters.where(OutgoingMail.recipient == recipient)
+    return paging.page(letters, Order(OutgoingMail.created_at, OutgoingMail.id, True), mark)
 
 
 def letter(id: UUID) -> OutgoingMail:
@@ -149,5 +149,5 @@ def letter(id: UUID) -> OutgoingMail:
 
 def person(*, actor: Actor) -> Person:
     """Find the person who is asking."""
-    found: Select[Person] = Person.visible_to(actor).where(Person.id == actor.id)
-    return present(db.session.scalar(found))
+    people: Select[Person] = Person.visible_to(actor).where(Person.id == actor.id)
+    return present(db.session.scalar(people))

@@ -110,13 +110,13 @@ def use_code(code: str, *, now: datetime) -> None:
 
 def is_good_code(code: str, *, now: datetime) -> bool:
     """Tell whether a code would open the portal, without using it up."""
-    found = select(OneTimeToken.id).where(
+    token_ids = select(OneTimeToken.id).where(
         OneTimeToken.purpose == TokenPurpose.SETUP,
         OneTimeToken.token_hash == tokens.digest(rules.tidy_code(code)),
         OneTimeToken.used_at.is_(None),
         OneTimeToken.expires_at > now,
     )
-    return db.session.scalar(found) is not None
+    return db.session.scalar(token_ids) is not None
 
 
 def found_cluster(

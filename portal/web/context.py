@@ -149,5 +149,5 @@ def span(environment: Environment, first: date, last: date) -> Markup:
 def macro(environment: Environment, name: str) -> Callable[..., Markup]:
     """Return the macro that a component of the same name defines."""
     component = environment.get_template(f"components/{name}.html").module
-    found: Callable[..., Markup] = getattr(component, name)
-    return found
+    macro: Callable[..., Markup] = getattr(component, name)
+    return macro

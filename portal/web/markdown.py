@@ -130,10 +130,10 @@ def link_addresses(state: "StateCore") -> None:
 
 def with_scheme(href: str) -> str:
     """Return where a link leads; what cannot be a page of ours gets the scheme that it lacks."""
-    found = ELSEWHERE.match(href)
-    if found is None:
+    match = ELSEWHERE.match(href)
+    if match is None:
         return href
-    return ("mailto:" if found["mail"] else "https://") + href
+    return ("mailto:" if match["mail"] else "https://") + href
 
 
 def split_at_links(text: "Token") -> "Iterator[Token]":

@@ -31,11 +31,11 @@ def as_markdown(text: str) -> str:
 
 def as_item(line: str) -> str:
     """Write a bullet as Markdown has it; a hollow one stands below a full one."""
-    found = BULLET.match(line)
-    if found is None:
+    bullet = BULLET.match(line)
+    if bullet is None:
         return line
-    indent = found[1].replace("\t", "  ") + ("  " if found[3] or found[4] else "")
-    return f"{indent}- {line[found.end() :]}"
+    indent = bullet[1].replace("\t", "  ") + ("  " if bullet[3] or bullet[4] else "")
+    return f"{indent}- {line[bullet.end() :]}"
 
 
 def without_marks(line: str) -> str:

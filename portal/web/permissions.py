@@ -29,11 +29,11 @@ class PageAccess:
 
 def page_access(app: Flask) -> list[PageAccess]:
     """Return every page and deed with its audience, by address."""
-    found = []
+    rows = []
     for rule in app.url_map.iter_rules():
         if rule.endpoint not in FILES:
             view = app.view_functions[rule.endpoint]
-            found.append(
+            rows.append(
                 PageAccess(
                     address=CONVERTER.sub(r"<\1>", rule.rule),
                     methods=" ".join(sorted((rule.methods or set()) - BY_RULE)),
@@ -42,7 +42,7 @@ def page_access(app: Flask) -> list[PageAccess]:
                     fresh=getattr(view, "__fresh__", False),
                 )
             )
-    return sorted(found)
+    return sorted(rows)
 
 
 def audience(view: Callable[..., object]) -> str:

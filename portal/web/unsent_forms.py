@@ -74,8 +74,8 @@ def reader_of_form() -> str | None:
 def fields_of(form: object, *kinds: type[Field]) -> Iterable[str]:
     """Name the fields of some kinds that the class of a form has."""
     for name in dir(form) if isinstance(form, type) else ():
-        found = getattr(form, name, None)
-        if isinstance(found, UnboundField) and issubclass(found.field_class, kinds):
+        attribute = getattr(form, name, None)
+        if isinstance(attribute, UnboundField) and issubclass(attribute.field_class, kinds):
             yield name
 
 

@@ -125,7 +125,7 @@ def _move_sequence(connection: Connection, table: Table, column: str) -> None:
 
 
 def _delete_other_files(store: ObjectStore, manifest: Manifest) -> None:
-    found = [meta["path"] for batch in store.list() for meta in batch]
-    for path in found:
+    paths = [meta["path"] for batch in store.list() for meta in batch]
+    for path in paths:
         if path not in manifest.files:
             store.delete(path)

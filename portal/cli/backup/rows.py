@@ -51,11 +51,11 @@ def dump_all(connection: Connection, tables: Iterable[Table]) -> Iterator[SavedT
 def dump(connection: Connection, table: Table) -> Iterator[bytes]:
     """Yield the rows of a table by key, a line each, without holding them all."""
     order = list(table.primary_key.columns) or list(table.columns)
-    found = connection.execute(
+    result = connection.execute(
         select(*map(_stored_column, table.columns)).order_by(*order),
         execution_options={"yield_per": BATCH},
     )
-    for row in found:
+    for row in result:
         yield json.dumps([_to_json(value) for value in row]).encode() + b"\n"
 
 

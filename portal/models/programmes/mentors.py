@@ -135,8 +135,8 @@ class Mentoring(Row):
         if actor.works_on(StaffRole.PROGRAMMES):
             return select(cls)
         own = Participation.organisation_id.in_(actor.organisation_ids)
-        found = select(cls).join(cls.participation).join(cls.mentor)
-        return found.where(or_(own, Mentor.person_id == actor.id))
+        rows = select(cls).join(cls.participation).join(cls.mentor)
+        return rows.where(or_(own, Mentor.person_id == actor.id))
 
 
 def word_of(side: SessionSide) -> Enum:

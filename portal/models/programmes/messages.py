@@ -54,9 +54,9 @@ class ApplicationMessage(Row):
 
         The programme team reads all, but for notes about organisations of their own.
         """
-        found = select(cls).join(cls.application)
+        messages = select(cls).join(cls.application)
         if actor.works_on(StaffRole.PROGRAMMES):
             outside = actor.is_outside(Application.organisation_id)
-            return found.where(or_(cls.internal.is_(False), outside))
+            return messages.where(or_(cls.internal.is_(False), outside))
         own = Application.organisation_id.in_(actor.organisation_ids)
-        return found.where(cls.internal.is_(False), own)
+        return messages.where(cls.internal.is_(False), own)

@@ -92,5 +92,5 @@ class FunderReport(Row):
     @classmethod
     def visible_to(cls, actor: Actor) -> Select[FunderReport]:
         """Select what this person may see: programme staff all, nobody else any."""
-        found = select(cls)
-        return found if actor.works_on(StaffRole.PROGRAMMES) else found.where(false())
+        rows = select(cls)
+        return rows if actor.works_on(StaffRole.PROGRAMMES) else rows.where(false())

@@ -127,9 +127,9 @@ class Review(Row):
         But for staff of the applicant's company, who see what the applicant sees.
         """
         if actor.works_on(StaffRole.PROGRAMMES):
-            found = select(cls).join(cls.application)
+            rows = select(cls).join(cls.application)
             outside = actor.is_outside(Application.organisation_id)
-            return found.where(outside, cls.application_id.not_in(kept_from(actor)))
+            return rows.where(outside, cls.application_id.not_in(kept_from(actor)))
         own = cls.reviewer_id.in_(select(Reviewer.id).where(Reviewer.person_id == actor.id))
         return select(cls).where(own, cls.state != ReviewState.VOID)
 

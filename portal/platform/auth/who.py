@@ -81,17 +81,17 @@ def load(token: str) -> SignedIn | None:
     """Find the session of this token, if it goes on, and what its person may do at this moment."""
     now = request_time()
     values = {"token_hash": tokens.digest(token), "now": now, "idle_since": now - IDLE}
-    found = read_columns(SESSION, values).one_or_none()
-    if found is None:
+    row = read_columns(SESSION, values).one_or_none()
+    if row is None:
         return None
     actor = make_actor(
-        found,
+        row,
         now=now,
-        acting_id=found.acting_id,
-        session_id=found.session_id,
-        proved_at=found.proved_at,
+        acting_id=row.acting_id,
+        session_id=row.session_id,
+        proved_at=row.proved_at,
     )
-    return SignedIn(actor=actor, seen_at=found.seen_at)
+    return SignedIn(actor=actor, seen_at=row.seen_at)
 
 
 def actor_of(person: Person, *, now: datetime) -> Actor:
@@ -175,8 +175,8 @@ def find_actor() -> Actor | None:
 
 def actor_if_read() -> Actor | None:
     """Return who is signed in if that was asked before, without looking at the session."""
-    found: SignedIn | None = g.get("signed_in")
-    return found.actor if found else None
+    signed_in_as: SignedIn | None = g.get("signed_in")
+    return signed_in_as.actor if signed_in_as else None
 
 
 def current_actor() -> Actor:
@@ -194,9 +194,9 @@ def touch() -> None:
 
     The answer stands by then, and holds whether or not the database takes the note.
     """
-    found: SignedIn | None = g.get("signed_in")
-    if found is None or request_time() - found.seen_at < SEEN_EVERY:
+    signed_in_as: SignedIn | None = g.get("signed_in")
+    if signed_in_as is None or request_time() - signed_in_as.seen_at < SEEN_EVERY:
         return
     with suppress(*UNAVAILABLE), separate_transaction() as connection:
-        seen = update(LoginSession).where(LoginSession.id == found.actor.session_id)
+        seen = update(LoginSession).where(LoginSession.id == signed_in_as.actor.session_id)
         connection.execute(seen.values(seen_at=request_time()))

@@ -15,11 +15,11 @@ def read(gaps: Mapping[str, str]) -> Mapping[str, Mapping[str, str]]:
 
 def words(key: str, gaps: Mapping[str, str]) -> Mapping[str, str]:
     """Read one page: the first line of its file is the title, the rest is the body."""
-    found: dict[str, str] = {}
+    texts: dict[str, str] = {}
     for language in LANGUAGES:
         text = (FOLDER / f"{key}.{language}.md").read_text(encoding="utf-8")
         for gap, value in gaps.items():
             text = text.replace(f"[{gap}]", value)
         title, _, body = text.partition("\n")
-        found[f"title_{language}"], found[f"body_{language}"] = title.strip(), body.strip()
-    return found
+        texts[f"title_{language}"], texts[f"body_{language}"] = title.strip(), body.strip()
+    return texts
