@@ -131,16 +131,9 @@ def best_documents(
     source: Source, stems: Stems, visible: Select[*tuple[Any, ...]], *, most: int
 ) -> Select[*tuple[Any, ...]]:
     """Select the best documents of one kind that match, if their page opens to the visitor."""
-    opens = visible.where(source.model.id == SearchDocument.subject_id).exists()
     few = most * len(source.languages)
     parts = [
-        newest(
-            matches(source.kind, stems, in_title=in_title) & opens,
-            name=f"{source.kind}_{'in_title' if in_title else 'anywhere'}",
-            in_title=in_title,
-            most=few,
-        )
-        for in_title in (True, False)
+        newest(source, stems, visible, in_title=in_title, most=few) for in_title in (True, False)
     ]
     best = union_all(*parts).subquery("best")
     return select(
@@ -151,22 +144,23 @@ def best_documents(
 
 
 def newest(
-    condition: ColumnElement[bool], *, name: str, in_title: bool, most: int
+    source: Source, stems: Stems, visible: Select[*tuple[Any, ...]], *, in_title: bool, most: int
 ) -> Select[int, int]:
-    """Select the newest documents of which something is true.
+    """Select the newest documents of one kind that match, if their page opens to the visitor.
 
-    PostgreSQL guesses how rare a word is. If it planned for the few that are shown, it would read
-    all documents from the newest on in search of a rare one; so it plans for many, and stops early.
+    The matches are put in order first, so that rights are checked only until there are enough.
     SQLite stops early if it is asked in the order of its index.
     """
+    number = SearchDocument.number if on_postgresql() else SQLITE_INDEX.c.rowid
+    matching = (
+        select(number.label("number"), SearchDocument.subject_id)
+        .where(matches(source.kind, stems, in_title=in_title))
+        .order_by(number.desc())
+        .subquery()
+    )
+    opens = visible.where(source.model.id == matching.c.subject_id).exists()
     rank = literal_column(str(int(in_title)), Integer).label("in_title")
-    numbers = select(SearchDocument.number, rank).where(condition)
-    if on_postgresql():
-        many = numbers.order_by(SearchDocument.number.desc()).limit(literal_column("1000", Integer))
-        planned = many.cte(name).prefix_with("MATERIALIZED")
-        numbers = select(planned).order_by(planned.c.number.desc())
-    else:
-        numbers = numbers.order_by(SQLITE_INDEX.c.rowid.desc())
+    numbers = select(matching.c.number, rank).where(opens).order_by(matching.c.number.desc())
     return select(numbers.limit(most).subquery())  # SQLite wants a limit inside a union wrapped
 
 
