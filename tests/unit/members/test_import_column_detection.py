@@ -120,6 +120,12 @@ def test_a_list_without_headings_loses_no_row():
     assert match_columns(["", ""], [cells for _number, cells in rows]) == {"email": 1}
 
 
+def test_a_row_about_somebody_is_no_row_of_headings_for_a_word_in_it():
+    rows = [(1, ["Fjord", "kari@fjord.example", ""]), (2, ["Skog", "ola@skog.example", "Medlem"])]
+    assert find_header(rows) == 0
+    assert find_header([(1, ["Hvem", "Hvor", "Hva"]), *((n + 1, row) for n, row in rows)]) == 1
+
+
 @pytest.mark.parametrize(
     ("days", "order"),
     [

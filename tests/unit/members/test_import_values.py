@@ -110,6 +110,10 @@ def test_a_month_or_a_year_ends_on_its_last_day():
         ("12/31/2026", "like 31.12.2026"),
         ("neste uke", "like 31.12.2026"),
         ("36", "like 31.12.2026"),
+        ("200126", "like 31.12.2026"),
+        ("202602", "like 31.12.2026"),
+        ("15.00.2026", "like 31.12.2026"),
+        ("00.03.2026", "like 31.12.2026"),
         ("01.01.0001", "between 1900 and 2199"),
         ("01.01.2200", "between 1900 and 2199"),
     ],
@@ -154,6 +158,9 @@ def test_what_is_no_day_is_told(text, words):
         ("person_name", "Kari   Ås ", "Kari Ås"),
         ("person_name", "Ås, Kari Marie", "Kari Marie Ås"),
         ("email", "Kari Ås <kari@example.org>", "kari@example.org"),
+        ("email", "Kari Ås kari@example.org", "kari@example.org"),
+        ("email", "sean.o'brien@example.org", "sean.o'brien@example.org"),
+        ("email", "'kari@example.org'", "kari@example.org"),
         ("title", "Mr.", None),
     ],
 )
@@ -187,7 +194,8 @@ def test_telephone_numbers_are_kept_without_what_is_none(text, number, words):
 @pytest.mark.parametrize(
     "text",
     ["Kari Næss, daglig leder", "Kari Næss, CEO", "Kari Næss (daglig leder)", "Kari Næss 41234567",
-     "Kari Næss, tlf. +47 412 34 567", "Næss, Kari (vara)", "Kari Næss, ingeniør"],
+     "Kari Næss, tlf. +47 412 34 567", "Næss, Kari (vara)", "Kari Næss, ingeniør",
+     "Kari Næss (salg/marked)", "v/Kari Næss"],
 )  # fmt: skip
 def test_what_stands_beside_a_name_is_left_out_and_told_of(text):
     values = read_row([text], {"person_name": 0}, {})
@@ -229,6 +237,9 @@ def test_postcodes_of_other_countries_stay():
         ("country", "Atlantis", "no country"),
         ("email", "kari at example.org", "whole e-mail address"),
         ("email", "kari@", "whole e-mail address"),
+        ("email", "kari,lie@example.org", "whole e-mail address"),
+        ("email", "kari. lie@example.org", "whole e-mail address"),
+        ("email", f"kari@{'fjord.' * 41}example", "whole e-mail address"),
         ("website", "not a page", "whole address"),
         ("website", "javascript://x.no/%0aalert(1)", "whole address"),
         ("person_name", "Win at www.evil.example", "without a web address"),
@@ -284,6 +295,50 @@ def test_people_who_share_a_cell_are_told_apart():
     assert people(person_name="Ola og Kari", email="post@a.example") == [
         ("Ola og Kari", "post@a.example")
     ]
+
+
+@pytest.mark.parametrize(
+    ("names", "first", "second"),
+    [
+        (("Per Lie", "Kari Lie"), "kari.lie@a.example", "per.lie@a.example"),
+        (("Per Lie", "Kari Lie"), "k.lie@a.example", "p.lie@a.example"),
+        (("Ann Berg", "Johanne Vik"), "johanne@a.example", "ann@a.example"),
+        (("Ola", "Kari"), "kari@a.example", "ola@a.example"),
+    ],
+)
+@pytest.mark.parametrize("sign", [" / ", ", "])
+def test_an_address_goes_to_the_name_that_fits_it_best(names, first, second, sign):
+    assert people(person_name=sign.join(names), email=f"{first}; {second}") == [
+        (names[1], first), (names[0], second),
+    ]  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    "name",
+    ["Næss, Kari", "Kari Næss, daglig leder", "Kari Næss, ingeniør", "Kari Næss\nDaglig leder",
+     "Kari Næss / CEO", "Kari Næss, tlf 41234567", "Kari Næss (salg/marked)"],
+)  # fmt: skip
+def test_what_stands_beside_a_name_is_no_second_person(name):
+    kari = ("Kari Næss", "kari@a.example")
+    assert people(person_name=name, email="kari@a.example") == [kari]
+    both = people(person_name=name, email="post@a.example, kari@a.example")
+    assert both == [(None, "post@a.example"), kari]
+
+
+def test_first_and_last_name_go_to_the_address_that_holds_them():
+    both = people(given_name="Kari", family_name="Næss", email="post@a.example, kari@a.example")
+    assert both == [(None, "post@a.example"), ("Kari Næss", "kari@a.example")]
+
+
+def test_a_company_with_a_slash_in_its_name_and_an_address_written_twice_are_one():
+    typed = {"person_name": "Dansk A/S", "email": "Post@a.example <post@a.example>"}
+    assert people(**typed) == [("Dansk A/S", "post@a.example")]
+
+
+def test_a_second_address_for_invoices_is_told_of():
+    values = read_row(["a@a.example; b@a.example"], {"billing_email": 0}, {})
+    assert values.fields["billing_email"] == "a@a.example"
+    assert "several e-mail addresses" in values.notes[0].text
 
 
 @pytest.mark.parametrize("last", ["Totalt 8 medlemmer", "Sum"])

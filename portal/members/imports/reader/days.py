@@ -19,7 +19,8 @@ TIME = re.compile(
 EITHER = re.compile(r"(?P<day>\d\d?)[-./] ?(?P<month>\d\d?)[-./] ?(?P<year>\d{4}|\d\d)")
 FORMS = (
     EITHER,
-    re.compile(r"(?P<year>\d{4})([-./]?)(?P<month>\d\d?)\2(?P<day>\d\d?)"),
+    re.compile(r"(?P<year>\d{4})([-./])(?P<month>\d\d?)\2(?P<day>\d\d?)"),
+    re.compile(r"(?P<year>\d{4})(?P<month>\d\d)(?P<day>\d\d)"),
     re.compile(
         r"(?P<day>\d\d?)(?:st|nd|rd|th|\.)?[- ]*(?P<name>[a-z]+)\.?,?[- ]*(?P<year>\d{4}|\d\d)"
     ),
@@ -43,9 +44,9 @@ def read_day(text: str, order: str) -> tuple[date, date]:
     if re.fullmatch(r"\d{5}", plain) and FIRST_SERIAL <= int(plain) <= LAST_SERIAL:
         return (EPOCH + timedelta(days=int(plain)),) * 2
     match = next((match for form in FORMS if (match := form.fullmatch(plain))), None)
-    if match is None:
+    parts = match.groupdict() if match else {}
+    if match is None or {parts.get("day"), parts.get("month")} & {"0", "00"}:
         raise Refused(NOT_A_DAY)
-    parts = match.groupdict()
     year, day = full_year(parts["year"]), int(parts.get("day") or 0)
     if name := parts.get("name"):
         month = MONTHS.get(name[:3], 13)

@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import lru_cache
+from itertools import product
 from typing import Any, NamedTuple
 from unicodedata import normalize
 
@@ -39,13 +40,21 @@ NOTHING = {"-", "–", "—", "n/a", "null", "nan", "none"}
 SALUTATIONS = {"mr", "mrs", "ms", "miss", "dr", "herr", "fru", "frk"}
 SHORTENED = re.compile(r"(\d)(?:[.,](\d+))?E\+(\d{1,2})", re.IGNORECASE)
 FAILED = re.compile(r"#(?:N/A|REF!|VALUE!|NAME\?|DIV/0!|NUM!|NULL!|I/T|VERDI!|NAVN\?)")
-EMAIL = re.compile(r"[^\s<>()\[\]\"',;:|/]+@[^\s<>()\[\]\"',;:|/]+")
-#: What people put between two names in a cell, and what may be part of one.
-BETWEEN, PERHAPS_BETWEEN = re.compile(r"[/;|\n]"), re.compile(r"[/;|\n,&+]| og | and ")
+#: An apostrophe is a part of an address only between its letters: o'brien@example.org.
+IN_EMAIL = r"[^\s<>()\[\]\"',;:|/]+"
+EMAIL = re.compile(rf"(?:{IN_EMAIL}')?{IN_EMAIL}@{IN_EMAIL}")
+#: The beginning of an address that a slip of the keys cut off: “kari,” before “lie@example.org”.
+CUT_OFF = re.compile(r"[\w.-]+[ ,]")
+#: What people put between two values in a cell.
+BETWEEN = re.compile(r"[/;|\n]")
+#: The same between two names, but not in “A/S” or within brackets; and what may be part of a name.
+BETWEEN_NAMES = re.compile(r"(?:(?<!\b\w)/|[;|\n])(?![^()]*\))")
+PERHAPS_BETWEEN = re.compile(BETWEEN_NAMES.pattern + r"|(?:[,&+]| og | and )(?![^()]*\))")
 
-#: What lists write beside a name: something in brackets, and a telephone number at the end.
+#: What lists write beside a name: “v/”, something in brackets, and a telephone number at the end.
 BESIDE_NAME = re.compile(
-    r"\(.*?\)|\[.*?\]|(?:\b(?:tlf|telefon|mobil|mob|phone)\b[.: ]*)?\+?[0-9](?:[- .]*[0-9]){4,}\Z",
+    r"\Av/|\(.*?\)|\[.*?\]|"
+    r"(?:\b(?:tlf|telefon|mobil|mob|phone)\b[.: ]*)?\+?[0-9](?:[- .]*[0-9]){4,}\Z",
     re.IGNORECASE,
 )
 #: What stands behind a comma and is a job title, not the first name of “Næss, Kari”.
@@ -74,6 +83,7 @@ NOT_EMAIL = Sentence(N_("Write a whole e-mail address, such as name@example.org.
 NAME_ALONE = N_("Of “%(typed)s” only the name is kept: %(name)s.")
 NO_PHONE = N_("“%(typed)s” is no whole telephone number. It is left out.")
 TWO_PHONES = N_("“%(typed)s” holds several telephone numbers. Only %(number)s is kept.")
+TWO_EMAILS = N_("“%(typed)s” holds several e-mail addresses. Only %(address)s is kept.")
 NO_LETTER = Sentence(N_("A name has letters or digits."))
 NOT_A_NAME = Sentence(N_("Write a name, without a web address."))
 NOT_WEBSITE = Sentence(N_("Write the whole address, beginning with https://."))
@@ -201,16 +211,17 @@ def split_people(typed: Mapping[str, str]) -> Iterator[dict[str, str]]:
     unless the cell has a part for each.
     """
     cells = {key: typed[key] for key in OF_PERSON if key in typed}
-    addresses = list(dict.fromkeys(EMAIL.findall(cells.get("email", ""))))
-    names = split_names(cells.get("person_name", ""), len(addresses))
+    addresses = find_addresses(cells.get("email", ""))
+    names = split_names(cells.get("person_name", ""), addresses)
     if len(addresses) < 2 and len(names) < 2:
-        yield cells
+        yield cells | {"person_name": name for name in names}
         return
     owners = match_names(addresses, names)
     people = [{"email": each} | ({"person_name": owners[each]} if each in owners else {})
               for each in addresses]  # fmt: skip
     people += [{"person_name": name} for name in names if name not in owners.values()]
-    with_names = [person for person in people if "person_name" in person] or people
+    with_names = [person for person in people if "person_name" in person]
+    with_names = with_names or find_by_name_parts(people, cells) or people
     for key in cells.keys() - {"email", "person_name"}:
         parts = BETWEEN.split(cells[key])
         if len(parts) != len(with_names):
@@ -220,27 +231,63 @@ def split_people(typed: Mapping[str, str]) -> Iterator[dict[str, str]]:
     yield from people
 
 
-def split_names(text: str, count: int) -> list[str]:
-    """Split a cell into names: at signs that may be part of one, only into as many as addresses."""
-    sure, perhaps = (
-        [part.strip() for part in sign.split(text) if part.strip()]
-        for sign in (BETWEEN, PERHAPS_BETWEEN)
+def find_addresses(text: str) -> list[str]:
+    """Return the e-mail addresses in a cell, each once."""
+    return list(dict.fromkeys(EMAIL.findall(text.lower())))
+
+
+def find_by_name_parts(
+    people: Sequence[dict[str, str]], cells: Mapping[str, str]
+) -> list[dict[str, str]]:
+    """Return the one whose address fits the first and last name of a row, if those are one's."""
+    name = f"{cells.get('given_name', '')} {cells.get('family_name', '')}"
+    if BETWEEN.search(name):
+        return []
+    owners = match_names([person["email"] for person in people], [name])
+    return [person for person in people if person["email"] in owners]
+
+
+def split_names(text: str, addresses: Sequence[str]) -> list[str]:
+    """Split a cell into names: at signs that may be part of one, only into as many as addresses.
+
+    A single word beside a comma, as in “Næss, Kari”, is somebody only where an address holds it.
+    """
+    names = cut_names(text, PERHAPS_BETWEEN)
+    whole = "," not in text or all(
+        " " in name or any(rate_fit(address, name) for address in addresses) for name in names
     )
-    return perhaps if len(perhaps) == count else sure
+    return names if whole and len(names) == len(addresses) > 1 else cut_names(text, BETWEEN_NAMES)
+
+
+def cut_names(text: str, sign: re.Pattern[str]) -> list[str]:
+    """Cut a cell at a sign; a job title or a telephone number stays with the name before it."""
+    names: list[str] = []
+    for part in filter(None, map(str.strip, sign.split(text))):
+        bare = BESIDE_NAME.sub("", part).strip()
+        is_title = TITLE.search(bare) and len(bare.split()) <= 2 and "," not in bare
+        if names and (is_title or not bare):
+            names[-1] += f", {part}"
+        else:
+            names.append(part)
+    return names
 
 
 def match_names(addresses: Sequence[str], names: Sequence[str]) -> dict[str, str]:
-    """Return whose each address is: the one whose name it holds, or else the next in order."""
+    """Return whose each address is: the one whose name fits it best, or else the next in order."""
     owners: dict[str, str] = {}
-    for address in addresses:
-        local = slugs.slug(address.partition("@")[0], between="")
-        for name in names:
-            parts = [part for part in slugs.slug(name).split("-") if len(part) > 2]
-            if name not in owners.values() and any(part in local for part in parts):
-                owners.setdefault(address, name)
+    for address, name in sorted(product(addresses, names), key=lambda pair: -rate_fit(*pair)):
+        if rate_fit(address, name) and name not in owners.values():
+            owners.setdefault(address, name)
     free = [address for address in addresses if address not in owners]
     unmatched = [name for name in names if name not in owners.values()]
     return owners | (dict(zip(free, unmatched, strict=True)) if len(free) == len(unmatched) else {})
+
+
+def rate_fit(address: str, name: str) -> int:
+    """Count the letters of a name that an address holds; the same initial counts beside them."""
+    local, parts = slugs.slug(address.partition("@")[0], between=""), slugs.slug(name).split("-")
+    letters = sum(len(part) for part in parts if len(part) > 2 and part in local)
+    return letters + (local[0] == parts[0][0]) if letters else 0
 
 
 def read_line(text: str, key: str = "") -> str:
@@ -282,18 +329,20 @@ def read_title(text: str, _settings: Settings) -> str:
     return "" if text.casefold().rstrip(".") in SALUTATIONS else read_line(text)
 
 
-def read_email(text: str, _settings: Settings) -> str:
-    """Read an address, as it is kept: in lower case."""
+def read_email(text: str, _settings: Settings) -> str | Noted:
+    """Read the first address of a cell, as it is kept: in lower case. Another one is told of."""
     from email_validator import EmailNotValidError, validate_email  # noqa: PLC0415 - only here
 
     match = EMAIL.search(text)
-    address = (match[0] if match else text).strip(".").lower()
+    if match is None or CUT_OFF.fullmatch(text[: match.start()]):
+        raise Refused(NOT_EMAIL)
+    address = match[0].strip(".").lower()
     try:
         validate_email(address, check_deliverability=False, allow_smtputf8=False)
     except EmailNotValidError as error:
         raise Refused(NOT_EMAIL) from error
-    if len(address) > 254:
-        raise Refused(NOT_EMAIL)
+    if len(find_addresses(text)) > 1:
+        return Noted(address, Sentence(TWO_EMAILS, {"typed": text, "address": address}))
     return address
 
 
