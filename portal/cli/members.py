@@ -7,7 +7,6 @@ from uuid import UUID
 
 import click
 from flask.cli import with_appcontext
-from sqlalchemy import select
 
 from portal.cli.factors import take_factors
 from portal.cli.renewals import renew
@@ -38,18 +37,13 @@ from portal.models import (
     ImportVerdict,
     MemberImport,
     Person,
-    StaffGrant,
-    StaffRole,
 )
-from portal.platform.auth.roles import in_force
 from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
 from portal.platform.language import say, translate
 from portal.platform.spreadsheets import Rows, Table
 
 DAY = click.DateTime(["%Y-%m-%d"])
-#: Who may bring lists in, and renew.
-ROLES = (StaffRole.MEMBERSHIP, StaffRole.ADMINISTRATOR)
 TWO = "It makes members of a kind that two have to approve. Somebody else confirms it at"
 
 
@@ -159,9 +153,13 @@ def preview(table: Table, people_below: str | None) -> None:
     look_up(values)
     with transaction(writing=False):
         plans = list(plan_rows(values, defaults, now=clock.now()))
+        own_rows = list(service.find_own_rows(plans, now=clock.now()))
     for plan in plans:
         if plan.steps or plan.findings:
             say_plan(plan)
+    for actor, numbers in own_rows:
+        listed = ", ".join(map(str, numbers))
+        click.echo(f"Rows that a colleague of {actor.name} has to import: {listed}")
     for verdict in ImportVerdict:
         count = sum(1 for plan in plans if plan.verdict is verdict)
         click.echo(f"{translate(verdict.label)}: {count}")
@@ -208,12 +206,7 @@ def bring_in(table: Table, by: str | None, people_below: str | None) -> None:
 def somebody(by: str | None) -> Actor:
     """Find in whose name the list is brought in; without an address the one administrator."""
     now = clock.now()
-    staff = (
-        select(Person)
-        .join(StaffGrant, StaffGrant.person_id == Person.id)
-        .where(StaffGrant.role.in_(ROLES), *in_force(StaffGrant, now=now))
-        .distinct()
-    )
+    staff = queries.select_importers(now=now)
     staff = staff.where(Person.email == by.lower()) if by else staff
     people = db.session.scalars(staff.limit(2)).all()
     if len(people) != 1:

@@ -22,6 +22,7 @@ from portal.members.imports.plan.existing_records import OrganisationRecord, Rec
 from portal.members.imports.plan.preview import store_findings, to_json
 from portal.members.imports.plan.row_plan import PersonPlan, Plan
 from portal.members.imports.plan.rows import plan_row, update_records
+from portal.members.imports.policy import OWN, is_own_matter
 from portal.members.imports.queries import organisations_above
 from portal.members.imports.reader.values import Finding, Values, number_kind, read_rows
 from portal.members.imports.workflow import IMPORT
@@ -56,10 +57,6 @@ MEANWHILE = Sentence(
        " meanwhile. Import the row again.")
 )  # fmt: skip
 CLASH = Sentence(N_("Somebody saved the same at the same moment. Import the row again."))
-OWN = Sentence(
-    N_("Nobody imports a role for themselves, or the number or membership of an organisation of"
-       " their own. A colleague has to import this row.")
-)  # fmt: skip
 
 
 def write_batch(list_id: UUID, *, now: datetime) -> bool:
@@ -131,17 +128,6 @@ def write_row(
         return [Finding(field="", reason=CLASH)]
     update_records(plan)
     return ()
-
-
-def is_own_matter(plan: Plan, *, actor: Actor) -> bool:
-    """Tell whether a row does for somebody's own good what no page lets them do."""
-    id = plan.company.id if plan.company else None
-    own_role = any(each.role and each.record.id == actor.id for each in plan.people)
-    if own_role and not actor.administers(id):
-        return True
-    changes_invoices = plan.invoices and not actor.represents(id)
-    decides = plan.number or plan.periods or plan.ends_on or changes_invoices
-    return bool(decides) and actor.belongs_to(id)
 
 
 def first_has_own_matter(plan: Plan, of: MemberImport, *, now: datetime) -> bool:

@@ -23,7 +23,10 @@ from portal.models import (
     Person,
     PersonState,
     RegisterMark,
+    StaffGrant,
+    StaffRole,
 )
+from portal.platform.auth.roles import in_force
 from portal.platform.paging import Order, PageOfRows, page
 from portal.platform.spreadsheets import LOOKED_AT
 
@@ -50,6 +53,15 @@ def imports(mark: str | None, *, actor: Actor) -> PageOfRows:
     order = Order(MemberImport.created_at, MemberImport.id, descending=True)
     rows = MemberImport.visible_to(actor).options(joinedload(MemberImport.uploaded_by))
     return page(rows, order, mark)
+
+
+def select_importers(*, now: datetime) -> Select[Person]:
+    """Select the staff who may bring lists in."""
+    grants = select(StaffGrant.person_id).where(
+        StaffGrant.role.in_((StaffRole.MEMBERSHIP, StaffRole.ADMINISTRATOR)),
+        *in_force(StaffGrant, now=now),
+    )
+    return select(Person).where(Person.id.in_(grants)).order_by(Person.id)
 
 
 def select_rows(row: MemberImport) -> Select[ImportRow]:

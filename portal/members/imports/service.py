@@ -1,7 +1,7 @@
 """What staff do with a list: upload, match columns, check, confirm, discard, invite its people."""
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from uuid import UUID
 
@@ -20,6 +20,7 @@ from portal.members.imports.plan.preview import store_preview
 from portal.members.imports.plan.row_plan import Plan
 from portal.members.imports.plan.rows import FIRST, plan_rows
 from portal.members.imports.policy import imports as may_import
+from portal.members.imports.policy import is_own_matter
 from portal.members.imports.reader.company_register import look_up, mark_of
 from portal.members.imports.reader.layout import (
     cells_in_column,
@@ -165,10 +166,25 @@ def check(list_id: UUID, round: int, *, now: datetime) -> None:
     silent = look_up(rows)
     with transaction(writing=False):
         plans = list(plan_rows(rows, row.defaults, now=now))
+        own_rows = {str(actor.id): numbers for actor, numbers in find_own_rows(plans, now=now)}
     for start in range(0, len(plans), PART):
         with transaction():
             if not store_verdicts(list_id, round, plans, start=start, silent=silent, now=now):
                 return
+            row = db.session.get_one(MemberImport, list_id)
+            row.defaults = row.defaults | {"own_rows": own_rows}
+
+
+def find_own_rows(plans: Sequence[Plan], *, now: datetime) -> Iterator[tuple[Actor, list[int]]]:
+    """Yield the staff for whom some rows would be refused as their own matter, with those rows.
+
+    Such rows keep their verdict: nobody knows yet who will confirm the list.
+    """
+    for person in db.session.scalars(queries.select_importers(now=now)).all():
+        actor = actor_of(person, now=now)
+        own = [plan for plan in plans if plan.steps and is_own_matter(plan, actor=actor)]
+        if own:
+            yield actor, [plan.values.number for plan in own]
 
 
 def is_checking(row: MemberImport, round: int) -> bool:

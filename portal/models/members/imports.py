@@ -62,6 +62,7 @@ class MemberImport(Row):
     counts how often the columns were matched. `tallies` counts rows by verdict and outcome, those
     that the register of companies `marked`, the organisations that it was `silent` about, and the
     members for whom nobody could act: `unrepresented`.
+    `defaults` also holds `own_rows`: by the id of staff, the rows that a colleague has to import.
     `kinds` are the codes of the kinds of membership that begin by it; where one of them takes two,
     the first who confirms is kept, and the second has the list written.
     """

@@ -111,3 +111,9 @@ def test_people_below_a_company_without_its_name_are_not_guessed_about(run, sess
     assert result.exit_code == 0, result.output
     hers = select(Organisation.display_name).join(Affiliation).join(Affiliation.person)
     assert session.scalars(hers.where(Person.name == "Ada Lie")).all() == ["Fjord Robotics"]
+
+
+def test_a_dry_run_says_who_cannot_import_which_rows(run, make):
+    staff = make.staff("membership", name="Staff One")
+    content = csv(HEADINGS, SKOG, [*FJORD[:3], staff.name, staff.email, ""])
+    assert "Rows that a colleague of Staff One has to import: 3" in run(content, "--dry-run").output

@@ -346,6 +346,26 @@ def test_staff_import_no_role_for_themselves_and_no_membership_of_their_own(
     assert row.tallies["written"] == 1
 
 
+def test_the_preview_tells_each_of_the_staff_which_rows_are_their_own_matter(
+    browser, session, work, make, staff
+):
+    make.MembershipTier(code="gold")
+    colleague = make.staff("membership")
+    make.Affiliation(person=staff, organisation=make.Organisation(display_name="Own"))
+    rows = ([name, "", "gold", str(today()), ""] for name in ("Other", "Own"))
+    row = checked(browser, session, work, csv(MEMBERS, *rows))
+    page = browser.get("members.member_import", id=row.id)
+    assert "You cannot write row 3" in page.main.text
+    flagged = ["A colleague has to import" in line.text for line in page.select("tbody tr")]
+    assert flagged == [False, True]
+    browser.sign_in(colleague)
+    assert "olleague" not in browser.get("members.member_import", id=row.id).main.text
+    browser.press("members.member_import", "Write", id=row.id)
+    work()
+    session.rollback()
+    assert row.tallies["written"] == 2
+
+
 def test_the_first_of_two_confirms_no_membership_of_their_own(browser, session, work, make, staff):
     make.MembershipTier(code="gold", two_approve=True)
     make.Affiliation(person=staff, organisation=make.Organisation(display_name="Own"))
