@@ -122,9 +122,13 @@ def ids_of(rows: Rows) -> Sequence[str]:
 
 
 def companies(programme: Programme, period: Period) -> ReportSection:
-    """Return the companies that took part, and how they stand: a line for each of their places."""
+    """Return the companies that took part, and how they stand: a line for each of their places.
+
+    A place that stayed with a merged company is no ending: the one that was kept has its own there.
+    """
     participations = places(programme, period)
     over = [row for row in participations if row.left_on and row.left_on <= period.to_on]
+    over = [row for row in over if row.merged_into_id is None]
     joined = [row for row in participations if row.joined_on >= period.from_on]
     numbers = [
         ReportNumber(key="companies.took_part", value=count_companies(participations)),
@@ -174,7 +178,7 @@ def places(programme: Programme, period: Period) -> Rows:
         select(
             Participation.id, Participation.organisation_id, Organisation.display_name,
             Organisation.number, Cohort.name_en, Cohort.name_nb, first_day.label("joined_on"),
-            Participation.left_on, Participation.state,
+            Participation.left_on, Participation.state, Organisation.merged_into_id,
         )
         .join(Participation.organisation)
         .join(Participation.cohort)
@@ -202,8 +206,8 @@ def has_begun() -> Sequence[ColumnElement[bool]]:
 
 
 def count_companies(places: Rows) -> int:
-    """Count companies: one may have a place in several cohorts."""
-    return len({row.organisation_id for row in places})
+    """Count companies: one may have a place in several cohorts, or two in one after a merge."""
+    return len({row.merged_into_id or row.organisation_id for row in places})
 
 
 def hours(programme: Programme, period: Period) -> ReportSection:

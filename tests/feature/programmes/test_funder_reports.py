@@ -350,6 +350,21 @@ def test_the_aid_of_a_company_that_was_merged_is_that_of_the_one_that_was_kept(
     assert [row[0] for row in aid["rows"]] == ["Bjork", "Bjork", "Cedar", "Dun", "Dun"]
 
 
+@pytest.mark.both_databases
+def test_two_companies_of_one_cohort_that_were_merged_count_as_one_that_goes_on(
+    app, browser, session, make, programme, staff
+):
+    cohort = make.Cohort(programme=programme, starts_on=date(2025, 3, 1), ends_on=date(2026, 9, 1))
+    begun = {"cohort": cohort, "joined_on": date(2025, 3, 1), "state": ParticipationState.ACTIVE}
+    survivor, duplicate = (make.Participation(**begun) for _each in range(2))
+    duplicate.organisation.merged_into_id = survivor.organisation_id
+    duplicate.state, duplicate.left_on = ParticipationState.TERMINATED, date(2025, 6, 1)
+    session.commit()
+    counts = numbers(made(app, browser, session, programme))
+    keys = ("places", "took_part", "joined", "ended", "terminated")
+    assert [counts[f"companies.{key}"] for key in keys] == [2, 1, 1, 0, 0]
+
+
 def test_who_has_a_place_before_the_cohort_begins_does_not_take_part_yet(
     app, browser, session, make, programme, staff
 ):
