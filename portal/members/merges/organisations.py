@@ -123,6 +123,8 @@ def merge(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now:
     unite_partners(survivor, duplicate)
     move_rows(survivor, duplicate)
     lapse_unused_votes(duplicate, now=now)
+    if not have_own_numbers(survivor, duplicate):
+        lapse_second_votes(survivor, duplicate, now=now)
     duplicate.merged_into_id, duplicate.listed = survivor.id, False
     if duplicate.number and not survivor.number:
         move_number(survivor, duplicate)
@@ -242,12 +244,26 @@ def entitlement_stays(survivor: Organisation) -> ColumnElement[bool]:
 
 
 def lapse_unused_votes(duplicate: Organisation, *, now: datetime) -> None:
-    """Take the votes that stayed with the duplicate out of open ballots: nobody can cast them.
+    """Take the votes that stayed with the duplicate out of open ballots: nobody can cast them."""
+    lapse_votes(duplicate, true(), now=now)
+
+
+def lapse_second_votes(survivor: Organisation, duplicate: Organisation, *, now: datetime) -> None:
+    """Take the survivor's votes out of open ballots in which it has voted as the duplicate."""
+    voted = select(BallotEntitlement.ballot_id).where(
+        BallotEntitlement.organisation_id == duplicate.id, BallotEntitlement.voted_at.is_not(None)
+    )
+    lapse_votes(survivor, Ballot.id.in_(voted), now=now)
+
+
+def lapse_votes(organisation: Organisation, among: ColumnElement[bool], *, now: datetime) -> None:
+    """Take an organisation's unused votes out of some open ballots.
 
     Of a secret ballot nobody knows here who has voted.
     """
-    unused = select(BallotEntitlement).filter_by(organisation_id=duplicate.id, voted_at=None)
+    unused = select(BallotEntitlement).filter_by(organisation_id=organisation.id, voted_at=None)
     ballots = select(Ballot).where(
+        among,
         Ballot.id.in_(unused.with_only_columns(BallotEntitlement.ballot_id)),
         Ballot.state == BallotState.OPEN,
         Ballot.closes_at > now,

@@ -126,6 +126,17 @@ def own_rights(ballot: Ballot, *, actor: Actor) -> Sequence[VotingRight]:
     return [make_right(ballot, row) for row in rows]
 
 
+def find_merged_voter(ballot: Ballot, *, actor: Actor) -> str | None:
+    """Return the name of one that has voted, and was merged into somebody's organisation since."""
+    names = (
+        select(Organisation.display_name)
+        .join(BallotEntitlement, BallotEntitlement.organisation_id == Organisation.id)
+        .where(BallotEntitlement.ballot_id == ballot.id, BallotEntitlement.voted_at.is_not(None))
+        .where(Organisation.merged_into_id.in_(actor.organisation_ids))
+    )
+    return db.session.scalar(names.order_by(Organisation.id).limit(1))
+
+
 def make_right(ballot: Ballot, row: RowMapping) -> VotingRight:
     """Return what a row of `select_rights` says."""
     values = dict(row)

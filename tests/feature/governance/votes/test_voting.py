@@ -12,6 +12,7 @@ from portal.models import (
     BallotVote,
     Cluster,
     MembershipPeriod,
+    NumberKind,
     OutgoingMail,
 )
 from tests.factories.base import days
@@ -371,3 +372,31 @@ def test_a_vote_that_lapses_by_a_merge_does_not_count_for_the_quorum(
         ballot.opens_at, ballot.closes_at = days(-8), days(-1)
     merge_organisations(app, session, make, survivor, strime)
     assert ballot.total_votes == (1 if case == "unused" else 3)
+
+
+@pytest.mark.both_databases
+def test_a_member_that_was_here_twice_and_has_voted_votes_no_second_time(
+    app, browser, session, make, strime, by_tier, ballot
+):
+    survivor = make.voting_member()
+    strime.number_kind, strime.number = NumberKind.NONE, None
+    cast_for(browser, make, ballot, strime)
+    merge_organisations(app, session, make, survivor, strime)
+    browser.sign_in(make.colleague(survivor))
+    page = browser.get("governance.ballot", id=ballot.id).main.text
+    assert "2 of 2 votes cast" in page
+    assert "has voted already, as Strime" in page
+    answer = {"chosen": option(ballot, "for")}
+    browser.send("governance.cast_vote", answer, id=ballot.id, slug=survivor.slug, expect=404)
+
+
+def test_a_member_that_takes_over_one_that_has_voted_keeps_its_own_vote(
+    app, browser, session, make, strime, by_tier, ballot
+):
+    survivor = make.voting_member()
+    for member, number in ((strime, "923609016"), (survivor, "974760673")):
+        member.number_kind, member.number = NumberKind.NORWEGIAN, number
+    cast_for(browser, make, ballot, strime)
+    merge_organisations(app, session, make, survivor, strime)
+    cast_for(browser, make, ballot, survivor)
+    assert "3 of 3 votes cast" in browser.get("governance.ballot", id=ballot.id).main.text
