@@ -22,9 +22,9 @@ from portal.members.imports.plan.existing_records import OrganisationRecord, Rec
 from portal.members.imports.plan.preview import store_findings, to_json
 from portal.members.imports.plan.row_plan import PersonPlan, Plan
 from portal.members.imports.plan.rows import plan_row, update_records
-from portal.members.imports.policy import OWN, is_own_matter
 from portal.members.imports.queries import organisations_above
 from portal.members.imports.reader.values import Finding, Values, number_kind, read_rows
+from portal.members.imports.rules import OWN, is_own_matter
 from portal.members.imports.workflow import IMPORT
 from portal.members.memberships.service import applications, memberships
 from portal.members.organisations.service import affiliations, organisations

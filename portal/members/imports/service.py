@@ -20,7 +20,6 @@ from portal.members.imports.plan.preview import store_preview
 from portal.members.imports.plan.row_plan import Plan
 from portal.members.imports.plan.rows import FIRST, plan_rows
 from portal.members.imports.policy import imports as may_import
-from portal.members.imports.policy import is_own_matter
 from portal.members.imports.reader.company_register import look_up, mark_of
 from portal.members.imports.reader.layout import (
     cells_in_column,
@@ -30,6 +29,7 @@ from portal.members.imports.reader.layout import (
 )
 from portal.members.imports.reader.sizes import find_meaning
 from portal.members.imports.reader.values import Settings, read_rows
+from portal.members.imports.rules import is_own_matter
 from portal.members.imports.workflow import IMPORT
 from portal.members.memberships.queries.two_person_rule import requires_two
 from portal.models import (

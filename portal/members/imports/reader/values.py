@@ -214,7 +214,7 @@ def split_people(typed: Mapping[str, str]) -> Iterator[dict[str, str]]:
     addresses = find_addresses(cells.get("email", ""))
     names = split_names(cells.get("person_name", ""), addresses)
     if len(addresses) < 2 and len(names) < 2:
-        yield cells | {"person_name": name for name in names}
+        yield cells | {"person_name": names[0] if names else ""}
         return
     owners = match_names(addresses, names)
     people = [{"email": each} | ({"person_name": owners[each]} if each in owners else {})
