@@ -8,8 +8,7 @@ from portal.members.accounts import policy as accounts_policy
 from portal.members.accounts.approval_messages import first_approval_message
 from portal.members.blueprint import bp
 from portal.members.imports import exports as imports_exports
-from portal.members.imports import policy as imports_policy
-from portal.members.imports import queries, rules, service
+from portal.members.imports import policy, queries, rules, service
 from portal.members.imports.forms import ColumnsForm, ConfirmForm, ImportForm
 from portal.members.imports.plan.preview import preview_row
 from portal.members.imports.reader.layout import find_other_contacts, find_unused_names
@@ -44,7 +43,7 @@ def new_import(form: ImportForm) -> ResponseReturnValue:
 
 
 @bp.route("/admin/imports/<uuid:id>/columns", methods=["GET", "POST"])
-@allows(imports_policy.imports, on=queries.member_import, form=ColumnsForm)
+@allows(policy.imports, on=queries.member_import, form=ColumnsForm)
 def import_columns(row: MemberImport, form: ColumnsForm) -> ResponseReturnValue:
     """Match the columns, and have the list checked."""
     if not form.accepted:
@@ -76,7 +75,7 @@ def member_import(row: MemberImport, form: ConfirmForm) -> ResponseReturnValue:
     show = request.args.get("show", "")
     page = queries.rows(row, show, request.args.get("mark"))
     first, now = row.first_confirmed_by, request_time()
-    counts = still_counts(row.first_confirmed_by_id, imports_policy.imports, row, now=now)
+    counts = still_counts(row.first_confirmed_by_id, policy.imports, row, now=now)
     return render_template(
         "members/import.html",
         row=row,
@@ -93,7 +92,7 @@ def member_import(row: MemberImport, form: ConfirmForm) -> ResponseReturnValue:
 
 
 @bp.post("/admin/imports/<uuid:id>/confirm")
-@allows(imports_policy.imports, on=queries.member_import, form=ConfirmForm, fresh=True)
+@allows(policy.imports, on=queries.member_import, form=ConfirmForm, fresh=True)
 def confirm_import(row: MemberImport, form: ConfirmForm) -> ResponseReturnValue:
     """Have a list written as its preview says."""
     if not form.accepted:
@@ -107,7 +106,7 @@ def confirm_import(row: MemberImport, form: ConfirmForm) -> ResponseReturnValue:
 
 
 @bp.post("/admin/imports/<uuid:id>/discard")
-@allows(imports_policy.imports, on=queries.member_import, form=Form)
+@allows(policy.imports, on=queries.member_import, form=Form)
 def discard_import(row: MemberImport, form: Form) -> ResponseReturnValue:
     """Throw a list away before it is written."""
     service.discard(row, actor=current_actor(), now=request_time())

@@ -29,6 +29,7 @@ from portal.models.members.privacy import PrivacyState
 from portal.models.members.visibility import DEFAULTS, narrower
 from portal.platform import mail, personal_data, signals
 from portal.platform.auth.sessions import end_sessions
+from portal.platform.organisations import MERGE_REASON
 
 UNDER_WAY = Sentence(
     N_("A request about personal data is under way for one of the two. Finish it first.")
@@ -66,9 +67,8 @@ def merge(survivor: Person, duplicate: Person, *, actor: Actor, now: datetime) -
     if duplicate.state is not PersonState.CLOSED:
         PERSON_MERGED.make("merge", duplicate, actor=actor, now=now)
     duplicate.merged_into_id = survivor.id
-    duplicate.email = (
-        f"merged-{duplicate.id.hex}@{personal_data.MERGED}"  # its own is free to be proven
-    )
+    # Its own address is free to be proven.
+    duplicate.email = f"merged-{duplicate.id.hex}@{personal_data.MERGED}"
     duplicate.password_hash, duplicate.verified_at = None, None
     db.session.flush()
 
@@ -85,7 +85,7 @@ def end_grants(duplicate: Person, *, actor: Actor, now: datetime) -> None:
 
 def end_access(duplicate: Person, *, now: datetime) -> None:
     """End the duplicate's sessions, and detach its other addresses and places at events."""
-    end_sessions(duplicate.id, now=now, reason=roles.REASON)
+    end_sessions(duplicate.id, now=now, reason=MERGE_REASON)
     others = delete(EmailAddress).where(EmailAddress.person_id == duplicate.id)
     db.session.execute(others.where(EmailAddress.is_primary.is_(False)))
     places = update(Delegate).where(

@@ -10,6 +10,7 @@ from portal.core.numbers import in_threes
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
 from portal.members.merges.organisations import (
+    have_own_numbers,
     rows_that_stay,
     second_membership,
     select_ending_applications,
@@ -89,12 +90,10 @@ def clashes_of_organisations(survivor: Organisation, duplicate: Organisation) ->
         rows_that_stay(survivor)[Participation.__tablename__],
     )
     yield {"what": "places_end", "number": db.session.scalar(places)}
-    if duplicate.number and (duplicate.country, duplicate.number) != (
-        survivor.country,
-        survivor.number,
-    ):
-        what = "number_stays" if survivor.number else "number_moves"
-        yield {"what": what, "number": duplicate.number}
+    if have_own_numbers(survivor, duplicate):
+        yield {"what": "number_stays", "number": duplicate.number}
+    elif duplicate.number and not survivor.number:
+        yield {"what": "number_moves", "number": duplicate.number}
 
 
 def moving_rows(row: MergeRecord) -> dict[tuple[str, ReferenceRule], int]:

@@ -18,9 +18,6 @@ from portal.models.members.merges import Mergeable
 from portal.platform import mail
 from portal.platform.organisations import MERGE_REASON
 
-#: Why a role ended, as its row keeps it.
-REASON = MERGE_REASON
-
 
 def live_roles(of: Mergeable) -> Sequence[Affiliation]:
     """Return the roles that somebody has, or that people have in an organisation."""
@@ -46,7 +43,7 @@ def end_roles(survivor: Mergeable, duplicate: Mergeable, *, actor: Actor, now: d
         person, organisation_id = pair_after(row, survivor)
         own = affiliations.live_affiliation(person.id, organisation_id)
         covered = organisation_id == survivor.id or (own and row.role in COVERS[own.role])
-        affiliations.part(row, actor=actor, now=now, reason=REASON, succeeds=not covered)
+        affiliations.part(row, actor=actor, now=now, reason=MERGE_REASON, succeeds=not covered)
         if own is None:
             ask_to_join(person, organisation_id, writes=person is survivor, now=now)
 

@@ -11,8 +11,7 @@ from portal.extensions import db
 from portal.members.accounts.policy import administrator
 from portal.members.accounts.queries.email_owners import has_staff_role
 from portal.members.audit_actions import MemberAction
-from portal.members.merges import organisations, people
-from portal.members.merges import policy as merges_policy
+from portal.members.merges import organisations, people, policy
 from portal.members.merges.preview import T, preview_merge
 from portal.members.merges.queries import waiting_for
 from portal.members.merges.reference_rules import count_references
@@ -43,7 +42,7 @@ def propose(survivor: T, duplicate: T, reason: str, *, actor: Actor, now: dateti
     kind = "person" if isinstance(survivor, Person) else "organisation"
     pair = {f"kept_{kind}_id": survivor.id, f"lost_{kind}_id": duplicate.id}
     row = MergeRecord(**pair, reason=reason, proposed_by_id=actor.id, created_at=now, moved={})
-    if not merges_policy.may_propose(actor, row):
+    if not policy.may_propose(actor, row):
         raise NotAllowed(YOURS)
     check(survivor, duplicate)
     row.counted = preview_merge(survivor, duplicate)
@@ -80,7 +79,7 @@ def approve(row: MergeRecord, *, actor: Actor, now: datetime) -> bool:
 
     Where whoever proposed it may not do so any more, whoever agrees proposes it anew.
     """
-    if merges_policy.concerns(actor, row):
+    if policy.concerns(actor, row):
         raise NotAllowed(YOURS)
     survivor, duplicate = row.kept, row.lost
     lock_rows(survivor.id, duplicate.id)
@@ -88,7 +87,7 @@ def approve(row: MergeRecord, *, actor: Actor, now: datetime) -> bool:
         db.session.refresh(each)
     if row.of_people and has_staff_role(duplicate.id, now=now) and not administrator(actor):
         raise NotAllowed(WORKS_HERE)
-    if not still_counts(row.proposed_by_id, merges_policy.may_propose, row, now=now):
+    if not still_counts(row.proposed_by_id, policy.may_propose, row, now=now):
         propose_anew(row, actor=actor, now=now)
         return False
     answer(row, "approve", MemberAction.MERGED, actor=actor, now=now)

@@ -9,8 +9,7 @@ from portal.members.accounts import policy as accounts_policy
 from portal.members.accounts.approval_messages import first_approval_message
 from portal.members.accounts.queries import people
 from portal.members.blueprint import bp
-from portal.members.merges import policy as merges_policy
-from portal.members.merges import queries, service
+from portal.members.merges import policy, queries, service
 from portal.members.merges.forms import KeepApartForm, MergeOrganisationForm, MergePersonForm
 from portal.members.merges.organisations import have_own_numbers
 from portal.members.merges.preview import T, moving_rows, sentences
@@ -31,7 +30,7 @@ def merges() -> ResponseReturnValue:
 
 
 @bp.route("/admin/people/<uuid:id>/merge", methods=["GET", "POST"])
-@allows(merges_policy.proposes_person, on=people.person, form=MergePersonForm)
+@allows(policy.proposes_person, on=people.person, form=MergePersonForm)
 def merge_person(person: Person, form: MergePersonForm) -> ResponseReturnValue:
     """Propose that an account becomes a part of another of the same person."""
     if not form.accepted:
@@ -40,11 +39,7 @@ def merge_person(person: Person, form: MergePersonForm) -> ResponseReturnValue:
 
 
 @bp.route("/organisations/<slug>/merge", methods=["GET", "POST"])
-@allows(
-    merges_policy.proposes_organisation,
-    on=organisations.own_organisation,
-    form=MergeOrganisationForm,
-)
+@allows(policy.proposes_organisation, on=organisations.own_organisation, form=MergeOrganisationForm)
 def merge_organisation(
     organisation: Organisation, form: MergeOrganisationForm
 ) -> ResponseReturnValue:
@@ -83,7 +78,7 @@ def show_merge(row: MergeRecord, form: KeepApartForm) -> ResponseReturnValue:
 
 
 @bp.post("/admin/merges/<uuid:id>/approve")
-@allows(merges_policy.approves, on=queries.merge, form=Form, fresh=True)
+@allows(policy.approves, on=queries.merge, form=Form, fresh=True)
 def approve_merge(row: MergeRecord, form: Form) -> ResponseReturnValue:
     """Bring the two together."""
     before = row.proposed_by
@@ -93,7 +88,7 @@ def approve_merge(row: MergeRecord, form: Form) -> ResponseReturnValue:
 
 
 @bp.post("/admin/merges/<uuid:id>/decline")
-@allows(merges_policy.declines, on=queries.merge, form=KeepApartForm)
+@allows(policy.declines, on=queries.merge, form=KeepApartForm)
 def decline_merge(row: MergeRecord, form: KeepApartForm) -> ResponseReturnValue:
     """Keep the two apart."""
     if not form.accepted:
@@ -104,7 +99,7 @@ def decline_merge(row: MergeRecord, form: KeepApartForm) -> ResponseReturnValue:
 
 
 @bp.post("/admin/merges/<uuid:id>/withdraw")
-@allows(merges_policy.withdraws, on=queries.merge, form=Form)
+@allows(policy.withdraws, on=queries.merge, form=Form)
 def withdraw_merge(row: MergeRecord, form: Form) -> ResponseReturnValue:
     """Take the proposal back."""
     service.withdraw(row, actor=current_actor(), now=request_time())

@@ -2,7 +2,7 @@
 
 from portal.core.wording import N_
 from portal.core.workflow import Move, Workflow
-from portal.members.merges import policy as merges_policy
+from portal.members.merges import policy
 from portal.members.organisations import policy as organisations_policy
 from portal.models import Actor, MergeRecord, MergeState, Person, PersonState
 
@@ -12,28 +12,28 @@ MERGE: Workflow[MergeRecord, Actor] = Workflow(
         label=N_("Propose it, in the place of somebody who may not any more"),
         sources=(MergeState.PROPOSED,),
         target=MergeState.PROPOSED,
-        may=merges_policy.approves,
+        may=policy.approves,
     ),
     Move(
         name="approve",
         label=N_("Bring them together"),
         sources=(MergeState.PROPOSED,),
         target=MergeState.DONE,
-        may=merges_policy.approves,
+        may=policy.approves,
     ),
     Move(
         name="decline",
         label=N_("Keep them apart"),
         sources=(MergeState.PROPOSED,),
         target=MergeState.DECLINED,
-        may=merges_policy.declines,
+        may=policy.declines,
     ),
     Move(
         name="withdraw",
         label=N_("Take it back"),
         sources=(MergeState.PROPOSED,),
         target=MergeState.WITHDRAWN,
-        may=merges_policy.withdraws,
+        may=policy.withdraws,
     ),
 )
 
