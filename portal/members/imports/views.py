@@ -83,8 +83,6 @@ def member_import(row: MemberImport, form: ConfirmForm) -> ResponseReturnValue:
         show=show,
         found=page,
         rows=[preview_row(each, row) for each in page.rows],
-        own_rows=row.defaults.get("own_rows", {}).get(str(current_actor().id), ()),
-        own_reason=rules.OWN,
         to_write=rules.rows_to_write(row),
         two=row.state is ImportState.READY and requires_two(row.kinds),
         first=first if counts else None,  # whoever may not any more did not
