@@ -136,6 +136,11 @@ class NewBodyForm(BodyForm, BlankForm):
 class EditBodyForm(Edited, BodyForm):
     """Edit an existing body."""
 
+    corrects_quorum = BooleanField(
+        _("Use this percentage for past meetings whose minutes are not sent yet"),
+        description=_("Tick it if the number was wrong. Otherwise they keep that of their day."),
+    )
+
 
 class SuccessorForm(InvitationFields):
     """Who gets a seat, and for how long."""

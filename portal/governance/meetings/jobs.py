@@ -5,9 +5,10 @@ from uuid import UUID
 
 from portal.core import clock
 from portal.extensions import db
+from portal.governance.meetings import rules
 from portal.governance.meetings.queries import approval
 from portal.governance.meetings.service import letters, meetings, minutes, written
-from portal.models import BodyMeeting, BodyMeetingState, BodySeat
+from portal.models import BodyMeeting, BodySeat
 from portal.platform import jobs
 from portal.platform.database import transaction
 from portal.platform.locks import lock
@@ -22,14 +23,14 @@ def close_written_procedures() -> None:
 
 @jobs.job("body_meetings.freeze_counts", every=timedelta(days=1))
 def freeze_counts() -> None:
-    """Store the counts of minutes that were approved under a version that stored none."""
+    """Store the counts of minutes that were sent under a version that stored none."""
     with transaction(writing=False):
         due = approval.approved_without_counts()
     for id in due:
         with transaction():
             meeting = db.session.get_one(BodyMeeting, id)
             lock(meeting)
-            if meeting.state is BodyMeetingState.APPROVED:
+            if meeting.state in rules.MINUTES_SENT:
                 minutes.freeze_counts(meeting, now=clock.now())
 
 

@@ -28,6 +28,8 @@ SILENCE = timedelta(days=7)
 #: So long before a meeting its page leads to the video meeting at its top.
 JOINED_BEFORE = timedelta(minutes=30)
 DECISIONS = (ResolutionOutcome.ADOPTED, ResolutionOutcome.REJECTED)
+#: States in which the minutes are sent, and who came can change no more.
+MINUTES_SENT = (BodyMeetingState.MINUTED, BodyMeetingState.APPROVED)
 NO_AGENDA = Sentence(N_("Put something on the agenda first."))
 PAST = Sentence(N_("This meeting lies in the past. Choose another time first."))
 TO_COME = Sentence(N_("The meeting has not begun yet."))
@@ -156,13 +158,13 @@ def quorum_of(
     return count_quorum(
         [place.seat for place in places],
         {place.seat.id: place.presence for place in places if place.presence},
-        percent=meeting.body.quorum_percent,
+        percent=meeting.quorum_percent,
         without=without,
     )
 
 
 def approved_quorum(meeting: BodyMeeting) -> Quorum | None:
-    """Return the votes at a meeting as its last minutes were approved with them, if they were."""
+    """Return the votes at a meeting as its last minutes were sent with them, if any were."""
     there, of = meeting.approved_votes_there, meeting.approved_votes_in_all
     if there is None or of is None or meeting.approved_votes_needed is None:
         return None
@@ -170,8 +172,8 @@ def approved_quorum(meeting: BodyMeeting) -> Quorum | None:
 
 
 def final_quorum(meeting: BodyMeeting) -> Quorum | None:
-    """Return the approved votes at a meeting, unless who came is being corrected."""
-    return approved_quorum(meeting) if meeting.state is BodyMeetingState.APPROVED else None
+    """Return the votes that the minutes give, unless who came is being corrected."""
+    return approved_quorum(meeting) if meeting.state in MINUTES_SENT else None
 
 
 def seats_with_vote(

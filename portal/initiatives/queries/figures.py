@@ -56,13 +56,10 @@ def years(initiative: Initiative | None, *, since: date | None = None) -> Sequen
     """Return the figures of an initiative, or of the office, the latest year first."""
     figures: dict[int, YearOfHelp] = {}
     none = literal(0)
-    request_counts = (
-        func.count(HelpRequest.id),
-        func.count(HelpRequest.organisation_id.distinct()),
-    )
+    request_counts = (func.count(), func.count(HelpRequest.organisation_id.distinct()))
     in_hours = case((CatalogueItem.unit == HelpUnit.HOURS, HelpRequest.delivered), else_=0)
     delivery_counts = (
-        func.sum(in_hours), func.count(HelpRequest.id), func.count(HelpRequest.rating),
+        func.sum(in_hours), func.count(), func.count(HelpRequest.rating),
         func.coalesce(func.sum(HelpRequest.rating), 0),
     )  # fmt: skip
     both = union_all(

@@ -20,6 +20,7 @@ from sqlalchemy import (
     func,
     or_,
     select,
+    text,
 )
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
@@ -36,6 +37,8 @@ from portal.models.governance.words import GovernanceAudience
 from portal.models.members.organisations import Organisation
 from portal.models.members.people import Person
 from portal.models.members.words import StaffRole
+
+IN_WORDS = text("text <> ''")
 
 consultation_body = Table(
     "consultation_body",
@@ -187,9 +190,12 @@ class ConsultationAnswer(WithReason, Row):
         Index("uq_consultation_answer_question", "response_id", "question_id", unique=True),
         Index("ix_consultation_answer_question", "question_id", "id"),
         Index("ix_consultation_answer_aim", "aim_id", "question_id"),
-        Index("ix_consultation_answer_action", "action_id", "question_id"),
+        Index("ix_consultation_answer_action", "action_id", "question_id", "id"),
+        # Without it, PostgreSQL looks for the first thoughts among all ratings and choices.
+        Index("ix_consultation_answer_thought", "id", sqlite_where=IN_WORDS,
+              postgresql_where=IN_WORDS),
         CheckConstraint("aim_id IS NULL OR action_id IS NULL", name="went_into_one"),
-    )
+    )  # fmt: skip
 
     response_id: Mapped[UUID] = mapped_column(ForeignKey("consultation_response.id"))
     question_id: Mapped[UUID] = mapped_column(ForeignKey("consultation_question.id"))

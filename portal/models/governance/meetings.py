@@ -48,9 +48,10 @@ class BodyMeeting(Row):
     `short_notice` says why it was called later than the body asks for; `called_elsewhere` how and
     when people were called who were not called here, and then there is no `called_at`. Of the
     members' assembly, `electorate` is how many members had a vote that day, once it was held.
+    `former_quorum_percent` is the body's quorum when it met, if that was changed since.
 
-    The `approved_…` counts are stored when its minutes are approved, and stay until others are
-    sent: the votes that were there, that there were in all and that it took, and the members there.
+    The `approved_…` counts are stored when its minutes are sent for approval, and stay until others
+    are: the votes that were there, that there were in all and that it took, and the members there.
     """
 
     __tablename__ = "body_meeting"
@@ -77,6 +78,7 @@ class BodyMeeting(Row):
     cancel_reason: Mapped[str] = mapped_column(default="")
     changed_at: Mapped[datetime] = mapped_column(default=clock.now)
     electorate: Mapped[int | None]
+    former_quorum_percent: Mapped[int | None]
     approved_votes_there: Mapped[int | None]
     approved_votes_in_all: Mapped[int | None]
     approved_votes_needed: Mapped[int | None]
@@ -91,6 +93,12 @@ class BodyMeeting(Row):
     def ends_at(self) -> datetime:
         """When it is over."""
         return self.starts_at + timedelta(minutes=self.minutes)
+
+    @property
+    def quorum_percent(self) -> int:
+        """The quorum that its body had when it met."""
+        former = self.former_quorum_percent
+        return self.body.quorum_percent if former is None else former
 
     @classmethod
     def visible_to(cls, actor: Actor) -> Select[BodyMeeting]:
@@ -201,7 +209,7 @@ class MemberAttendance(Row):
     """Whether a member comes, or came, to a meeting of the assembly, whoever speaks for it.
 
     What one of its people said last counts; of the minutes that it got last, what one said first:
-    that it approved this version, or the `correction` that it asks for. Where approved minutes
+    that it approved this version, or the `correction` that it asks for. Where sent minutes
     say that it was there, the `approved_name` and `approved_votes` are those that they give it.
     """
 

@@ -128,8 +128,9 @@ class HelpRequest(Row):
         CheckConstraint("rating IS NULL OR state = 'delivered'", name="rated_after_delivery"),
         Index("ix_help_request_of_organisation", "organisation_id", "created_at", "id"),
         Index(None, "item_id", "agreed_on"),
-        Index(None, "item_id", "asked_on"),
-        Index(None, "item_id", "delivered_on"),
+        # The figures by year are counted from these two, without the table.
+        Index("ix_help_request_asked", "item_id", "asked_on", "organisation_id"),
+        Index("ix_help_request_delivered", "item_id", "delivered_on", "delivered", "rating"),
         Index(None, "created_at", "id"),
         Index(None, "state", "due_on"),
     )

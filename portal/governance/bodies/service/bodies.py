@@ -4,7 +4,7 @@ from dataclasses import asdict, dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import or_, select
+from sqlalchemy import or_, select, update
 from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, NotAllowed, Refused
@@ -96,9 +96,18 @@ def require_one_assembly(terms: BodyTerms, *, but: Body | None = None) -> None:
 
 
 def edit_body(
-    body: Body, terms: BodyTerms, *, version: int | None, actor: Actor, now: datetime
+    body: Body,
+    terms: BodyTerms,
+    *,
+    version: int | None,
+    corrects_quorum: bool = False,
+    actor: Actor,
+    now: datetime,
 ) -> None:
-    """Edit a body. Once it is marked as seating competitors, all must accept the rules."""
+    """Edit a body. Once it is marked as seating competitors, all must accept the rules.
+
+    Another quorum holds from now on, unless it `corrects_quorum` that was entered wrongly.
+    """
     if not policy.manages(actor, body):
         raise NotAllowed
     require_present(body)
@@ -108,6 +117,10 @@ def edit_body(
     occupied = len([seat for seat in seats if seat.starts_at <= now and rules.takes_room(seat)])
     if terms.size is not None and terms.size < occupied:
         raise Mistake("size", Sentence(TAKEN, {"number": occupied}))
+    if terms.quorum_percent != body.quorum_percent:
+        keep_former_quorum(body, now=now)
+    if corrects_quorum:
+        forget_former_quorum(body)
     became_rivals = terms.rivals and not body.rivals
     for name, value in asdict(terms).items():
         setattr(body, name, value)
@@ -115,6 +128,26 @@ def edit_body(
         competition.write_first_rules(now=now)
         mail.queue(*(mails.rules_to_accept(seat) for seat in seats if not seat.rules_id))
     audit.record(BodyAction.EDITED, body, actor=actor, now=now)
+
+
+def keep_former_quorum(body: Body, *, now: datetime) -> None:
+    """Store the quorum of a body with its meetings that have begun, before it changes."""
+    begun = update(BodyMeeting).where(
+        BodyMeeting.body_id == body.id,
+        BodyMeeting.state != BodyMeetingState.PLANNED,
+        BodyMeeting.starts_at <= now,
+        BodyMeeting.former_quorum_percent.is_(None),
+    )
+    db.session.execute(begun.values(former_quorum_percent=body.quorum_percent))
+
+
+def forget_former_quorum(body: Body) -> None:
+    """Let the quorum of a body hold for its meetings whose minutes are still to be sent."""
+    unminuted = update(BodyMeeting).where(
+        BodyMeeting.body_id == body.id,
+        BodyMeeting.state.in_((BodyMeetingState.CALLED, BodyMeetingState.HELD)),
+    )
+    db.session.execute(unminuted.values(former_quorum_percent=None))
 
 
 def require_present(body: Body) -> None:

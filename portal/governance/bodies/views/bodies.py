@@ -111,9 +111,11 @@ def edit_body(body: Body, form: EditBodyForm) -> ResponseReturnValue:
     """Change what a board or a group is."""
     if not form.accepted:
         return form.page("governance/bodies/edit.html", body=body)
-    version = form.edited_version.data
+    version, corrects = form.edited_version.data, form.corrects_quorum.data
     actor, now = current_actor(), request_time()
-    service.edit_body(body, form.terms(), version=version, actor=actor, now=now)
+    service.edit_body(
+        body, form.terms(), version=version, corrects_quorum=corrects, actor=actor, now=now
+    )
     flash(_("Saved."), "good")
     return redirect(url_for(".body", slug=body.slug))
 

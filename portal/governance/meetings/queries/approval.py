@@ -13,7 +13,7 @@ from sqlalchemy.orm import joinedload
 from portal.extensions import db
 from portal.governance.bodies.queries.electorate import is_member
 from portal.governance.bodies.queries.seats import select_people
-from portal.governance.meetings import policy
+from portal.governance.meetings import policy, rules
 from portal.governance.meetings.audit_actions import MeetingAction
 from portal.governance.meetings.queries.meetings import people_who_stepped_out
 from portal.governance.meetings.queries.members import of_members
@@ -170,9 +170,9 @@ def is_disputed(meeting: BodyMeeting) -> bool:
 
 
 def approved_without_counts() -> Sequence[UUID]:
-    """Return the meetings whose minutes were approved before counts were stored with them."""
+    """Return the meetings whose minutes were sent before counts were stored with them."""
     query = select(BodyMeeting.id).where(
-        BodyMeeting.state == BodyMeetingState.APPROVED, BodyMeeting.approved_votes_there.is_(None)
+        BodyMeeting.state.in_(rules.MINUTES_SENT), BodyMeeting.approved_votes_there.is_(None)
     )
     return db.session.scalars(query.order_by(BodyMeeting.id)).all()
 

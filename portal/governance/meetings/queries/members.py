@@ -91,7 +91,7 @@ class MemberAnswers:
 
 
 def read_answers(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> MemberAnswers:
-    """Read what members answered, in one statement: counted, until the minutes are approved."""
+    """Read what members answered, in one statement: counted, until the minutes are sent."""
     own = Organisation.id.in_(actor.represented_ids)
     members = select_members(meeting, now=now).where(own).subquery()
     own_answer = (
@@ -235,7 +235,7 @@ def select_members_there(meeting: BodyMeeting) -> Select[*tuple[Any, ...]]:
 
 
 def select_approved_members(meeting: BodyMeeting) -> Select[*tuple[Any, ...]]:
-    """Select the members that were there as approved minutes name them, with their votes."""
+    """Select the members that were there as sent minutes name them, with their votes."""
     return (
         select(
             MemberAttendance.approved_name.label("name"),
@@ -260,7 +260,7 @@ def votes_of_member(meeting: BodyMeeting) -> ColumnElement[int]:
 def quorum_of(meeting: BodyMeeting, there: int) -> Quorum:
     """Return how many votes of the members were there, and how many are needed."""
     of = meeting.electorate or 0
-    needed = rules.votes_needed(of, meeting.body.quorum_percent)
+    needed = rules.votes_needed(of, meeting.quorum_percent)
     return Quorum(there=there, of=of, needed=needed)
 
 

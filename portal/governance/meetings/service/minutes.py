@@ -100,6 +100,7 @@ def send(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> MeetingMinutes
     db.session.add(minutes)
     forget_answers(meeting, there)
     forget_counts(meeting)
+    freeze_counts(meeting, now=now)
     audit.record(MeetingAction.MINUTES_SENT, meeting, actor=actor, now=now)
     readers = people_to_approve(there)
     others = [person for person in readers if person.id != actor.id]
@@ -122,7 +123,7 @@ def forget_answers(meeting: BodyMeeting, there: Sequence[MeetingAttendance]) -> 
 
 
 def freeze_counts(meeting: BodyMeeting, *, now: datetime) -> None:
-    """Store the counts of approved minutes: other statutes or memberships do not change them."""
+    """Store the counts of sent minutes: other statutes or memberships do not change them."""
     quorum = count_quorum(meeting, queries.places(meeting, now=now))
     if of_members(meeting):
         freeze_members(meeting)
@@ -148,7 +149,7 @@ def freeze_members(meeting: BodyMeeting) -> None:
 
 
 def forget_counts(meeting: BodyMeeting) -> None:
-    """Count anew who was there: the minutes that were approved count no more."""
+    """Count anew who was there: the minutes that were sent before count no more."""
     meeting.approved_votes_there = meeting.approved_votes_in_all = None
     meeting.approved_votes_needed = meeting.approved_members_there = None
     members = update(MemberAttendance).where(
@@ -271,7 +272,6 @@ def approve(
     audit.record(MeetingAction.MINUTES_APPROVED, meeting, actor=actor, now=now)
     if not is_waited_for(meeting, now=now) and not approval.is_disputed(meeting):
         MEETING.make("approve", meeting, actor=actor, now=now)
-        freeze_counts(meeting, now=now)
 
 
 def ask_correction(meeting: BodyMeeting, text: str, *, actor: Actor, now: datetime) -> None:
@@ -295,7 +295,6 @@ def close_approval(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> None
     if approval.is_disputed(meeting):
         raise Refused(CORRECT_FIRST)
     MEETING.make("settle", meeting, actor=actor, now=now)
-    freeze_counts(meeting, now=now)
     audit.record(MeetingAction.MINUTES_SETTLED, meeting, actor=actor, now=now)
 
 

@@ -178,15 +178,24 @@ def thoughts_in(action: StrategyAction, *, actor: Actor | None) -> Sequence[Cons
     same = select(StrategyAction.id).where(
         or_(StrategyAction.id == history, StrategyAction.first_id == history)
     )
-    query = (
+    order = (ConsultationAnswer.question_id, ConsultationAnswer.id)
+    # Chosen without the joins, and in the order of an index, so that SQLite stops after the first.
+    first = (
         ConsultationAnswer.visible_to(actor)
+        .with_only_columns(ConsultationAnswer.id)
         .where(ConsultationAnswer.action_id.in_(same))
+        .order_by(*order)
+        .limit(MOST_THOUGHTS)
+    )
+    query = (
+        select(ConsultationAnswer)
+        .where(ConsultationAnswer.id.in_(first))
         .options(
             joinedload(ConsultationAnswer.response).joinedload(ConsultationResponse.organisation),
             joinedload(ConsultationAnswer.response).joinedload(ConsultationResponse.person),
             joinedload(ConsultationAnswer.question),
         )
-        .order_by(ConsultationAnswer.id)
+        .order_by(*order)
         .limit(MOST_THOUGHTS)
     )
     return db.session.scalars(query).all()

@@ -309,7 +309,9 @@ def test_the_page_of_minutes_names_the_first_members_and_their_document_all(
     send_minutes(browser, meeting, chair)
     assert note not in browser.get("governance.minutes", id=meeting.id).text
     early = make.voting_member(votes=3, display_name="Alta")
+    browser.press("governance.minutes", "Correct the minutes", id=meeting.id)
     make.MemberAttendance(meeting=meeting, organisation=early, presence=Presence.PRESENT)
+    send_minutes(browser, meeting, chair)
     for state in (BodyMeetingState.MINUTED, BodyMeetingState.APPROVED):
         meeting.state, id = state, meeting.id
         browser.session.commit()
@@ -437,7 +439,7 @@ def test_approved_minutes_keep_their_numbers(
         browser.sign_in(chair)
         browser.press("governance.minutes", "Close the approval", id=meeting.id)
     else:
-        meeting.state = BodyMeetingState.APPROVED
+        meeting.state, meeting.approved_votes_there = BodyMeetingState.APPROVED, None
         session.commit()
         with app.app_context():
             meeting_jobs.freeze_counts()
@@ -468,3 +470,11 @@ def test_approved_minutes_count_until_their_correction_is_sent(
     browser.press("governance.meeting", "Send the minutes", id=meeting.id)
     aside = browser.get("governance.minutes", id=meeting.id).aside.text
     assert ("3 of 3 present" in aside, "Alta (1)" in aside) == (True, True)
+
+
+def test_sent_minutes_keep_their_numbers(browser, make, session, meeting, chair, there):
+    meeting.electorate = 3
+    send_minutes(browser, meeting, chair)
+    change_the_statutes(make, session, meeting, there[0])
+    for page in ("governance.meeting", "governance.minutes"):
+        assert "2 of 3 present; it takes 2" in browser.get(page, id=meeting.id).aside.text

@@ -339,3 +339,35 @@ def test_approved_minutes_keep_the_quorum_of_their_board(browser, sent, people, 
     elect("Ola Berg", starts_at=days(-9))
     aside = browser.get("governance.meeting", id=sent.id).aside.text
     assert "3 of 3 present; it takes 2 to decide." in aside
+
+
+def set_quorum(browser, make, percent, **more):
+    browser.sign_in(make.staff("membership"))
+    browser.fill("governance.edit_body", {"quorum_percent": percent, **more}, slug="styret")
+
+
+@pytest.mark.both_databases
+def test_a_meeting_keeps_the_quorum_of_its_day(browser, make, at, past_meeting, people):
+    later = make.BodyMeeting(body=past_meeting.body, starts_at=days(1))
+    for percent in ("70", "100"):
+        set_quorum(browser, make, percent)
+    assert "it takes 2 to" in browser.get("governance.meeting", id=past_meeting.id).aside.text
+    browser.fill("governance.write_minutes", {"minutes_text": "Yes."}, id=past_meeting.items[0].id)
+    browser.send("governance.send_minutes", id=past_meeting.id)
+    for person in people:
+        approve(browser, person, past_meeting)
+    assert past_meeting.approved_votes_needed == 2
+    at(days(2))
+    browser.sign_in(people[0])
+    browser.fill("governance.meeting_attendance", id=later.id)
+    assert "it takes 3 to" in browser.get("governance.meeting", id=later.id).aside.text
+
+
+def test_a_quorum_that_was_entered_wrongly_is_corrected_until_minutes_are_sent(browser, make, sent):
+    set_quorum(browser, make, "100")
+    set_quorum(browser, make, "100", corrects_quorum="y")
+    assert "it takes 2 to" in browser.get("governance.meeting", id=sent.id).aside.text
+    browser.press("governance.minutes", "Correct the minutes", id=sent.id)
+    assert "it takes 2 to" in browser.get("governance.meeting", id=sent.id).aside.text
+    set_quorum(browser, make, "100", corrects_quorum="y")
+    assert "it takes 3 to" in browser.get("governance.meeting", id=sent.id).aside.text
