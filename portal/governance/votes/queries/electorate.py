@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import RowMapping, Select, Subquery, cast, exists, func, null, or_, select
+from sqlalchemy import RowMapping, Select, SelectBase, Subquery, cast, exists, func, null, select
 from sqlalchemy.orm import aliased
 
 from portal.core.errors import present
@@ -60,7 +60,7 @@ def has_voters(ballot: Ballot) -> bool:
     return db.session.scalar(anyone.limit(1)) is not None
 
 
-def select_entitled(ballot: Ballot, among: Select[UUID]) -> Subquery:
+def select_entitled(ballot: Ballot, among: SelectBase[UUID]) -> Subquery:
     """Select what some organisations may do: as it was written down, else as it would be.
 
     Before a vote opens nothing is written down, and to look at all members would take seconds.
@@ -89,7 +89,7 @@ def select_entitled(ballot: Ballot, among: Select[UUID]) -> Subquery:
     )
 
 
-def select_rights(ballot: Ballot, among: Select[UUID]) -> Select[*tuple[Any, ...]]:
+def select_rights(ballot: Ballot, among: SelectBase[UUID]) -> Select[*tuple[Any, ...]]:
     """Select which of some organisations may vote, with their deputies and who voted for them."""
     entitled = select_entitled(ballot, among)
     of_ballot = (BallotDeputy.ballot_id == ballot.id) & (
@@ -119,10 +119,9 @@ def own_rights(ballot: Ballot, *, actor: Actor) -> Sequence[VotingRight]:
     naming = select(BallotDeputy.organisation_id).where(
         BallotDeputy.ballot_id == ballot.id, BallotDeputy.person_id == actor.id
     )
-    own = select(Organisation.id).where(
-        or_(Organisation.id.in_(actor.organisation_ids), Organisation.id.in_(naming))
-    )
-    rows = db.session.execute(select_rights(ballot, own)).mappings()
+    own = select(Organisation.id).where(Organisation.id.in_(actor.organisation_ids))
+    # For an OR of the two, PostgreSQL reads all organisations.
+    rows = db.session.execute(select_rights(ballot, own.union(naming))).mappings()
     return [make_right(ballot, row) for row in rows]
 
 
