@@ -1,11 +1,13 @@
-"""What came in is counted once a consultation is closed, and anew when it was reopened."""
+"""A closed consultation: what came in is counted, anew when it was reopened, and answered."""
 
 from datetime import timedelta
 
 import pytest
+from sqlalchemy import select
 
 from portal.core import clock
 from portal.governance.strategy import jobs
+from portal.models import OutgoingMail
 from tests.factories.base import days
 from tests.factories.members import today
 from tests.support.statements import recorded_statements
@@ -69,3 +71,19 @@ def test_what_is_published_is_counted_without_the_worker(browser, make, session,
     rate(make, rating, 4)
     browser.press("governance.consultation", "Publish what became", id=rating.consultation_id)
     assert "1 answer · 4 of 5" in read_stored(browser, session, rating.consultation)
+
+
+def test_who_gave_a_thought_hears_why_it_was_not_taken_up(app, browser, session, make, rating):
+    consultation = rating.consultation
+    voice = make.ConsultationResponse(consultation=consultation, sent_at=clock.now())
+    voice.author = make.colleague(voice.organisation)
+    question = make.ConsultationQuestion(consultation=consultation)
+    thought = make.ConsultationAnswer(response=voice, question=question, text="A sauna.")
+    verdict = {"thoughts": [str(thought.id)], "outcome": "not_taken_up", "reason": "No room."}
+    browser.fill("governance.answer_thoughts", verdict, id=consultation.id)
+    browser.press("governance.consultation", "Publish what became", id=consultation.id)
+    with app.app_context():
+        jobs.notify_contributors(str(consultation.id))
+    session.rollback()
+    letter = session.scalars(select(OutgoingMail).filter_by(person_id=voice.author_id)).one()
+    assert "Not taken up. No room." in letter.text

@@ -5,6 +5,7 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy import select
 
+from portal.governance.strategy.queries import strategies as queries
 from portal.models import (
     GovernanceAudience,
     OutgoingMail,
@@ -320,3 +321,25 @@ def test_a_version_an_aim_and_an_action_that_are_sent_twice_are_there_once(offic
     [aim] = strategy.aims
     send_twice(office, "governance.add_strategy_action", TEXTS, id=aim.id)
     assert len(aim.actions) == 1
+
+
+def test_its_page_has_each_aim_with_its_actions_their_owners_and_how_far_they_are(office, make):
+    aim = make.StrategyAim(title_en="Work together")
+    action = make.StrategyAction(aim=aim, owner__name="Liv Moe")
+    make.StrategyReading(action_id=action.id, value=30_00)
+    page = office.get("governance.strategy").main
+    for words in ("Work together", action.title_en, "Liv Moe", "Members in a project"):
+        assert words in page.text
+    assert page.select_one("progress")["value"] == "25"
+
+
+@pytest.mark.both_databases
+def test_an_action_shows_its_first_thoughts_that_were_sent(office, make, monkeypatch):
+    monkeypatch.setattr(queries, "MOST_THOUGHTS", 2)
+    action, question = make.StrategyAction(), make.ConsultationQuestion()
+    thoughts = {"Unsent.": None, "First.": days(-1), "Second.": days(-1), "Third.": days(-1)}
+    for text, sent_at in thoughts.items():
+        voice = make.ConsultationResponse(consultation=question.consultation, sent_at=sent_at)
+        make.ConsultationAnswer(response=voice, question=question, text=text, action=action)
+    page = office.get("governance.strategy_action", id=action.id).main.text
+    assert [text for text in thoughts if text in page] == ["First.", "Second."]

@@ -380,3 +380,38 @@ def test_who_is_blocked_gets_no_letter_when_their_role_ends(browser, make, sessi
     browser.send("initiatives.end_person", id=first.id)
     browser.press("initiatives.manage", "Throw the draft away", slug=draft.slug)
     assert session.scalars(select(OutgoingMail)).all() == []
+
+
+def test_its_page_says_what_each_partner_is_and_its_contracts_have_their_days(browser, make, lead):
+    centre = lead.initiative
+    for role in ("owner", "consortium", "content"):
+        partner = make.InitiativePartner(initiative=centre, role=role)
+    page = browser.get("initiatives.initiative", slug=centre.slug)
+    roles = page.select("section:has(> h2:-soup-contains('Partners')) li p")
+    assert [role.text for role in roles] == ["Owner", "Consortium partner", "Content partner"]
+    browser.sign_in(lead.person)
+    terms = {"title": "Licences", "starts_on": "2020-01-02", "ends_on": "2040-03-04"}
+    browser.fill("initiatives.add_contract", terms, id=partner.id)
+    page = browser.get("initiatives.manage", slug=centre.slug)
+    days_of_contract = page.find("a", string="Licences").find_next("p").text
+    assert ("2020" in days_of_contract, "2040" in days_of_contract) == (True, True)
+
+
+def test_the_catalogue_says_what_each_offer_is_who_may_have_it_and_what_it_costs(browser, make):
+    gold = make.MembershipTier(name_en="Gold")
+    office = {"initiative": None, "price_ore": None}
+    make.CatalogueItem(**office, kind="course", audience="everybody")
+    make.CatalogueItem(**office, kind="data", audience="members")
+    make.CatalogueItem(
+        initiative=None, kind="lab", audience="tiers", tiers=[gold], price_ore=500_00,
+        vat_code="standard",
+    )  # fmt: skip
+    offers = {
+        (*row.p.text.split(" · ")[:2], list(row.stripped_strings)[-1])
+        for row in browser.get("initiatives.index").select("main section li")
+    }
+    assert offers == {
+        ("Course", "Every company", "Free"),
+        ("Data", "All members", "Free"),
+        ("Time in the lab", "Members: Gold", "NOK 500 an hour"),
+    }

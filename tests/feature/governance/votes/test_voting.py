@@ -400,3 +400,22 @@ def test_a_member_that_takes_over_one_that_has_voted_keeps_its_own_vote(
     merge_organisations(app, session, make, survivor, strime)
     cast_for(browser, make, ballot, survivor)
     assert "3 of 3 votes cast" in browser.get("governance.ballot", id=ballot.id).main.text
+
+
+@pytest.mark.both_databases
+def test_members_in_their_days_of_grace_vote_and_lapsed_or_suspended_ones_do_not(
+    app, session, make, ballot
+):
+    make.MembershipTerms(grace_days=30)
+    began = days(-400).date()
+    in_grace, _lapsed, suspended = (
+        make.MembershipPeriod(from_on=began, to_on=days(ends).date(), tier__votes=1).membership
+        for ends in (-10, -50, 100)
+    )
+    suspended.suspended_from = days(-20).date()
+    session.commit()
+    with app.app_context():
+        jobs.open_and_close()
+    session.rollback()
+    entitled = session.scalars(select(BallotEntitlement.organisation_id)).all()
+    assert entitled == [in_grace.organisation_id]

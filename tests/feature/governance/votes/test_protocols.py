@@ -1,0 +1,57 @@
+"""The protocol of a vote as a document: what was counted, who voted how, who certified it."""
+
+import pytest
+
+from portal.governance.votes import protocols
+from tests.factories.base import days
+
+
+@pytest.fixture
+def certified_protocol(browser, make, monkeypatch):
+    """Let two certify a vote that is over, and return what its document is printed from."""
+
+    def read(ballot):
+        for name in ("Ada", "Bo"):
+            browser.sign_in(make.staff("membership", name=name))
+            browser.press("governance.ballot", "Certify the protocol", id=ballot.id)
+        printed = []
+        monkeypatch.setattr(
+            protocols, "write_pdf", lambda *given, at: printed.append(given[2]) or b""
+        )
+        browser.get("governance.protocol_document", id=ballot.id)
+        return printed[0]
+
+    return read
+
+
+def test_it_names_who_voted_how_and_the_two_who_certified(browser, make, certified_protocol):
+    make.MembershipTerms(votes_counted="by_tier")
+    strime = make.voting_member(votes=2, display_name="Strime")
+    alta = make.voting_member(display_name="Alta")
+    make.voting_member(display_name="Silent")
+    ballot = make.ballot()
+    for member, option in zip((strime, alta), ballot.options, strict=False):
+        browser.sign_in(make.colleague(member))
+        browser.fill("governance.cast_vote", {"chosen": option.id}, id=ballot.id, slug=member.slug)
+    ballot.opens_at, ballot.closes_at = days(-8), days(-1)
+    protocol = certified_protocol(ballot)
+    _result, voters = protocol["parts"]
+    assert [column["cells"] for column in voters["columns"]] == [
+        ["Alta", "Strime"], ["1", "2"], ["Against", "In favour"],
+    ]  # fmt: skip
+    assert [line.partition(",")[0] for line in protocol["gaps"]] == ["Ada", "Bo"]
+
+
+def test_that_of_a_secret_vote_has_its_counts_and_names_no_voter(browser, make, certified_protocol):
+    for _member in range(3):
+        make.voting_member()
+    ballot = make.ballot(secret=True)
+    ballot.opens_at, ballot.closes_at = days(-8), days(-1)
+    browser.sign_in(make.staff("membership"))
+    counts = {"votes_0": "2", "votes_1": "1", "votes_2": "0", "used": "3", "notes": "Cai counted."}
+    browser.fill("governance.enter_counts", counts, id=ballot.id)
+    protocol = certified_protocol(ballot)
+    [result] = protocol["parts"]
+    numbers = {row["name"]: row["value"] for row in result["numbers"]}
+    assert (numbers["In favour"], numbers["Against"], numbers["Votes cast"]) == ("2", "1", "3")
+    assert "Cai counted." in protocol["comment"]
