@@ -33,9 +33,9 @@ def with_care(_everybody: Barrier) -> None:
     """Let the portal do as it does, but hesitate after it counted."""
 
     def pause_first(*given, **more):
-        found = promised(*given, **more)
+        hours = promised(*given, **more)
         sleep(0.05)
-        return found
+        return hours
 
     queries.count_promised = pause_first
 
@@ -45,11 +45,11 @@ def without_lock(everybody: Barrier) -> None:
     requests.lock = lambda _row: None
 
     def look(*given, **more):
-        found = promised(*given, **more)
+        hours = promised(*given, **more)
         db.session.rollback()
         everybody.wait(60)
         begin(writing=True)
-        return found
+        return hours
 
     queries.count_promised = look
 

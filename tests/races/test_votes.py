@@ -34,9 +34,9 @@ def with_a_pause(_everybody: Barrier) -> None:
     """Let the portal do as it does, but hesitate after it looked whether somebody voted."""
 
     def pause_first(*given: UUID) -> BallotEntitlement | None:
-        found = lock(*given)
+        entitlement = lock(*given)
         sleep(0.05)
-        return found
+        return entitlement
 
     service.lock_entitlement = pause_first
 
@@ -45,12 +45,12 @@ def without_lock(everybody: Barrier) -> None:
     """Take the lock away: look in one transaction, and act on it in another."""
 
     def look(*given: UUID) -> BallotEntitlement | None:
-        found = lock(*given)
-        db.session.expunge(found)
+        entitlement = lock(*given)
+        db.session.expunge(entitlement)
         db.session.rollback()
         everybody.wait(60)
         begin(writing=True)
-        return found
+        return entitlement
 
     service.lock_entitlement = look
 

@@ -41,7 +41,9 @@ def help_requests() -> ResponseReturnValue:
         "initiatives/requests.html",
         chosen=filters,
         states=list(HelpState),
-        found=queries.help_requests(filters, request.args.get("mark"), actor=current_actor()),
+        help_requests=queries.help_requests(
+            filters, request.args.get("mark"), actor=current_actor()
+        ),
     )
 
 

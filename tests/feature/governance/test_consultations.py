@@ -86,16 +86,16 @@ def work(app):
 
 def letters(session):
     session.rollback()
-    found = select(OutgoingMail.subject).where(OutgoingMail.recipient == "kari@fjord.example")
-    return session.scalars(found.order_by(OutgoingMail.created_at, OutgoingMail.id)).all()
+    subjects = select(OutgoingMail.subject).where(OutgoingMail.recipient == "kari@fjord.example")
+    return session.scalars(subjects.order_by(OutgoingMail.created_at, OutgoingMail.id)).all()
 
 
 def answers(session, consultation, **given):
     """Name the answers as the form does, by the beginnings of their questions."""
-    found = session.scalars(
+    questions = session.scalars(
         select(ConsultationQuestion).where(ConsultationQuestion.consultation == consultation)
     )
-    names = {question.label_en.partition(" ")[0].strip("?"): question.id for question in found}
+    names = {question.label_en.partition(" ")[0].strip("?"): question.id for question in questions}
     return {f"answer_{names[name].hex}": value for name, value in given.items()}
 
 
@@ -103,8 +103,8 @@ def close(session, consultation):
     """Let the last day be over."""
     past = today() - timedelta(days=1)
     earlier = {"opens_on": past - timedelta(days=9), "closes_on": past}
-    found = update(Consultation).where(Consultation.id == consultation.id)
-    session.execute(found.values(earlier))
+    statement = update(Consultation).where(Consultation.id == consultation.id)
+    session.execute(statement.values(earlier))
     session.commit()
 
 
@@ -390,8 +390,8 @@ def test_who_sits_in_person_has_a_voice_and_who_sits_for_a_member_shares_its_one
     session.commit()
     work(app)
     session.rollback()
-    found = session.scalars(select(ConsultationResponse)).all()
-    assert {(each.organisation_id, each.person_id) for each in found} == {
+    responses = session.scalars(select(ConsultationResponse)).all()
+    assert {(each.organisation_id, each.person_id) for each in responses} == {
         (fjord.id, None), (None, alone.person_id)
     }  # fmt: skip
 

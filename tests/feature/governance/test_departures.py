@@ -58,9 +58,9 @@ def test_who_governs_the_cluster_never_counts_as_inactive(session, make, app):
     sits = make.BodySeat(person__last_signed_in_at=long_ago).person
     sat = make.BodySeat(person__last_signed_in_at=long_ago, ends_at=days(-800)).person
     session.commit()
-    found = set(session.scalars(inactive_accounts.select_inactive(now=days(0))))
-    assert sat.id in found
-    assert sits.id not in found
+    inactive_ids = set(session.scalars(inactive_accounts.select_inactive(now=days(0))))
+    assert sat.id in inactive_ids
+    assert sits.id not in inactive_ids
 
 
 def test_whose_last_day_is_over_hears_so_once_unless_they_go_on(session, make):

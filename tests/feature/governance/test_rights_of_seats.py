@@ -20,8 +20,8 @@ def actor_at(person, *, now):
 
 
 def sees(person, body, *, now):
-    found = Body.visible_to(actor_at(person, now=now)).where(Body.id == body.id)
-    return db.session.scalar(found) is not None
+    query = Body.visible_to(actor_at(person, now=now)).where(Body.id == body.id)
+    return db.session.scalar(query) is not None
 
 
 @pytest.mark.both_databases

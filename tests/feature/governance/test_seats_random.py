@@ -81,8 +81,8 @@ class Story:
 
     def seat(self, n, m):
         of = {"person_id": self.world["people"][n], "body_id": self.world["bodies"][m]}
-        found = select(BodySeat).filter_by(**of).order_by(BodySeat.id.desc())
-        return db.session.scalars(found.limit(1)).first()
+        latest_first = select(BodySeat).filter_by(**of).order_by(BodySeat.id.desc())
+        return db.session.scalars(latest_first.limit(1)).first()
 
     def end(self, n, m):
         if seat := self.seat(n, m):
@@ -123,9 +123,9 @@ def worlds(session, make):
             "bodies": [make.Body(size=2), make.Body()],
             "staff": [make.staff("membership")],
         }
-        found = {name: [row.id for row in rows] for name, rows in kinds.items()}
+        ids = {name: [row.id for row in rows] for name, rows in kinds.items()}
         session.commit()
-        return found
+        return ids
 
     return made
 

@@ -43,8 +43,8 @@ def wrong(make, former):
 
 
 def versions(session):
-    found = select(Strategy.title_en, Strategy.state).order_by(Strategy.number)
-    return [tuple(row) for row in session.execute(found)]
+    versions = select(Strategy.title_en, Strategy.state).order_by(Strategy.number)
+    return [tuple(row) for row in session.execute(versions)]
 
 
 @pytest.mark.both_databases

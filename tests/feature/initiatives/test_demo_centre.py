@@ -7,10 +7,10 @@ from portal.models import CatalogueItem, HelpRequest, HelpState, InitiativePartn
 
 
 def test_requests_are_in_every_state_and_one_waits_too_long(demo_app):
-    found = db.session.scalars(select(HelpRequest)).all()
-    assert {each.state for each in found} == set(HelpState)
-    assert {each.binding for each in found} == {True, False}
-    assert len({each.due_on for each in found if each.state is HelpState.ASKED}) == 2
+    requests = db.session.scalars(select(HelpRequest)).all()
+    assert {each.state for each in requests} == set(HelpState)
+    assert {each.binding for each in requests} == {True, False}
+    assert len({each.due_on for each in requests if each.state is HelpState.ASKED}) == 2
 
 
 def test_a_consortium_and_a_content_partner_carry_the_centre(demo_app):

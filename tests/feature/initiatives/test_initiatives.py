@@ -76,8 +76,8 @@ def test_a_partner_is_one_of_ours_or_another_by_its_name(browser, make, session,
     slug = lead.initiative.slug
     for name, role in (("Nordlys", "owner"), ("Meridian Cortex", "content")):
         browser.fill("initiatives.add_partner", {"name": name, "role": role}, slug=slug)
-    found = session.scalars(select(InitiativePartner).order_by(InitiativePartner.id)).all()
-    assert [(each.organisation_id, each.name) for each in found] == [
+    partners = session.scalars(select(InitiativePartner).order_by(InitiativePartner.id)).all()
+    assert [(each.organisation_id, each.name) for each in partners] == [
         (ours.id, ""), (None, "Meridian Cortex"),
     ]  # fmt: skip
     twice = {"name": "Nordlys", "role": "owner"}

@@ -96,8 +96,8 @@ def test_who_may_do_what(name, thing, may):
 def test_every_policy_stands_here():
     for name, may in ALONE.items():
         assert {who for who, actor in PEOPLE.items() if getattr(policy, name)(actor)} == may
-    found = {name for name, _f in inspect.getmembers(policy, inspect.isfunction)}
-    assert found == {name for name, _thing, _may in TABLE} | set(ALONE)
+    names = {name for name, _f in inspect.getmembers(policy, inspect.isfunction)}
+    assert names == {name for name, _thing, _may in TABLE} | set(ALONE)
 
 
 MOVES = {

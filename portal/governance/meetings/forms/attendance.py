@@ -92,7 +92,7 @@ class MembersForm(AttendanceForm):
         [Length(max=200)],
         description=_("Who is ticked is saved first. Then you see the members with this name."),
     )
-    found: PageOfRows
+    member_page: PageOfRows
 
     @classmethod
     def of_page(cls, meeting: BodyMeeting) -> Self:
@@ -102,10 +102,12 @@ class MembersForm(AttendanceForm):
         form.there.label.text = gettext("Who led it?")
         if mark or form.words:
             del form.there, form.there_before
-        form.found = member_queries.members(meeting, form.words, mark, now=request_time())
-        form.members.choices = [SelectChoice(row.id, name_member(row)) for row in form.found.rows]
+        form.member_page = member_queries.members(meeting, form.words, mark, now=request_time())
+        form.members.choices = [
+            SelectChoice(row.id, name_member(row)) for row in form.member_page.rows
+        ]
         if not form.is_submitted():
-            came = [row.id for row in form.found.rows if row.presence is Presence.PRESENT]
+            came = [row.id for row in form.member_page.rows if row.presence is Presence.PRESENT]
             form.members.data = came
             form.ticked_before.data = as_words(came)
         return form
@@ -124,8 +126,8 @@ class MembersForm(AttendanceForm):
         """Return where the list goes on: after a search from its beginning, for who comes next."""
         if self.looked_for.data:
             return {"q": self.looked_for.data}
-        if self.found.next:
-            return {"mark": self.found.next} | ({"q": self.words} if self.words else {})
+        if self.member_page.next:
+            return {"mark": self.member_page.next} | ({"q": self.words} if self.words else {})
         return {} if self.words else None
 
 

@@ -40,7 +40,7 @@ def meetings(body: Body) -> ResponseReturnValue:
     return render_template(
         "governance/meetings/list.html",
         body=body,
-        found=queries.meetings(body, request.args.get("mark"), actor=actor),
+        meetings=queries.meetings(body, request.args.get("mark"), actor=actor),
         written=written_queries.procedures(body, actor=actor),
         plans=policy.plans(actor, body),
     )

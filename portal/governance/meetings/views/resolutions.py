@@ -38,7 +38,7 @@ def resolutions() -> ResponseReturnValue:
         bodies=bodies,
         outcomes=list(ResolutionOutcome),
         states=list(FollowUpState),
-        found=queries.resolutions(filters, request.args.get("mark"), actor=actor),
+        resolutions=queries.resolutions(filters, request.args.get("mark"), actor=actor),
     )
 
 

@@ -41,7 +41,7 @@ def consultations() -> ResponseReturnValue:
     page = queries.consultations(request.args.get("mark"), actor=actor)
     return render_template(
         "governance/consultations/list.html",
-        found=page,
+        consultations=page,
         own=queries.own_responses(page.rows, actor=actor),
         phase_of=lambda row: rules.phase(row, now=now),
         writes=actor is not None and policy.office(actor),

@@ -76,7 +76,7 @@ def strategy_action(action: StrategyAction) -> ResponseReturnValue:
         "governance/strategy/action.html",
         action=action,
         latest=queries.latest_readings([action]).get(action.history_id),
-        found=queries.readings(action, request.args.get("mark")),
+        readings=queries.readings(action, request.args.get("mark")),
         thoughts=queries.thoughts_in(action, actor=actor),
         progress=rules.progress,
         updates=actor is not None and policy.updates(actor, action),

@@ -21,7 +21,7 @@ def consultation_thoughts(consultation: Consultation) -> ResponseReturnValue:
     return render_template(
         "governance/consultations/thoughts.html",
         consultation=consultation,
-        found=queries.thoughts(consultation, request.args.get("mark"), actor=actor),
+        thoughts=queries.thoughts(consultation, request.args.get("mark"), actor=actor),
     )
 
 

@@ -38,7 +38,7 @@ def ballots() -> ResponseReturnValue:
     page = queries.ballots(request.args.get("mark"), actor=actor)
     phases = {row.id: rules.phase(row, now=now) for row in page.rows}
     return render_template(
-        "governance/votes/index.html", found=page, phases=phases, office=policy.office(actor)
+        "governance/votes/index.html", ballots=page, phases=phases, office=policy.office(actor)
     )
 
 

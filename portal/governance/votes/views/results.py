@@ -31,7 +31,7 @@ def protocol(ballot: Ballot) -> ResponseReturnValue:
     return render_template(
         "governance/votes/protocol.html",
         ballot=ballot,
-        found=page,
+        voters=page,
         choices=choices,
         shows_choices=shows_choices,
     )

@@ -118,8 +118,8 @@ def test_without_an_address_the_same_person_has_another_term_by_the_same_rules(
     group = make.Body(slug="captions", rivals=True, term_months=12, **GROUP)
     seat = make.BodySeat(body=group, ends_at=days(40), rules=rules, rules_accepted_at=days(-9))
     office.fill("governance.hand_on_seat", id=seat.id)
-    found = [(each.person_id, each.rules_id) for each in seats(session)]
-    assert found == [(seat.person_id, rules.id)] * 2
+    holders = [(each.person_id, each.rules_id) for each in seats(session)]
+    assert holders == [(seat.person_id, rules.id)] * 2
 
 
 def test_a_member_becomes_chair_and_keeps_the_rules_that_were_accepted(office, session, make):
@@ -374,8 +374,8 @@ def test_what_everybody_may_read_is_found_and_in_the_sitemap(office, browser):
     office.fill("governance.make_body", about | {"name_en": "Open", "audience": "everybody"})
     office.fill("governance.make_body", about | {"name_en": "Closed", "audience": "body"})
     browser.sign_out()
-    found = browser.get("search.results", q="lanterns").select("main a[href^='/boards/']")
-    assert [link["href"] for link in found] == ["/boards/open"]
+    links = browser.get("search.results", q="lanterns").select("main a[href^='/boards/']")
+    assert [link["href"] for link in links] == ["/boards/open"]
     listed = browser.client.get("/sitemap.xml").text
     assert "/boards/open" in listed
     assert "/boards/closed" not in listed

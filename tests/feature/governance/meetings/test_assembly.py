@@ -65,9 +65,9 @@ def asked(session):
     """Return what the worker is asked to write, by job."""
     session.rollback()
     rows = select(Job.id, Job.arguments).where(Job.name == "body_meetings.write")
-    found = dict(session.execute(rows).all())
+    arguments_by_job = dict(session.execute(rows).all())
     session.rollback()
-    return found
+    return arguments_by_job
 
 
 def test_members_are_called_by_letter_with_an_entry_for_the_calendar(

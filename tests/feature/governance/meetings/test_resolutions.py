@@ -253,11 +253,13 @@ def test_each_reads_what_is_meant_for_them(browser, make, session, board, kari, 
     for person, titles in readers.items():
         browser.sign_in(person) if person else browser.sign_out()
         page = browser.get("governance.resolutions")
-        found = {row.text.strip().removeprefix("For ") for row in page.select("tbody th")}
-        assert found == set(titles.split())
+        listed_titles = {row.text.strip().removeprefix("For ") for row in page.select("tbody th")}
+        assert listed_titles == set(titles.split())
         browser.get("governance.export_resolutions", kind="csv")
         told = browser.response.text
-        assert {each.value for each in GovernanceAudience if f"For {each.value}" in told} == found
+        assert {
+            each.value for each in GovernanceAudience if f"For {each.value}" in told
+        } == listed_titles
 
 
 @pytest.mark.both_databases

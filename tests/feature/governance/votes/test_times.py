@@ -154,9 +154,9 @@ def test_who_may_vote_is_told_once_why_a_vote_is_cancelled(
         with app.app_context():
             for arguments in waiting:
                 jobs.announce_cancellation(**arguments)
-    found = session.scalars(select(OutgoingMail)).all()
-    assert sorted(row.recipient for row in found) == ["both@example.org", "other@example.org"]
-    assert all("A clause is wrong." in row.text for row in found)
+    all_mails = session.scalars(select(OutgoingMail)).all()
+    assert sorted(row.recipient for row in all_mails) == ["both@example.org", "other@example.org"]
+    assert all("A clause is wrong." in row.text for row in all_mails)
 
 
 def test_a_draft_is_cancelled_quietly(browser, session, make):

@@ -72,8 +72,8 @@ def test_the_office_is_staff_who_look_after_members():
 
 
 def test_every_policy_is_written_out():
-    found = {
+    names = {
         name for name, each in inspect.getmembers(policy, inspect.isfunction)
         if each.__module__ == policy.__name__
     }  # fmt: skip
-    assert found == set(TABLE) | {"office"}
+    assert names == set(TABLE) | {"office"}

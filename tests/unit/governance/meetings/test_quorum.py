@@ -22,11 +22,11 @@ def seats(number, **more):
 )
 def test_the_count_adds_up(number, there, out, percent):
     presence = dict.fromkeys(there, Presence.PRESENT)
-    found = count_quorum(seats(number), presence, percent=percent, without=out)
-    assert found.of == len(set(range(number)) - out)
-    assert found.there == len((set(range(number)) & there) - out)
-    assert 1 <= found.needed <= max(found.of, 1)
-    assert found.is_reached or found.there < found.of or found.of == 0
+    quorum = count_quorum(seats(number), presence, percent=percent, without=out)
+    assert quorum.of == len(set(range(number)) - out)
+    assert quorum.there == len((set(range(number)) & there) - out)
+    assert 1 <= quorum.needed <= max(quorum.of, 1)
+    assert quorum.is_reached or quorum.there < quorum.of or quorum.of == 0
 
 
 def test_more_than_half_is_more_than_half():
@@ -44,22 +44,22 @@ def test_a_deputy_counts_for_the_seat_and_once():
 
 def test_a_deputy_counts_for_a_seat_that_is_empty():
     deputy = Seat(id=9, person_id=9, votes=True, deputy_of_id=7)
-    found = count_quorum([*seats(2), deputy], {9: Presence.PRESENT}, percent=50)
-    assert (found.there, found.of) == (1, 3)
+    quorum = count_quorum([*seats(2), deputy], {9: Presence.PRESENT}, percent=50)
+    assert (quorum.there, quorum.of) == (1, 3)
     assert count_quorum([*seats(2), deputy], {}, percent=50, without={9}).of == 2
 
 
 def test_observers_do_not_count():
     watching = Seat(id=9, person_id=9, votes=False, deputy_of_id=None)
-    found = count_quorum([*seats(2), watching], {9: Presence.PRESENT}, percent=50)
-    assert (found.there, found.of) == (0, 2)
+    quorum = count_quorum([*seats(2), watching], {9: Presence.PRESENT}, percent=50)
+    assert (quorum.there, quorum.of) == (0, 2)
 
 
 @settings(derandomize=True, max_examples=60)
 @given(st.lists(st.sampled_from([None, *WrittenChoice]), max_size=9))
 def test_answers_in_writing_add_up(given_answers):
     answers = {seat: choice for seat, choice in enumerate(given_answers) if choice}
-    found = count_answers(seats(len(given_answers)), answers, percent=50)
+    result = count_answers(seats(len(given_answers)), answers, percent=50)
     left = given_answers.count(WrittenChoice.STEPPED_OUT)
-    assert found.quorum.of == len(given_answers) - left
-    assert found.yes + found.no <= found.quorum.there == len(answers) - left
+    assert result.quorum.of == len(given_answers) - left
+    assert result.yes + result.no <= result.quorum.there == len(answers) - left

@@ -81,7 +81,7 @@ def test_who_may_do_what(name):
 
 def test_every_policy_has_its_row():
     ours = inspect.getmembers(policy, inspect.isfunction)
-    names = {name for name, found in ours if found.__module__ == policy.__name__}
+    names = {name for name, function in ours if function.__module__ == policy.__name__}
     assert names == TABLE.keys() | {"office"}
     office = {kind for kind in PEOPLE if policy.office(PEOPLE[kind])}
     assert office == RUNNING - {"chair"}

@@ -46,11 +46,11 @@ def test_what_a_quorum_takes(total, used, percent, quorate):
 @given(votes=st.dictionaries(st.integers(0, 30), st.integers(0, 4), max_size=8),
        seats=st.integers(1, 5))  # fmt: skip
 def test_seats_go_to_those_with_the_most_votes(votes, seats):
-    found = elect(votes, seats)
-    chosen, tied = set(found.elected), set(found.tied)
+    result = elect(votes, seats)
+    chosen, tied = set(result.elected), set(result.tied)
     others = {each for each in votes if votes[each]} - chosen - tied
-    assert len(chosen) + found.left == min(seats, len(chosen | tied | others))
-    assert 0 < found.left < len(tied) or not tied
+    assert len(chosen) + result.left == min(seats, len(chosen | tied | others))
+    assert 0 < result.left < len(tied) or not tied
     assert len(Counter(votes[each] for each in tied)) <= 1
     least = min((votes[each] for each in chosen), default=5)
     assert all(votes[each] < least for each in tied | others)
