@@ -60,7 +60,7 @@ def has_voters(ballot: Ballot) -> bool:
     return db.session.scalar(anyone.limit(1)) is not None
 
 
-def select_entitled(ballot: Ballot, among: SelectBase[UUID]) -> Subquery:
+def select_entitled(ballot: Ballot, among: SelectBase) -> Subquery:
     """Select what some organisations may do: as it was written down, else as it would be.
 
     Before a vote opens nothing is written down, and to look at all members would take seconds.
@@ -89,7 +89,7 @@ def select_entitled(ballot: Ballot, among: SelectBase[UUID]) -> Subquery:
     )
 
 
-def select_rights(ballot: Ballot, among: SelectBase[UUID]) -> Select[*tuple[Any, ...]]:
+def select_rights(ballot: Ballot, among: SelectBase) -> Select[*tuple[Any, ...]]:
     """Select which of some organisations may vote, with their deputies and who voted for them."""
     entitled = select_entitled(ballot, among)
     of_ballot = (BallotDeputy.ballot_id == ballot.id) & (
