@@ -45,6 +45,7 @@ FOR_GOOD = date.max
 
 SameBenefit = aliased(Benefit)
 NextPeriod = aliased(MembershipPeriod)
+Reversal = aliased(BenefitUse)
 LATEST_FIRST = Order(BenefitUse.recorded_at, BenefitUse.id, descending=True)
 
 
@@ -202,12 +203,14 @@ def ledger(membership: Membership, mark: str | None) -> PageOfRows:
             BenefitUse.reference,
             BenefitUse.goodwill,
             BenefitUse.corrects_id,
+            Reversal.id.label("reversal_id"),
             Benefit.label_en,
             Benefit.label_nb,
             Person.name.label("who"),
         )
         .join(Benefit, Benefit.id == BenefitUse.benefit_id)
         .outerjoin(Person, Person.id == BenefitUse.recorded_by_id)
+        .outerjoin(Reversal, Reversal.corrects_id == BenefitUse.id)
         .where(BenefitUse.membership_id == membership.id)
     )
     return page(rows, LATEST_FIRST, mark)

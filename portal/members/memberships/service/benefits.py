@@ -215,12 +215,11 @@ def require_right_to_benefit(
 
 
 def reverse_use(use: BenefitUse, *, actor: Actor, now: datetime) -> BenefitUse:
-    """Correct a ledger line by a reversing one."""
+    """Correct a ledger line by a reversing one, until the membership is over."""
     membership = use.membership
     if not memberships_policy.records_use(actor, membership):
         raise NotAllowed
-    row = select(Membership.id).where(Membership.id == membership.id)
-    db.session.execute(row.with_for_update())
+    lock_membership(membership, now=now)
     if use.corrects_id is not None:
         raise Refused(NO_USE)
     if db.session.scalar(select(BenefitUse.id).where(BenefitUse.corrects_id == use.id)):

@@ -1,9 +1,11 @@
 """Benefits: what a tier promises, and the ledger of what was used."""
 
+from datetime import date
+
 import pytest
 from sqlalchemy import func, select
 
-from portal.models import Benefit, BenefitUse, BenefitYear
+from portal.models import Benefit, BenefitUse, BenefitYear, EndReason
 from tests.support.browser import filled_in
 
 YEAR = ("2026-01-01", "2027-01-01")
@@ -102,3 +104,26 @@ def test_a_use_that_is_sent_twice_is_counted_once(browser, session, make, member
     for _time in range(2):
         browser.send("members.use_benefit", answers, **where)
     assert used(session, tickets) == 1
+
+
+def test_nothing_is_taken_back_once_the_membership_is_over(browser, session, make, member, silver):
+    row, tickets = member(YEAR), make.Benefit(tier=silver)
+    where = {"slug": row.organisation.slug}
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.use_benefit", **where)
+    row.ends_on, row.end_reason = date(2026, 6, 10), EndReason.DISSOLVED
+    id = session.scalar(select(BenefitUse.id))
+    page = browser.send("members.take_back", expect=409, id=id, **where)
+    assert "This membership has ended." in page.text
+    assert used(session, tickets) == 1
+
+
+@pytest.mark.both_databases
+def test_what_was_taken_back_has_no_button_for_it(browser, make, member, silver):
+    where = {"slug": member(YEAR).organisation.slug}
+    make.Benefit(tier=silver)
+    browser.sign_in(make.staff("membership"))
+    for _time in range(2):
+        browser.fill("members.use_benefit", **where)
+    browser.press("members.use_benefit", "Take back", **where)
+    assert len(browser.get("members.use_benefit", **where).select("table form")) == 1
