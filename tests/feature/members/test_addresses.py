@@ -212,3 +212,36 @@ def test_staff_mark_that_letters_come_back(browser, session, make, kari, second)
     assert addresses_of(session, kari)[SECOND].unreachable_since is None
     deeds = session.scalars(select(AuditEvent.action).where(AuditEvent.subject_id == kari.id)).all()
     assert deeds == ["address.unreachable", "address.reachable"]
+
+
+@pytest.fixture
+def back_after_a_year(browser, kari, second):
+    kari.last_signed_in_at = clock.now() - timedelta(days=400)
+    browser.fill("members.sign_in", {"email": SECOND, "password": PASSWORD})
+    assert browser.response.location == "/confirm-address"
+
+
+@pytest.mark.both_databases
+def test_who_is_back_after_a_year_goes_on_with_another_address_of_theirs(
+    browser, session, kari, letters, back_after_a_year
+):
+    browser.press("members.confirm_address", SECOND)
+    assert (kari.email, kari.verified_at) == (FIRST, None), "nothing counts before it is proven"
+    link = path_in(letters(SECOND)[-1], "/verify/")
+    page = browser.open("GET", link).main.text
+    assert f"confirm that {SECOND} is yours" in page
+    assert f"{FIRST} is removed" in page
+    browser.fill("members.verify", token=link.removeprefix("/verify/"))
+    assert set(addresses_of(session, kari)) == {SECOND}
+    assert kari.email == SECOND
+    assert SECOND in letters(FIRST)[-1].text
+    browser.get("members.addresses")
+    assert "confirmed already" in browser.open("GET", link).text
+
+
+def test_who_is_back_after_a_year_names_no_address_that_is_not_theirs(
+    browser, make, letters, back_after_a_year
+):
+    for address in ("new@example.org", make.Person().email):
+        browser.send("members.confirm_address", {"address": address}, expect=409)
+        assert letters(address) == []

@@ -3,7 +3,7 @@
 from flask import session
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, PasswordField, SelectField, TelField
+from wtforms import BooleanField, HiddenField, PasswordField, SelectField, TelField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, Length, StopValidation
 
@@ -110,7 +110,9 @@ class VerifyForm(Form):
 
 
 class VerifyAgainForm(Form):
-    """Ask for the letter once more."""
+    """Ask for the letter once more: to the first address, or to another that is named."""
+
+    address = HiddenField()
 
     def read(self) -> None:
         """Count the letter."""

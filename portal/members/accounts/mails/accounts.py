@@ -17,10 +17,11 @@ SIGNED_UP_HERE = Sentence(N_("You get this e-mail because somebody gave your add
                              " up."))  # fmt: skip
 
 
-def verify(person: Person, token: str, *, after: str = "") -> Letter:
+def verify(person: Person, token: str, *, after: str = "", address: str = "") -> Letter:
     """Ask somebody to show that their address is theirs, and to go on to where they wanted."""
+    recipient: mail.Recipient = {**mail.to(person), "address": address or person.email}
     return Letter(
-        **mail.to(person),
+        **recipient,
         subject=Sentence(N_("Confirm your e-mail address")),
         paragraphs=(
             Sentence(N_("Hello %(name)s,"), {"name": person.name}),

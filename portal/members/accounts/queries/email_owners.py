@@ -43,6 +43,14 @@ def addresses(person_id: UUID) -> Sequence[EmailAddress]:
     return db.session.scalars(in_order).all()
 
 
+def spare_addresses(person_id: UUID) -> Sequence[EmailAddress]:
+    """Return the addresses that can take the place of a first one which is not proven any more."""
+    rows = addresses(person_id)
+    if any(row.is_primary and row.verified_at for row in rows):
+        return ()
+    return [row for row in rows if not row.is_primary and row.delivery is Delivery.FINE]
+
+
 def claims(person_id: UUID) -> Sequence[AddressClaim]:
     """Return the addresses that somebody says are theirs and has not proven yet."""
     rows = select(AddressClaim).where(AddressClaim.person_id == person_id)

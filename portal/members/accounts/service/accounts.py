@@ -20,6 +20,7 @@ from portal.models import (
     PORTAL,
     Actor,
     ConsentEvent,
+    EmailAddress,
     OneTimeToken,
     Person,
     PersonState,
@@ -153,11 +154,13 @@ def issue_extra_token(
     *,
     key: UUID | None = None,
     valid: timedelta | None = None,
+    address: str = "",
     now: datetime,
 ) -> str:
     """Issue a token for a link, leaving earlier ones valid.
 
-    A secret that resets a password is bound to the password that it replaces.
+    A secret that resets a password is bound to the password that it replaces; one that proves an
+    address, to that address, which is the first unless another is given.
     """
     secret = tokens.fresh()
     valid = valid or (RESET_VALID if purpose is TokenPurpose.RESET else VERIFY_VALID)
@@ -165,7 +168,7 @@ def issue_extra_token(
         id=key or uuid7(),
         purpose=purpose,
         person_id=person.id,
-        token_hash=token_digest(secret, person, purpose),
+        token_hash=token_digest(secret, person, purpose, address=address),
         expires_at=now + valid,
         created_at=now,
     )
@@ -184,9 +187,10 @@ def link_to_first_password(person: Person, *, after: str, now: datetime) -> str:
     return mail.link(f"/reset/{secret}?{urlencode({'next': after})}")
 
 
-def token_digest(secret: str, person: Person, purpose: TokenPurpose) -> str:
+def token_digest(secret: str, person: Person, purpose: TokenPurpose, *, address: str = "") -> str:
     """Return the digest that a token is stored by; for a reset it depends on the password."""
-    bound = person.password_hash or "" if purpose is TokenPurpose.RESET else person.email
+    is_reset = purpose is TokenPurpose.RESET
+    bound = person.password_hash or "" if is_reset else address or person.email
     return tokens.digest(f"{secret}|{bound}")
 
 
@@ -219,7 +223,7 @@ def find_holder(token: str, purpose: TokenPurpose, *, now: datetime) -> Person |
         return None
     if row.person.state is not PersonState.ACTIVE:
         return None
-    if row.token_hash != token_digest(secret, row.person, purpose):
+    if row.token_hash != token_digest(secret, row.person, purpose) and not spare_address_of(token):
         if purpose is TokenPurpose.RESET and row.token_hash == tokens.digest(f"{secret}|"):
             raise HasPassword
         return None
@@ -227,6 +231,18 @@ def find_holder(token: str, purpose: TokenPurpose, *, now: datetime) -> Person |
         return row.person
     if purpose is TokenPurpose.VERIFY and row.person.verified_at is not None:
         raise ConfirmedAlready
+    return None
+
+
+def spare_address_of(token: str) -> EmailAddress | None:
+    """Return the address that a link proves in place of its person's first, if it is such a one."""
+    id, _dot, secret = token.partition(".")
+    row = db.session.get(OneTimeToken, UUID(id)) if is_hex(id) else None
+    if row is None or row.person is None or row.purpose is not TokenPurpose.VERIFY:
+        return None
+    for spare in email_owners.spare_addresses(row.person.id):
+        if row.token_hash == token_digest(secret, row.person, row.purpose, address=spare.address):
+            return spare
     return None
 
 

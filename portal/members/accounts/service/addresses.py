@@ -10,13 +10,20 @@ from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts.audit_actions import AddressAction
+from portal.members.accounts.mails import accounts as accounts_mails
 from portal.members.accounts.mails import addresses as addresses_mails
 from portal.members.accounts.policy import administrator
 from portal.members.accounts.queries import email_owners
 from portal.members.accounts.queries.addresses import USED
 from portal.members.accounts.queries.email_owners import has_staff_role
 from portal.members.accounts.rules import addresses as addresses_rules
-from portal.members.accounts.service.accounts import consume_tokens, revoke_mailed_links
+from portal.members.accounts.service.accounts import (
+    consume_tokens,
+    issue_extra_token,
+    owner_as_actor,
+    revoke_mailed_links,
+)
+from portal.members.audit_actions import MemberAction
 from portal.models import (
     PORTAL,
     Actor,
@@ -35,6 +42,7 @@ ONE_OF_US = Sentence(
     N_("This person works for the cluster. Only an administrator of the portal marks their"
        " addresses.")
 )  # fmt: skip
+NO_SPARE = Sentence(N_("We cannot send the e-mail to this address. Choose another one."))
 #: Signal: letters to somebody get through again, or go to another address.
 PERSON_REACHABLE: list[Callable[..., None]] = []
 
@@ -118,6 +126,27 @@ def make_primary(row: EmailAddress, *, actor: Actor, now: datetime) -> None:
     mail.queue(*addresses_mails.primary_changed(person, (old, row.address), row.address))
     signals.send(PERSON_REACHABLE, person, actor=actor, now=now)
     audit.record(AddressAction.MADE_PRIMARY, person, actor=actor, now=now)
+
+
+def ask_to_verify_spare(address: str, *, after: str = "", actor: Actor, now: datetime) -> None:
+    """Let somebody who is back after a year prove another address of theirs than the first."""
+    if address not in {row.address for row in email_owners.spare_addresses(actor.id)}:
+        raise Refused(NO_SPARE)
+    person = db.session.get_one(Person, actor.id)
+    consume_tokens(person.id, TokenPurpose.VERIFY, now=now)
+    token = issue_extra_token(person, TokenPurpose.VERIFY, address=address, now=now)
+    mail.queue(accounts_mails.verify(person, token, after=after, address=address))
+    audit.record(MemberAction.VERIFY_ASKED, person, actor=actor, now=now)
+
+
+def replace_primary(row: EmailAddress, *, now: datetime) -> None:
+    """Put an address that was just proven in place of the first, which is not and so goes."""
+    first = delete(EmailAddress).where(
+        EmailAddress.person_id == row.person_id, EmailAddress.is_primary.is_(True)
+    )
+    db.session.execute(first)
+    row.verified_at = now
+    make_primary(row, actor=owner_as_actor(row.person), now=now)
 
 
 def switch_primary(person_id: UUID, to: UUID) -> None:

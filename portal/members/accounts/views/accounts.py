@@ -19,9 +19,9 @@ from portal.members.accounts.forms.accounts import (
 )
 from portal.members.accounts.forms.sign_up_browser import mark_browser_of_sign_up
 from portal.members.accounts.forms.throttling import mark_for_person, remember_browser
-from portal.members.accounts.queries import people
+from portal.members.accounts.queries import email_owners, people
 from portal.members.accounts.rules import display
-from portal.members.accounts.service import accounts, sessions
+from portal.members.accounts.service import accounts, addresses, sessions
 from portal.members.accounts.views.redirects import next_path, url_with_next
 from portal.members.accounts.views.sign_in import (
     current_visitor,
@@ -123,8 +123,11 @@ def verify(person: Person, form: VerifyForm) -> ResponseReturnValue:
     Mail scanners open links, so it takes a button. The password was typed: on this page, or in this
     browser when the account was opened.
     """
+    spare = accounts.spare_address_of((request.view_args or {})["token"])
     if not form.accepted:
-        return form.page("members/verify.html", email=person.email)
+        return form.page("members/verify.html", email=person.email, spare=spare)
+    if spare:
+        addresses.replace_primary(spare, now=request_time())
     accounts.verify(person, now=request_time())
     if find_actor_if_known() or not demo.may_sign_in(person.email):
         response = redirect(next_path() or url_for("site.desk"))
@@ -144,11 +147,17 @@ def confirm_address(form: VerifyAgainForm) -> ResponseReturnValue:
     actor = current_actor()
     if actor.verified:
         return redirect(next_path() or url_for("site.desk"))
-    if form.accepted:
-        accounts.ask_to_verify(after=next_path(), actor=actor, now=request_time())
+    if not form.accepted:
+        spares = email_owners.spare_addresses(actor.id)
+        return form.page("members/confirm_address.html", spares=spares, after=next_path())
+    after, now = next_path(), request_time()
+    if address := form.address.data:
+        addresses.ask_to_verify_spare(address, after=after, actor=actor, now=now)
+        flash(_("We have sent an e-mail to %(email)s. Press its button.", email=address))
+    else:
+        accounts.ask_to_verify(after=after, actor=actor, now=now)
         flash(_("We have sent you another e-mail. Use the newest one."))
-        return redirect(url_with_next(".confirm_address"))
-    return form.page("members/confirm_address.html")
+    return redirect(url_with_next(".confirm_address"))
 
 
 @bp.route("/forgotten", methods=["GET", "POST"], endpoint="forgotten")
