@@ -1,5 +1,7 @@
 """What is done with requests about people's own data."""
 
+from collections import Counter
+from dataclasses import replace
 from datetime import datetime
 
 from portal.core.errors import Mistake, NotAllowed, Refused
@@ -11,7 +13,7 @@ from portal.members.privacy import data_exports, mails, policy, rules
 from portal.members.privacy.audit_actions import PrivacyAction
 from portal.members.privacy.queries import requests
 from portal.members.privacy.workflow import REQUEST
-from portal.models import Actor, Person, PrivacyKind, PrivacyRequest
+from portal.models import Actor, Person, PrivacyKind, PrivacyRequest, StoredFile
 from portal.platform import audit, cluster, mail, personal_data
 from portal.platform.audit import About
 
@@ -21,6 +23,10 @@ UNKNOWN = Sentence(
 )
 OWN_PAGE = Sentence(N_("Ask for yourself on your own page."))
 ERASED_THERE = Sentence(N_("Erasing has a page of its own, with a preview."))
+NO_COPY = Sentence(
+    N_("There is no copy to hand over. Staff fetch one only for somebody who is blocked, within"
+       " seven days of the answer.")
+)  # fmt: skip
 
 
 def zone() -> str:
@@ -104,8 +110,19 @@ def check(row: PrivacyRequest, how: str, *, actor: Actor, now: datetime) -> None
     step = REQUEST.make("check", row, actor=actor, now=now)
     row.checked_at, row.checked_by_id, row.identity = now, actor.id, how
     if row.kind is PrivacyKind.ERASE:
-        row.preview = personal_data.count_rows(requests.data_subject(row.person))
+        row.preview = count_personal_data(row.person)
     record(PrivacyAction.CHECKED, row, actor=actor, now=now, step=step)
+
+
+def count_personal_data(person: Person) -> dict[str, int]:
+    """Count by category what there is of somebody and of the accounts merged into theirs."""
+    counts = Counter(personal_data.count_rows(requests.data_subject(person)))
+    for account in requests.merged_accounts(person.id):
+        subject = requests.data_subject(account)
+        if account.name == person.name:  # texts with this name are counted already
+            subject = replace(subject, name="")
+        counts.update(personal_data.count_rows(subject))
+    return dict(counts)
 
 
 def check_anew(row: PrivacyRequest, *, actor: Actor, now: datetime) -> None:
@@ -145,6 +162,17 @@ def finish(row: PrivacyRequest, answer: str, *, actor: Actor, now: datetime) -> 
     if row.kind is PrivacyKind.ACCESS:
         data_exports.begin(row.person, now=now)
     record_closed(PrivacyAction.FINISHED, row, actor=actor, now=now)
+
+
+def hand_over_copy(row: PrivacyRequest, *, actor: Actor, now: datetime) -> StoredFile:
+    """Return the copy for somebody who is blocked and cannot fetch it, and note who took it."""
+    if not policy.hands_over_copy(actor, row):
+        raise NotAllowed
+    file = requests.copy_to_hand_over(row, now=now)
+    if file is None:
+        raise Refused(NO_COPY)
+    record(PrivacyAction.COPY_FETCHED, row, actor=actor, now=now)
+    return file
 
 
 def close(row: PrivacyRequest, move: str, answer: str, *, actor: Actor, now: datetime) -> None:

@@ -416,3 +416,14 @@ def test_a_name_or_an_address_within_a_longer_one_is_somebody_elses(
     work = session.scalars(select(Job.arguments).where(Job.name == "x"))
     assert {arguments["text"] for arguments in work} == others
     assert {letter.text for letter in letters("else@example.org")} == others | {""}
+
+
+@pytest.mark.both_databases
+def test_the_preview_counts_what_merged_accounts_hold(app, browser, session, make, two_of_us):
+    person = make.Person()
+    make.Person(state="closed", merged_into_id=person.id)
+    ask(app, session, person)
+    browser.sign_in(two_of_us[0])
+    id = asked(session).id
+    browser.fill("members.step_privacy_request", {"words": "Called."}, id=id, move="check")
+    assert asked(session).preview["account"] == 2
