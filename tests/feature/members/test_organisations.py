@@ -14,6 +14,7 @@ from portal.models import (
     NumberKind,
     Organisation,
     RequestState,
+    Service,
     StoredFile,
 )
 from tests.feature.members.conftest import FACTS, NUMBER
@@ -359,3 +360,13 @@ def test_staff_are_not_led_to_their_own_request_to_join(browser, make):
     ):
         assert not page.select(f"a[href$='/requests/{own.id}']")
         assert page.select(f"a[href$='/requests/{other.id}']")
+
+
+def test_a_box_that_is_sent_twice_is_ticked_once(browser, session, make, founder):
+    make.Tag(key="robots")
+    service = next(iter(Service))
+    twice = {"tags": ["robots"] * 2, "offered": [service.value] * 2, "sought": [service.value] * 2}
+    send(browser, begin(browser), FACTS | twice)
+    browser.fill("members.edit_organisation", twice, slug="nordlys-robotics")
+    organisation = session.scalar(select(Organisation))
+    assert (len(organisation.tags), organisation.offered) == (1, (service,))

@@ -333,3 +333,11 @@ def test_who_is_blocked_is_listed_without_a_link(browser, make, firm):
     assert blocked.name in page.main.text
     assert not page.select(f"a[href='/people/{blocked.id}']")
     assert page.select(f"a[href='/people/{active.id}']")
+
+
+def test_staff_are_not_offered_to_change_their_own_role(browser, make, firm, boss):
+    own = make.Affiliation(person=make.staff("membership"), organisation=firm, role="member")
+    browser.sign_in(own.person)
+    page = browser.get("members.people", slug=firm.slug)
+    assert len(page.select("a[href$='/role']")) == 1
+    assert not page.select(f"a[href$='{own.id}/role']")

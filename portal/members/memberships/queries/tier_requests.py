@@ -73,11 +73,15 @@ def memberships_that_ask(ids: Sequence[UUID]) -> frozenset[UUID]:
 
 
 def open_requests(mark: str | None, *, actor: Actor) -> PageOfRows:
-    """Return a page of what waits for an answer, the oldest first; who leaves waits for none."""
+    """Return a page of what waits for this person, the oldest first; who leaves waits for none."""
     rows = (
         TierRequest.visible_to(actor)
         .join(TierRequest.membership)
-        .where(TierRequest.state == TierRequestState.ASKED, Membership.ends_on.is_(None))
+        .where(
+            TierRequest.state == TierRequestState.ASKED,
+            Membership.ends_on.is_(None),
+            actor.is_outside(Membership.organisation_id),
+        )
         .options(
             contains_eager(TierRequest.membership).joinedload(Membership.organisation),
             joinedload(TierRequest.tier),

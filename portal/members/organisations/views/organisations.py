@@ -165,6 +165,7 @@ def organisation(organisation: Organisation) -> ResponseReturnValue:
         organisation=organisation,
         membership=membership,
         status=status,
+        today=organisations_queries.today(now=now),
         **organisation_permissions(organisation, actor=actor),
         timeline=organisation_timeline(organisation.id, actor=actor),
         beside=panels_beside(organisation, is_member=membership is not None, now=now),

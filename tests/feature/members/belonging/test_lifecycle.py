@@ -277,10 +277,11 @@ def test_an_exclusion_is_no_task_for_staff_who_belong_to_the_member(browser, mak
 
 
 @pytest.mark.both_databases
+@pytest.mark.parametrize("role", ["membership", "administrator"])
 def test_staff_who_belong_to_the_member_do_not_read_a_proposed_exclusion(
-    browser, session, make, member
+    browser, session, make, member, role
 ):
-    row, own = member(YEAR), make.staff("membership")
+    row, own = member(YEAR), make.staff(role)
     where = {"slug": row.organisation.slug}
     make.Affiliation(person=own, organisation=row.organisation)
     browser.sign_in(make.staff("membership"))
@@ -299,3 +300,21 @@ def test_a_later_suspension_does_not_take_the_place_of_one_that_runs(browser, ma
     later = {"from_on": "2026-08-01"}
     browser.send("members.suspend", later, slug=row.organisation.slug, expect=422)
     assert row.suspended_from == date(2026, 6, 1)
+
+
+def test_a_suspension_to_come_can_be_lifted_on_the_page_of_the_organisation(browser, make, member):
+    row = member(YEAR, suspended_from=date(2026, 9, 1))
+    where = {"slug": row.organisation.slug}
+    browser.sign_in(make.staff("membership"))
+    assert not browser.get("members.organisation", **where).select("a[href$='/suspend']")
+    browser.press("members.organisation", "Lift the suspension", **where)
+    assert browser.get("members.organisation", **where).select("a[href$='/suspend']")
+
+
+def test_the_page_of_the_organisation_shows_no_period_beyond_the_last_day(browser, make, member):
+    next_year = ("2027-01-01", "2028-01-01")
+    row = member(YEAR, next_year, ends_on=date(2026, 9, 1), end_reason=EndReason.DISSOLVED)
+    browser.sign_in(make.colleague(row.organisation))
+    text = browser.get("members.organisation", slug=row.organisation.slug).main.text
+    assert "1 January 2026 to 31 August 2026" in text
+    assert "1 January 2027" not in text

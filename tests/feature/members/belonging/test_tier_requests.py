@@ -243,3 +243,23 @@ def test_administrators_hear_of_it_where_nobody_has_the_role(make, member, asked
     administrator = make.staff("administrator")
     asked(member(YEAR))
     assert len(letters(administrator.email)) == 1
+
+
+@pytest.mark.both_databases
+def test_staff_are_not_led_to_what_their_own_organisation_asks(browser, make, member, asked):
+    own, other = asked(member(YEAR)), asked(member(YEAR))
+    staff = make.staff("membership")
+    make.Affiliation(person=staff, organisation=own.membership.organisation)
+    browser.sign_in(staff)
+    page = browser.get("members.tier_requests")
+    assert not page.select(f"a[href$='{own.id}']")
+    assert page.select(f"a[href$='{other.id}']")
+
+
+@pytest.mark.parametrize(("year", "way"), [(2025, "/membership/ask"), (2023, "/join")])
+def test_who_lapsed_too_long_ago_is_led_to_join_again(browser, make, member, year, way):
+    organisation = member((f"{year}-01-01", f"{year + 1}-01-01")).organisation
+    browser.sign_in(make.colleague(organisation, "representative"))
+    page = browser.get("members.membership", slug=organisation.slug)
+    [link] = page.main.select("a[href$='/membership/ask'], a[href='/join']")
+    assert link["href"].endswith(way)

@@ -64,3 +64,13 @@ def test_until_then_no_factor_is_set_up_and_no_role_counts(browser, holder, make
     token = letter.text.split("/verify/")[1].split()[0]
     browser.fill("members.verify", token=token)
     browser.get("members.staff_people")
+
+
+def test_until_then_the_account_offers_nothing_that_is_refused(browser, with_app):
+    person = with_app().person
+    person.verified_at = None
+    browser.sign_in(person, now=NOON)
+    assert not browser.get("members.account").select("a[href='/organisations/new']")
+    page = browser.get("members.security")
+    assert page.select("form[action$='/app/remove']")
+    assert not page.select("form[action$='/app/begin'], form[action$='/codes']")

@@ -358,3 +358,13 @@ def test_a_draft_or_an_application_for_another_kind_is_closed_by_it(
     browser.sign_in(staff)
     browser.fill("members.start_membership", {"tier": str(tier.id)}, slug=firm.slug)
     assert application.state is JoiningState.WITHDRAWN
+
+
+def test_the_first_of_two_is_not_offered_to_approve_again(browser, make, submission, staff):
+    submission.tier.two_approve = True
+    browser.sign_in(staff)
+    browser.fill("members.approve_joining", id=submission.id)
+    for person, links in ((staff, 0), (make.staff("membership"), 1)):
+        browser.sign_in(person)
+        page = browser.get("members.handle_joining", id=submission.id)
+        assert len(page.select("a[href$='/approve']")) == links
