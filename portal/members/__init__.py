@@ -58,5 +58,5 @@ def register(where: list[T], what: T) -> None:
 
 def sees_organisation(id: UUID, *, actor: Actor | None) -> bool:
     """Tell whether a visitor may see an organisation, and so its logo."""
-    found = Organisation.visible_to(actor).where(Organisation.id == id)
-    return db.session.scalar(found.with_only_columns(Organisation.id)) is not None
+    visible = Organisation.visible_to(actor).where(Organisation.id == id)
+    return db.session.scalar(visible.with_only_columns(Organisation.id)) is not None

@@ -220,17 +220,17 @@ def require_https(url: object, issuer: Issuer) -> str:
 def fetch_metadata(issuer: Issuer) -> Mapping[str, Any]:
     """Return an issuer's discovery document. Its identifier must fit the settings."""
     address = f"{issuer.url.rstrip('/')}/.well-known/openid-configuration"
-    found = REMEMBERED.ask(address, issuer)
-    if not issuer_names.is_name_of(issuer.url, found.get("issuer")):
+    document = REMEMBERED.ask(address, issuer)
+    if not issuer_names.is_name_of(issuer.url, document.get("issuer")):
         refuse_doubtful(issuer)
-    return found
+    return document
 
 
 def authorisation_url(issuer: Issuer, attempt: Attempt, *, back: str) -> str:
     """Return the address at which somebody signs in at an issuer and comes back from."""
-    found = finish_in_time(partial(fetch_metadata, issuer), issuer)
-    endpoint = require_https(found.get("authorization_endpoint"), issuer)
-    address, _state = client(issuer, back, found).create_authorization_url(
+    document = finish_in_time(partial(fetch_metadata, issuer), issuer)
+    endpoint = require_https(document.get("authorization_endpoint"), issuer)
+    address, _state = client(issuer, back, document).create_authorization_url(
         endpoint, state=attempt.state, nonce=attempt.nonce, code_verifier=attempt.verifier
     )
     return str(address)

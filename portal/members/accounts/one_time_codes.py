@@ -78,12 +78,12 @@ def minutes_off(code: str, secret: str, *, now: datetime) -> int:
 def find_step_near(code: str, secret: str, at: int, *, reach: int) -> int | None:
     """Find the time step of a code near another; all are tried, so that timing tells nothing."""
     app = TOTP(secret)
-    found = [
+    matching_steps = [
         step
         for step in range(at - reach, at + reach + 1)
         if hmac.compare_digest(app.generate_otp(step), code)
     ]
-    return found[0] if found else None
+    return matching_steps[0] if matching_steps else None
 
 
 def new_recovery_codes() -> list[str]:

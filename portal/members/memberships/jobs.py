@@ -74,7 +74,7 @@ def look_after_applications() -> None:
     now = clock.now()
     for find, do in ROUNDS:
         with transaction(writing=False):
-            found = find(now=now)
-        for id in found:
+            due_ids = find(now=now)
+        for id in due_ids:
             with transaction():
                 do(id, now=now)

@@ -26,8 +26,8 @@ BROWSER_MARK, ATTEMPT = "link", "issuer"
 
 def known_issuers() -> Mapping[str, Issuer]:
     """Return the issuers that the settings name."""
-    found: Mapping[str, Issuer] = current_app.config["ISSUERS"]
-    return found
+    issuers_by_key: Mapping[str, Issuer] = current_app.config["ISSUERS"]
+    return issuers_by_key
 
 
 def issuer_of(key: str) -> Issuer:

@@ -48,9 +48,9 @@ def claim_by_letter(token: str, *, actor: Actor) -> AddressClaim:
     So nobody proves an address for the account of a stranger by pressing a button.
     """
     statement = select(AddressClaim).where(AddressClaim.token_hash == tokens.digest(token))
-    found = db.session.scalar(statement.options(joinedload(AddressClaim.person)))
-    if found is None:
+    address_claim = db.session.scalar(statement.options(joinedload(AddressClaim.person)))
+    if address_claim is None:
         raise Refused(USED)
-    if found.person_id != actor.id:
+    if address_claim.person_id != actor.id:
         raise Refused(ANOTHER)
-    return found
+    return address_claim

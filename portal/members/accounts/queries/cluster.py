@@ -12,5 +12,5 @@ from portal.models import (
 
 def cluster(*, actor: Actor) -> Cluster:
     """Find the cluster, which is the subject of audit lines about portal-wide settings."""
-    found: Cluster = present(db.session.scalar(select(Cluster)))
-    return found
+    profile: Cluster = present(db.session.scalar(select(Cluster)))
+    return profile

@@ -14,5 +14,5 @@ TEXTS = ("terms", "privacy")
 
 def current_texts() -> Sequence[UUID]:
     """Return the current versions of the texts."""
-    found = select(Page.revision_id).where(Page.key.in_(TEXTS))
-    return db.session.scalars(found).all()
+    revision_ids = select(Page.revision_id).where(Page.key.in_(TEXTS))
+    return db.session.scalars(revision_ids).all()

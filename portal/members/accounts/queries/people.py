@@ -70,8 +70,8 @@ def people(search: str, mark: str | None, *, actor: Actor) -> PageOfRows:
 def select_owners(start: str) -> Select[UUID]:
     """Select some hundreds of people who have an address that begins so, perhaps a second one."""
     address = EmailAddress.address
-    found = select(EmailAddress.person_id).where(address >= start, address < start + LAST)
-    return select(found.order_by(address).limit(MOST_FOUND).subquery())
+    person_ids = select(EmailAddress.person_id).where(address >= start, address < start + LAST)
+    return select(person_ids.order_by(address).limit(MOST_FOUND).subquery())
 
 
 def kinds_of_factors(person_id: UUID) -> Sequence[FactorKind]:

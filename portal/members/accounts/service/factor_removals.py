@@ -119,5 +119,5 @@ def decline_removal(row: FactorRemoval, note: str, *, actor: Actor, now: datetim
 
 def notify_owner(letter: mail.Letter) -> list[mail.Letter]:
     """Send a letter to every address of its reader."""
-    found = factors_queries.addresses(letter.person_id) if letter.person_id else ()
-    return factors_mails.to_every_address(letter, found)
+    addresses = factors_queries.addresses(letter.person_id) if letter.person_id else ()
+    return factors_mails.to_every_address(letter, addresses)

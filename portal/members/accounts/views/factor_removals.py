@@ -21,8 +21,8 @@ from portal.web.forms.form import Form
 @signed_in(may=policy.administrator)
 def removals() -> ResponseReturnValue:
     """List the requests about lost factors."""
-    found = factors.removals(request.args.get("mark"), actor=current_actor())
-    return render_template("members/factors/removals.html", found=found)
+    page = factors.removals(request.args.get("mark"), actor=current_actor())
+    return render_template("members/factors/removals.html", found=page)
 
 
 @bp.get("/admin/lost-factors/<uuid:id>")

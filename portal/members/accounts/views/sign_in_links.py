@@ -62,9 +62,9 @@ def link_sent() -> ResponseReturnValue:
 
 def link_by_letter(token: str, *, actor: Actor | None) -> SignInLink:
     """Find the link that somebody opened. Raises Refused for one that does not work here."""
-    found = sign_in_links_queries.sign_in_link(token)
+    link = sign_in_links_queries.sign_in_link(token)
     row = sign_in_links_service.require_usable_link(
-        found, browser=browser_mark(), now=request_time()
+        link, browser=browser_mark(), now=request_time()
     )
     if not demo.may_sign_in(row.person.email):
         raise Refused(sign_in_links_rules.LINK_OVER)
@@ -174,9 +174,11 @@ def unknown_identity(issuer: Issuer) -> ResponseReturnValue:
 def identities() -> ResponseReturnValue:
     """List somebody's linked identities, and the issuers that can be linked."""
     linked = sign_in_links_queries.identities(current_actor().id)
-    found = {identity.issuer: issuer_by_identifier(identity.issuer) for identity in linked}
-    names = {name: issuer.name for name, issuer in found.items() if issuer}
-    others = [issuer for issuer in known_issuers().values() if issuer not in found.values()]
+    linked_issuers = {identity.issuer: issuer_by_identifier(identity.issuer) for identity in linked}
+    names = {name: issuer.name for name, issuer in linked_issuers.items() if issuer}
+    others = [
+        issuer for issuer in known_issuers().values() if issuer not in linked_issuers.values()
+    ]
     return render_template(
         "members/sign_in/identities.html", linked=linked, names=names, others=others
     )

@@ -82,10 +82,10 @@ def offered_benefits(today: date) -> Sequence[Benefit]:
 
 def by_tier(rows: Iterable[T]) -> Mapping[UUID, Sequence[T]]:
     """Group rows by the kind of membership that they belong to."""
-    found: dict[UUID, list[T]] = {}
+    rows_by_tier: dict[UUID, list[T]] = {}
     for row in rows:
-        found.setdefault(row.tier_id, []).append(row)
-    return found
+        rows_by_tier.setdefault(row.tier_id, []).append(row)
+    return rows_by_tier
 
 
 def prices_of(tier_id: UUID) -> Sequence[TierPrice]:

@@ -214,8 +214,8 @@ def counts(tiers: Sequence[MembershipTier], day: date) -> Sequence[Count]:
     if not tiers:
         return ()
     parts = (select_count(n, tier, day) for n, tier in enumerate(tiers))
-    found = {n: members for n, members in db.session.execute(union_all(*parts))}
-    return [Count(tier=tier, members=found[n]) for n, tier in enumerate(tiers)]
+    members_by_tier = {n: members for n, members in db.session.execute(union_all(*parts))}
+    return [Count(tier=tier, members=members_by_tier[n]) for n, tier in enumerate(tiers)]
 
 
 def select_count(n: int, tier: MembershipTier, day: date) -> Select[int, int]:

@@ -19,5 +19,5 @@ def costs(day: date) -> Mapping[UUID, tuple[int, int]]:
     on_day = rows.where(
         TierPrice.from_on <= day, or_(TierPrice.to_on.is_(None), TierPrice.to_on > day)
     )
-    found = db.session.execute(on_day.group_by(TierPrice.tier_id))
-    return {tier_id: (least, most) for tier_id, least, most in found}
+    price_ranges = db.session.execute(on_day.group_by(TierPrice.tier_id))
+    return {tier_id: (least, most) for tier_id, least, most in price_ranges}

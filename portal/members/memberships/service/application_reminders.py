@@ -28,8 +28,8 @@ MOST = 500
 
 def due_applications(*conditions: ColumnElement[bool]) -> Sequence[UUID]:
     """Return the applications of which something is true, in order."""
-    found = select(MembershipApplication.id).where(*conditions).order_by(MembershipApplication.id)
-    return db.session.scalars(found.limit(MOST)).all()
+    ids = select(MembershipApplication.id).where(*conditions).order_by(MembershipApplication.id)
+    return db.session.scalars(ids.limit(MOST)).all()
 
 
 def to_remind(*, now: datetime) -> Sequence[UUID]:

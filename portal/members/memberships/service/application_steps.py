@@ -23,18 +23,20 @@ def lock_application(row: MembershipApplication) -> None:
 
 def applicant_recipients(row: MembershipApplication) -> list[Person]:
     """Return the applicant's recipients: whoever sent it, and administrators."""
-    found = {person.id: person for person in affiliations.administrators_of(row.organisation_id)}
+    recipients = {
+        person.id: person for person in affiliations.administrators_of(row.organisation_id)
+    }
     still = select(Person).where(Person.id == row.applicant_id, *is_notified())
     applicant = db.session.scalar(still)
     if applicant and affiliations.live_affiliation(applicant.id, row.organisation_id):
-        found[applicant.id] = applicant
-    return sorted(found.values(), key=lambda person: person.id)
+        recipients[applicant.id] = applicant
+    return sorted(recipients.values(), key=lambda person: person.id)
 
 
 def staff_recipients(row: MembershipApplication, *, now: datetime) -> list[Person]:
     """Return the recipients among staff: its handler, else all who may decide."""
-    found = deciders(row, now=now)
-    return [person for person in found if person.id == row.handler_id] or found
+    people = deciders(row, now=now)
+    return [person for person in people if person.id == row.handler_id] or people
 
 
 def deciders(row: MembershipApplication, *, now: datetime) -> list[Person]:

@@ -59,5 +59,5 @@ def save_tier(
 
 def any_takes_two() -> bool:
     """Tell whether any tier takes two approvals."""
-    found = select(MembershipTier.id).where(MembershipTier.two_approve).limit(1)
-    return db.session.scalar(found) is not None
+    tier_ids = select(MembershipTier.id).where(MembershipTier.two_approve).limit(1)
+    return db.session.scalar(tier_ids) is not None

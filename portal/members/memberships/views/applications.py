@@ -52,8 +52,8 @@ def begin_joining(form: BeginForm) -> ResponseReturnValue:
 @signed_in
 def joinings() -> ResponseReturnValue:
     """List the applications of one's organisations."""
-    found = applications_queries.own_applications(actor=current_actor())
-    return render_template("members/applications/applications.html", rows=found)
+    applications = applications_queries.own_applications(actor=current_actor())
+    return render_template("members/applications/applications.html", rows=applications)
 
 
 @bp.get("/join/applications/<uuid:id>")

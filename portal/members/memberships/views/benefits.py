@@ -19,8 +19,8 @@ from portal.web.forms.form import Form
 @allows(policy.manages_benefits, on=tiers.tier)
 def benefits(tier: MembershipTier) -> ResponseReturnValue:
     """List what a tier promises."""
-    found = benefits_queries.benefits(tier)
-    return render_template("members/memberships/benefits.html", tier=tier, benefits=found)
+    tier_benefits = benefits_queries.benefits(tier)
+    return render_template("members/memberships/benefits.html", tier=tier, benefits=tier_benefits)
 
 
 @bp.route("/admin/tiers/<uuid:id>/benefits/new", methods=["GET", "POST"])

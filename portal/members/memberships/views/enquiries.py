@@ -38,8 +38,8 @@ def enquiry_thanks() -> ResponseReturnValue:
 def enquiries() -> ResponseReturnValue:
     """List those who would like to join."""
     everything = request.args.get("show") == "all"
-    found = enquiries_queries.enquiries(everything, request.args.get("mark"), actor=current_actor())
-    return render_template("members/enquiries.html", found=found, everything=everything)
+    page = enquiries_queries.enquiries(everything, request.args.get("mark"), actor=current_actor())
+    return render_template("members/enquiries.html", found=page, everything=everything)
 
 
 @bp.get("/admin/enquiries/<uuid:id>")

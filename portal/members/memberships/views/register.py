@@ -84,8 +84,8 @@ def member_rows(rows: Sequence[Any]) -> Iterator[list[object]]:
 def count_rows(rows: Sequence[Any]) -> Iterator[list[object]]:
     """Count the rows of a register by tier and status."""
     yield [_("Kind"), _("Status"), _("Members")]
-    found = Counter((says(row, "name"), row.status) for row in rows)
-    for (tier, status), count in sorted(found.items()):
+    counts = Counter((says(row, "name"), row.status) for row in rows)
+    for (tier, status), count in sorted(counts.items()):
         yield [tier, _(MembershipStatus.of(status).label), count]
 
 
@@ -129,5 +129,5 @@ def export_register_roles() -> ResponseReturnValue:
 def register_staff() -> ResponseReturnValue:
     """Show who worked for the cluster on a day."""
     day = requested_day()
-    found = role_register.staff(day, request.args.get("mark"))
-    return render_template("members/memberships/register_staff.html", day=day, found=found)
+    page = role_register.staff(day, request.args.get("mark"))
+    return render_template("members/memberships/register_staff.html", day=day, found=page)

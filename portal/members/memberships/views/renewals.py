@@ -38,8 +38,8 @@ def redirect_to_run(run: RenewalRun) -> ResponseReturnValue:
 @signed_in(may=accounts_policy.membership_staff)
 def renewals() -> ResponseReturnValue:
     """List the runs of renewals, the newest first."""
-    found = renewals_queries.runs(request.args.get("mark"), actor=current_actor())
-    return render_template("members/memberships/renewals.html", found=found)
+    page = renewals_queries.runs(request.args.get("mark"), actor=current_actor())
+    return render_template("members/memberships/renewals.html", found=page)
 
 
 @bp.route("/admin/renewals/new", methods=["GET", "POST"])

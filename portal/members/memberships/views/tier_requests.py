@@ -28,8 +28,8 @@ def queue() -> ResponseReturnValue:
 @signed_in(may=accounts_policy.membership_staff)
 def tier_requests() -> ResponseReturnValue:
     """List what members ask for, the oldest first."""
-    found = tier_requests_queries.open_requests(request.args.get("mark"), actor=current_actor())
-    return render_template("members/memberships/requests.html", found=found)
+    page = tier_requests_queries.open_requests(request.args.get("mark"), actor=current_actor())
+    return render_template("members/memberships/requests.html", found=page)
 
 
 @bp.route("/admin/membership/requests/<uuid:id>", methods=["GET", "POST"])

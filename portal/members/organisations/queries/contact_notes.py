@@ -19,14 +19,14 @@ NEWEST_FIRST = Order(ContactNote.held_on, ContactNote.id, descending=True)
 
 def contact_note(id: UUID, *, actor: Actor) -> ContactNote:
     """Return a note with its organisation. Raises Missing otherwise."""
-    found = ContactNote.visible_to(actor).where(ContactNote.id == id)
-    return present(db.session.scalar(found.options(joinedload(ContactNote.organisation))))
+    notes = ContactNote.visible_to(actor).where(ContactNote.id == id)
+    return present(db.session.scalar(notes.options(joinedload(ContactNote.organisation))))
 
 
 def notes_of(organisation: Organisation, *, actor: Actor) -> Select[ContactNote]:
     """Select the notes about an organisation, with who wrote them."""
-    found = ContactNote.visible_to(actor).where(ContactNote.organisation_id == organisation.id)
-    return found.options(joinedload(ContactNote.author).load_only(Person.name))
+    notes = ContactNote.visible_to(actor).where(ContactNote.organisation_id == organisation.id)
+    return notes.options(joinedload(ContactNote.author).load_only(Person.name))
 
 
 def latest_notes(organisation: Organisation, *, actor: Actor) -> Sequence[ContactNote] | None:

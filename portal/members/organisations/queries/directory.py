@@ -22,8 +22,8 @@ def public_member(slug: str, *, actor: Actor | None) -> Organisation:
 
     The address of what became a part of it leads to it.
     """
-    found = Organisation.visible_to(None).where(*shown_to_all(*counting_days(now=request_time())))
-    public = with_tags(found)
+    members = Organisation.visible_to(None).where(*shown_to_all(*counting_days(now=request_time())))
+    public = with_tags(members)
     here = db.session.scalars(public.where(Organisation.slug == slug)).unique().first()
     former = public.where(includes_former(slug))
     return present(here or db.session.scalars(former).unique().first())

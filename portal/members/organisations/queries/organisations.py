@@ -66,10 +66,10 @@ def includes_former(slug: str) -> ColumnElement[bool]:
 
 def own_organisation(slug: str, *, actor: Actor) -> Organisation:
     """Find an organisation behind its public page: for its own people and staff."""
-    found = organisation(slug, actor=actor)
-    if not policy.sees_people(actor, found):
+    known_organisation = organisation(slug, actor=actor)
+    if not policy.sees_people(actor, known_organisation):
         raise Missing
-    return found
+    return known_organisation
 
 
 def tags() -> Sequence[Tag]:
@@ -202,8 +202,10 @@ def membership_status(
     organisation_id: UUID, *, actor: Actor, now: datetime
 ) -> tuple[Membership | None, MembershipStatus | None]:
     """Return an organisation's membership, if any, and how it stands today."""
-    found = membership_of(organisation_id, actor=actor)
-    if found is None:
+    membership = membership_of(organisation_id, actor=actor)
+    if membership is None:
         return None, None
     day = today(now=now)
-    return found, memberships.status(found, found.periods, today=day, grace=cluster.grace())
+    return membership, memberships.status(
+        membership, membership.periods, today=day, grace=cluster.grace()
+    )

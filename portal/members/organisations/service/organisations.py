@@ -160,12 +160,12 @@ def organisation_by_number(country: str, number: str) -> Organisation | None:
 
     The number of what became a part of another leads to the other.
     """
-    found = db.session.scalar(
+    organisation = db.session.scalar(
         select(Organisation).where(Organisation.country == country, Organisation.number == number)
     )
-    if found is not None and found.merged_into_id is not None:
-        return db.session.get(Organisation, found.merged_into_id)
-    return found
+    if organisation is not None and organisation.merged_into_id is not None:
+        return db.session.get(Organisation, organisation.merged_into_id)
+    return organisation
 
 
 def free_slug(name: str) -> str:

@@ -61,8 +61,8 @@ def remove_domain(row: OrganisationDomain, form: Form) -> ResponseReturnValue:
 @signed_in(may=accounts_policy.membership_staff)
 def every_domain() -> ResponseReturnValue:
     """List all domains, for staff."""
-    found = domains_queries.every_domain(request.args.get("mark"), actor=current_actor())
-    return render_template("members/domains/every.html", found=found)
+    page = domains_queries.every_domain(request.args.get("mark"), actor=current_actor())
+    return render_template("members/domains/every.html", found=page)
 
 
 @bp.route("/organisations/offered/<slug>", methods=["GET", "POST"])

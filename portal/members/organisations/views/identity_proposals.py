@@ -102,7 +102,7 @@ def withdraw_proposal(row: OrganisationProposal, form: Form) -> ResponseReturnVa
 @signed_in(may=accounts_policy.membership_staff)
 def proposals() -> ResponseReturnValue:
     """List the changes that wait for staff."""
-    found = identity_proposals_queries.open_proposals(
+    page = identity_proposals_queries.open_proposals(
         request.args.get("mark"), actor=current_actor()
     )
-    return render_template("members/proposals/proposals.html", found=found)
+    return render_template("members/proposals/proposals.html", found=page)

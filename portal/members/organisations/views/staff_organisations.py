@@ -139,7 +139,7 @@ def confirm(organisation: Organisation, form: Form) -> ResponseReturnValue:
 @signed_in(may=accounts_policy.membership_staff)
 def staff_requests() -> ResponseReturnValue:
     """List the requests to join an organisation that nobody answered."""
-    found = staff_organisations_queries.waiting_requests(
+    page = staff_organisations_queries.waiting_requests(
         request.args.get("mark"), actor=current_actor()
     )
-    return render_template("members/staff_requests.html", found=found)
+    return render_template("members/staff_requests.html", found=page)

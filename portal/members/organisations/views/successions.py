@@ -55,7 +55,5 @@ def drop_succession(row: Succession, form: Form) -> ResponseReturnValue:
 @allows(policy.manages_people, on=organisations.own_organisation)
 def people_history(organisation: Organisation) -> ResponseReturnValue:
     """List who was what in an organisation, and when."""
-    found = successions.role_history(organisation, request.args.get("mark"), actor=current_actor())
-    return render_template(
-        "members/succession/history.html", organisation=organisation, found=found
-    )
+    page = successions.role_history(organisation, request.args.get("mark"), actor=current_actor())
+    return render_template("members/succession/history.html", organisation=organisation, found=page)

@@ -41,8 +41,8 @@ UNDER_WAY = is_one_of(PrivacyRequest.state, (PrivacyState.RECEIVED, PrivacyState
 
 def data_subject(person: Person) -> DataSubject:
     """Return what rows about somebody are found by."""
-    found = select(EmailAddress.address).where(EmailAddress.person_id == person.id)
-    addresses = {person.email, *db.session.scalars(found)}
+    own_addresses = select(EmailAddress.address).where(EmailAddress.person_id == person.id)
+    addresses = {person.email, *db.session.scalars(own_addresses)}
     return DataSubject(id=person.id, name=person.name, addresses=tuple(sorted(addresses)))
 
 

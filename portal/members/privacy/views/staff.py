@@ -26,9 +26,9 @@ STEPS = ("check", "extend", "refuse", "finish")
 def privacy_requests() -> ResponseReturnValue:
     """List what people ask about their data, the first due first."""
     everything = request.args.get("show") == "all"
-    found = requests.queue(everything, request.args.get("mark"), actor=current_actor())
+    page = requests.queue(everything, request.args.get("mark"), actor=current_actor())
     return render_template(
-        "members/privacy/queue.html", found=found, everything=everything, now=request_time()
+        "members/privacy/queue.html", found=page, everything=everything, now=request_time()
     )
 
 
@@ -132,8 +132,8 @@ def clearings(form: CountForm) -> ResponseReturnValue:
     if form.accepted:
         row = retention_runs.count_all(form.rules.data or (), actor=actor, now=request_time())
         return redirect(url_for(".clearing", id=row.id))
-    found = requests.runs(request.args.get("mark"), actor=actor)
-    return form.page("members/privacy/clearings.html", found=found, rules=RULES)
+    page = requests.runs(request.args.get("mark"), actor=actor)
+    return form.page("members/privacy/clearings.html", found=page, rules=RULES)
 
 
 @bp.get("/admin/clearing/<uuid:id>")
