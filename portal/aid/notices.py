@@ -18,6 +18,14 @@ from portal.platform.exchange_rates import write_rate
 from portal.platform.language import localized_text, translate
 from portal.platform.money import amount
 
+TELL_ONE_YEAR = N_(
+    "You were given aid under %(basis)s. If you are asked what aid you had, tell of this grant"
+    " for one year."
+)
+TELL_YEARS = N_(
+    "You were given aid under %(basis)s. If you are asked what aid you had, tell of this grant"
+    " for %(years)s years."
+)
 SMALL = N_("It is de minimis aid, which is the law’s name for small aid.")
 #: An address that ends so lacks its town.
 POSTCODE = re.compile(r"\b[0-9]{4}\Z")
@@ -40,8 +48,7 @@ def contents(entry: AidEntry) -> Mapping[str, object]:
         "date": language.day(entry.created_at),
         "paragraphs": [
             translate(
-                N_("You were given aid under %(basis)s. If you are asked what aid you had, tell of"
-                   " this grant for %(years)s years."),
+                TELL_ONE_YEAR if entry.scheme.years == 1 else TELL_YEARS,
                 basis=basis, years=entry.scheme.years,
             ),
             *([translate(SMALL)] if entry.scheme.key == DE_MINIMIS else []),

@@ -121,7 +121,7 @@ CALCULATIONS = (
         key="services_offered",
         label=N_("What members can ask for"),
         unit=IndicatorUnit.NUMBER,
-        formula=N_("Members can ask for %(services)s things."),
+        formula=N_("Things that members can ask for: %(services)s."),
         todo=N_("Enter what the office and the initiatives help with."),
         endpoint="initiatives.index",
         work_out=services_offered,
@@ -130,8 +130,8 @@ CALCULATIONS = (
         key="members_cooperating",
         label=N_("Members that work together"),
         unit=IndicatorUnit.PERCENT,
-        formula=N_("%(cooperating)s of %(members)s members carry an initiative, or have a seat in a"
-                   " working group or a committee that met in 12 months."),
+        formula=N_("Members that carry an initiative, or have a seat in a working group or a"
+                   " committee that met in 12 months: %(cooperating)s of %(members)s."),
         todo=N_("Invite the members in the list into an initiative or a working group."),
         endpoint="initiatives.index",
         work_out=members_cooperating,

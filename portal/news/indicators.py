@@ -88,7 +88,7 @@ CALCULATIONS = (
         key="months_with_news",
         label=N_("Months with news on the website"),
         unit=IndicatorUnit.NUMBER,
-        formula=N_("News came out in %(months)s of the last 12 months: %(articles)s articles,"
+        formula=N_("News came out in %(months)s of the last 12 months. Articles: %(articles)s,"
                    " %(english)s of them in English."),
         todo=N_("Publish something every month, also in English."),
         endpoint="news.index",

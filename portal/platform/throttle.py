@@ -20,6 +20,7 @@ from portal.models import Throttle
 from portal.platform.database import insert, separate_transaction
 
 WAIT = Sentence(N_("That was tried too many times. Wait %(minutes)s minutes and try again."))
+WAIT_ONE = Sentence(N_("That was tried too many times. Wait a minute and try again."))
 
 
 class Table(Storage):
@@ -107,7 +108,9 @@ def refuse(limit: str, *names: str) -> None:
     """Say how long to wait. Always raises TooOften."""
     resets = datetime.fromtimestamp(LIMITER.get_window_stats(item(limit), *names).reset_time, UTC)
     seconds = max(1, int((resets - clock.now()).total_seconds()) + 1)
-    raise TooOften(Sentence(WAIT.text, {"minutes": -(-seconds // 60)}), seconds=seconds)
+    minutes = -(-seconds // 60)
+    wait = WAIT_ONE if minutes == 1 else Sentence(WAIT.text, {"minutes": minutes})
+    raise TooOften(wait, seconds=seconds)
 
 
 def is_full(limit: str, *names: str) -> bool:

@@ -50,7 +50,10 @@ def about_event(event: Event) -> dict[str, object]:
         "closes": InZone(event.registration_closes_at, event.zone),
         "offers_end": InZone(offers_end(event), event.zone),
         "contact": event.contact.name,
-        "hours": event.offer_hours,
+        "hours": Sentence(
+            N_("one hour") if event.offer_hours == 1 else N_("%(number)s hours"),
+            {"number": event.offer_hours},
+        ),
     }
 
 

@@ -12,8 +12,8 @@ WHERE = N_("“%(event)s” begins on %(starts)s in %(place)s. Your ticket: %(ti
 OTHERWISE = N_("If you cannot come, withdraw in good time, so that somebody else gets the place.")
 FOLLOWS = N_("The time comes with this letter, and your calendar follows it.")
 WAITS = N_(
-    "Every place for your ticket is held, or others wait for it. When it is your turn, we offer you"
-    " a place by e-mail, and you have %(hours)s hours to accept it."
+    "Every place for your ticket is held, or others wait for it. When it is your turn, we offer"
+    " you a place by e-mail, and you have %(hours)s to accept it."
 )
 APPROVAL = N_(
     "The event team reads this registration and approves it or not. This is not the waiting list:"
@@ -45,7 +45,7 @@ ONE = N_("%(name)s: %(state)s. %(ticket)s")
 PRICED = N_("%(name)s: %(state)s. %(ticket)s, %(price)s excluding VAT")
 REFERENCE = N_("Your purchase reference: %(reference)s")
 THEY_WAIT = N_(
-    "When it is the turn of somebody who waits, they and you get an e-mail, and %(hours)s hours to"
+    "When it is the turn of somebody who waits, they and you get an e-mail, and %(hours)s to"
     " accept the place."
 )
 

@@ -43,6 +43,7 @@ MOST = 100
 TOKEN_USED = Sentence(N_("This form was sent before, for something else. Open it afresh."))
 NOBODY = Sentence(N_("Say who is to be registered."))
 TOO_MANY = Sentence(N_("Register at most %(most)s people at once."), {"most": MOST})
+ONE_AT_MOST = N_("One organisation can register at most one person for this event. Left: %(left)s.")
 NO_ORGANISATION = Sentence(N_("Choose the organisation that these people come from."))
 NOT_MEANT = Sentence(N_("This event is for members of other kinds than this organisation."))
 NOT_FOR_ALL = Sentence(N_("People register for an organisation here. Choose yours."))
@@ -331,6 +332,7 @@ def require_maximum(event: Event, organisation_id: UUID, more: Counter[TicketTyp
     if most is not None and active.total() + more.total() > most:
         text = N_("One organisation can register at most %(most)s people for this event. Left:"
                   " %(left)s.")  # fmt: skip
+        text = ONE_AT_MOST if most == 1 else text
         left = max(0, most - active.total())
         raise Mistake("people", Sentence(text, {"most": most, "left": left}))
     for ticket, number in more.items():

@@ -17,6 +17,11 @@ WITH_UNIT = {
     IndicatorUnit.PERCENT: N_("%(number)s %%"),
     IndicatorUnit.YEARS: N_("%(number)s years"),
 }
+SINGULARS = {
+    N_("%(number)s years"): N_("%(number)s year"),
+    N_("%(number)s full posts for 50 members"): N_("%(number)s full post for 50 members"),
+    N_("%(number)s days for a full post"): N_("%(number)s day for a full post"),
+}
 EXISTS, LACKS = N_("Exists"), N_("Missing")
 AT_MOST = N_("at most %(value)s")
 
@@ -69,6 +74,8 @@ def write_value(value: int | None, unit: str | None, calculation: str = "") -> s
     definition = CALCULATIONS.get(calculation)
     template = definition.value_words if definition else ""
     template = template or (WITH_UNIT.get(IndicatorUnit.of(unit), "") if unit else "")
+    if number == "1":
+        template = SINGULARS.get(template, template)
     return language.translate(template, number=number) if template else number
 
 

@@ -28,6 +28,7 @@ SIDES_OF = (
     (OrganisationKind.ASSOCIATION,),
 )
 FEW_MEMBERS = N_("%(number)s members have a proof of commitment. Platforms ask for at least 15.")
+ONE_MEMBER = N_("One member has a proof of commitment. Platforms ask for at least 15.")
 FEW_SIDES = Sentence(
     N_("Platforms ask for members of at least two of these: industry, research, public bodies,"
        " civil society.")
@@ -63,7 +64,7 @@ def lacks(readings: Mapping[str, IndicatorReading]) -> Iterator[Sentence]:
     numbers = {key: reading.listed["numbers"] for key, reading in readings.items()}
     committed = numbers.get(COMMITTED, {}).get("committed", 0)
     if committed < MEMBERS:
-        yield Sentence(FEW_MEMBERS, {"number": committed})
+        yield Sentence(ONE_MEMBER if committed == 1 else FEW_MEMBERS, {"number": committed})
     kinds = numbers.get(KINDS, {})
     if sum(any(kinds.get(kind.value) for kind in side) for side in SIDES_OF) < SIDES:
         yield FEW_SIDES

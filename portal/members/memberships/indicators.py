@@ -204,8 +204,8 @@ CALCULATIONS = (
         key="committed_share",
         label=N_("Members with a proof of commitment"),
         unit=IndicatorUnit.PERCENT,
-        formula=N_("%(committed)s of %(members)s members accepted the terms, signed an agreement or"
-                   " have a part in a project."),
+        formula=N_("Members that accepted the terms, signed an agreement or have a part in a"
+                   " project: %(committed)s of %(members)s."),
         todo=N_("Ask the members in the list to sign an agreement. To stand in the register is no"
                 " proof."),
         endpoint="members.member_register",
@@ -215,8 +215,8 @@ CALCULATIONS = (
         key="committed_members",
         label=N_("Number of members with a proof of commitment"),
         unit=IndicatorUnit.NUMBER,
-        formula=N_("%(committed)s members accepted the terms, signed an agreement or have a part in"
-                   " a project."),
+        formula=N_("Members that accepted the terms, signed an agreement or have a part in a"
+                   " project: %(committed)s."),
         todo=N_("Ask the members in the list to sign an agreement. To stand in the register is no"
                 " proof."),
         endpoint="members.member_register",
@@ -226,8 +226,8 @@ CALCULATIONS = (
         key="business_share",
         label=N_("Businesses among the members"),
         unit=IndicatorUnit.PERCENT,
-        formula=N_("%(business)s of %(members)s members are companies or start-ups. With these"
-                   " as one kind, there are %(kinds)s kinds of members."),
+        formula=N_("Members that are companies or start-ups: %(business)s of %(members)s. Kinds"
+                   " of members, with these as one: %(kinds)s."),
         todo=N_("Invite those who are missing, and look whether each organisation has its right"
                 " kind."),
         endpoint="members.member_register",
@@ -238,7 +238,7 @@ CALCULATIONS = (
         key="members_by_size",
         label=N_("Members by size"),
         unit=IndicatorUnit.NUMBER,
-        formula=N_("There are %(members)s members."),
+        formula=N_("Number of members: %(members)s."),
         todo=N_("Ask those whose size is not known."),
         endpoint="members.member_register",
         work_out=members_by_size,
@@ -248,7 +248,7 @@ CALCULATIONS = (
         key="members_stayed",
         label=N_("Members that stayed through a year"),
         unit=IndicatorUnit.PERCENT,
-        formula=N_("%(stayed)s of the %(members)s members of a year ago are members today."),
+        formula=N_("Members a year ago: %(members)s. Still members today: %(stayed)s."),
         todo=N_("Ask those who left why, and renew in time those who stay."),
         endpoint="members.renewals",
         work_out=members_stayed,
@@ -257,8 +257,8 @@ CALCULATIONS = (
         key="members_contacted",
         label=N_("Members that the office talked with"),
         unit=IndicatorUnit.PERCENT,
-        formula=N_("The office noted a call, a visit or a meeting with %(contacted)s of %(members)s"
-                   " members in 12 months."),
+        formula=N_("Members with whom the office noted a call, a visit or a meeting in 12"
+                   " months: %(contacted)s of %(members)s."),
         todo=N_("Call the members in the list, and note it on their page."),
         endpoint="members.member_register",
         work_out=members_contacted,

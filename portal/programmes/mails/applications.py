@@ -84,6 +84,8 @@ def reminder(
     """Remind of a draft before its deadline, and say what it still lacks."""
     open_ones = {"missing": len(progress.lacks), "total": progress.total}
     still = N_("Of its %(total)s questions, %(missing)s still need you.")
+    if len(progress.lacks) == 1:
+        still = N_("One question still needs you.")
     ready = N_("Every question is answered. A representative of %(applicant)s has to send it.")
     paragraphs = (
         N_("The application of %(applicant)s to “%(call)s” is not sent yet."),

@@ -32,6 +32,8 @@ def invitation(mentor: Mentor, link: str) -> Letter:
 def introduction(mentoring: Mentoring, people: Iterable[Person]) -> Sequence[Letter]:
     """Bring a mentor and a company together: what they are to reach, and how to write."""
     agreed = N_("You have agreed on %(hours)s hours together.")
+    if mentoring.hours == 1:
+        agreed = N_("You have agreed on one hour together.")
     goal = (N_("The goal: %(goal)s"),) if mentoring.goal else ()
     to_mentor = (
         N_("You are the mentor of %(company)s"),

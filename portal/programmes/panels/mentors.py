@@ -23,7 +23,7 @@ DISPUTED = (
 )
 FULL = (
     N_("%(mentor)s has no time left"),
-    N_("Agreed: %(agreed)s of %(offered)s hours a month. Find the next company another mentor."),
+    N_("Hours agreed a month: %(agreed)s of %(offered)s. Find the next company another mentor."),
 )
 AWAY = (
     N_("%(mentor)s is away from %(away_from)s to %(away_until)s"),

@@ -16,11 +16,12 @@ AT_START, AT_END = N_("At the start"), N_("At the end")
 DURING = N_("%(months)s months after the start")
 A_YEAR_AFTER, AFTER = N_("A year after the programme"), N_("%(years)s years after the programme")
 
-COMPARED = N_("%(counted)s of %(companies)s companies: %(before)s → %(now)s")
-AVERAGED = N_("%(counted)s of %(companies)s companies: %(before)s → %(now)s on average")
-ADDED = N_("%(counted)s of %(companies)s companies: %(now)s since the start")
+COMPARED = N_("%(companies)s: %(before)s → %(now)s")
+AVERAGED = N_("%(companies)s: %(before)s → %(now)s on average")
+ADDED = N_("%(companies)s: %(now)s since the start")
 NOBODY, NOTHING_TO_COMPARE = N_("Nobody has answered yet"), N_("Nothing to compare yet")
-JOBS = N_("%(number)s jobs")
+JOB, JOBS = N_("%(number)s job"), N_("%(number)s jobs")
+OF_ONE, OF_MANY = N_("%(counted)s of %(asked)s company"), N_("%(counted)s of %(asked)s companies")
 #: Why companies are in neither sum, or count as nothing.
 NOTES = (
     ("closed", N_("closed: %(number)s")),
@@ -61,6 +62,11 @@ def name_time(moment: FigureMoment, months: int) -> str:
     return translate(AT_START if moment is FigureMoment.START else AT_END)
 
 
+def count_companies(counted: int, asked: int) -> str:
+    """Say how many of the companies that were asked are counted: “2 of 3 companies”."""
+    return translate(OF_ONE if asked == 1 else OF_MANY, counted=counted, asked=asked)
+
+
 def describe_change(figure: Figure, change: Change) -> str:
     """Say what came of a figure from the start to now: “2 of 3 companies: 5 → 5 jobs”."""
     if not change.counted:
@@ -68,8 +74,8 @@ def describe_change(figure: Figure, change: Change) -> str:
     share = change.counted if figure.unit is FigureUnit.PERCENT else 1  # which nobody adds up
     now = write_figure(round(change.now / share), figure.unit)
     if figure.unit is FigureUnit.PEOPLE:
-        now = translate(JOBS, number=now)
-    values = {"counted": change.counted, "companies": change.companies, "now": now}
+        now = translate(JOB if now == "1" else JOBS, number=now)
+    values = {"companies": count_companies(change.counted, change.companies), "now": now}
     if change.before is None:
         return translate_sentence(Sentence(ADDED, values))
     before = write_figure(round(change.before / share), figure.unit)

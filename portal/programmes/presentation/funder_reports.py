@@ -21,6 +21,7 @@ from portal.platform import language
 from portal.platform.language import translate
 from portal.platform.moments import today
 from portal.platform.money import amount
+from portal.programmes.presentation.figures import count_companies
 from portal.programmes.rules.funder_reports import (
     FEWEST,
     ChangedNumber,
@@ -112,7 +113,6 @@ FIGURE = N_(
 ADDED_FIGURE = N_(
     "Companies that have answered since their start. What they answered since then is added up."
 )
-COVERED = N_("%(counted)s of %(asked)s companies")
 COVERED_AT_LEAST = N_("at least %(counted)s of %(asked)s companies")
 COLUMNS: Mapping[str, str] = {
     "reference": N_("Reference"), "company": N_("Company"), "sent_on": N_("Sent"),
@@ -240,7 +240,7 @@ def write_coverage(number: ReportNumber, *, exactly: bool = True) -> str:
         return ""
     requested, counted = number.asked, len(number.who)
     if exactly or not is_few_missing(number):
-        return translate(COVERED, counted=counted, asked=requested)
+        return count_companies(counted, requested)
     return translate(COVERED_AT_LEAST, counted=max(FEWEST, requested - FEWEST + 1), asked=requested)
 
 

@@ -166,4 +166,6 @@ def other_reasons(company: FollowedCompany, *, today: date) -> Iterator[Reason]:
     if company.hours_agreed and company.hours_used >= company.hours_agreed:
         values = {"hours": company.hours_agreed}
         text = Sentence(N_("Has used all %(hours)s hours agreed with its mentors."), values)
+        if company.hours_agreed == 1:
+            text = Sentence(N_("Has used the one hour agreed with its mentor."))
         yield Reason(need=Need.HOURS, text=text, since=today)

@@ -29,6 +29,10 @@ NOT_FOR_THEM = Sentence(
     N_("This mentor cannot follow the company: they belong to it, have a conflict of interest, or"
        " follow it already.")
 )  # fmt: skip
+ONE_HOUR_FREE = N_(
+    "%(mentor)s has one hour free until %(day)s. Agree on that, or tick that you have talked"
+    " about more."
+)
 TOO_MUCH = N_(
     "%(mentor)s has %(hours)s hours free until %(day)s. Agree on fewer, or tick that you have"
     " talked about more."
@@ -86,7 +90,7 @@ def require_free_hours(
     fit = rules.hours_that_fit(free, first=first, last=last)
     if terms.hours > fit and not terms.beyond:
         values = {"mentor": mentor.person.name, "hours": fit, "day": last}
-        raise Mistake("hours", Sentence(TOO_MUCH, values))
+        raise Mistake("hours", Sentence(ONE_HOUR_FREE if fit == 1 else TOO_MUCH, values))
 
 
 def change(

@@ -107,3 +107,19 @@ def test_a_kind_with_fewer_places_than_people_is_not_given(browser, session, mak
     browser.sign_in(make.colleague(wide))
     asked = {"tier": str(duo.id), "takes": "at_once"}
     browser.fill("members.ask_about_membership", asked, expect=422, slug=wide.slug)
+
+
+@pytest.mark.parametrize(
+    ("language", "count", "full"),
+    [
+        ("en", "1 of 1 place taken", "The only place of “Gold” is taken."),
+        ("nb", "1 av 1 plass brukt", "Den eneste plassen i «Gull» er brukt."),
+    ],
+)
+def test_one_place_is_counted_in_the_singular(browser, make, language, count, full):
+    firm = make.MembershipPeriod(tier=make.MembershipTier(seats=1)).membership.organisation
+    browser.sign_in(make.colleague(firm))
+    browser.language = language
+    text = browser.get("members.people", slug=firm.slug).main.text
+    assert count in text
+    assert full in text

@@ -64,7 +64,7 @@ def test_a_mentor_who_gave_all_their_time_is_named(browser, make, team, place):
     mentoring.hours = 12  # in three months
     browser.sign_in(team)
     [line] = [each for each in lines(browser) if "no time left" in each]
-    assert "Ola Berg has no time left Agreed: 4 of 4 hours a month." in line
+    assert "Ola Berg has no time left Hours agreed a month: 4 of 4." in line
 
 
 def test_a_mentor_who_goes_away_or_stops_is_named_with_the_companies(

@@ -19,6 +19,10 @@ WRONG_CODE = Sentence(N_("This code is not right. Look at the newest one and try
 WRONG_ON_PAPER = Sentence(
     N_("This code is not right, or it was used. Take another of your newest sheet.")
 )
+CLOCK_ONE = N_(
+    "This code is right for another time: the clock of your phone is about a minute off. Have"
+    " it set by the network, and try again."
+)
 CLOCK = Sentence(
     N_("This code is right for another time: the clock of your phone is about %(minutes)s minutes"
        " off. Have it set by the network, and try again.")
@@ -76,7 +80,8 @@ def time_step_of_code(tidied: str, salt: str) -> int:
     if step is not None:
         return step
     minutes = one_time_codes.minutes_off(tidied, shared, now=now)
-    raise InvalidProof(Sentence(CLOCK.text, {"minutes": minutes}) if minutes else WRONG_CODE)
+    text = CLOCK_ONE if minutes == 1 else CLOCK.text
+    raise InvalidProof(Sentence(text, {"minutes": minutes}) if minutes else WRONG_CODE)
 
 
 def check_recovery_code(tidied: str, person_id: UUID, *, active: bool = True) -> FactorProof:

@@ -13,6 +13,14 @@ FULL = N_(
     " organisation. Its administrators can end the role of somebody who has left, or ask for"
     " another kind of membership."
 )
+FULL_ONE = N_(
+    "No place is free: “%(tier)s” is a membership for one person. The organisation’s"
+    " administrator can ask for another kind of membership."
+)
+TOO_MANY_FOR_ONE = N_(
+    "“%(tier)s” is a membership for one person, and %(people)s belong to the organisation. Let"
+    " some of their roles end first, or choose another kind."
+)
 TOO_MANY = N_(
     "“%(tier)s” is a membership for %(seats)s people, and %(people)s belong to the organisation."
     " Let some of their roles end first, or choose another kind."
@@ -24,7 +32,8 @@ def cannot_add_person(organisation_id: UUID, *, now: datetime) -> Sentence | Non
     row = seats.seats(organisation_id, now=now)
     if row is None or row.seats is None or row.people < row.seats:
         return None
-    return Sentence(FULL, {"tier": Bilingual.of(row, "name"), "seats": row.seats})
+    text = FULL_ONE if row.seats == 1 else FULL
+    return Sentence(text, {"tier": Bilingual.of(row, "name"), "seats": row.seats})
 
 
 def require_free_seat(organisation_id: UUID, *, now: datetime) -> None:
@@ -40,4 +49,4 @@ def require_seats_for_people(organisation_id: UUID, tier: MembershipTier) -> Non
     people = seats.people(organisation_id)
     if people > tier.seats:
         words = {"tier": Bilingual.of(tier, "name"), "seats": tier.seats, "people": people}
-        raise Mistake("tier", Sentence(TOO_MANY, words))
+        raise Mistake("tier", Sentence(TOO_MANY_FOR_ONE if tier.seats == 1 else TOO_MANY, words))

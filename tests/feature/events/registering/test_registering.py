@@ -154,7 +154,7 @@ def test_too_many_of_one_organisation_lose_nothing_that_was_typed(browser, event
     event.max_per_organisation = 1
     people = row_fields(0, "Anna", "anna@nordlys.no") | row_fields(1, "Bo", "bo@nordlys.no")
     page = browser.fill("events.register", people, expect=422, slug="ibc")
-    assert "One organisation can register at most 1 people" in page.select_one(".errors").text
+    assert "One organisation can register at most one person" in page.select_one(".errors").text
     assert page.select_one("#people-1-name")["value"] == "Bo"
 
 

@@ -183,7 +183,7 @@ def test_experts_read_how_a_value_came_to_be_as_it_is_when_it_is_frozen(
     session.add(OfficePost(person_id=office.id, **post))
     browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
     page = browser.get("assessments.pack_question", id=ready.id, position=1)
-    assert "The office has 1 full posts for 1 members." in page.text
+    assert "Full posts in the office: 1. Members: 1." in page.text
     work_off(app)
     session.expire_all()
     browser.get("files.show", id=ready.pack_id)

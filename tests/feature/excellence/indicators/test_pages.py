@@ -104,7 +104,7 @@ def test_staff_see_how_each_indicator_stands_and_why(app, session, office, membe
     assert len(page.select("tbody tr")) == 31
     composition = session.scalars(select(Indicator).where(Indicator.code == "1.2")).one()
     page = office.get("label.indicator", id=composition.id)
-    assert "1 of 2 members are companies or start-ups" in page.text
+    assert "Members that are companies or start-ups: 1 of 2." in page.text
     assert "Our own aim: 50 %" in page.text
     at(NOW + timedelta(days=2))
     work_out(app, session)

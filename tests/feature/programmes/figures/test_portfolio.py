@@ -98,7 +98,7 @@ def test_a_request_that_still_waits_for_its_answer_is_not_now(browser, tell, lat
     tell("Aa", 2, 5, None)
     tell("Bb", 9, None, times=TIMES[::2])
     later(2027, 9, 14)  # the last day to answer about the first year after the programme
-    assert change_of(browser, team, cohort) == "1 of 1 companies: 2 → 5 jobs"
+    assert change_of(browser, team, cohort) == "1 of 1 company: 2 → 5 jobs"
     later(2027, 9, 15)
     assert change_of(browser, team, cohort) == "Nothing to compare yet no answer both times: 2"
 
@@ -135,7 +135,7 @@ def test_the_last_correction_counts_and_nothing_that_staff_asked_back(
     for old, new in ((300_00, 500_00), (4000_00, 6000_00)):
         make.FigureValue(request=values[old].request, figure=employees, number=2, hundredths=new)
     later(2028, 12, 1)
-    assert change_of(browser, team, cohort) == "1 of 1 companies: 6,500 jobs since the start"
+    assert change_of(browser, team, cohort) == "1 of 1 company: 6,500 jobs since the start"
 
 
 @pytest.mark.both_databases
@@ -152,9 +152,9 @@ def test_what_adds_up_counts_in_the_cohort_that_a_company_came_to_last(
         )  # fmt: skip
         make.FigureValue(request=request, figure=employees, hundredths=value * 100)
     later(2027, 12, 1)
-    assert change_of(browser, team, cohort) == "1 of 1 companies: 320 jobs since the start"
+    assert change_of(browser, team, cohort) == "1 of 1 company: 320 jobs since the start"
     page = browser.get("programmes.programme_figures", id=cohort.programme_id)
-    assert cells(page, "From the start to now")[1] == "1 of 1 companies: 4,020 jobs since the start"
+    assert cells(page, "From the start to now")[1] == "1 of 1 company: 4,020 jobs since the start"
 
 
 def test_the_button_counts_the_answers_that_it_accepts(browser, make, team, cohort, employees):
@@ -192,7 +192,7 @@ def test_applicants_who_were_turned_down_stand_beside_the_companies_and_in_no_su
         page = browser.get(f"programmes.{endpoint}", id=id)
         assert page.select("thead th")[2].text == "Turned down, to compare"
         assert cells(page, "From the start to now") == [
-            "Employees", "1 of 1 companies: 2 → 5 jobs", "2 of 2 companies: 13 → 11 jobs",
+            "Employees", "1 of 1 company: 2 → 5 jobs", "2 of 2 companies: 13 → 11 jobs",
         ]  # fmt: skip
         assert cells(page, "At the end") == ["Employees", "5", "5", "1 of 1"]
         assert who_answered(page) == ["Aa Accepted"]
@@ -228,8 +228,8 @@ def test_per_cents_are_averaged_and_never_added_up(browser, tell, later, team, c
 @pytest.mark.parametrize(
     ("total", "change"),
     [
-        (FigureTotal.LATEST, "1 of 1 companies: 2 → 7 jobs"),
-        (FigureTotal.SUM, "1 of 1 companies: 12 jobs since the start"),
+        (FigureTotal.LATEST, "1 of 1 company: 2 → 7 jobs"),
+        (FigureTotal.SUM, "1 of 1 company: 12 jobs since the start"),
     ],
 )
 def test_a_company_that_was_in_two_cohorts_of_a_programme_counts_once(
