@@ -20,7 +20,7 @@ members.approve_joining members.start_membership
 members.end_membership members.exclude members.decide_exclusion members.approve_merge
 members.export_register members.export_register_roles members.export_renewals
 members.confirm_import members.invite_people
-members.ask_for_copy members.hand_over_copy members.erase_person members.run_clearing
+members.ask_for_copy members.erase_person members.run_clearing
 members.export_organisations members.export_members members.export_joining
 events.export_delegates programmes.export_applications programmes.export_scores
 programmes.export_companies

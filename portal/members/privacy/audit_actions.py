@@ -18,7 +18,6 @@ class PrivacyAction(AuditAction):
     EXTENDED = "privacy_request.extended", N_("Gave reasons why the answer takes longer")
     REFUSED = "privacy_request.refused", N_("Refused the request")
     FINISHED = "privacy_request.finished", N_("Did what was asked")
-    COPY_FETCHED = "privacy_request.copy_fetched", N_("Fetched the copy to hand it over")
     WITHDRAWN = "privacy_request.withdrawn", N_("Took the request back")
     ERASED = "person.erased", N_("Erased the person’s data")
     ANNOUNCED = "material_change.announced", N_("Asked everybody to read a new text")

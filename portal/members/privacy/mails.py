@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from portal.core.wording import N_, Sentence
-from portal.models import Person, PersonalExport, PersonState, PrivacyKind, PrivacyRequest
+from portal.models import Person, PersonalExport, PrivacyKind, PrivacyRequest
 from portal.platform import mail
 from portal.platform.mail import Letter
 
@@ -24,15 +24,11 @@ COMPLAIN = Sentence(
     N_("If you do not agree, answer this letter. You can also complain to the Norwegian Data"
        " Protection Authority, www.datatilsynet.no.")
 )  # fmt: skip
-HANDED_OVER = N_(
-    "Your account is blocked, so you cannot fetch it here. Answer this letter before %(moment)s,"
-    " and we hand it over another way."
-)
 
 
 def copy_ready(person: Person, copy: PersonalExport) -> Letter:
-    """Say that a copy can be fetched, or how somebody who is blocked gets it."""
-    letter = Letter(
+    """Say that a copy can be fetched."""
+    return Letter(
         **mail.to(person),
         subject=Sentence(N_("The copy of your data is ready")),
         paragraphs=(
@@ -44,10 +40,6 @@ def copy_ready(person: Person, copy: PersonalExport) -> Letter:
         button=(Sentence(N_("Fetch the copy")), mail.link(OWN)),
         why=Sentence(N_("You get this because you asked for a copy of your data.")),
     )
-    if person.state is not PersonState.BLOCKED:
-        return letter
-    how = Sentence(HANDED_OVER, {"moment": copy.expires_at})
-    return replace(letter, paragraphs=(how,), button=None)
 
 
 def request_received(request: PrivacyRequest) -> Letter:

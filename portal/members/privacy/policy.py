@@ -24,11 +24,6 @@ def finishes(actor: Actor, request: PrivacyRequest) -> bool:
     return handles(actor, request) and (second or request.kind is not PrivacyKind.ERASE)
 
 
-def hands_over_copy(actor: Actor, request: PrivacyRequest) -> bool:
-    """Those who handle requests, but not the one who checked who asks."""
-    return handles(actor, request) and actor.id != request.checked_by_id
-
-
 def withdraws(actor: Actor, request: PrivacyRequest) -> bool:
     """The person whose data it is about."""
     return request.person_id == actor.id

@@ -13,7 +13,7 @@ from portal.members.privacy import data_exports, mails, policy, rules
 from portal.members.privacy.audit_actions import PrivacyAction
 from portal.members.privacy.queries import requests
 from portal.members.privacy.workflow import REQUEST
-from portal.models import Actor, Person, PrivacyKind, PrivacyRequest, StoredFile
+from portal.models import Actor, Person, PrivacyKind, PrivacyRequest
 from portal.platform import audit, cluster, mail, personal_data
 from portal.platform.audit import About
 
@@ -23,10 +23,6 @@ UNKNOWN = Sentence(
 )
 OWN_PAGE = Sentence(N_("Ask for yourself on your own page."))
 ERASED_THERE = Sentence(N_("Erasing has a page of its own, with a preview."))
-NO_COPY = Sentence(
-    N_("There is no copy to hand over. Staff fetch one only for somebody who is blocked, within"
-       " seven days of the answer.")
-)  # fmt: skip
 
 
 def zone() -> str:
@@ -162,17 +158,6 @@ def finish(row: PrivacyRequest, answer: str, *, actor: Actor, now: datetime) -> 
     if row.kind is PrivacyKind.ACCESS:
         data_exports.begin(row.person, now=now)
     record_closed(PrivacyAction.FINISHED, row, actor=actor, now=now)
-
-
-def hand_over_copy(row: PrivacyRequest, *, actor: Actor, now: datetime) -> StoredFile:
-    """Return the copy for somebody who is blocked and cannot fetch it, and note who took it."""
-    if not policy.hands_over_copy(actor, row):
-        raise NotAllowed
-    file = requests.copy_to_hand_over(row, now=now)
-    if file is None:
-        raise Refused(NO_COPY)
-    record(PrivacyAction.COPY_FETCHED, row, actor=actor, now=now)
-    return file
 
 
 def close(row: PrivacyRequest, move: str, answer: str, *, actor: Actor, now: datetime) -> None:

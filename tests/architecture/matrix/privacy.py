@@ -30,7 +30,6 @@ POST members.step_privacy_request          - oo xoo o o>oo> o
 POST members.step_privacy_request (extend) - oo xoo o o>oo> o
 POST members.step_privacy_request (refuse) - oo xoo o o>oo> o
 POST members.step_privacy_request (finish) - oo xoo o o!oo! o
-POST members.hand_over_copy                - oo xoo o o!oo! o
 GET  members.erase_person                  - xo ooo o o.oo. o
 POST members.erase_person                  - xo ooo o o>oo> o
 POST members.erase_person (unsure)         - xo ooo o o?oo? o
@@ -68,7 +67,6 @@ WAYS = {
     "members.step_privacy_request (extend)": To(values=OF_MEMBER | {"move": "extend"}, body=WORDS),
     "members.step_privacy_request (refuse)": To(values=OF_MEMBER | {"move": "refuse"}, body=WORDS),
     "members.step_privacy_request (finish)": To(values=OF_MEMBER | {"move": "finish"}, body=WORDS),
-    "members.hand_over_copy": To(values=OF_MEMBER),
     "members.erase_person": To(values=TO_ERASE, body={"sure": "y"}),
     "members.erase_person (unsure)": To(values=TO_ERASE),
     "members.erase_person (other)": To(values=OF_MEMBER, body={"sure": "y"}),

@@ -315,41 +315,11 @@ def test_staff_are_not_led_to_their_own_request(keeper):
     assert "A colleague answers it" in row.text
 
 
-@pytest.fixture
-def copy_of_blocked(app, keeper, session, make):
-    """A request of somebody who is blocked to see their data, which the keeper has answered."""
-    person = make.Person(name="Blocked Berit", state="blocked")
+def test_staff_are_told_that_somebody_who_is_blocked_cannot_fetch_a_copy(keeper, session, make):
+    person = make.Person(state="blocked")
     answers = {"email": person.email, "kind": "access", "received_on": str(today())}
     keeper.fill("members.enter_privacy_request", answers)
-    row = only(session, PrivacyRequest)
-    for move in ("check", "finish"):
-        keeper.fill("members.step_privacy_request", {"words": "Called."}, id=row.id, move=move)
-    worked(app)
-    return row
-
-
-@pytest.mark.both_databases
-def test_a_second_of_the_staff_hands_the_copy_to_somebody_who_is_blocked(
-    browser, keeper, session, make, letters, copy_of_blocked
-):
-    id = copy_of_blocked.id
-    assert "Answer this letter" in letters(copy_of_blocked.person.email)[-1].text
-    assert not keeper.get("members.privacy_request", id=id).select("form[action$='/copy']")
-    keeper.send("members.hand_over_copy", expect=403, id=id)
-    browser.sign_in(make.staff("membership"))
-    browser.press("members.privacy_request", "Fetch the copy", expect=200, id=id)
-    archive = zipfile.ZipFile(io.BytesIO(browser.response.data))
-    assert json.loads(archive.read("account.json"))[0]["name"] == "Blocked Berit"
-    assert "Fetched the copy to hand it over" in browser.get("members.privacy_request", id=id).text
-
-
-def test_staff_fetch_no_copy_of_somebody_who_can_sign_in(browser, make, copy_of_blocked):
-    copy_of_blocked.person.state = "active"
-    browser.sign_in(make.staff("membership"))
-    browser.send("members.hand_over_copy", expect=409, id=copy_of_blocked.id)
-
-
-def test_staff_fetch_no_copy_after_its_seven_days(browser, session, make, copy_of_blocked):
-    only(session, PersonalExport).expires_at = clock.now() - timedelta(minutes=1)
-    browser.sign_in(make.staff("membership"))
-    browser.send("members.hand_over_copy", expect=409, id=copy_of_blocked.id)
+    id = only(session, PrivacyRequest).id
+    keeper.fill("members.step_privacy_request", {"words": "Called."}, id=id, move="check")
+    page = keeper.get("members.step_privacy_request", id=id, move="finish")
+    assert "only if an administrator lifts the block" in page.text

@@ -1,7 +1,6 @@
 """What the pages about people's own data find."""
 
 from collections.abc import Sequence
-from datetime import datetime
 from typing import Any
 from uuid import UUID
 
@@ -29,7 +28,6 @@ from portal.models import (
     PrivacyRequest,
     PrivacyState,
     RetentionRun,
-    StoredFile,
 )
 from portal.models.base import is_one_of
 from portal.platform.paging import Order, PageOfRows, page
@@ -54,23 +52,6 @@ def owns_copy(id: UUID, *, actor: Actor | None) -> bool:
         PersonalExport.id == id, PersonalExport.state == ExportState.READY
     )
     return db.session.scalar(mine.with_only_columns(PersonalExport.id)) is not None
-
-
-def copy_to_hand_over(row: PrivacyRequest, *, now: datetime) -> StoredFile | None:
-    """Return the file that answers a request for access, while its person is blocked."""
-    is_granted = row.kind is PrivacyKind.ACCESS and row.state is PrivacyState.DONE
-    if not is_granted or row.person.state is not PersonState.BLOCKED:
-        return None
-    copies = (
-        select(StoredFile)
-        .join(PersonalExport, PersonalExport.file_id == StoredFile.id)
-        .where(
-            PersonalExport.person_id == row.person_id,
-            PersonalExport.ready_at >= row.closed_at,
-            PersonalExport.expires_at > now,
-        )
-    )
-    return db.session.scalar(copies.order_by(PersonalExport.ready_at).limit(1))
 
 
 def data_exports_of(*, actor: Actor) -> Sequence[Any]:

@@ -13,9 +13,8 @@ from portal.members.privacy.queries import requests
 from portal.members.privacy.retention.rules import BY_KEY, RULES
 from portal.members.privacy.workflow import CLEARING, REQUEST
 from portal.models import Actor, PageRevision, PrivacyRequest, RetentionRun, RunState
-from portal.platform import audit, files, personal_data
+from portal.platform import audit, personal_data
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
-from portal.web.files import content_of, file_response
 from portal.web.forms.form import Form
 
 STEPS = ("check", "extend", "refuse", "finish")
@@ -60,8 +59,6 @@ def privacy_request(row: PrivacyRequest) -> ResponseReturnValue:
         row=row,
         moves=moves,
         may_extend=row.closed_at is None and row.extended_at is None and now < row.due_at,
-        has_copy=requests.copy_to_hand_over(row, now=now) is not None,
-        may_hand_over=policy.hands_over_copy(actor, row),
         preview=erasure_preview(row),
         timeline=audit.timeline(row, request.args.get("mark"), internal=True),
     )
@@ -94,14 +91,6 @@ def step_privacy_request(row: PrivacyRequest, form: StepForm) -> ResponseReturnV
     action(row, form.words.data, actor=current_actor(), now=request_time())
     flash(_("Saved."))
     return redirect(url_for(".privacy_request", id=row.id))
-
-
-@bp.post("/admin/privacy/<uuid:id>/copy")
-@allows(policy.hands_over_copy, on=requests.request, form=Form, fresh=True)
-def hand_over_copy(row: PrivacyRequest, form: Form) -> ResponseReturnValue:
-    """Fetch the copy for somebody who is blocked, as the second of two."""
-    file = service.hand_over_copy(row, actor=current_actor(), now=request_time())
-    return file_response(file, content_of(file, files.read))
 
 
 @bp.route("/admin/privacy/<uuid:id>/erase", methods=["GET", "POST"])
