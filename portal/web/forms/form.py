@@ -11,7 +11,7 @@ from flask_wtf import FlaskForm
 from flask_wtf.file import FileField
 from markupsafe import Markup, escape
 from werkzeug.datastructures import CombinedMultiDict, MultiDict
-from wtforms import Field, PasswordField, SelectField
+from wtforms import Field, PasswordField, SelectField, SelectMultipleField
 from wtforms.fields.choices import Choice
 from wtforms.fields.core import UnboundField
 from wtforms.i18n import messages_path
@@ -108,6 +108,9 @@ class Form(FlaskForm):  # type: ignore[misc]  # Flask-WTF has no type hints
                 (name, without_controls(text) if name in secret else read_text(text))
                 for name, text in request.form.items(multi=True)
             )
+            for field in form:
+                if isinstance(field, SelectMultipleField) and field.name in typed:
+                    typed.setlist(field.name, dict.fromkeys(typed.getlist(field.name)))
             wanted = {field.name for field in form if isinstance(field, FileField)}
             sent = request.files.items(multi=True)
             files = MultiDict((name, file) for name, file in sent if name in wanted)

@@ -18,6 +18,7 @@ from portal.models import (
     InitiativeRole,
     InitiativeState,
     OutgoingMail,
+    initiative_event,
 )
 from portal.platform import signals
 from portal.platform.database import transaction
@@ -415,3 +416,10 @@ def test_the_catalogue_says_what_each_offer_is_who_may_have_it_and_what_it_costs
         ("Data", "All members", "Free"),
         ("Time in the lab", "Members: Gold", "NOK 500 an hour"),
     }
+
+
+def test_a_box_that_is_sent_twice_is_ticked_once(browser, make, session, lead):
+    twice = {"events": [str(make.Event().id)] * 2}
+    browser.sign_in(lead.person)
+    browser.fill("initiatives.stories", twice, slug=lead.initiative.slug)
+    assert len(session.execute(select(initiative_event)).all()) == 1
