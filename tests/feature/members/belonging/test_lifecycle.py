@@ -318,3 +318,14 @@ def test_the_page_of_the_organisation_shows_no_period_beyond_the_last_day(browse
     text = browser.get("members.organisation", slug=row.organisation.slug).main.text
     assert "1 January 2026 to 31 August 2026" in text
     assert "1 January 2027" not in text
+
+
+def test_an_exclusion_does_not_lengthen_a_membership_under_notice(browser, make, member):
+    make.MembershipTerms(two_exclude=False)
+    row = member(YEAR)
+    where = {"slug": row.organisation.slug}
+    browser.sign_in(make.colleague(row.organisation, "representative"))
+    browser.fill("members.resign", {"why": "We merge.", "sure": "y"}, **where)
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.exclude", {"reason": "x", "from_on": "2027-02-01"}, **where)
+    assert (row.end_reason, row.ends_on) == (EndReason.EXCLUDED, date(2027, 1, 1))
