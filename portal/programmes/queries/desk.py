@@ -118,7 +118,7 @@ def select_ending_offers(actor: Actor, *, now: datetime) -> Select[*tuple[Any, .
         Application.visible_to(actor)
         .join(Offer, Offer.application_id == Application.id)
         .join(Call, Call.id == Application.call_id)
-        .where(Offer.state == OfferState.OPEN)
+        .where(Offer.state == OfferState.OPEN, actor.is_outside(Application.organisation_id))
         .where(Offer.expires_at > now, Offer.expires_at < now + timedelta(days=14))
         .with_only_columns(
             Application.id, Offer.expires_at, Application.applicant_name,

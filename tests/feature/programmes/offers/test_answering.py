@@ -177,3 +177,14 @@ def test_an_open_offer_stands_on_the_desks_of_both_sides(
     browser.sign_in(founder, now=ENDS - timedelta(days=2))
     page = browser.get("site.desk")
     assert page.select(f"a[href='/programmes/applications/{application.id}/offer']")
+
+
+def test_the_offer_to_ones_own_company_is_not_on_the_desk_as_that_of_the_team(
+    browser, make, offer, application, company, team, at
+):
+    make.Affiliation(person=team, organisation=company)
+    at(ENDS - timedelta(days=2))
+    browser.sign_in(team, now=ENDS - timedelta(days=2))
+    browser.get("programmes.assess", id=application.id, expect=403)
+    page = browser.get("site.desk")
+    assert not page.select(f"a[href='{browser.address('programmes.assess', id=application.id)}']")
