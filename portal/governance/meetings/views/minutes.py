@@ -96,6 +96,7 @@ def minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     came = [row for row in there if row.seat.person_id == actor.id and row.was_there]
     is_awaited = any(row.seat.votes and row.approved_number is None for row in came)
     may_approve = is_awaited or members.approves
+    is_disputed = any(row.correction for row in there) or bool(members.disputing)
     return render_template(
         "governance/meetings/minutes.html",
         meeting=meeting,
@@ -106,7 +107,7 @@ def minutes(meeting: BodyMeeting) -> ResponseReturnValue:
         approves=may_approve and minuted,
         corrects=(may_approve or bool(came)) and minuted,
         moves={move.name for move in MEETING.open_to(meeting, actor=actor)},
-        settled=read.minutes.created_at + rules.SILENCE <= now,
+        settled=read.minutes.created_at + rules.SILENCE <= now and not is_disputed,
     )
 
 

@@ -225,6 +225,18 @@ def test_silence_is_consent_after_a_week(browser, sent, kari, at):
     assert sent.state is BodyMeetingState.APPROVED
 
 
+def test_the_approval_is_not_offered_to_be_closed_while_a_correction_is_asked_for(
+    browser, sent, kari, per, at
+):
+    browser.sign_in(per)
+    browser.fill("governance.ask_correction", {"correction": "I was against it."}, id=sent.id)
+    at(clock.now() + timedelta(days=8))
+    browser.sign_in(kari)
+    page = browser.get("governance.minutes", id=sent.id)
+    assert "Close the approval" not in page.text
+    assert "Correct the minutes" in page.text
+
+
 def test_sent_twice_they_are_one_version(browser, session, sent, kari):
     browser.send("governance.send_minutes", id=sent.id, expect=409)
     assert len(session.scalars(select(MeetingMinutes)).all()) == 1
