@@ -236,3 +236,15 @@ def test_the_list_is_saved_as_a_file(browser, session, ticket, team, delegates, 
     assert cells[0] == ("'=Bo()" if kind == "csv" else "=Bo()")
     assert cells[4:7] == ["Zeta", "Exhibitor", "Awaiting approval"]
     assert cells[7] == ("4500,5" if kind == "csv" else 4500.5)
+
+
+def test_nobody_is_offered_for_approval_once_the_event_is_over(browser, make, ticket, team):
+    make.delegate(ticket, "requested")
+    assert "Approve those who are ticked" in browser.get("events.delegates", slug="ibc").text
+    event = ticket.event
+    event.registration_opens_at = NOW - timedelta(days=9)
+    event.registration_closes_at = event.starts_at = NOW - timedelta(days=2)
+    event.ends_at = NOW - timedelta(days=1)
+    page = browser.get("events.delegates", slug="ibc")
+    assert "Approve those who are ticked" not in page.text
+    assert "Write to those who are ticked" in page.text
