@@ -74,8 +74,12 @@ def test_earlier_aid_comes_first_then_a_grant_with_its_notice(
     assert (given.cents, given.amount) == (15_000_00, 172_500_00)
 
     browser.sign_in(founder)
-    assert "EUR 0" in browser.get("aid.account", slug="fjordlyd").text
-    notice = browser.client.get(f"/aid/entries/{given.id}/notice.pdf")
+    page = browser.get("aid.account", slug="fjordlyd")
+    assert "EUR 0" in page.text
+    [link] = page.select("a[href$='/notice.pdf']")
+    assert "Advice" in link.find_parent("tr").text
+    assert link["href"] == f"/aid/entries/{given.id}/notice.pdf"
+    notice = browser.client.get(link["href"])
     assert notice.data.startswith(b"%PDF")
 
     letter = session.scalars(select(OutgoingMail)).one()

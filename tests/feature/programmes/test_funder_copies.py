@@ -329,3 +329,21 @@ def test_the_page_says_how_far_the_worker_has_come(
             pass
     assert seen == [f"{done} of 9 parts" for done in range(9)]
     assert "Hand over the report" in browser.get("programmes.funder_report", id=id).text
+
+
+def test_staff_open_the_list_behind_the_numbers_of_each_section(
+    app, browser, session, make, programme, year, staff
+):
+    session.add(BudgetLine(programme=programme, title="Fairs", year=2025, amount=5_000_00))
+    figure = make.Figure(name_en="Jobs")
+    for place, _entry in year[:3]:
+        tell_figure(make, place, figure, start=2, now=5)
+    page = browser.get("programmes.funder_report", id=made(app, browser, session, programme).id)
+    lines = {
+        section["aria-labelledby"]: len(section.select("details tbody tr"))
+        for section in page.select("main section:has(.facts)")
+    }
+    assert lines == {
+        "selection": 4, "companies": 4, "hours": 4, "milestones": 4, "aid": 5, "money": 1,
+        "answers": 6, "figures": 3,
+    }  # fmt: skip

@@ -4,12 +4,14 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import (
+    Affiliation,
     AssessmentExpert,
     ExpertQuestion,
     ExpertScore,
     OutgoingMail,
     Person,
     PersonState,
+    StaffGrant,
 )
 from tests.architecture.sample_data.assessment import evidence
 from tests.factories.base import days
@@ -37,6 +39,9 @@ def test_two_are_invited_by_a_letter_and_a_third_is_not(browser, session, office
         browser.fill("assessments.invite_expert", answers, id=frozen.id)
         [letter] = letters_to(session, answers["email"])
         assert "/reset/" in letter.text
+        expert = session.scalars(select(Person).filter_by(email=answers["email"])).one()
+        for role in (StaffGrant, Affiliation):
+            assert session.scalars(select(role).filter_by(person_id=expert.id)).all() == []
     third = {"email": "e3@esca.example", "name": "Expert 3"}
     page = browser.fill("assessments.invite_expert", third, expect=422, id=frozen.id)
     assert "Two experts assess the cluster already" in page.text
@@ -176,7 +181,7 @@ def test_an_expert_gets_no_answer_once_the_assessment_is_given_up(
 ):
     question = make.ExpertQuestion(expert=expert)
     browser.send("assessments.give_up", {"reason": "Too early"}, id=frozen.id)
-    browser.fill("assessments.answer", {"answer": "All of them."}, id=question.id, expect=409)
+    browser.send("assessments.answer", {"answer": "All of them."}, id=question.id, expect=409)
     [letter] = letters_to(session, expert.person.email)
     assert "does not take place" in letter.subject
 

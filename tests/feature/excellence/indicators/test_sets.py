@@ -11,6 +11,7 @@ from portal.excellence.indicators.service import first_set
 from portal.models import Indicator, IndicatorSet, IndicatorUnit
 from portal.platform import signals
 from portal.platform.database import transaction
+from portal.platform.indicators import CALCULATIONS
 
 NOW = datetime(2026, 5, 11, 10, tzinfo=UTC)
 
@@ -28,6 +29,15 @@ def test_a_portal_begins_with_31_indicators_that_are_not_official(app, founded, 
     first = own.indicators[0]
     assert (first.code, first.unit, first.aim) == ("1.1", IndicatorUnit.PERCENT, 75_00)
     assert all(one.name_nb and one.measure_nb and one.evidence_nb for one in own.indicators)
+
+
+def test_the_portal_works_these_23_out_from_its_own_records(founded, session):
+    live = session.scalars(select(Indicator).where(Indicator.calculation != "")).all()
+    assert {one.code for one in live} == {
+        "1.1", "1.2", "1.3", "2.1", "2.2", "2.4", "2.5", "2.6", "2.7", "2.8", "2.9", "2.10",
+        "4.1", "4.2", "4.3", "4.5", "4.6", "4.8", "4.9", "4.10", "4.12", "5.2", "5.3",
+    }  # fmt: skip
+    assert {one.calculation for one in live} <= CALCULATIONS.keys()
 
 
 def test_the_first_set_is_written_once(app, founded, session):

@@ -150,3 +150,12 @@ def test_staff_who_are_mentors_find_their_own_week(browser, make, team):
     assert page.find("a", string="Your week as a mentor")["href"] == "/mentors/week"
     other = make.Mentor(person=make.Person())
     assert "Your week as a mentor" not in browser.get("mentors.mentor", id=other.id).text
+
+
+def test_the_pool_says_what_each_is_good_at_and_how_much_time_they_give(browser, mentor, team):
+    mentor.hours_a_month = 7
+    browser.sign_in(team)
+    row = browser.get("mentors.index").select_one("table tbody tr").get_text(" ", strip=True)
+    assert row.startswith("Ola Berg")
+    assert "Export and market entry" in row
+    assert "0 of 7 agreed" in row

@@ -1,0 +1,65 @@
+"""What an expert reads in the archive of frozen evidence, without a portal."""
+
+from datetime import UTC, datetime
+from io import BytesIO
+from zipfile import ZipFile
+
+import pytest
+from bs4 import BeautifulSoup
+from sqlalchemy import select
+
+from portal.models import Assessment, AuditEvent
+from portal.platform import jobs
+from tests.factories.base import days
+
+
+@pytest.fixture(autouse=True)
+def _summer(at):
+    at(datetime(2026, 7, 1, 10, tzinfo=UTC))
+
+
+@pytest.fixture
+def archive(app, browser, session, make, office, indicators):
+    """The pages of an archive, of a cluster with one member, place, fair and initiative."""
+    indicators[0].calculation, indicators[0].unit = "committed_share", "percent"
+    member = make.voting_member(display_name="Nordlys")
+    make.Participation(organisation=member, joined_on=days(0).date())
+    make.Event(past=True)
+    centre = make.Initiative()
+    make.InitiativePartner(initiative=centre, organisation=member, created_at=days(-9))
+    begun = AuditEvent(
+        at=days(-9), action="initiative.moved", actor_name="Kari", subject_type="initiative",
+        subject_id=centre.id, before="draft", after="running", details={},
+    )  # fmt: skip
+    session.add(begun)
+    browser.press("assessments.index", "Begin to get ready")
+    assessment = session.scalars(select(Assessment)).one()
+    assessment.visit_starts_at, assessment.visit_ends_at = days(17), days(19)
+    browser.press("assessments.freeze", "Freeze the evidence", id=assessment.id)
+    with app.app_context():
+        while jobs.run_one():
+            pass
+    session.expire_all()
+    browser.get("files.show", id=assessment.pack_id)
+    files = ZipFile(BytesIO(browser.response.data))
+    return lambda name: BeautifulSoup(files.read(name), "html.parser")
+
+
+def test_the_first_page_has_members_programmes_fairs_and_initiatives_by_year(archive):
+    table = archive("index.html").find("caption", string="Results by year").parent
+    assert table.select("thead th")[-1].text == "2026"
+    this_year = {row.th.text: row.select("td")[-1].text for row in table.select("tbody tr")}
+    assert this_year == {
+        "Members at the end of the year": "1",
+        "Companies that began in a programme": "1",
+        "Fairs and other events": "1",
+        "Initiatives under way": "1",
+    }
+
+
+def test_the_index_opens_a_value_with_its_formula_and_its_list(archive):
+    link = archive("index.html").select_one("a[href^='1-1-']")
+    page = archive(link["href"]).get_text(" ", strip=True)
+    assert "100 %" in page.replace("\N{NO-BREAK SPACE}", " ")
+    assert "1 of 1 members" in page
+    assert "Nordlys" in archive(link["href"]).select_one("details[open]").text
