@@ -12,6 +12,7 @@ from portal.events.mails.letters import (
     Words,
     about,
     entry_for,
+    name_contact,
     reader,
     to_both,
     to_delegate,
@@ -59,7 +60,7 @@ def rejection_letters(delegate: Delegate) -> list[Letter]:
         N_("%(name)s cannot come to “%(event)s”"),
         (N_("We could not approve the registration of %(name)s for “%(event)s”."), WHY, ASK),
     )
-    return to_both(delegate, own, other)
+    return to_both(delegate, own, other, contact=name_contact(delegate.event))
 
 
 def offer_letters(delegate: Delegate) -> list[Letter]:
@@ -101,7 +102,8 @@ def offer_ends(delegate: Delegate) -> list[Letter]:
 def starts_soon(delegate: Delegate) -> list[Letter]:
     """Remind somebody with a place of when and where the event is."""
     words = Words(N_("On %(starts)s: “%(event)s”"), (WHERE, OTHERWISE, ASK))
-    return to_holder(delegate, words, values=about(delegate))
+    values = about(delegate, contact=name_contact(delegate.event))
+    return to_holder(delegate, words, values=values)
 
 
 def without_place(delegate: Delegate) -> list[Letter]:
@@ -116,7 +118,7 @@ def without_place(delegate: Delegate) -> list[Letter]:
         (N_("“%(event)s” begins on %(starts)s, and no place became free for %(name)s. If one does"
             " after all, we write to you."),),
     )  # fmt: skip
-    return to_both(delegate, own, other)
+    return to_both(delegate, own, other, contact=name_contact(delegate.event))
 
 
 def expiry_letters(delegate: Delegate) -> list[Letter]:
@@ -158,7 +160,7 @@ def cancellation_letters(delegate: Delegate) -> list[Letter]:
         N_("The registration of %(name)s for “%(event)s” is cancelled"),
         (N_("We had to cancel the registration of %(name)s for “%(event)s”."), WHY, ASK),
     )
-    return to_both(delegate, own, other)
+    return to_both(delegate, own, other, contact=name_contact(delegate.event))
 
 
 def replacement_letters(delegate: Delegate) -> list[Letter]:
@@ -240,7 +242,8 @@ def event_moved(delegate: Delegate) -> list[Letter]:
         ),
         with_entry=delegate.state is DelegateState.CONFIRMED,
     )  # fmt: skip
-    values = about(delegate, before=before, reason=event.quote_reason(event.move_reason))
+    reason = event.quote_reason(event.move_reason)
+    values = about(delegate, before=before, reason=reason, contact=name_contact(event))
     return to_holder(delegate, words, values=values)
 
 
@@ -256,7 +259,8 @@ def event_cancelled(delegate: Delegate) -> list[Letter]:
         ),
         with_entry=True,
     )  # fmt: skip
-    return [to_delegate(delegate, words, values=about(delegate))]
+    values = about(delegate, contact=name_contact(delegate.event))
+    return [to_delegate(delegate, words, values=values)]
 
 
 def message(delegate: Delegate, *, subject: str, text: str, writer: Actor) -> Letter:

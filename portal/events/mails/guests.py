@@ -3,7 +3,14 @@
 from dataclasses import replace
 
 from portal.core.wording import N_, InZone, Sentence
-from portal.events.mails.letters import Words, about, about_event, own_link, to_delegate
+from portal.events.mails.letters import (
+    Words,
+    about,
+    about_event,
+    name_contact,
+    own_link,
+    to_delegate,
+)
 from portal.events.mails.registrations import OTHERWISE, WHERE
 from portal.models import GUESTS_KEPT, Delegate, UnconfirmedRegistration
 from portal.platform import mail
@@ -54,4 +61,5 @@ def registered_already(delegate: Delegate) -> Letter:
             OTHERWISE,
         ),
     )
-    return replace(to_delegate(delegate, words, values=about(delegate)), urgent=True)
+    values = about(delegate, contact=name_contact(delegate.event))
+    return replace(to_delegate(delegate, words, values=values), urgent=True)

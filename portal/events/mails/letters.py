@@ -3,9 +3,11 @@
 from collections.abc import Mapping
 from dataclasses import dataclass
 
+from portal.core import clock
 from portal.core.wording import N_, Bilingual, InZone, Sentence
 from portal.events.presentation.calendars import delegate_entry
 from portal.events.queries.delegates import is_given_up, owners_of
+from portal.events.queries.events import contact_of
 from portal.events.rules import link_purpose, offers_end, purpose_of
 from portal.models import ACTIVE_STATES, Delegate, DelegateState, Event, UnconfirmedRegistration
 from portal.platform import language, mail, tokens
@@ -40,6 +42,12 @@ def name_place(event: Event) -> str:
     return f"{event.place} ({address})" if address else event.place
 
 
+def name_contact(event: Event) -> str | Sentence:
+    """Return whom a letter says to ask: the contact, or the office once they have left it."""
+    contact = contact_of(event, now=clock.now())
+    return contact.name if contact else Sentence(N_("us"))
+
+
 def about_event(event: Event) -> dict[str, object]:
     """Return what letters say of an event."""
     return {
@@ -49,7 +57,6 @@ def about_event(event: Event) -> dict[str, object]:
         "ends": InZone(event.ends_at, event.zone),
         "closes": InZone(event.registration_closes_at, event.zone),
         "offers_end": InZone(offers_end(event), event.zone),
-        "contact": event.contact.name,
         "hours": Sentence(
             N_("one hour") if event.offer_hours == 1 else N_("%(number)s hours"),
             {"number": event.offer_hours},

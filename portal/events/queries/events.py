@@ -95,8 +95,8 @@ def event(slug: str, *, actor: Actor | None) -> Event:
 def public_event(slug: str, *, actor: Actor | None) -> Event:
     """Return an event with all that its page says. Raises Missing otherwise."""
     query = Event.visible_to(actor).where(Event.slug == slug)
-    whole = joinedload(Event.contact), joinedload(Event.picture_file), selectinload(Event.tiers)
-    return present(db.session.scalar(query.options(*whole)))
+    whole = joinedload(Event.picture_file), joinedload(Event.tiers)
+    return present(db.session.scalars(query.options(*whole)).unique().one_or_none())
 
 
 def whole_event(slug: str, *, actor: Actor) -> Event:
@@ -128,13 +128,21 @@ def tiers() -> Sequence[MembershipTier]:
     return db.session.scalars(query).all()
 
 
-def team(*, now: datetime) -> Sequence[Row[UUID, str]]:
-    """Return the ids and names of the people who look after events at this moment."""
+def select_team(*, now: datetime) -> Select[Person]:
+    """Select the people who look after events at this moment."""
     granted = select(StaffGrant.person_id).where(
         StaffGrant.role.in_((StaffRole.EVENTS, StaffRole.ADMINISTRATOR)),
         *in_force(StaffGrant, now=now),
     )
-    people = select(Person.id, Person.name).where(
-        Person.id.in_(granted), Person.state == PersonState.ACTIVE
-    )
+    return select(Person).where(Person.id.in_(granted), Person.state == PersonState.ACTIVE)
+
+
+def team(*, now: datetime) -> Sequence[Row[UUID, str]]:
+    """Return the ids and names of the people who look after events at this moment."""
+    people = select_team(now=now).with_only_columns(Person.id, Person.name)
     return db.session.execute(people.order_by(Person.name_key, Person.id)).all()
+
+
+def contact_of(event: Event, *, now: datetime) -> Person | None:
+    """Return whom to ask about an event: nobody once its contact has left the team."""
+    return db.session.scalar(select_team(now=now).where(Person.id == event.contact_id))

@@ -54,6 +54,7 @@ TOO_MANY = Sentence(
 def delegate(delegate: Delegate) -> ResponseReturnValue:
     """Show how somebody stands, why, and what can be done now."""
     actor, now = current_actor(), request_time()
+    is_active = delegate.state in ACTIVE_STATES
     return render_template(
         "events/delegates/delegate.html",
         delegate=delegate,
@@ -62,7 +63,8 @@ def delegate(delegate: Delegate) -> ResponseReturnValue:
         over=rules.not_held(delegate.event, now=now),
         closed=rules.not_open(delegate.event, now=now),
         moves={move.name for move in DELEGATE.open_to(delegate, actor=actor)},
-        active=delegate.state in ACTIVE_STATES,
+        active=is_active,
+        is_vacant=is_active and queries.is_given_up(delegate),
         may_bind=policy.binds(actor, delegate),
         may_correct=policy.speaks_for(actor, delegate),
         may_run=policy.looks_after(actor, delegate),
@@ -265,9 +267,13 @@ def answer_offer(delegate: Delegate, form: Form) -> ResponseReturnValue:
         answer = service.decline if request.form.get("answer") == "decline" else service.accept
         answer(delegate, actor=PORTAL, now=request_time())
         return redirect(url_for(".answer_offer", **(request.view_args or {})))
-    open_still = rules.unacceptable(delegate, now=request_time()) is None
-    page = "events/delegates/offer.html"
-    return form.page(page, delegate=delegate, event=delegate.event, open_still=open_still)
+    return form.page(
+        "events/delegates/offer.html",
+        delegate=delegate,
+        event=delegate.event,
+        contact=events.contact_of(delegate.event, now=request_time()),
+        open_still=rules.unacceptable(delegate, now=request_time()) is None,
+    )
 
 
 @bp.get("/<slug>/delegates")

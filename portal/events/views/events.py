@@ -63,6 +63,7 @@ def event(event: Event) -> ResponseReturnValue:
         event=event,
         phase=rules.phase(event, now=now),
         closed=closed,
+        contact=queries.contact_of(event, now=now),
         tickets=tickets,
         own=delegates.own_delegates(event, actor=actor) if actor else (),
         obstacles=obstacles(event, actor=actor, now=now) if actor and not closed else {},
@@ -135,6 +136,7 @@ def manage_event(event: Event) -> ResponseReturnValue:
         phase=rules.phase(event, now=now),
         by_hand=rules.offers_by_hand(event, now=now),
         moves=moves,
+        contact=queries.contact_of(event, now=now),
         settled=rules.why_not_editable(event, now=now),
         may_unpublish="unpublish" in moves and not service.has_registrations(event),
         lacking=lacking,
@@ -147,7 +149,8 @@ def manage_event(event: Event) -> ResponseReturnValue:
 def edit_event(event: Event, form: EditEventForm) -> ResponseReturnValue:
     """Change what an event says of itself and its terms."""
     if not form.accepted:
-        return form.page("events/manage/edit.html", event=event)
+        closed = rules.why_not_editable(event, now=request_time())
+        return form.page("events/manage/edit.html", event=event, closed=closed)
     arguments = {"version": form.edited_version.data, "picture": form.chosen_picture()}
     service.edit_event(
         event, form.terms(event), **arguments, actor=current_actor(), now=request_time()
@@ -208,7 +211,8 @@ def cancel_event(event: Event, form: CancelForm) -> ResponseReturnValue:
         flash(_("The event is cancelled, and everybody who is registered is told."), "good")
         return to_event(event)
     may = EVENT.offers("cancel", event, actor=current_actor())
-    return form.page("events/manage/cancel.html", event=event, may=may)
+    closed = rules.over(event, now=request_time())
+    return form.page("events/manage/cancel.html", event=event, may=may, closed=closed)
 
 
 @bp.post("/<slug>/duplicate")

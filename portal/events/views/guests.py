@@ -74,6 +74,7 @@ def registration_by_link(
         "events/registrations/by_link.html",
         delegate=row,
         event=row.event,
+        contact=events.contact_of(row.event, now=now),
         token=link_token(row),
         why=standing(row, ahead=ahead_of(row), now=now),
         active=row.state in ACTIVE_STATES and not rules.too_late(row, now=now),
@@ -88,6 +89,7 @@ def confirmation_page(pending: UnconfirmedRegistration, form: Form) -> ResponseR
         "events/registrations/confirm.html",
         registration=pending,
         event=pending.event,
+        contact=events.contact_of(pending.event, now=request_time()),
         places=tickets_of(pending.event_id)[pending.ticket],
         closed=rules.too_old(pending, now=request_time()),
     )

@@ -20,7 +20,7 @@ def ibc(make):
         registration_opens_at=datetime(2027, 5, 1, tzinfo=UTC),
         registration_closes_at=datetime(2027, 8, 20, 10, tzinfo=UTC),
         published_at=datetime(2027, 4, 1, tzinfo=UTC),
-        contact=make.Person(name="Ingrid Vik", email="ingrid@cluster.example"),
+        contact=make.staff("events", name="Ingrid Vik", email="ingrid@cluster.example"),
     )
     make.ticket(event, 12, name_en="Exhibitor", price_ore=450_000, vat_code="standard",
                 needs_purchase_reference=True)  # fmt: skip

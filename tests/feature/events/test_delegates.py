@@ -5,7 +5,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import select
 
-from portal.models import Delegate, DelegateState, OutgoingMail, VatCode
+from portal.events.mails.letters import link_token, offer_token
+from portal.models import Affiliation, Delegate, DelegateState, OutgoingMail, StaffRole, VatCode
 
 NOW = datetime(2027, 6, 1, 9, tzinfo=UTC)
 S = DelegateState
@@ -280,3 +281,47 @@ def test_why_somebody_cannot_be_registered_again_is_said(browser, make, ticket, 
     browser.sign_in(make.staff("events"), now=NOW)
     page = browser.fill("events.reinstate", {}, expect=422, id=place.id)
     assert "registered for this event already" in page.select_one(".errors").text
+
+
+def test_a_place_whose_holder_left_the_company_is_marked_until_a_colleague_has_it(
+    browser, session, make, ticket, company, anna
+):
+    delegate = make.delegate(
+        ticket, organisation=company, name="Anna", email=anna.email, person=anna
+    )
+    vacant = "Anna has left Nordlys AS, and nobody comes instead yet."
+    browser.sign_in(make.colleague(company, "administrator"), now=NOW)
+    assert vacant not in browser.get("events.delegate", id=delegate.id).text
+    role = session.scalars(select(Affiliation).filter_by(person_id=anna.id)).one()
+    browser.fill("members.end_affiliation", slug=company.slug, id=role.id)
+    banner = browser.get("events.delegate", id=delegate.id).select(".banner")[-1].text
+    assert vacant in banner
+    assert "Give it to a colleague" in banner
+    browser.fill("events.substitute", {"name": "Ola", "email": "ola@nordlys.no"}, id=delegate.id)
+    assert "has left" not in browser.get("events.delegate", id=delegate.id).text
+
+
+@pytest.mark.parametrize("is_staff", [True, False])
+def test_pages_and_letters_name_a_contact_only_while_they_are_of_the_team(
+    app, browser, session, make, ticket, company, anna, is_staff
+):
+    grant = {"starts_at": NOW - timedelta(days=9), "ends_at": None if is_staff else NOW}
+    ticket.event.contact = make.Person(name="Nora Dal", email="nora@cluster.example")
+    make.StaffGrant(person=ticket.event.contact, role=StaffRole.EVENTS, **grant)
+    delegate = offered(make, ticket, company, anna)
+    with app.app_context():
+        offer, link = offer_token(delegate), link_token(delegate)
+    for page in (
+        browser.get("events.event", slug="ibc"),
+        browser.get("events.answer_offer", token=offer),
+        browser.get("events.registration_by_link", token=link),
+    ):
+        whom = page.find("dt", string="Questions about the event").find_next("dd").text
+        assert whom.startswith("Nora Dal" if is_staff else "Write to us")
+        assert is_staff or "nora@" not in str(page)
+    browser.sign_in(make.staff("events"), now=NOW)
+    page = browser.get("events.manage_event", slug="ibc")
+    assert ("Nora Dal looks after no events any more" in page.text) is not is_staff
+    browser.fill("events.cancel", {"reason": "No room."}, id=delegate.id)
+    text = session.scalars(select(OutgoingMail.text).filter_by(recipient=anna.email)).one()
+    assert f"Ask {'Nora Dal' if is_staff else 'us'} whatever you want to know." in text
