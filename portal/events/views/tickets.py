@@ -4,7 +4,7 @@ from flask import flash, redirect, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
-from portal.events import policy
+from portal.events import policy, rules
 from portal.events.forms.tickets import (
     EditQuotaForm,
     EditTicketForm,
@@ -64,7 +64,8 @@ def remove_quota(quota: Quota) -> ResponseReturnValue:
 def add_ticket(event: Event, form: NewTicketForm) -> ResponseReturnValue:
     """Add a kind of ticket."""
     if not form.accepted:
-        return form.page("events/manage/add_ticket.html", event=event)
+        closed = rules.why_not_editable(event, now=request_time())
+        return form.page("events/manage/add_ticket.html", event=event, closed=closed)
     service.add_ticket(event, form.terms(), actor=current_actor(), now=request_time())
     flash(_("The ticket is added."), "good")
     return redirect_to_tickets(event)
@@ -75,7 +76,8 @@ def add_ticket(event: Event, form: NewTicketForm) -> ResponseReturnValue:
 def edit_ticket(ticket: TicketType, form: EditTicketForm) -> ResponseReturnValue:
     """Change a kind of ticket; what was taken keeps its price."""
     if not form.accepted:
-        return form.page("events/manage/edit_ticket.html", ticket=ticket)
+        closed = rules.why_not_editable(ticket.event, now=request_time())
+        return form.page("events/manage/edit_ticket.html", ticket=ticket, closed=closed)
     version = form.edited_version.data
     service.edit_ticket(
         ticket, form.terms(), version=version, actor=current_actor(), now=request_time()

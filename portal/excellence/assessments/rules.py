@@ -23,6 +23,10 @@ VISIT_OVER = Sentence(N_("The visit is over. Say first when the experts come."))
 TOO_EARLY = N_(
     "Freeze the evidence on %(day)s or later: the experts should read what is so when they come."
 )
+LATE = N_(
+    "This is late: the evidence was to be frozen by %(day)s, two weeks before the visit. You can"
+    " still freeze it. The experts have less time to read it."
+)
 NOT_OVER = Sentence(N_("Enter the result when the visit is over."))
 FROZEN = Sentence(N_("The evidence is frozen. Nothing in it can be changed any more."))
 STILL_NEW = Sentence(
@@ -69,6 +73,14 @@ def last_day_to_freeze(visit_starts_at: datetime) -> date:
     return own_day(visit_starts_at) - FREEZE_BY
 
 
+def late_to_freeze(assessment: Assessment, *, now: datetime) -> Sentence | None:
+    """Say that the day by which evidence should be frozen is past, if it is."""
+    starts = assessment.visit_starts_at
+    if starts is None or own_day(now) <= last_day_to_freeze(starts):
+        return None
+    return Sentence(LATE, {"day": last_day_to_freeze(starts)})
+
+
 def is_old(assessment: Assessment, *, now: datetime) -> bool:
     """Tell whether a visit was postponed, so that frozen evidence is older then than it may be."""
     frozen, starts = assessment.frozen_at, assessment.visit_starts_at
@@ -106,6 +118,11 @@ def not_over(assessment: Assessment, *, now: datetime) -> Sentence | None:
     """Say why there can be no result yet."""
     is_over = assessment.visit_ends_at is not None and assessment.visit_ends_at <= now
     return None if is_over else NOT_OVER
+
+
+def given_up(assessment: Assessment) -> Sentence | None:
+    """Say that an assessment was given up, if it was."""
+    return GIVEN_UP if assessment.state is AssessmentState.GIVEN_UP else None
 
 
 def not_preparing(assessment: Assessment) -> Sentence | None:

@@ -68,7 +68,8 @@ def article(article: Article) -> ResponseReturnValue:
 def edit_text(article: Article, form: TextForm) -> ResponseReturnValue:
     """Write another version."""
     if not form.accepted:
-        return form.page("news/manage/text.html", article=article)
+        closed = rules.why_closed(article)
+        return form.page("news/manage/text.html", article=article, closed=closed)
     version, actor = form.edited_version.data, current_actor()
     service.edit_text(article, form.text(), version=version, actor=actor, now=request_time())
     flash(_("The new version is kept."), "good")
@@ -80,7 +81,8 @@ def edit_text(article: Article, form: TextForm) -> ResponseReturnValue:
 def edit_details(article: Article, form: DetailsForm) -> ResponseReturnValue:
     """Change the details of an article."""
     if not form.accepted:
-        return form.page("news/manage/details.html", article=article)
+        closed = rules.why_closed(article)
+        return form.page("news/manage/details.html", article=article, closed=closed)
     version, actor = form.edited_version.data, current_actor()
     service.edit_details(article, form.details(), version=version, actor=actor, now=request_time())
     flash(_("Saved."), "good")

@@ -17,6 +17,7 @@ from portal.news.queries import articles as queries
 from portal.news.service import proposals
 from portal.news.service import publication as service
 from portal.news.views.blueprint import bp
+from portal.news.workflow import ARTICLE
 from portal.web.access import allows, current_actor, request_time
 
 
@@ -39,9 +40,9 @@ def submit(article: Article) -> ResponseReturnValue:
 def send_back(article: Article, form: ReturnForm) -> ResponseReturnValue:
     """Ask for changes."""
     if not form.accepted:
-        return form.page(
-            "news/manage/return.html", article=article, newest=queries.newest_version(article)
-        )
+        newest = queries.newest_version(article)
+        may = ARTICLE.offers("return", article, actor=current_actor())
+        return form.page("news/manage/return.html", article=article, newest=newest, may=may)
     note = form.note.data or ""
     service.send_back(article, note=note, actor=current_actor(), now=request_time())
     flash(_("It is a draft again."), "good")
@@ -126,7 +127,8 @@ def decline(article: Article, form: DeclineForm) -> ResponseReturnValue:
     """Say why a proposal becomes no article."""
     if not form.accepted:
         newest = queries.newest_version(article)
-        return form.page("news/manage/decline.html", article=article, newest=newest)
+        may = ARTICLE.offers("decline", article, actor=current_actor())
+        return form.page("news/manage/decline.html", article=article, newest=newest, may=may)
     reason = form.reason.data or ""
     proposals.decline(article, reason, actor=current_actor(), now=request_time())
     flash(_("Its proposer is told why."), "good")

@@ -58,8 +58,8 @@ def plan(
     same = queries.same_session(cohort, **asdict(words))  # sent again after going back
     if here := db.session.get(CohortSession, key) or same:
         return here
-    if cohort.state in {CohortState.COMPLETED, CohortState.CANCELLED}:
-        raise Refused(COHORT_OVER)
+    if reason := why_not_planned(cohort):
+        raise Refused(reason)
     if words.starts_at <= now and today(now=words.starts_at) < cohort.starts_on:
         raise Mistake("starts_at", NOT_IN_COHORT)
     require_before_end(cohort, words)
@@ -157,8 +157,20 @@ def require_not_cancelled(session: CohortSession, *, actor: Actor) -> None:
 def require_coming(session: CohortSession, *, actor: Actor, now: datetime) -> None:
     """Lock a session, and refuse when it is over or cancelled."""
     require_not_cancelled(session, actor=actor)
-    if session.starts_at <= now:
-        raise Refused(BEGUN)
+    if reason := why_not_editable(session, now=now):
+        raise Refused(reason)
+
+
+def why_not_planned(cohort: Cohort) -> Sentence | None:
+    """Say that a cohort has no more sessions, if it is over."""
+    return COHORT_OVER if cohort.state in {CohortState.COMPLETED, CohortState.CANCELLED} else None
+
+
+def why_not_editable(session: CohortSession, *, now: datetime) -> Sentence | None:
+    """Say that a session stays as it is, if it is cancelled or has begun."""
+    if session.cancelled_at:
+        return GONE
+    return BEGUN if session.starts_at <= now else None
 
 
 def record(action: CohortAction, session: CohortSession, *, actor: Actor, now: datetime) -> None:

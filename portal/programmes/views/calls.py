@@ -25,6 +25,7 @@ from portal.programmes.queries import stages as stage_queries
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.questions import CallPreview
 from portal.programmes.rules import calls as rules
+from portal.programmes.rules import offers as offer_rules
 from portal.programmes.rules import stages as stage_rules
 from portal.programmes.rules.conditions import conditions
 from portal.programmes.service import calls as service
@@ -39,7 +40,8 @@ from portal.web.forms.form import Form
 def make_call(cohort: Cohort, form: NewCallForm) -> ResponseReturnValue:
     """Draft a call for a cohort."""
     if not form.accepted:
-        return form.page("programmes/calls/make.html", cohort=cohort)
+        closed = offer_rules.cohort_over(cohort)
+        return form.page("programmes/calls/make.html", cohort=cohort, closed=closed)
     like, actor = form.model(), current_actor()
     call = service.make_call(cohort, form.terms(), like=like, actor=actor, now=request_time())
     flash(_("The call is drafted. Only the team sees it until you publish it."), "good")
@@ -83,7 +85,8 @@ def manage_call(call: Call) -> ResponseReturnValue:
 def edit_call(call: Call, form: EditCallForm) -> ResponseReturnValue:
     """Change what a call says."""
     if not form.accepted:
-        return form.page("programmes/calls/edit.html", call=call)
+        closed = rules.not_editable(call)
+        return form.page("programmes/calls/edit.html", call=call, closed=closed)
     version = form.edited_version.data
     service.edit_call(
         call, form.terms(), version=version, actor=current_actor(), now=request_time()
@@ -206,7 +209,8 @@ def unpublish_call(call: Call) -> ResponseReturnValue:
 def cancel_call(call: Call, form: CancelCallForm) -> ResponseReturnValue:
     """Cancel a call, with a reason that applicants read."""
     if not form.accepted:
-        return form.page("programmes/calls/cancel.html", call=call)
+        may = CALL.offers("cancel", call, actor=current_actor())
+        return form.page("programmes/calls/cancel.html", call=call, may=may)
     arguments: dict[str, Any] = {
         "reason": form.reason.data or "",
         "by_language": form.reason_by_language(),

@@ -30,7 +30,8 @@ def redirect_to_session(session: CohortSession) -> ResponseReturnValue:
 def plan_cohort_session(cohort: Cohort, form: PlanSessionForm) -> ResponseReturnValue:
     """Plan a session of a whole cohort."""
     if not form.accepted:
-        return form.page("programmes/sessions/plan.html", cohort=cohort)
+        closed = service.why_not_planned(cohort)
+        return form.page("programmes/sessions/plan.html", cohort=cohort, closed=closed)
     key, actor, now = form.key.data, current_actor(), request_time()
     session = service.plan(cohort, form.words(), key=key, actor=actor, now=now)
     if session.starts_at <= now:
@@ -74,7 +75,8 @@ def cohort_session_calendar(session: CohortSession) -> ResponseReturnValue:
 def edit_cohort_session(session: CohortSession, form: EditSessionForm) -> ResponseReturnValue:
     """Change a session that is to come."""
     if not form.accepted:
-        return form.page("programmes/sessions/edit.html", session=session)
+        closed = service.why_not_editable(session, now=request_time())
+        return form.page("programmes/sessions/edit.html", session=session, closed=closed)
     arguments = {
         "version": form.edited_version.data,
         "actor": current_actor(),

@@ -40,6 +40,7 @@ from portal.programmes.service import returns
 from portal.programmes.views.blueprint import bp
 from portal.programmes.workflow import PARTICIPATION
 from portal.web.access import allows, current_actor, request_time, sees
+from portal.web.forms.form import Form
 
 #: How a company stands that owes what there is to do at the start.
 NEW = ParticipationState.ONBOARDING
@@ -176,6 +177,13 @@ def move_participation(moved: ParticipationMove) -> ResponseReturnValue:
     return redirect_to_cohort(moved.participation.id)
 
 
+def departure_page(form: Form, participation: Participation, move: str) -> ResponseReturnValue:
+    """Ask why a company's part ends, or say that it cannot end so now."""
+    may = PARTICIPATION.offers(move, participation, actor=current_actor())
+    page = "programmes/cohorts/depart.html"
+    return form.page(page, participation=participation, move=move, may=may)
+
+
 @bp.route("/participations/<uuid:id>/finish", methods=["GET", "POST"])
 @allows(policy.guides, on=queries.participation, form=TerminationForm)
 def finish_participation(
@@ -183,8 +191,7 @@ def finish_participation(
 ) -> ResponseReturnValue:
     """Let a company finish without graduating."""
     if not form.accepted:
-        around = {"participation": participation, "move": "finish"}
-        return form.page("programmes/cohorts/depart.html", **around)
+        return departure_page(form, participation, "finish")
     arguments: dict[str, Any] = {
         "reason": form.reason.data or "",
         "by_language": form.reason_by_language(),
@@ -199,8 +206,7 @@ def finish_participation(
 def leave_cohort(participation: Participation, form: DepartureForm) -> ResponseReturnValue:
     """Let a company leave before the end."""
     if not form.accepted:
-        around = {"participation": participation, "move": "leave"}
-        return form.page("programmes/cohorts/depart.html", **around)
+        return departure_page(form, participation, "leave")
     reason = form.reason.data or ""
     service.leave(participation, reason=reason, actor=current_actor(), now=request_time())
     flash(_("The company has left the cohort. Its place is free."))
@@ -212,8 +218,7 @@ def leave_cohort(participation: Participation, form: DepartureForm) -> ResponseR
 def end_participation(participation: Participation, form: EndForm) -> ResponseReturnValue:
     """End a company's participation."""
     if not form.accepted:
-        around = {"participation": participation, "move": "terminate"}
-        return form.page("programmes/cohorts/depart.html", **around)
+        return departure_page(form, participation, "terminate")
     arguments: dict[str, Any] = {
         "reason": form.reason.data or "",
         "by_language": form.reason_by_language(),

@@ -142,7 +142,8 @@ def waive_figures(figure_request: FigureRequest, form: WaiveFiguresForm) -> Resp
 def ask_back(figure_request: FigureRequest, form: QuestionForm) -> ResponseReturnValue:
     """Ask a company about its figures."""
     if not form.accepted:
-        return form.page("programmes/figures/ask_back.html", figure_request=figure_request)
+        may = FIGURES.offers("return", figure_request, actor=current_actor())
+        return form.page("programmes/figures/ask_back.html", figure_request=figure_request, may=may)
     question = form.question.data or ""
     service.ask_back(figure_request, question, actor=current_actor(), now=request_time())
     flash(_("The company has got your question."))

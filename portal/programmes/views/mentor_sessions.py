@@ -170,7 +170,9 @@ def remove_free(mentor: Mentor) -> ResponseReturnValue:
 def report(session: MentorSession, form: ReportForm) -> ResponseReturnValue:
     """Say as a mentor whether one met, and write down what was said and agreed."""
     if not form.accepted:
-        return form.page("programmes/mentors/report.html", session=session)
+        may = MENTOR_SESSION.offers("hold", session, actor=current_actor())
+        closed = rules.NOT_YET if may and session.starts_at > request_time() else None
+        return form.page("programmes/mentors/report.html", session=session, may=may, closed=closed)
     actor, now = current_actor(), request_time()
     if "outcome" in form:
         mentor_reports.report(session, form.absent(), form.session_notes(), actor=actor, now=now)

@@ -31,7 +31,8 @@ from portal.web.access import allows, current_actor, request_time, sees
 def plan_milestone(participation: Participation, form: MilestoneForm) -> ResponseReturnValue:
     """Plan a milestone of a company."""
     if not form.accepted:
-        return form.page("programmes/cohorts/plan.html", participation=participation)
+        closed = cohort_rules.not_in_cohort(participation)
+        return form.page("programmes/cohorts/plan.html", participation=participation, closed=closed)
     service.plan(participation, form.words(), actor=current_actor(), now=request_time())
     flash(_("The milestone is planned."))
     return redirect(url_for(".participation", id=participation.id))
@@ -66,7 +67,12 @@ def redirect_to_milestone(milestone: Milestone) -> ResponseReturnValue:
 def edit_milestone(milestone: Milestone, form: EditMilestoneForm) -> ResponseReturnValue:
     """Reword a milestone or move its day."""
     if not form.accepted:
-        return form.page("programmes/cohorts/edit_milestone.html", milestone=milestone)
+        closed = cohort_rules.not_in_cohort(milestone.participation) or cohort_rules.not_editable(
+            milestone
+        )
+        return form.page(
+            "programmes/cohorts/edit_milestone.html", milestone=milestone, closed=closed
+        )
     arguments = {
         "version": form.edited_version.data,
         "actor": current_actor(),

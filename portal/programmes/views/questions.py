@@ -88,7 +88,8 @@ def remove_section(section: Section) -> ResponseReturnValue:
 def add_question(new: NewQuestion, form: NewQuestionForm) -> ResponseReturnValue:
     """Add a question."""
     if not form.accepted:
-        return form.page("programmes/questions/add.html", new=new)
+        closed = rules.not_editable(new.section.form)
+        return form.page("programmes/questions/add.html", new=new, closed=closed)
     service.add_question(
         new.section, new.kind, form.words(), actor=current_actor(), now=request_time()
     )
@@ -101,7 +102,8 @@ def add_question(new: NewQuestion, form: NewQuestionForm) -> ResponseReturnValue
 def edit_question(question: Question, form: EditQuestionForm) -> ResponseReturnValue:
     """Reword a question."""
     if not form.accepted:
-        return form.page("programmes/questions/edit.html", question=question)
+        closed = rules.not_editable(question.section.form)
+        return form.page("programmes/questions/edit.html", question=question, closed=closed)
     version, actor = form.edited_version.data, current_actor()
     service.edit_question(question, form.words(), version=version, actor=actor, now=request_time())
     flash(_("Saved."), "good")

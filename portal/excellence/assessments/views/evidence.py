@@ -38,7 +38,9 @@ def freeze(assessment: Assessment, form: FreezeForm) -> ResponseReturnValue:
         "excellence/assessments/freeze.html",
         assessment=assessment,
         overview=overview_of(assessment),
+        closed=rules.not_preparing(assessment),
         unready=rules.not_freezable(assessment, now=now),
+        late=rules.late_to_freeze(assessment, now=now),
     )
 
 

@@ -4,7 +4,7 @@ from flask import flash, redirect, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
-from portal.excellence.assessments import policy
+from portal.excellence.assessments import policy, rules
 from portal.excellence.assessments.forms.experts import AnswerForm
 from portal.excellence.assessments.queries import assessments as queries
 from portal.excellence.assessments.queries import packs
@@ -43,7 +43,10 @@ def answer(question: ExpertQuestion, form: AnswerForm) -> ResponseReturnValue:
     """Answer what an expert asked."""
     id = question.expert.assessment_id
     if not form.accepted:
-        return form.page("excellence/assessments/answer.html", question=question, id=id)
+        closed = rules.given_up(question.expert.assessment)
+        return form.page(
+            "excellence/assessments/answer.html", question=question, id=id, closed=closed
+        )
     text, version = form.answer.data or "", form.edited_version.data
     service.answer(question, text, version=version, actor=current_actor(), now=request_time())
     flash(_("Your answer is sent."), "good")

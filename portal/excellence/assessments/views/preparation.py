@@ -140,7 +140,8 @@ def question_context(score: AssessmentScore) -> dict[str, object]:
 def add_document(score: AssessmentScore, form: DocumentForm) -> ResponseReturnValue:
     """Add a document that shows something."""
     if not form.accepted or form.file.upload is None:
-        return form.page("excellence/assessments/add_document.html", score=score)
+        closed = rules.not_preparing(score.assessment)
+        return form.page("excellence/assessments/add_document.html", score=score, closed=closed)
     title, upload, key = form.title.data or "", form.file.upload, form.key.data
     service.add_document(score, title, upload, key=key, actor=current_actor(), now=request_time())
     flash(_("The document is added."), "good")

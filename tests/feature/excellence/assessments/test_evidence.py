@@ -173,6 +173,14 @@ def test_who_freezes_evidence_late_and_for_nobody_reads_what_is_left_to_do(brows
     assert "Invite the experts, so that they can read it." in page.text
 
 
+@pytest.mark.parametrize(("days_left", "is_late"), [(14, False), (13, True)])
+def test_who_freezes_late_is_told_so_on_the_form(browser, ready, days_left, is_late):
+    ready.visit_starts_at = days(days_left)
+    page = browser.get("assessments.freeze", id=ready.id)
+    assert ("This is late: the evidence was to be frozen by" in page.text) is is_late
+    browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
+
+
 def test_experts_read_how_a_value_came_to_be_as_it_is_when_it_is_frozen(
     app, browser, session, make, ready, office
 ):

@@ -1,0 +1,117 @@
+"""Long forms say when they are opened that their subject has moved on, before anybody types."""
+
+from datetime import timedelta
+
+import pytest
+
+from portal.models import (
+    ArticleState,
+    CallState,
+    CohortState,
+    MilestoneState,
+    ParticipationState,
+    SessionState,
+)
+from tests.factories.base import days
+from tests.factories.members import LONG_AGO
+
+
+@pytest.fixture
+def refusal(browser, make):
+    """Return what a page says in place of its form."""
+    browser.sign_in(make.staff("administrator"))
+
+    def read(endpoint, **address):
+        page = browser.get(endpoint, **address)
+        assert not page.select("main form"), endpoint
+        assert page.main.find("a", string="Back"), endpoint
+        [banner] = page.select("main .banner")
+        return banner.text
+
+    return read
+
+
+@pytest.mark.parametrize(
+    "terms", [{"past": True}, {"state": "cancelled", "cancelled_at": LONG_AGO}]
+)
+def test_an_event_that_is_over_or_cancelled(make, refusal, terms):
+    event = make.Event(**terms)
+    ticket = make.ticket(event, 3)
+    assert "over or cancelled" in refusal("events.edit_event", slug=event.slug)
+    assert "over or cancelled" in refusal("events.add_ticket", slug=event.slug)
+    assert "over or cancelled" in refusal("events.edit_ticket", id=ticket.id)
+
+
+def test_an_event_that_is_over_is_not_offered_to_be_cancelled(make, refusal):
+    assert "This event is over." in refusal("events.cancel_event", slug=make.Event(past=True).slug)
+
+
+def test_an_article_that_is_put_away(make, refusal):
+    article = make.article(state=ArticleState.ARCHIVED)
+    for endpoint in ("news.edit_text", "news.edit_details"):
+        assert "This article is put away." in refusal(endpoint, id=article.id)
+    for endpoint in ("news.send_back", "news.decline"):
+        assert "This cannot be done now. It is “Archived”." in refusal(endpoint, id=article.id)
+
+
+def test_a_call_that_is_cancelled(make, refusal):
+    call = make.Call(state=CallState.CANCELLED)
+    assert "is not edited any more" in refusal("programmes.edit_call", id=call.id)
+    assert "It is “Cancelled”." in refusal("programmes.cancel_call", id=call.id)
+
+
+def test_questions_that_are_published(make, refusal):
+    [section] = make.questions(make.Call(), "short").sections
+    assert "are published" in refusal("programmes.add_question", id=section.id, kind="long")
+    assert "are published" in refusal("programmes.edit_question", id=section.questions[0].id)
+
+
+def test_a_cohort_that_is_over(make, refusal):
+    cohort = make.Cohort(state=CohortState.CANCELLED)
+    for endpoint in ("programmes.make_call", "programmes.plan_cohort_session"):
+        assert "This cohort is over." in refusal(endpoint, id=cohort.id)
+
+
+def test_a_session_of_a_cohort_that_is_cancelled_or_has_begun(make, refusal):
+    cancelled = make.CohortSession(cancelled_at=days(-1))
+    assert "is cancelled" in refusal("programmes.edit_cohort_session", id=cancelled.id)
+    begun = make.CohortSession(starts_at=days(-1))
+    assert "has begun" in refusal("programmes.edit_cohort_session", id=begun.id)
+
+
+def test_a_company_that_has_left(make, refusal):
+    place = make.Participation(state=ParticipationState.LEFT_EARLY, left_on=days(0).date())
+    milestone = make.Milestone(participation=place)
+    assert "not in the cohort" in refusal("programmes.plan_milestone", id=place.id)
+    assert "not in the cohort" in refusal("programmes.edit_milestone", id=milestone.id)
+    for endpoint in ("finish_participation", "leave_cohort", "end_participation"):
+        assert "This cannot be done now." in refusal(f"programmes.{endpoint}", id=place.id)
+
+
+def test_a_milestone_that_is_dropped(make, refusal):
+    milestone = make.Milestone(state=MilestoneState.DROPPED)
+    assert "not edited any more" in refusal("programmes.edit_milestone", id=milestone.id)
+
+
+def test_figures_that_nobody_has_told(make, refusal):
+    assert "This cannot be done now." in refusal("programmes.ask_back", id=make.FigureRequest().id)
+
+
+def test_a_time_with_a_mentor_that_is_to_come_or_cancelled(browser, make, refusal):
+    time = make.MentorSession(booked=True)
+    browser.sign_in(time.mentor.person)
+    assert "once it has begun" in refusal("mentors.report", id=time.id)
+    time.state, time.starts_at = SessionState.CANCELLED, time.starts_at - timedelta(days=9)
+    assert "It is “Cancelled”." in refusal("mentors.report", id=time.id)
+
+
+def test_evidence_that_is_frozen_or_given_up(browser, make, refusal):
+    assessment = make.FrozenAssessment()
+    indicator = make.Indicator(indicator_set=assessment.indicator_set, position=1)
+    make.AssessmentScore(assessment=assessment, indicator=indicator)
+    question = make.ExpertQuestion(expert__assessment=assessment, indicator=indicator)
+    assert "is frozen" in refusal("assessments.add_document", id=assessment.id, position=1)
+    assert "is frozen" in refusal("assessments.freeze", id=assessment.id)
+    browser.send("assessments.give_up", {"reason": "Too early"}, id=assessment.id)
+    browser.get("assessments.index")  # where that is said
+    assert "was given up" in refusal("assessments.answer", id=question.id)
