@@ -79,3 +79,18 @@ def test_unchanged_figures_are_two_taps_after_the_letter(
         phone.sees("Thank you. Your figures are in.")
         assert taps.number == 2
         pass_time(timedelta(days=366))
+
+
+@pytest.mark.variants(PHONE)
+def test_every_row_of_buttons_above_a_request_fills_a_phone(db_session, make, credentials, visitor):
+    staff = make.staff("programmes", **credentials)
+    request = make.FigureRequest()
+    db_session.commit()
+    visitor.sign_in(staff.email)
+    visitor.go(f"/programmes/manage/figure-requests/{request.id}")
+    buttons = visitor.page.locator(".heading .buttons")
+    boxes = [button.bounding_box() for button in buttons.locator(".btn").all()]
+    ends_of_rows = {round(box["y"]): box["x"] + box["width"] for box in boxes}
+    whole = buttons.bounding_box()
+    for end in ends_of_rows.values():
+        assert end == pytest.approx(whole["x"] + whole["width"], abs=1)
