@@ -28,7 +28,7 @@ def manage() -> ResponseReturnValue:
         "news/manage/list.html",
         chosen=filters,
         phases=list(ArticlePhase),
-        found=queries.articles(filters, request.args.get("mark"), now=now),
+        page=queries.articles(filters, request.args.get("mark"), now=now),
         phase_of=lambda row: rules.phase(row, now=now),
     )
 
@@ -95,7 +95,7 @@ def versions(article: Article) -> ResponseReturnValue:
     """List what an article has said, the newest first."""
     page = queries.versions(article, request.args.get("mark"))
     newest = queries.newest_version(article)
-    return render_template("news/manage/versions.html", article=article, newest=newest, found=page)
+    return render_template("news/manage/versions.html", article=article, newest=newest, page=page)
 
 
 @bp.get("/manage/<uuid:id>/versions/<int(max=999999):number>")

@@ -23,7 +23,7 @@ def proposals() -> ResponseReturnValue:
     actor, now = current_actor(), request_time()
     return render_template(
         "news/proposals/list.html",
-        found=queries.proposals(request.args.get("mark"), actor=actor),
+        page=queries.proposals(request.args.get("mark"), actor=actor),
         phase_of=lambda row: rules.phase(row, now=now),
         may_propose=policy.proposes(actor),
     )

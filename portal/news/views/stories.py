@@ -21,7 +21,7 @@ def render_list(subject: Subject, endpoint: str, **place: object) -> ResponseRet
     return render_template(
         "news/index.html",
         subject=subject,
-        found=queries.stories(subject, request.args.get("mark"), actor=actor, now=request_time()),
+        page=queries.stories(subject, request.args.get("mark"), actor=actor, now=request_time()),
         endpoint=endpoint,
         feed="news.news_feed" if subject.kind == ALL else f"{endpoint}_feed",
         place=place,

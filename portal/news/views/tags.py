@@ -20,7 +20,7 @@ from portal.web.access import allows, current_actor, request_time, signed_in
 def tags() -> ResponseReturnValue:
     """List the tags with how much has each."""
     page = queries.tags(request.args.get("mark"))
-    return render_template("news/manage/tags.html", found=page, most=queries.COUNTED)
+    return render_template("news/manage/tags.html", page=page, most=queries.COUNTED)
 
 
 @bp.route("/manage/tags/new", methods=["GET", "POST"])

@@ -54,10 +54,10 @@ def euros(number):
 
 def granted(company, scheme, number, *, about, staff, now=NOW):
     with transaction():
-        found = [db.session.get_one(type(row), row.id) for row in (company, scheme, about)]
-        words = AidWords(scheme=found[1], purpose="A place in the accelerator")
+        rows = [db.session.get_one(type(row), row.id) for row in (company, scheme, about)]
+        words = AidWords(scheme=rows[1], purpose="A place in the accelerator")
         entry = ledger.grant(
-            found[0], euros(number), words, about=found[2], actor=actor(staff), now=now
+            rows[0], euros(number), words, about=rows[2], actor=actor(staff), now=now
         )
         return entry.id
 
@@ -212,8 +212,8 @@ def test_companies_under_one_control_share_the_room(app, session, make, company,
             before = queries.room(company.id, scheme, on=NOW.date())
             assert before.left_on(NOW.date()) == 220_000_00
         with transaction():
-            found = db.session.get_one(type(link), link.id)
-            undertakings.judge_link(found, controls=True, actor=actor(staff), now=NOW)
+            stored_link = db.session.get_one(type(link), link.id)
+            undertakings.judge_link(stored_link, controls=True, actor=actor(staff), now=NOW)
         with transaction(writing=False):
             for each, alone in ((parent, 100_000_00), (company, 220_000_00)):
                 room = queries.room(each.id, scheme, on=NOW.date())
@@ -234,14 +234,14 @@ def test_what_is_taken_back_frees_the_room_of_its_own_day(
     session.commit()
     with app.app_context():
         with transaction():
-            found = db.session.get_one(AidEntry, entry.id)
+            stored_entry = db.session.get_one(AidEntry, entry.id)
             back = ledger.take_back(
-                found, 200_000_00, reason="Left early", actor=actor(staff), now=later
+                stored_entry, 200_000_00, reason="Left early", actor=actor(staff), now=later
             )
             assert (back.granted_on, back.created_at) == (date(2025, 1, 10), later)
         with transaction(), pytest.raises(Refused, match="more than was given"):
-            found = db.session.get_one(AidEntry, entry.id)
-            ledger.take_back(found, 1, reason="Again", actor=actor(staff), now=NOW)
+            stored_entry = db.session.get_one(AidEntry, entry.id)
+            ledger.take_back(stored_entry, 1, reason="Again", actor=actor(staff), now=NOW)
         with transaction(writing=False):
             room = queries.room(company.id, scheme, on=date(2028, 6, 1))
             assert room.left_on(date(2028, 6, 1)) == 300_000_00

@@ -28,12 +28,12 @@ class Paper:
     offers: dict  # company and cents, by what is offered
 
     def together(self, company, day):
-        found = {company}
+        group = {company}
         for _round in range(COMPANIES):
             for two, first, ended in self.links:
-                if first <= day < ended and found & two:
-                    found |= two
-        return found
+                if first <= day < ended and group & two:
+                    group |= two
+        return group
 
     def room(self, company, day, *, but=None):
         ours, first = self.together(company, day), day - relativedelta(years=3)

@@ -33,8 +33,8 @@ def staff(browser, make):
 
 def test_a_list_from_a_spreadsheet_is_entered(browser, session, company, staff):
     browser.fill("aid.enter_list", {"scheme": "small", "lines": LIST})
-    found = session.scalars(select(AidEntry).order_by(AidEntry.granted_on)).all()
-    assert [(e.granted_on, e.cents, e.kind) for e in found] == [
+    entries = session.scalars(select(AidEntry).order_by(AidEntry.granted_on)).all()
+    assert [(e.granted_on, e.cents, e.kind) for e in entries] == [
         (date(2024, 3, 1), 5_000_00, AidKind.DECLARED),
         (date(2025, 12, 31), 10_000_50, AidKind.EARLIER),
     ]

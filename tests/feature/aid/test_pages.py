@@ -141,8 +141,8 @@ def test_a_button_pressed_twice_writes_one_line(browser, session, make, company,
             browser.send(page, answers, **about)
         answers["key"] = str(uuid4())  # who goes back gets a new form with the old answers
         browser.send(page, answers, **about, expect=422)
-        found = session.scalars(select(AidEntry.cents).order_by(AidEntry.created_at)).all()
-        assert found == lines[:number]
+        cents = session.scalars(select(AidEntry.cents).order_by(AidEntry.created_at)).all()
+        assert cents == lines[:number]
 
 
 def test_a_company_declares_what_others_gave_it(browser, session, make, company, founder):
@@ -334,8 +334,8 @@ def test_the_programme_team_gets_a_letter_about_a_grant_to_correct_in_the_regist
     def letters():
         with app.app_context():
             jobs.remind_of_register()
-        found = select(OutgoingMail).where(OutgoingMail.subject.contains("public register"))
-        return session.scalars(found.order_by(OutgoingMail.id)).all()
+        query = select(OutgoingMail).where(OutgoingMail.subject.contains("public register"))
+        return session.scalars(query.order_by(OutgoingMail.id)).all()
 
     assert len(letters()) == 1
     line = "Grants to enter or correct in the public register: 1"

@@ -49,8 +49,8 @@ def public(browser):
 
 
 def test_the_public_calendar_is_read_back_as_it_was_meant(browser, ibc):
-    found, calendar = public(browser)
-    entry = found[f"event-{ibc.id}@portal"]
+    events, calendar = public(browser)
+    entry = events[f"event-{ibc.id}@portal"]
     assert str(entry["SUMMARY"]) == "Joint stand; at IBC, Amsterdam"
     assert entry.decoded("DTSTART") == datetime(2027, 9, 10, 8, tzinfo=UTC)
     hours = "Friday 10 September 2027 at 10:00 to Monday 13 September 2027 at 18:00 Amsterdam time"
@@ -73,15 +73,15 @@ def test_the_public_calendar_holds_what_is_public_and_what_fell_away(browser, ma
     )  # fmt: skip
     make.Event(title_en="Long gone", starts_at=NOW - timedelta(days=70),
                ends_at=NOW - timedelta(days=61))  # fmt: skip
-    found, _calendar = public(browser)
-    assert {str(entry["SUMMARY"]) for entry in found.values()} == {
+    events, _calendar = public(browser)
+    assert {str(entry["SUMMARY"]) for entry in events.values()} == {
         "Joint stand; at IBC, Amsterdam", "Cancelled: Called off",
     }  # fmt: skip
-    entry = found[f"event-{off.id}@portal"]
+    entry = events[f"event-{off.id}@portal"]
     assert (str(entry["STATUS"]), int(entry["SEQUENCE"])) == ("CANCELLED", 1)
     at(NOW + timedelta(days=2))
-    found, _calendar = public(browser)
-    assert f"event-{off.id}@portal" not in found
+    events, _calendar = public(browser)
+    assert f"event-{off.id}@portal" not in events
 
 
 def test_an_unchanged_calendar_is_not_sent_again(browser, at, ibc):

@@ -55,8 +55,8 @@ def read(session, another_browser):
         if response.status_code == 304:
             return "unchanged"
         marks[path] = response.headers["ETag"]
-        found = Calendar.from_ical(response.data).walk("VEVENT")
-        return next((told(entry) for entry in found if entry["UID"] == uid), None)
+        events = Calendar.from_ical(response.data).walk("VEVENT")
+        return next((told(entry) for entry in events if entry["UID"] == uid), None)
 
     return ask
 

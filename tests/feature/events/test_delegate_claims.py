@@ -23,8 +23,8 @@ def holder_of(session, place):
 
 def address_in_letter(session, part):
     session.rollback()
-    found = select(OutgoingMail).where(OutgoingMail.recipient == "ingrid@example.org")
-    return path_in(session.scalars(found.order_by(OutgoingMail.id.desc())).first(), part)
+    query = select(OutgoingMail).where(OutgoingMail.recipient == "ingrid@example.org")
+    return path_in(session.scalars(query.order_by(OutgoingMail.id.desc())).first(), part)
 
 
 @pytest.fixture

@@ -28,9 +28,9 @@ def ticket(make):
         registration_opens_at=NOW - timedelta(days=1),
         registration_closes_at=NOW + timedelta(days=60),
     )
-    found = make.ticket(event, 3, name_en="Exhibitor")
-    found.quotas[0].name_en = "Stand"
-    return found
+    exhibitor = make.ticket(event, 3, name_en="Exhibitor")
+    exhibitor.quotas[0].name_en = "Stand"
+    return exhibitor
 
 
 @pytest.fixture
@@ -75,9 +75,9 @@ LISTS = [
 
 @pytest.mark.both_databases
 def test_the_list_is_filtered_and_sorted(browser, delegates, team, subtests):
-    for given, found in LISTS:
+    for given, expected_names in LISTS:
         with subtests.test(given=given):
-            assert names(browser.get("events.delegates", slug="ibc", **given)) == found
+            assert names(browser.get("events.delegates", slug="ibc", **given)) == expected_names
 
 
 @pytest.mark.both_databases

@@ -111,8 +111,8 @@ def test_who_got_no_answer_reads_after_the_event_that_there_was_no_place(
     browser.sign_in(boss, now=ticket.event.ends_at)
     page = browser.get("events.delegate", id=waits.id)
     assert "there was no place" in page.select_one(".lead").text
-    found = browser.get("events.registrations", past=1).select(".status")
-    assert [each.text for each in found] == ["Got no place", "Got no place"]
+    statuses = browser.get("events.registrations", past=1).select(".status")
+    assert [each.text for each in statuses] == ["Got no place", "Got no place"]
 
 
 def test_a_place_is_given_to_a_colleague(browser, make, session, ticket, company, boss, anna):

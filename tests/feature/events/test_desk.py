@@ -40,9 +40,9 @@ def test_offered_places_stand_on_the_desks_of_those_who_can_accept_them(browser,
     make.delegate(ticket, "offered", name="Elsewhere")
     for somebody in (anna, make.colleague(company, "representative")):
         browser.sign_in(somebody, now=NOW)
-        found = lines(browser)
-        assert list(found) == ["A place at IBC for Anna"]
-        assert found["A place at IBC for Anna"][1] == "1 day left"
+        desk_lines = lines(browser)
+        assert list(desk_lines) == ["A place at IBC for Anna"]
+        assert desk_lines["A place at IBC for Anna"][1] == "1 day left"
         page = browser.get("site.desk")
         assert page.select(f"a[href='/events/delegates/{place.id}']")
     browser.sign_in(make.colleague(company, "member"), now=NOW)

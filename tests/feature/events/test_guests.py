@@ -52,8 +52,8 @@ def actions(app, session, ticket):
 
 
 def letters(session, address="anna@example.org"):
-    found = select(OutgoingMail).where(OutgoingMail.recipient == address)
-    return session.scalars(found.order_by(OutgoingMail.created_at, OutgoingMail.id)).all()
+    query = select(OutgoingMail).where(OutgoingMail.recipient == address)
+    return session.scalars(query.order_by(OutgoingMail.created_at, OutgoingMail.id)).all()
 
 
 def link(session, address="anna@example.org"):

@@ -284,8 +284,8 @@ def test_everybody_is_told_of_another_hall(browser, make, session, app, team, ib
     with app.test_request_context():
         jobs.drain()
     session.rollback()
-    found = select(OutgoingMail.text).where(OutgoingMail.recipient == "anna@example.org")
-    text = " ".join(session.scalar(found).split())
+    query = select(OutgoingMail.text).where(OutgoingMail.recipient == "anna@example.org")
+    text = " ".join(session.scalar(query).split())
     assert f"takes place in {ibc.place} (Hall 7)." in text
     assert "Why: Water." in text
     assert "was to begin" not in text
@@ -299,8 +299,8 @@ def test_another_town_is_told_with_its_address(browser, make, session, app, team
     with app.test_request_context():
         jobs.drain()
     session.rollback()
-    found = select(OutgoingMail.text).where(OutgoingMail.recipient == "anna@example.org")
-    text = " ".join(session.scalar(found).split())
+    query = select(OutgoingMail.text).where(OutgoingMail.recipient == "anna@example.org")
+    text = " ".join(session.scalar(query).split())
     assert "takes place in Rotterdam (Ahoy)." in text
     assert "was to begin" not in text
     assert "was to begin" not in browser.get("events.event", slug="ibc").text

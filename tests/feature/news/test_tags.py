@@ -41,9 +41,9 @@ def test_a_tag_is_renamed_and_found_by_its_new_name_at_its_old_address(
     desk.fill("news.edit_tag", FERRIES, id=tag.id)
     work()
     assert "Ferries" in browser.get("news.tag", key="boats").h1.text
-    found = browser.get("search.results", q="ferries").main.text
-    assert "It sails" in found
-    assert "Rederiet" in found
+    results = browser.get("search.results", q="ferries").main.text
+    assert "It sails" in results
+    assert "Rederiet" in results
     stale = FERRIES | {"label_en": "Ships", "edited_version": "1"}
     desk.send("news.edit_tag", stale, id=tag.id, expect=409)
 

@@ -20,9 +20,9 @@ from tests.support.statements import recorded_statements
 
 @pytest.fixture
 def call(make):
-    found = make.Call(title_en="Accelerator, spring")
-    make.questions(found, "short", "number")
-    return found
+    spring_call = make.Call(title_en="Accelerator, spring")
+    make.questions(spring_call, "short", "number")
+    return spring_call
 
 
 @pytest.fixture

@@ -16,9 +16,9 @@ from tests.support.browser import filled_in
 
 @pytest.fixture
 def call(make):
-    found = make.Call(title_en="Accelerator, spring")
-    make.questions(found, "short", "number")
-    return found
+    spring_call = make.Call(title_en="Accelerator, spring")
+    make.questions(spring_call, "short", "number")
+    return spring_call
 
 
 @pytest.fixture

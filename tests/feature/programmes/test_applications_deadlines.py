@@ -26,9 +26,9 @@ S = ApplicationState
 @pytest.fixture
 def call(make, team):
     titles = {"title_en": "Accelerator, spring", "title_nb": "Akselerator, vår"}
-    found = make.Call(**titles, contact=team)
-    make.questions(found, "short", "number")
-    return found
+    spring_call = make.Call(**titles, contact=team)
+    make.questions(spring_call, "short", "number")
+    return spring_call
 
 
 @pytest.fixture

@@ -74,8 +74,8 @@ def test_those_come_first_who_need_somebody_each_with_the_reason(browser, make, 
     assert "Nothing heard since" in row_of(page, "Silent")
     assert "2 of 2" in row_of(page, "Used")
     assert "hour with a mentor" in row_of(page, "Used")
-    for need, found in (("any", 4), ("silent", 1), ("missed", 1), ("figures", 1), ("", 5)):
-        assert len(names(browser.get("programmes.cohort", id=cohort.id, need=need))) == found, need
+    for need, count in (("any", 4), ("silent", 1), ("missed", 1), ("figures", 1), ("", 5)):
+        assert len(names(browser.get("programmes.cohort", id=cohort.id, need=need))) == count, need
     page = browser.get("programmes.cohort", id=cohort.id, need="silent")
     assert "need%3Dsilent" in page.select_one("a[href*='/talks/new']")["href"]
     page = browser.get("programmes.cohort", id=cohort.id, state="paused")
@@ -231,9 +231,9 @@ def test_all_get_a_milestone_of_the_programme_once(browser, session, make, team,
     assert "There is a milestone of this name already." in page.text
     for _click in range(2):
         browser.fill("programmes.give_milestone", id=cohort.id)
-    found = session.scalars(select(Milestone)).all()
-    assert {each.participation_id for each in found} == {one.id, two.id}
-    assert {each.due_on for each in found} == {LONG + timedelta(days=120)}
+    milestones = session.scalars(select(Milestone)).all()
+    assert {each.participation_id for each in milestones} == {one.id, two.id}
+    assert {each.due_on for each in milestones} == {LONG + timedelta(days=120)}
     assert len(mails(session)) == 2
     late = {"due_on": days(-1).date().isoformat()}
     page = browser.fill("programmes.give_milestone", late, id=cohort.id, expect=422)
@@ -249,8 +249,8 @@ def test_several_milestones_are_given_at_once_in_one_letter(browser, session, ma
         browser.fill("programmes.milestone_templates", words, form=ADDING, id=cohort.programme_id)
     make.MilestoneTemplate(programme_id=cohort.programme_id, title="A sale", days_after=160)
     browser.fill("programmes.give_milestone", id=cohort.id)  # those to come are ticked
-    found = session.scalars(select(Milestone.title).order_by(Milestone.due_on))
-    assert list(found) == ["Ten customers", "A sale"]
+    titles = session.scalars(select(Milestone.title).order_by(Milestone.due_on))
+    assert list(titles) == ["Ten customers", "A sale"]
     [letter] = session.scalars(select(OutgoingMail))
     assert letter.subject == "New milestones for One"
     assert "“Ten customers”, due on" in letter.text

@@ -88,8 +88,8 @@ def test_who_joins_later_finds_the_sessions_in_the_calendar_that_they_follow(
         address = browser.send("events.own_calendar", expect=200).select_one("code.address").text
         token = address.rsplit("/", 1)[1].removesuffix(".ics")
         browser.get("events.calendar_feed", token=token)
-        found = Calendar.from_ical(browser.response.data).walk("VEVENT")
-        assert [str(each["SUMMARY"]) for each in found] == ["Selling abroad"] * there
+        events = Calendar.from_ical(browser.response.data).walk("VEVENT")
+        assert [str(each["SUMMARY"]) for each in events] == ["Selling abroad"] * there
 
 
 def test_a_session_lies_ahead_and_in_a_cohort_that_goes_on(browser, session, make, team, cohort):

@@ -76,16 +76,18 @@ def place(line):
 def test_both_say_the_same_of_every_company(app, companies, cohort, team):
     with app.app_context():
         asked = {"actor": actor_of(team, now=days(0)), "now": days(0)}
-        found = queries.all_lines(cohort, CompanyFilter(), **asked)
-        assert len(found) == NUMBER
-        assert found == sorted(found, key=place)
+        company_lines = queries.all_lines(cohort, CompanyFilter(), **asked)
+        assert len(company_lines) == NUMBER
+        assert company_lines == sorted(company_lines, key=place)
         for need in Need:
             wanted = {
-                line.company.id for line in found if need in {each.need for each in line.reasons}
+                line.company.id
+                for line in company_lines
+                if need in {each.need for each in line.reasons}
             }
             assert wanted, need
             assert set(queries.chosen_ids(cohort, CompanyFilter(need=need), **asked)) == wanted
-        needy = {line.company.id for line in found if line.reasons}
+        needy = {line.company.id for line in company_lines if line.reasons}
         assert set(queries.chosen_ids(cohort, CompanyFilter(need="any"), **asked)) == needy
 
 

@@ -26,23 +26,25 @@ from tests.support.statements import recorded_statements
 
 @pytest.fixture
 def call(make):
-    found = make.Call(title_en="Accelerator, spring")
-    make.questions(found, "short", "number", "file")
-    return found
+    spring_call = make.Call(title_en="Accelerator, spring")
+    make.questions(spring_call, "short", "number", "file")
+    return spring_call
 
 
 @pytest.fixture
 def sent(browser, session, make, call, company, founder):
-    found = make.Application(call=call, organisation=company, lead_id=founder.id)
+    application = make.Application(call=call, organisation=company, lead_id=founder.id)
     browser.sign_in(founder)
-    send_file(browser, found, pdf(), "plan.pdf", answer_short="We make subtitles", answer_number=3)
-    browser.fill("programmes.send", {"confirm": "y"}, id=found.id)
-    return found
+    send_file(
+        browser, application, pdf(), "plan.pdf", answer_short="We make subtitles", answer_number=3
+    )
+    browser.fill("programmes.send", {"confirm": "y"}, id=application.id)
+    return application
 
 
 def revisions(session):
-    found = select(ApplicationRevision).order_by(ApplicationRevision.number)
-    return [revision.answers["short"] for revision in session.scalars(found)]
+    query = select(ApplicationRevision).order_by(ApplicationRevision.number)
+    return [revision.answers["short"] for revision in session.scalars(query)]
 
 
 def correct(browser, application, **answers):

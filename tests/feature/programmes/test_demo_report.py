@@ -40,11 +40,13 @@ AT_THE_START = {"figure.employees": 4_00 + 6_00, "figure.turnover": 1_200_000_00
 
 def test_every_number_of_the_report_is_what_the_rows_of_the_demo_add_up_to(demo_app):
     report = db.session.scalars(select(FunderReport)).one()
-    found = [number for section in sections_of(report) for number in section.numbers]
-    assert {number.key: number.value for number in found} == NUMBERS
-    assert {each.key: each.before for each in found if each.before is not None} == AT_THE_START
+    all_numbers = [number for section in sections_of(report) for number in section.numbers]
+    assert {number.key: number.value for number in all_numbers} == NUMBERS
+    assert {
+        each.key: each.before for each in all_numbers if each.before is not None
+    } == AT_THE_START
     # Lydhaven was sold and Rundskue silent; Glasskartet still had time on the last day.
-    assert [(len(each.who), each.asked) for each in found if each.name] == [(2, 4)] * 3
+    assert [(len(each.who), each.asked) for each in all_numbers if each.name] == [(2, 4)] * 3
 
 
 def test_its_document_can_be_read_out_in_both_languages(demo_app):

@@ -21,21 +21,21 @@ def earlier(make, company, founder):
 
 @pytest.fixture
 def call(make, earlier):
-    found = make.Call(cohort=earlier.call.cohort)
-    make.questions(found, "short", "long", "single", "file")
-    return found
+    next_call = make.Call(cohort=earlier.call.cohort)
+    make.questions(next_call, "short", "long", "single", "file")
+    return next_call
 
 
 def sent(make, company, founder, call, at, **answers):
     form = make.questions(call, "short", "long", "single", "file")
-    found = make.Application(
+    application = make.Application(
         call=call, organisation=company, sent=True, submitted_at=at, state="unsuccessful"
     )
     make.ApplicationRevision(
-        application_id=found.id, form_version_id=form.id, submitted_by_id=founder.id,
+        application_id=application.id, form_version_id=form.id, submitted_by_id=founder.id,
         submitted_at=at, answers=answers,
     )  # fmt: skip
-    return found
+    return application
 
 
 def begin(browser, call, founder):
@@ -45,13 +45,13 @@ def begin(browser, call, founder):
 
 
 def drafted(session, id):
-    found = session.scalars(select(Answer).where(Answer.application_id == id))
-    return {answer.key: answer.value for answer in found}
+    answers = session.scalars(select(Answer).where(Answer.application_id == id))
+    return {answer.key: answer.value for answer in answers}
 
 
 def question(session, call, key):
-    found = select(Question).join(FormVersion, FormVersion.id == Question.form_version_id)
-    return session.scalar(found.where(FormVersion.call_id == call.id, Question.key == key))
+    query = select(Question).join(FormVersion, FormVersion.id == Question.form_version_id)
+    return session.scalar(query.where(FormVersion.call_id == call.id, Question.key == key))
 
 
 def test_the_newest_answer_that_was_sent_is_filled_in_and_says_so(

@@ -29,16 +29,16 @@ def typed(moment):
 
 @pytest.fixture
 def call(make):
-    found = make.Call(title_en="Accelerator, spring", closed=True, zone="UTC")
-    make.questions(found, "short", "file")
-    return found
+    spring_call = make.Call(title_en="Accelerator, spring", closed=True, zone="UTC")
+    make.questions(spring_call, "short", "file")
+    return spring_call
 
 
 @pytest.fixture
 def lapsed(make, call, company, founder):
-    found = make.Application(call=call, organisation=company, state=ApplicationState.LAPSED)
-    make.Answer(application_id=found.id, key="short", value="We make subtitles.")
-    return found
+    application = make.Application(call=call, organisation=company, state=ApplicationState.LAPSED)
+    make.Answer(application_id=application.id, key="short", value="We make subtitles.")
+    return application
 
 
 def test_a_lapsed_draft_opens_again_for_one_company(
@@ -169,15 +169,15 @@ def reviewed(make, call, company, founder):
     version = make.questions(make.Call(closed=True, zone="UTC", title_en="Two pages"), "short")
     page = make.Section(form_version_id=version.id, title_en="Numbers", position=2)
     make.Question(form_version_id=version.id, section_id=page.id, key="more")
-    found = make.Application(call=version.call, organisation=company, reviewed=True)
+    application = make.Application(call=version.call, organisation=company, reviewed=True)
     answers = {"short": "Subtitles", "more": "Three"}
     make.ApplicationRevision(
-        application_id=found.id, form_version_id=version.id, answers=answers,
+        application_id=application.id, form_version_id=version.id, answers=answers,
         submitted_by_id=founder.id,
     )  # fmt: skip
     for key, value in answers.items():
-        make.Answer(application_id=found.id, key=key, value=value)
-    return found
+        make.Answer(application_id=application.id, key=key, value=value)
+    return application
 
 
 def reopen(browser, application, **more):
@@ -304,8 +304,8 @@ def test_what_a_corrected_answer_asks_for_is_answered_on_a_closed_page(
 
 
 def newest(session, application):
-    found = select(ApplicationRevision).where(ApplicationRevision.application_id == application.id)
-    return session.scalars(found.order_by(ApplicationRevision.number.desc())).first().answers
+    query = select(ApplicationRevision).where(ApplicationRevision.application_id == application.id)
+    return session.scalars(query.order_by(ApplicationRevision.number.desc())).first().answers
 
 
 def test_who_left_the_team_does_not_hear_of_the_correction(

@@ -228,8 +228,8 @@ def test_what_is_still_to_come_stands_apart_while_the_period_is_not_over(
     session.commit()
     ends = days(30).date()
     report = made(app, browser, session, programme, to_on=ends.isoformat())
-    found = numbers(report)
-    assert (found["milestones.open"], found["milestones.ahead"]) == (1, 1)
+    values = numbers(report)
+    assert (values["milestones.open"], values["milestones.ahead"]) == (1, 1)
     said = browser.get("programmes.funder_report", id=report.id).text
     assert "The period was not over" in said
     assert "Some milestones are handed in and not judged yet." in said
@@ -251,8 +251,8 @@ def test_lists_write_money_as_money_and_say_what_was_taken_back(
     )  # fmt: skip
     session.commit()
     page = page_of(app, browser, session, programme)
-    found = page.select("section[aria-labelledby=aid] tr")
-    rows = [[cell.text for cell in row.select("td")] for row in found]
+    aid_rows = page.select("section[aria-labelledby=aid] tr")
+    rows = [[cell.text for cell in row.select("td")] for row in aid_rows]
     assert any("250,000.50" in row and entry.scheme.name_en in row for row in rows)
     [back] = [row for row in rows if "Taken back" in row]
     assert "-2,000" in back
@@ -331,9 +331,9 @@ def test_a_company_in_two_cohorts_counts_once_and_who_never_began_not_at_all(
     )  # fmt: skip
     session.commit()
     report = made(app, browser, session, programme)
-    found = numbers(report)
-    assert (found["companies.took_part"], found["companies.places"]) == (4, 5)
-    assert (found["companies.joined"], found["companies.left_early"]) == (4, 1)
+    values = numbers(report)
+    assert (values["companies.took_part"], values["companies.places"]) == (4, 5)
+    assert (values["companies.joined"], values["companies.left_early"]) == (4, 1)
     page = browser.get("programmes.funder_report", id=report.id).text
     assert "Places that they had" in page
 

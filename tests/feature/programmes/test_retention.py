@@ -35,9 +35,9 @@ AFTER_A_YEAR = timedelta(days=400)
 
 @pytest.fixture
 def call(make):
-    found = make.Call(title_en="Accelerator, spring")
-    make.questions(found, "short", "file")
-    return found
+    spring_call = make.Call(title_en="Accelerator, spring")
+    make.questions(spring_call, "short", "file")
+    return spring_call
 
 
 @pytest.fixture
@@ -66,7 +66,7 @@ def numbers(session):
     scores = select(Review.score, ReviewScore.value, SubmittedReview.score).select_from(Review)
     scores = scores.join(ReviewScore).join(SubmittedReview)
     results = select(StageResult.score, StageResult.reviews)
-    return [sorted(map(str, session.execute(found))) for found in (applications, scores, results)]
+    return [sorted(map(str, session.execute(query))) for query in (applications, scores, results)]
 
 
 def end(session, application, state=ApplicationState.UNSUCCESSFUL):

@@ -63,11 +63,11 @@ BESIDE = {"audit_event", "deadline_extension", "outgoing_mail"}
 
 def tables_about_applications():
     """Return the tables whose rows belong to an application, and those that speak of one."""
-    found, tables = {"application"}, Base.metadata.sorted_tables
+    names, tables = {"application"}, Base.metadata.sorted_tables
     for table in tables:  # what is pointed at comes first
-        if any(key.column.table.name in found for key in table.foreign_keys):
-            found |= {table.name} - AFTERWARDS
-    return [table for table in tables if table.name in found | BESIDE]
+        if any(key.column.table.name in names for key in table.foreign_keys):
+            names |= {table.name} - AFTERWARDS
+    return [table for table in tables if table.name in names | BESIDE]
 
 
 def texts(table):
@@ -98,16 +98,16 @@ def application(browser, another_browser, make, company, founder, team):
     until = f"{days(9):%Y-%m-%dT%H:%M}"
     given = {"organisation": company.display_name, "until": until, "reason": SECRET}
     another_browser.fill("programmes.extensions", given, id=call.id)
-    found = make.Application(call=call, organisation=company, lead_id=founder.id)
+    draft = make.Application(call=call, organisation=company, lead_id=founder.id)
     browser.sign_in(founder)
-    send_file(browser, found, pdf(), f"{SECRET}.pdf", answer_short=SECRET)
-    browser.fill("programmes.send", {"confirm": "y"}, id=found.id)
-    write(another_browser, found, SECRET, staff=True)
+    send_file(browser, draft, pdf(), f"{SECRET}.pdf", answer_short=SECRET)
+    browser.fill("programmes.send", {"confirm": "y"}, id=draft.id)
+    write(another_browser, draft, SECRET, staff=True)
     with browser.app.app_context():
         while jobs.run_one():
             pass
-    browser.fill("programmes.withdraw", {"reason": SECRET}, id=found.id)
-    return found
+    browser.fill("programmes.withdraw", {"reason": SECRET}, id=draft.id)
+    return draft
 
 
 def write_everywhere(session, make, application, team):

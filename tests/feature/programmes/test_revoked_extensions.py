@@ -13,9 +13,9 @@ from tests.feature.programmes.records import actions, mails
 
 @pytest.fixture
 def call(make):
-    found = make.Call(title_en="Accelerator, spring", closed=True, zone="UTC")
-    make.questions(found, "short")
-    return found
+    spring_call = make.Call(title_en="Accelerator, spring", closed=True, zone="UTC")
+    make.questions(spring_call, "short")
+    return spring_call
 
 
 @pytest.fixture

@@ -146,8 +146,8 @@ def test_a_cohort_whose_day_has_come_asks_to_be_started_and_completed(browser, t
         (CohortState.COMPLETED, -2, 1, None),
     ):
         cohort.state, cohort.ends_on, cohort.held = state, days(ends_on).date(), held
-        found = [each for each in lines(browser) if "“Spring cohort” Its" in each]
-        assert [each.startswith(told or "-") for each in found] == [True] * bool(told)
+        cohort_lines = [each for each in lines(browser) if "“Spring cohort” Its" in each]
+        assert [each.startswith(told or "-") for each in cohort_lines] == [True] * bool(told)
 
 
 def test_earlier_aid_is_asked_for_while_a_company_waits_to_sign(browser, make, team, cohort, place):

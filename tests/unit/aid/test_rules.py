@@ -74,8 +74,8 @@ def test_a_grant_counts_to_the_last_day_of_its_three_years():
     ],
 )
 def test_the_first_day_on_which_it_fits(grants, euro, asked_on, fits_on):
-    found = room(*grants).first_day(euro * 100, day(asked_on))
-    assert found == (fits_on and day(fits_on))
+    first_day = room(*grants).first_day(euro * 100, day(asked_on))
+    assert first_day == (fits_on and day(fits_on))
 
 
 def test_companies_under_one_control_share_a_ceiling_from_the_day_of_the_link():
@@ -141,7 +141,7 @@ def test_the_first_day_is_the_first(grants, on, euro):
         ceiling=CEILING, years=3, undertaking=lambda _: {OURS},
         grants=[AidGrant(organisation_id=OURS, granted_on=d, cents=c * 100) for d, c in grants],
     )  # fmt: skip
-    found = now.first_day(euro * 100, on)
-    assert found is not None
-    assert now.left_on(found) >= euro * 100
-    assert found == on or now.left_on(found - timedelta(days=1)) < euro * 100
+    first_day = now.first_day(euro * 100, on)
+    assert first_day is not None
+    assert now.left_on(first_day) >= euro * 100
+    assert first_day == on or now.left_on(first_day - timedelta(days=1)) < euro * 100

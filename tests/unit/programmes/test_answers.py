@@ -62,8 +62,11 @@ def test_a_table_whose_columns_are_gone_is_asked_again():
 
 @pytest.mark.parametrize(("kind", "gone"), [("single", "asia"), ("multiple", ["asia"])])
 def test_a_choice_that_is_gone_is_no_answer(kind, gone):
-    found = answer_rules.progress([asked(kind, options=CHOICES)], {kind: gone})
-    assert (found.answered, [lack.reason for lack in found.lacks]) == (0, [answer_rules.MISSING])
+    progress = answer_rules.progress([asked(kind, options=CHOICES)], {kind: gone})
+    assert (progress.answered, [lack.reason for lack in progress.lacks]) == (
+        0,
+        [answer_rules.MISSING],
+    )
 
 
 @pytest.mark.parametrize("question", [{"kind": "amount"}, {"kind": "number"}])
@@ -186,8 +189,8 @@ def test_choices_are_kept_once_in_the_order_of_the_question():
     ],
 )
 def test_only_what_is_offered_can_be_chosen(kind, value, fine):
-    found = answer_rules.format_error(asked(kind, options=CHOICES), value)
-    assert (found is None) is fine
+    error = answer_rules.format_error(asked(kind, options=CHOICES), value)
+    assert (error is None) is fine
 
 
 @pytest.mark.parametrize(
@@ -220,9 +223,9 @@ def test_progress_counts_answers_and_names_what_keeps_a_draft_from_being_sent():
         asked("number", required=False),
         asked("yesno"),
     ]
-    found = answer_rules.progress(questions, {"short": "Yes.", "long": "Too long"})
-    assert (found.answered, found.total, found.ready) == (2, 4, False)
-    assert [(lack.question.key, lack.reason.text) for lack in found.lacks] == [
+    progress = answer_rules.progress(questions, {"short": "Yes.", "long": "Too long"})
+    assert (progress.answered, progress.total, progress.ready) == (2, 4, False)
+    assert [(lack.question.key, lack.reason.text) for lack in progress.lacks] == [
         ("long", "Write at most %(most)s words. You wrote %(count)s."),
         ("yesno", "Answer this question before you send."),
     ]

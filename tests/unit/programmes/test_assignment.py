@@ -23,23 +23,23 @@ def loads(proposal):
 
 def test_who_offers_little_reads_little_and_the_others_share_the_rest():
     readers = [Reader(id=A, offered=2), *(Reader(id=id, offered=20) for id in (B, C, D))]
-    found = propose(readers, needs(10))
-    assert loads(found) == {A: 2, B: 6, C: 6, D: 6}
-    assert len(set(found.pairs)) == 20
-    assert found.short == {}
-    assert found == propose(readers, needs(10))
+    proposal = propose(readers, needs(10))
+    assert loads(proposal) == {A: 2, B: 6, C: 6, D: 6}
+    assert len(set(proposal.pairs)) == 20
+    assert proposal.short == {}
+    assert proposal == propose(readers, needs(10))
 
 
 def test_others_move_up_so_that_a_conflict_leaves_nobody_unread():
     first, second = needs(2, wanted=1)
     second = Need(id=second.id, wanted=1, barred=frozenset({B}))
-    found = propose([Reader(id=A, offered=1), Reader(id=B, offered=1)], [first, second])
-    assert sorted(found.pairs) == [(first.id, B), (second.id, A)]
+    proposal = propose([Reader(id=A, offered=1), Reader(id=B, offered=1)], [first, second])
+    assert sorted(proposal.pairs) == [(first.id, B), (second.id, A)]
 
 
 def test_what_is_short_is_named():
-    found = propose([Reader(id=A, offered=3)], needs(2, wanted=2))
-    assert sum(found.short.values()) == 2
+    proposal = propose([Reader(id=A, offered=3)], needs(2, wanted=2))
+    assert sum(proposal.short.values()) == 2
 
 
 def test_one_of_the_reviews_is_by_somebody_who_knows_the_trade():
@@ -47,8 +47,8 @@ def test_one_of_the_reviews_is_by_somebody_who_knows_the_trade():
         Reader(id=A, offered=9, trades=frozenset({FILM})), Reader(id=B, offered=9),
         Reader(id=C, offered=9),
     ]  # fmt: skip
-    found = propose(readers, needs(4, from_trade=1, trades=frozenset({FILM})))
-    assert {need for need, reader in found.pairs if reader == A} == {n.id for n in needs(4)}
+    proposal = propose(readers, needs(4, from_trade=1, trades=frozenset({FILM})))
+    assert {need for need, reader in proposal.pairs if reader == A} == {n.id for n in needs(4)}
     strange = propose(readers, needs(1, from_trade=1, trades=frozenset({SOUND})))
     assert (len(strange.pairs), sum(strange.short_from_trade.values())) == (2, 1)
 
@@ -86,15 +86,15 @@ def test_no_plan_meets_more_needs(offers, asked):
         Need(id=UUID(int=100 + n), wanted=number, barred=barred)
         for n, (number, barred) in enumerate(asked)
     ]
-    found = propose(readers, wanted)
-    assert len(found.pairs) == len(set(found.pairs)) == most_that_fit(readers, wanted)
+    proposal = propose(readers, wanted)
+    assert len(proposal.pairs) == len(set(proposal.pairs)) == most_that_fit(readers, wanted)
     barred = {need.id: need.barred for need in wanted}
-    assert all(reader not in barred[need] for need, reader in found.pairs)
+    assert all(reader not in barred[need] for need, reader in proposal.pairs)
     offered = {reader.id: reader.offered for reader in readers}
-    assert all(number <= offered[id] for id, number in loads(found).items())
+    assert all(number <= offered[id] for id, number in loads(proposal).items())
 
 
 def test_loads_differ_by_one_at_the_most_where_nothing_forbids_it():
     readers = [Reader(id=UUID(int=n), offered=50) for n in range(7)]
-    found = loads(propose(readers, needs(23, wanted=3)))
-    assert max(found.values()) - min(found.values()) <= 1
+    counts = loads(propose(readers, needs(23, wanted=3)))
+    assert max(counts.values()) - min(counts.values()) <= 1

@@ -57,8 +57,10 @@ def test_a_condition_that_nothing_can_meet_asks_always(depends):
 
 
 def test_a_page_shows_what_its_own_answers_can_ask_for():
-    found = conditions(QUESTIONS)
-    assert keys(on_page(QUESTIONS, found, answers.frozen_answers(QUESTIONS, {}))) == keys(QUESTIONS)
+    conditions_by_key = conditions(QUESTIONS)
+    assert keys(
+        on_page(QUESTIONS, conditions_by_key, answers.frozen_answers(QUESTIONS, {}))
+    ) == keys(QUESTIONS)
     for given, shown in (({}, "end"), ({"customers": "yes"}, "where port end")):
         page, sent = QUESTIONS[1:], answers.frozen_answers(QUESTIONS, given)
-        assert keys(on_page(page, found, sent)) == shown
+        assert keys(on_page(page, conditions_by_key, sent)) == shown

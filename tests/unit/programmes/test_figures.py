@@ -43,8 +43,8 @@ def test_a_company_is_asked_from_its_first_day_to_five_years_after_its_last():
 
 
 def due(today, plan=(YEARLY,), earlier=()):
-    found = find_due(times_of_stay(STAY), plan, earlier, today=today)
-    return found and (found.moment, found.months)
+    due_times = find_due(times_of_stay(STAY), plan, earlier, today=today)
+    return due_times and (due_times.moment, due_times.months)
 
 
 @dataclass(frozen=True)
@@ -67,8 +67,8 @@ def test_in_a_long_programme_a_company_is_asked_each_year_and_in_no_quarter_betw
     long, asked = replace(STAY, ends_on=date(2028, 6, 30)), []
     for passed in range(3 * 365):
         today = date(2026, 1, 1) + timedelta(days=passed)
-        if found := find_due(times_of_stay(long), [YEARLY], asked, today=today):
-            asked.append(Asked(found.moment, found.months, today))
+        if due_times := find_due(times_of_stay(long), [YEARLY], asked, today=today):
+            asked.append(Asked(due_times.moment, due_times.months, today))
     assert asked == [
         Asked(M.START, 0, date(2026, 1, 31)),
         Asked(M.DURING, 12, date(2027, 1, 31)),
@@ -79,8 +79,8 @@ def test_in_a_long_programme_a_company_is_asked_each_year_and_in_no_quarter_betw
 
 def test_a_company_that_was_entered_late_is_asked_about_its_first_day():
     late = replace(STAY, entered_on=date(2026, 5, 1))
-    found = find_due(times_of_stay(late), [YEARLY], (), today=date(2026, 5, 2))
-    assert (found.moment, found.as_of) == (M.START, date(2026, 1, 31))
+    due_times = find_due(times_of_stay(late), [YEARLY], (), today=date(2026, 5, 2))
+    assert (due_times.moment, due_times.as_of) == (M.START, date(2026, 1, 31))
     assert find_due(times_of_stay(late), [YEARLY], (), today=date(2026, 7, 2)) is None
 
 
@@ -168,9 +168,12 @@ def known_turnover(as_of=date(2026, 9, 1), rate=None, **more):
 
 
 def test_turnover_comes_from_the_companys_own_accounts_alone():
-    found = known_turnover(turnover=1_200_000)
-    assert (found.hundredths, found.source) == (120_000_000, "Regnskapsregisteret 2026-08-01: 2025")
-    assert accounts_year(found.source) == "2025"
+    turnover = known_turnover(turnover=1_200_000)
+    assert (turnover.hundredths, turnover.source) == (
+        120_000_000,
+        "Regnskapsregisteret 2026-08-01: 2025",
+    )
+    assert accounts_year(turnover.source) == "2025"
     assert known_turnover(turnover=0).hundredths == 0
     assert known_turnover(turnover=None) is None
     assert known_turnover(turnover=5, of_group=True) is None
@@ -181,6 +184,6 @@ def test_turnover_comes_from_the_companys_own_accounts_alone():
 def test_accounts_in_euro_are_no_kroner():
     alone = known_turnover(turnover=100_000, currency="EUR")
     assert (alone.hundredths, alone.hint.values["currency"]) == (None, "EUR")
-    found = known_turnover(turnover=100_000, currency="EUR", rate=117_500_000)
-    assert found.hundredths == 117_500_000
-    assert found.source.endswith("2025, EUR 100000")
+    turnover = known_turnover(turnover=100_000, currency="EUR", rate=117_500_000)
+    assert turnover.hundredths == 117_500_000
+    assert turnover.source.endswith("2025, EUR 100000")

@@ -113,6 +113,6 @@ def test_lines_that_differ_are_those_behind_numbers_that_changed():
         return ReportSection(key="hours", numbers=numbers, columns=("company",), rows=rows)
 
     was, now = listed(2, ["Ask"], ["Ask"], ["Dun"]), listed(3, ("Ask",), ("Dun",), ("Elm",))
-    [found] = changed_lists([was], [now])
-    assert found.rows == [["last", "Ask"], ["now", "Elm"]]
+    [section] = changed_lists([was], [now])
+    assert section.rows == [["last", "Ask"], ["now", "Elm"]]
     assert changed_lists([was], [listed(2, ["Elm"])]) == []

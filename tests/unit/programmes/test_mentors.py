@@ -55,11 +55,11 @@ def test_what_a_company_looks_for_counts_more_than_its_trade():
     def fits(name, *, trades=0, skills=0, hours=5):
         return Candidate(mentor=name, trades=[1] * trades, skills=[1] * skills, hours=hours)
 
-    found = propose([
+    proposals = propose([
         fits("trade", trades=1), fits("busy", skills=3, hours=0), fits("skill", skills=1),
         fits("free", hours=50), fits("nothing"),
     ])  # fmt: skip
-    assert [each.mentor for each in found] == ["skill", "trade", "free"]
+    assert [each.mentor for each in proposals] == ["skill", "trade", "free"]
 
 
 def test_the_marks_before_a_point_are_no_part_of_it():

@@ -93,8 +93,8 @@ ALONE = {
 def test_every_policy_has_its_row():
     ours = {
         name
-        for name, found in inspect.getmembers(policy, inspect.isfunction)
-        if found.__module__ == policy.__name__
+        for name, function in inspect.getmembers(policy, inspect.isfunction)
+        if function.__module__ == policy.__name__
     }
     assert ours == TABLE.keys() | ALONE.keys()
 

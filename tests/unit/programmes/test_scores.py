@@ -28,8 +28,8 @@ def test_what_is_not_counted_changes_nothing():
 
 
 def test_an_application_stands_by_the_mean_of_the_reviews_that_have_a_score():
-    found = scores.standing([75.0, 50.0, None])
-    assert (found.mean, found.reviews, found.spread) == (62.5, 2, 25)
+    standing = scores.standing([75.0, 50.0, None])
+    assert (standing.mean, standing.reviews, standing.spread) == (62.5, 2, 25)
     nothing = scores.standing([None])
     assert (nothing.mean, nothing.reviews, nothing.spread) == (None, 0, None)
 
@@ -46,8 +46,8 @@ def test_a_cut_through_a_tie_names_the_tied_and_puts_none_of_them_above():
 def test_it_is_told_whose_place_hangs_on_one_reviewer():
     reviews = {A: {ANN: 90.0, BO: 90.0}, B: {ANN: 90.0, BO: 30.0}, C: {BO: 50.0, EVA: 50.0}}
     ranked = [(A, 90.0), (B, 60.0), (C, 50.0)]
-    found = scores.reviewer_influence(ranked, reviews, places=2)
-    assert (found[ANN], found[EVA]) == ({B, C}, set())
+    influence = scores.reviewer_influence(ranked, reviews, places=2)
+    assert (influence[ANN], influence[EVA]) == ({B, C}, set())
 
 
 @settings(max_examples=60, derandomize=True, deadline=None)

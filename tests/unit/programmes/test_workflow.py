@@ -321,10 +321,10 @@ MADE = [
 
 
 def test_there_are_no_other_lives():
-    found = {
+    workflows = {
         name for name in vars(workflow) if isinstance(getattr(workflow, name), workflow.Workflow)
     }
-    assert found == LIVES.keys()
+    assert workflows == LIVES.keys()
 
 
 @pytest.mark.parametrize("life", LIVES)

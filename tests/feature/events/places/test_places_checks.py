@@ -23,11 +23,11 @@ def doing(app, session):
 def people(doing, make, event, company, coordinator):
     """One place, held by Ola; Liv and Per wait."""
     ticket = make.ticket(event, 1)
-    found = doing.register(
+    registered = doing.register(
         ticket, "Ola Vik", "Liv Dal", "Per Moe", by=coordinator, organisation=company
     )
     assert doing.findings() == []
-    return found
+    return registered
 
 
 def broken(doing, *statements):
@@ -66,17 +66,17 @@ def test_a_counter_that_counts_other_than_the_rows(doing, people):
 
 def test_a_quota_that_holds_more_than_its_size(doing, people, session):
     with without(session, "quota", "ck_quota_held_within_size"):
-        found = broken(doing, update(Quota).values(held=2))
+        findings = broken(doing, update(Quota).values(held=2))
         session.execute(update(Quota).values(held=1))
-    assert found == [1, 2]
+    assert findings == [1, 2]
 
 
 def test_the_end_of_an_offer_without_an_offer(doing, people, session):
     ola = update(Delegate).where(Delegate.id == people[0].id)
     with without(session, "delegate", "ck_delegate_expiry_iff_offered"):
-        found = broken(doing, ola.values(offer_expires_at=clock.now()))
+        findings = broken(doing, ola.values(offer_expires_at=clock.now()))
         session.execute(ola.values(offer_expires_at=None))
-    assert found == [3]
+    assert findings == [3]
 
 
 def test_somebody_who_is_registered_twice(doing, people, session, make):

@@ -321,8 +321,8 @@ def test_whoever_registered_them_reads_it_too_once(
         messages.message_delegates, event, [each.id for each in people], subject="Badges",
         by=staff, text="Bring **your pass**.",
     )  # fmt: skip
-    found = select(OutgoingMail).where(OutgoingMail.subject == "Badges")
-    letters = {letter.recipient: letter for letter in session.scalars(found)}
+    query = select(OutgoingMail).where(OutgoingMail.subject == "Badges")
+    letters = {letter.recipient: letter for letter in session.scalars(query)}
     assert letters.keys() == {"ola.vik@example.org", "liv.dal@example.org", coordinator.email}
     assert "what we wrote to Liv Dal, Ola Vik" in letters[coordinator.email].text.replace(
         "Ola Vik, Liv Dal", "Liv Dal, Ola Vik"

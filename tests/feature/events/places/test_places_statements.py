@@ -50,5 +50,5 @@ def test_places_are_looked_up_by_the_address_and_the_person_and_not_among_all_of
             f"EXPLAIN QUERY PLAN {each}", each.parameters
         )
     ]
-    found = [plan.partition("(")[2] for plan in plans if "SEARCH delegate" in plan]
-    assert sorted(found) == ["event_id=? AND email=?)", "person_id=?)"], plans
+    searches = [plan.partition("(")[2] for plan in plans if "SEARCH delegate" in plan]
+    assert sorted(searches) == ["event_id=? AND email=?)", "person_id=?)"], plans

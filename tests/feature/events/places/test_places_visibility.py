@@ -56,8 +56,8 @@ def test_delegates_are_seen_by_their_company_themselves_and_events_staff(app, se
         "staff": ["Else", "Mia", "Ola"],
         "other staff": [],
     }
-    found = {who: seen(app, session, world[who], Delegate, Delegate.name) for who in world}
-    assert found == expected
+    names = {who: seen(app, session, world[who], Delegate, Delegate.name) for who in world}
+    assert names == expected
 
 
 def test_registrations_are_seen_by_whoever_binds_the_company_or_made_them(app, session, world):

@@ -25,9 +25,9 @@ def event(make):
 
 @pytest.fixture
 def ticket(make, event):
-    found = make.ticket(event, 2, name_en="Exhibitor")
-    found.quotas[0].name_en = "Places on the stand"
-    return found
+    exhibitor = make.ticket(event, 2, name_en="Exhibitor")
+    exhibitor.quotas[0].name_en = "Places on the stand"
+    return exhibitor
 
 
 @pytest.fixture

@@ -37,8 +37,8 @@ def emails(session):
 
 def letters(session, recipient):
     session.rollback()
-    found = select(OutgoingMail).where(OutgoingMail.recipient == recipient)
-    return session.scalars(found.order_by(OutgoingMail.id)).all()
+    query = select(OutgoingMail).where(OutgoingMail.recipient == recipient)
+    return session.scalars(query.order_by(OutgoingMail.id)).all()
 
 
 @pytest.mark.parametrize("name", ["Win at https://evil.example", "See WWW.evil.example now"])

@@ -245,8 +245,8 @@ def boss_company(boss):
 
     from portal.models import Affiliation  # noqa: PLC0415 - one use
 
-    found = select(Affiliation.organisation_id).where(Affiliation.person_id == boss.id)
-    return object_session(boss).scalar(found)
+    query = select(Affiliation.organisation_id).where(Affiliation.person_id == boss.id)
+    return object_session(boss).scalar(query)
 
 
 def test_an_event_for_some_tiers_turns_others_away(browser, make, event, boss, ticket):

@@ -97,8 +97,8 @@ def test_a_company_counts_once_in_each_year_in_which_it_began_in_a_programme(mak
         make.Participation(organisation=company, joined_on=day)
     session.commit()
     with app.test_request_context():
-        found = results_by_year(date(2026, 6, 1))
-    assert found == {"years": [2024, 2025, 2026], "rows": [["programmes", [2, 0, 1]]]}
+        results = results_by_year(date(2026, 6, 1))
+    assert results == {"years": [2024, 2025, 2026], "rows": [["programmes", [2, 0, 1]]]}
 
 
 def test_an_initiative_without_a_contract_counts_in_the_years_in_which_it_ran(make, session, app):
@@ -349,11 +349,11 @@ def test_the_office_is_reminded_once_three_weeks_before(app, browser, session, r
 def test_files_that_are_frozen_are_not_for_others(app, browser, session, make, ready):
     browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
     work_off(app)
-    found = [file.id for file in session.scalars(select(StoredFile))]
-    assert len(found) == 2
+    file_ids = [file.id for file in session.scalars(select(StoredFile))]
+    assert len(file_ids) == 2
     for person in (make.staff("programmes"), make.Person()):
         browser.sign_in(person)
-        for id in found:
+        for id in file_ids:
             browser.get("files.show", expect=404, id=id)
 
 

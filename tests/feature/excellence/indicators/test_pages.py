@@ -91,8 +91,8 @@ def test_a_year_in_which_nothing_changed_has_the_value_of_the_year_before(sessio
         session.add(IndicatorReading(calculation="business_share", **known))
     session.commit()
     shown = office.get("label.indicator", id=indicator.id).select("figure.chart tr")
-    found = [row.get_text(" ", strip=True) for row in shown]
-    assert found == ["2022 80", "2023 80", "2024 60", "2025 60", "2026 60"]
+    years = [row.get_text(" ", strip=True) for row in shown]
+    assert years == ["2022 80", "2023 80", "2024 60", "2025 60", "2026 60"]
 
 
 def test_staff_see_how_each_indicator_stands_and_why(app, session, office, member, make, at):

@@ -221,5 +221,5 @@ def test_a_term_that_is_measured_needs_a_limit(browser, session, draft):
     page = browser.fill("programmes.criteria", nobody_fits, id=draft.id, expect=422)
     assert "not below the lowest" in page.select_one("#at_most-error").text
     browser.fill("programmes.criteria", term | {"at_most": "249"}, id=draft.id)
-    found = session.scalars(select(Criterion)).one()
-    assert (found.measure, found.at_least, found.at_most) == ("employees", None, 249)
+    criterion = session.scalars(select(Criterion)).one()
+    assert (criterion.measure, criterion.at_least, criterion.at_most) == ("employees", None, 249)

@@ -16,10 +16,10 @@ WRITING = datetime(2026, 4, 9, 12, tzinfo=UTC)
 
 @pytest.fixture
 def company(make):
-    found = make.Organisation(display_name="Nordlys")
-    make.colleague(found, "representative", email="ola@nordlys.example")
-    make.colleague(found, "member", email="kari@nordlys.example")
-    return found
+    organisation = make.Organisation(display_name="Nordlys")
+    make.colleague(organisation, "representative", email="ola@nordlys.example")
+    make.colleague(organisation, "member", email="kari@nordlys.example")
+    return organisation
 
 
 @pytest.fixture

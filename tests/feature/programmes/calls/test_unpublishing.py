@@ -17,8 +17,8 @@ def call(browser, draft):
 
 
 def forms(session):
-    found = select(FormVersion.number, FormVersion.state).order_by(FormVersion.number)
-    return [tuple(row) for row in session.execute(found)]
+    query = select(FormVersion.number, FormVersion.state).order_by(FormVersion.number)
+    return [tuple(row) for row in session.execute(query)]
 
 
 def test_it_is_mended_and_published_again(browser, session, make, call):

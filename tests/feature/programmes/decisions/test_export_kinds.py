@@ -15,9 +15,9 @@ KINDS = {kind.value for kind in QuestionKind}
 
 @pytest.fixture
 def call(make):
-    found = make.Call(slug="spring")
-    ask(make, found)
-    return found
+    spring_call = make.Call(slug="spring")
+    ask(make, spring_call)
+    return spring_call
 
 
 @pytest.fixture

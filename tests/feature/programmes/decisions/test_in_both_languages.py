@@ -17,8 +17,8 @@ WORDS = {
 def letters(session):
     """Return the text of each letter, by the language of its reader."""
     session.rollback()
-    found = select(OutgoingMail.recipient, OutgoingMail.text)
-    return {address.partition("@")[0]: text for address, text in session.execute(found)}
+    query = select(OutgoingMail.recipient, OutgoingMail.text)
+    return {address.partition("@")[0]: text for address, text in session.execute(query)}
 
 
 @pytest.fixture

@@ -22,9 +22,9 @@ def team(make):
 
 @pytest.fixture
 def call(make):
-    found = make.Call(closed=True, slug="spring", title_en="Accelerator, spring")
-    make.questions(found, "short", "number", "multiple", "yesno")
-    return found
+    spring_call = make.Call(closed=True, slug="spring", title_en="Accelerator, spring")
+    make.questions(spring_call, "short", "number", "multiple", "yesno")
+    return spring_call
 
 
 def sent(make, call, name, *, days=1, state=S.SUBMITTED, **more):
@@ -90,9 +90,12 @@ def test_the_list_is_filtered_and_sorted(browser, make, call, team, subtests):
     sent(make, call, "Brim", days=1, reference="APP-2026-7701")
     make.Application(call=call, organisation=make.Organisation(display_name="Half"))
     browser.sign_in(team)
-    for given, found in LISTS:
+    for given, expected_names in LISTS:
         with subtests.test(given=given):
-            assert names(browser.get("programmes.call_applications", id=call.id, **given)) == found
+            assert (
+                names(browser.get("programmes.call_applications", id=call.id, **given))
+                == expected_names
+            )
 
 
 def test_a_filter_that_fits_nothing_says_so(browser, make, call, team):

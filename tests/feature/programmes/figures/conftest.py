@@ -81,8 +81,8 @@ def run_jobs(app, session):
 def figure_request(session, place, run_jobs) -> FigureRequest:
     """What the company is asked on its first day."""
     run_jobs()
-    [found] = session.query(FigureRequest).all()
-    return found
+    [request] = session.query(FigureRequest).all()
+    return request
 
 
 @pytest.fixture

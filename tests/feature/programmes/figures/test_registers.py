@@ -103,8 +103,8 @@ def test_who_answers_no_more_is_followed_in_registers_until_five_years_after_the
         for day in ((8, 31), (9, 28)):  # three weeks to answer, and one more
             later(year, *day)
             run_jobs()
-    found = select(FigureRequest.as_of, FigureValue.hundredths).join(FigureRequest.values)
-    assert [(day.year, value) for day, value in session.execute(found.order_by("as_of"))] == [
+    query = select(FigureRequest.as_of, FigureValue.hundredths).join(FigureRequest.values)
+    assert [(day.year, value) for day, value in session.execute(query.order_by("as_of"))] == [
         (2026, 2000), (2027, 2100), (2028, 2200), (2029, 2300), (2030, 2400), (2031, 2500),
     ]  # fmt: skip
     assert {source for *_value, source in told(session)} == {"register"}

@@ -29,9 +29,9 @@ STATES = FigureRequestState
 @pytest.mark.both_databases
 def test_the_worker_asks_once_when_the_day_comes(session, figure_request, run_jobs, founder):
     run_jobs()
-    [found] = session.scalars(select(FigureRequest)).all()
-    assert (found.moment, found.as_of) == (FigureMoment.START, date(2026, 3, 2))
-    assert [each.key for each in found.figures] == ["employees", "turnover", "grants_raised"]
+    [request] = session.scalars(select(FigureRequest)).all()
+    assert (request.moment, request.as_of) == (FigureMoment.START, date(2026, 3, 2))
+    assert [each.key for each in request.figures] == ["employees", "turnover", "grants_raised"]
     assert mails(session) == [(founder.email, "Nordlys Graphics on 2 March 2026: a few figures")]
     told_nothing_yet = session.scalar(select(OutgoingMail.text))
     assert "it takes two minutes" in told_nothing_yet
@@ -325,12 +325,12 @@ def test_applicants_who_were_turned_down_are_asked_yearly_also_once_they_are_cle
     run_jobs()
     session.refresh(agreed)
     assert (agreed.cleared_at is not None, agreed.lead_id) == (True, founder.id)
-    [found] = session.scalars(select(FigureRequest)).all()
-    assert (found.application_id, found.moment, found.months) == (agreed.id, "afterwards", 12)
+    [request] = session.scalars(select(FigureRequest)).all()
+    assert (request.application_id, request.moment, request.months) == (agreed.id, "afterwards", 12)
     assert [to for to, _subject in mails(session)] == [founder.email]
     browser.sign_in(founder)
     browser.send("programmes.take_back_figures", id=agreed.id)
-    assert found.state is STATES.WAIVED
+    assert request.state is STATES.WAIVED
     assert session.get(Application, agreed.id).lead_id is None
     assert actions(session)[-2:] == ["figures.waived", "application.figures_taken_back"]
 

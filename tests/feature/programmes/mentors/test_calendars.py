@@ -18,8 +18,8 @@ def free(make, mentor):
 
 def invitations(app, session, address):
     """Return the entries in letters to an address, and what each letter calls them."""
-    found = select(OutgoingMail).where(OutgoingMail.recipient == address)
-    rows = session.scalars(found.order_by(OutgoingMail.created_at, OutgoingMail.id)).all()
+    query = select(OutgoingMail).where(OutgoingMail.recipient == address)
+    rows = session.scalars(query.order_by(OutgoingMail.created_at, OutgoingMail.id)).all()
     with app.app_context():
         messages = [as_message(row, cluster.profile()) for row in rows]
     parts = [part for mail in messages for part in mail.walk()
@@ -58,8 +58,10 @@ def test_both_sides_find_it_in_the_calendar_that_they_follow(
         address = browser.send("events.own_calendar", expect=200).select_one("code.address").text
         token = address.rsplit("/", 1)[1].removesuffix(".ics")
         browser.get("events.calendar_feed", token=token)
-        found = Calendar.from_ical(browser.response.data).walk("VEVENT")
-        assert [str(each["SUMMARY"]) for each in found] == ["Ola Berg and Nordlys Graphics"] * there
+        events = Calendar.from_ical(browser.response.data).walk("VEVENT")
+        assert [str(each["SUMMARY"]) for each in events] == [
+            "Ola Berg and Nordlys Graphics"
+        ] * there
 
 
 def test_one_entry_can_be_saved(browser, make, mentor, place, founder):

@@ -18,8 +18,8 @@ HOURS = {
 
 
 def sessions(session):
-    found = select(MentorSession).order_by(MentorSession.starts_at, MentorSession.created_at)
-    return session.scalars(found).all()
+    query = select(MentorSession).order_by(MentorSession.starts_at, MentorSession.created_at)
+    return session.scalars(query).all()
 
 
 @pytest.fixture
@@ -39,10 +39,10 @@ def test_a_mentor_opens_several_hours_each_week_by_the_clock(browser, session, m
     browser.sign_in(ola)
     until = (DAY + timedelta(days=20)).isoformat()
     page = browser.fill("mentors.open_hours", HOURS | {"until": until}, id=mentor.id)
-    found = sessions(session)
-    told = [f"{each.starts_at.astimezone(OSLO):%H:%M}" for each in found]
+    hours = sessions(session)
+    told = [f"{each.starts_at.astimezone(OSLO):%H:%M}" for each in hours]
     assert told == ["13:00", "13:45", "14:30"] * 3
-    assert {each.state for each in found} == {SessionState.FREE}
+    assert {each.state for each in hours} == {SessionState.FREE}
     page = browser.fill("mentors.open_hours", HOURS, id=mentor.id, expect=422)
     assert "You have other times then, or are away." in page.text
     browser.fill("mentors.open_hours", HOURS | {"last": "17:00"}, id=mentor.id)

@@ -140,8 +140,8 @@ def test_the_count_of_places_tells_when_it_is_wrong(browser, session, offer):
     offer.cohort.held = 2
     session.commit()
     with browser.app.app_context():
-        [found] = miscounts()
-    assert (found.held, found.counted) == (2, 1)
+        [miscount] = miscounts()
+    assert (miscount.held, miscount.counted) == (2, 1)
 
 
 def test_a_command_counts_the_places_afresh(app, session, offer):

@@ -79,8 +79,8 @@ def test_nobody_gets_an_application_of_a_company_they_once_worked_for(
     read = session.scalars(select(Review.application_id)).all()
     assert len(read) == 2
     assert alfa.application_id not in read
-    found = session.scalars(select(ConflictOfInterest)).one()
-    assert (found.application_id, found.source, found.state) == (
+    conflict = session.scalars(select(ConflictOfInterest)).one()
+    assert (conflict.application_id, conflict.source, conflict.state) == (
         alfa.application_id, "portal", "open",
     )  # fmt: skip
     assert session.scalar(select(func.count(Affiliation.id))) == 1
@@ -179,15 +179,15 @@ def test_what_a_panel_agreed_on_counts_until_it_is_taken_back(browser, session, 
     browser.sign_in(team)
     agreed = {"agreed": "70", "reason": "We all read it."}
     browser.fill("programmes.agree_on_score", agreed, id=application.id)
-    found = session.scalars(select(StageResult)).one()
-    assert (found.score, found.mean) == (70, 50)
+    result = session.scalars(select(StageResult)).one()
+    assert (result.score, result.mean) == (70, 50)
     page = browser.fill(
         "programmes.agree_on_score", {"agreed": "70"}, id=application.id, expect=422
     )
     assert "Write why" in page.text
     browser.fill("programmes.agree_on_score", {"agreed": ""}, id=application.id)
-    session.refresh(found)
-    assert (found.score, found.agreed) == (50, None)
+    session.refresh(result)
+    assert (result.score, result.agreed) == (50, None)
 
 
 def test_who_is_late_is_reminded_once(app, session, make, read):

@@ -108,5 +108,5 @@ def test_nor_a_letter(browser, session, make, team, reviewer):
 
 
 def test_the_questions_open_to_blind_reviewers_are_chosen(session, reviewer):
-    found = session.scalars(select(Question.key).where(Question.for_blind_reviewers))
-    assert sorted(found) == ["open", "paper"]
+    keys = session.scalars(select(Question.key).where(Question.for_blind_reviewers))
+    assert sorted(keys) == ["open", "paper"]

@@ -35,12 +35,12 @@ def review(browser, session, make, company, founder, reader):
     stage = make.CallStage(call=call)
     draft.stage = stage
     sent = session.scalars(select(ApplicationRevision)).one()
-    found = make.Review(
+    new_review = make.Review(
         reviewer=make.Reviewer(stage=stage, person=reader), application=draft, revision=sent,
         independent_since=days(-1),
     )  # fmt: skip
     session.commit()
-    return found
+    return new_review
 
 
 def asked(page) -> list[str]:

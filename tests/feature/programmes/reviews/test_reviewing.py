@@ -92,8 +92,8 @@ def test_several_people_are_asked_by_what_a_mail_program_copies(browser, session
     asked = {"people": f"{copied}\n{team.email}", "language": "nb"}
     for _press in range(2):
         browser.send("programmes.reviewers", asked, id=read.stage.id)
-    found = select(Person.name).where(Person.email.endswith("@example.org"), Person.id != team.id)
-    assert {"Kåre Øvrebø", "Nora Moe", "Per Dal"} <= set(session.scalars(found))
+    query = select(Person.name).where(Person.email.endswith("@example.org"), Person.id != team.id)
+    assert {"Kåre Øvrebø", "Nora Moe", "Per Dal"} <= set(session.scalars(query))
     assert len(session.scalars(select(OutgoingMail)).all()) == 4
     assert "Asked before, so not again: kare@" in browser.get("site.desk").text
 
@@ -200,12 +200,12 @@ def test_a_review_counts_once_it_is_finished(browser, session, reader, given):
     assert "Begun" not in browser.get("programmes.reviews").text
     browser.fill("programmes.review", answers(session, given, "4"), id=given.id)
     assert "Begun" in browser.get("programmes.reviews").text
-    found = session.scalars(select(StageResult)).one()
-    assert (found.score, found.reviews) == (80, 1)
+    result = session.scalars(select(StageResult)).one()
+    assert (result.score, result.reviews) == (80, 1)
     browser.fill("programmes.review", answers(session, given, "4", finished="y"), id=given.id)
     session.expire_all()
     assert (given.state, given.score) == (ReviewState.SUBMITTED, 75)
-    assert (found.score, found.reviews, found.spread) == (77.5, 2, 5)
+    assert (result.score, result.reviews, result.spread) == (77.5, 2, 5)
 
 
 def test_the_desk_leads_to_reviews_while_they_can_be_changed(browser, session, reader, given):

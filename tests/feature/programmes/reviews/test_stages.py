@@ -121,14 +121,14 @@ def test_the_main_action_is_what_is_missing(browser, session, signed_in, read):
 
 def test_a_review_that_does_not_count_leaves_the_score_and_comes_back_into_it(session, read):
     reviews = read("Alfa", 75.0, 50.0, None)
-    found = session.scalars(select(StageResult)).one()
-    assert (found.score, found.reviews, found.spread) == (62.5, 2, 25)
+    result = session.scalars(select(StageResult)).one()
+    assert (result.score, result.reviews, result.spread) == (62.5, 2, 25)
     reviews[0].state = ReviewState.VOID
     read.update(reviews[0])
-    assert (found.score, found.reviews, found.spread) == (50, 1, 0)
+    assert (result.score, result.reviews, result.spread) == (50, 1, 0)
     reviews[0].state = ReviewState.SUBMITTED
     read.update(reviews[0])
-    assert (found.score, found.reviews, found.spread) == (62.5, 2, 25)
+    assert (result.score, result.reviews, result.spread) == (62.5, 2, 25)
 
 
 def test_an_application_goes_on_when_two_agree(
