@@ -4,9 +4,10 @@ from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import Row, Select, select
+from sqlalchemy import ColumnElement, Row, Select, and_, select
 from sqlalchemy.orm import defer, joinedload, selectinload
 
+from portal.core import clock
 from portal.core.errors import present
 from portal.events import rules
 from portal.extensions import db
@@ -93,10 +94,14 @@ def event(slug: str, *, actor: Actor | None) -> Event:
 
 
 def public_event(slug: str, *, actor: Actor | None) -> Event:
-    """Return an event with all that its page says. Raises Missing otherwise."""
+    """Return an event with all that its page says. Raises Missing otherwise.
+
+    It comes without a contact once that person has left the team.
+    """
     query = Event.visible_to(actor).where(Event.slug == slug)
-    whole = joinedload(Event.picture_file), joinedload(Event.tiers)
-    return present(db.session.scalars(query.options(*whole)).unique().one_or_none())
+    contact = joinedload(Event.contact.and_(is_of_team(now=clock.now())))
+    whole = contact, joinedload(Event.picture_file), selectinload(Event.tiers)
+    return present(db.session.scalar(query.options(*whole)))
 
 
 def whole_event(slug: str, *, actor: Actor) -> Event:
@@ -128,21 +133,22 @@ def tiers() -> Sequence[MembershipTier]:
     return db.session.scalars(query).all()
 
 
-def select_team(*, now: datetime) -> Select[Person]:
-    """Select the people who look after events at this moment."""
+def is_of_team(*, now: datetime) -> ColumnElement[bool]:
+    """Return what is true of the people who look after events at this moment."""
     granted = select(StaffGrant.person_id).where(
         StaffGrant.role.in_((StaffRole.EVENTS, StaffRole.ADMINISTRATOR)),
         *in_force(StaffGrant, now=now),
     )
-    return select(Person).where(Person.id.in_(granted), Person.state == PersonState.ACTIVE)
+    return and_(Person.id.in_(granted), Person.state == PersonState.ACTIVE)
 
 
 def team(*, now: datetime) -> Sequence[Row[UUID, str]]:
     """Return the ids and names of the people who look after events at this moment."""
-    people = select_team(now=now).with_only_columns(Person.id, Person.name)
+    people = select(Person.id, Person.name).where(is_of_team(now=now))
     return db.session.execute(people.order_by(Person.name_key, Person.id)).all()
 
 
 def contact_of(event: Event, *, now: datetime) -> Person | None:
     """Return whom to ask about an event: nobody once its contact has left the team."""
-    return db.session.scalar(select_team(now=now).where(Person.id == event.contact_id))
+    query = select(Person).where(Person.id == event.contact_id, is_of_team(now=now))
+    return db.session.scalar(query)

@@ -63,7 +63,7 @@ def event(event: Event) -> ResponseReturnValue:
         event=event,
         phase=rules.phase(event, now=now),
         closed=closed,
-        contact=queries.contact_of(event, now=now),
+        contact=event.contact,
         tickets=tickets,
         own=delegates.own_delegates(event, actor=actor) if actor else (),
         obstacles=obstacles(event, actor=actor, now=now) if actor and not closed else {},

@@ -139,11 +139,10 @@ def test_a_milestone_goes_from_planned_to_achieved(browser, session, milestone, 
     browser.fill("programmes.hand_in", {"evidence": "A signed contract."}, id=milestone.id)
     assert milestone.state is M.SUBMITTED
     browser.get("programmes.judge_milestone", id=milestone.id, expect=403)
-    page = browser.get("programmes.edit_milestone", id=milestone.id)
-    version = page.select_one("input[name=edited_version]")["value"]
+    assert "not edited any more" in browser.get("programmes.edit_milestone", id=milestone.id).text
     answers = {
         "title": "Changed", "due_on": milestone.due_on.isoformat(), "owner_id": "",
-        "edited_version": version,
+        "edited_version": str(milestone.version),
     }  # fmt: skip
     browser.send("programmes.edit_milestone", answers, id=milestone.id, expect=409)
 

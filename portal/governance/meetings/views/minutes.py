@@ -1,6 +1,7 @@
 """Pages of minutes: written item by item, sent, read, approved, corrected."""
 
 from collections.abc import Mapping, Sequence
+from datetime import datetime
 
 from flask import Response, flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
@@ -96,7 +97,6 @@ def minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     came = [row for row in there if row.seat.person_id == actor.id and row.was_there]
     is_awaited = any(row.seat.votes and row.approved_number is None for row in came)
     may_approve = is_awaited or members.approves
-    is_disputed = any(row.correction for row in there) or bool(members.disputing)
     return render_template(
         "governance/meetings/minutes.html",
         meeting=meeting,
@@ -107,8 +107,16 @@ def minutes(meeting: BodyMeeting) -> ResponseReturnValue:
         approves=may_approve and minuted,
         corrects=(may_approve or bool(came)) and minuted,
         moves={move.name for move in MEETING.open_to(meeting, actor=actor)},
-        settled=read.minutes.created_at + rules.SILENCE <= now and not is_disputed,
+        settled=is_undisputed(read, members.disputing, now=now),
     )
+
+
+def is_undisputed(
+    read: queries.ReadableMinutes, disputing: Sequence[MemberAttendance], *, now: datetime
+) -> bool:
+    """Tell whether the week to read the minutes is over, and nobody asks for a correction."""
+    is_disputed = disputing or any(row.correction for row in read.attendances)
+    return read.minutes.created_at + rules.SILENCE <= now and not is_disputed
 
 
 def corrections(

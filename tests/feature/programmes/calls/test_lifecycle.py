@@ -12,6 +12,7 @@ from portal.models import (
     Question,
 )
 from tests.feature.programmes.calls.records import NOW, deeds, words
+from tests.support.browser import data_to_submit
 from tests.support.statements import recorded_statements
 
 
@@ -173,8 +174,10 @@ def test_an_open_call_is_not_closed_as_decided(browser, draft):
 
 
 def test_a_decided_call_is_archived_and_edited_no_more(browser, draft):
+    opened = browser.get("programmes.edit_call", id=draft.id).select_one("main form")
     draft.state, draft.published_at = "decided", NOW
-    browser.fill("programmes.edit_call", {"title_en": "Else"}, id=draft.id, expect=409)
+    answers = data_to_submit(opened) | {"title_en": "Else"}
+    browser.send("programmes.edit_call", answers, id=draft.id, expect=409)
     browser.press("programmes.manage_call", "Archive call", id=draft.id)
     assert draft.state == "archived"
 
