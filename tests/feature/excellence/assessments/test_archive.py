@@ -61,5 +61,5 @@ def test_the_index_opens_a_value_with_its_formula_and_its_list(archive):
     link = archive("index.html").select_one("a[href^='1-1-']")
     page = archive(link["href"]).get_text(" ", strip=True)
     assert "100 %" in page.replace("\N{NO-BREAK SPACE}", " ")
-    assert "1 of 1 members" in page
+    assert "a part in a project: 1 of 1" in page
     assert "Nordlys" in archive(link["href"]).select_one("details[open]").text
