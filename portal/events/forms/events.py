@@ -27,7 +27,7 @@ from portal.events.service.events import EventTerms, Picture, Relocation
 from portal.models import Event, EventState, MembershipTier, Person
 from portal.platform import language
 from portal.platform.auth.who import current_actor, request_time
-from portal.web.forms.fields import MarkedText, OneLanguage, Prose, Trimmed, WholeField
+from portal.web.forms.fields import MarkedText, NewKey, OneLanguage, Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.reasons import ReasonInBothLanguages
 from portal.web.forms.times import ZonedField, ZonedForm, zone_choices
@@ -292,6 +292,7 @@ class EventForm(TimeAndPlaceForm, PictureFields):
 class NewEventForm(EventForm):
     """The first terms of an event. One without prices gets its places and its ticket with them."""
 
+    key = NewKey()
     registration_opens_at = ZonedField(
         _("Registration opens"),
         description=_("Left empty, as soon as the event is public."),
@@ -410,3 +411,9 @@ class CancelForm(ReasonInBothLanguages, BlankForm):
             Length(max=1000, message=_("Write at most 1,000 characters.")),
         ],
     )
+
+
+class DuplicateForm(BlankForm):
+    """Draft an event again for next year."""
+
+    key = NewKey()

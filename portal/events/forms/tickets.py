@@ -16,7 +16,7 @@ from portal.events.queries.tickets import quotas_of
 from portal.events.service.tickets import QuotaTerms, TicketTerms
 from portal.models import AidScheme, Event, Quota, TicketType, VatCode
 from portal.platform import language
-from portal.web.forms.fields import OneLanguage, Prose, Trimmed, WholeField
+from portal.web.forms.fields import NewKey, OneLanguage, Prose, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
 from portal.web.money import Kroner
@@ -51,6 +51,8 @@ class QuotaForm(Form):
 
 class NewQuotaForm(QuotaForm):
     """Add a quota."""
+
+    key = NewKey()
 
     @classmethod
     def about(cls, *_subjects: object) -> Self:
@@ -159,6 +161,8 @@ class TicketForm(Form):
 
 class NewTicketForm(TicketForm):
     """Add a kind of ticket."""
+
+    key = NewKey()
 
     @classmethod
     def about(cls, event: Event) -> Self:

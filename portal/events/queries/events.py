@@ -93,6 +93,11 @@ def event(slug: str, *, actor: Actor | None) -> Event:
     return present(db.session.scalar(query))
 
 
+def find_event(id: UUID, *, actor: Actor) -> Event | None:
+    """Return the event with an id, if there is one."""
+    return db.session.scalar(Event.visible_to(actor).where(Event.id == id))
+
+
 def public_event(slug: str, *, actor: Actor | None) -> Event:
     """Return an event with all that its page says. Raises Missing otherwise.
 

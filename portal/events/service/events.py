@@ -7,6 +7,7 @@ from uuid import UUID
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import delete, exists, select
+from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.slugs import distinct, slug
@@ -132,14 +133,22 @@ class Picture:
 
 
 def make_event(
-    terms: EventTerms, *, picture: Picture | None = None, actor: Actor, now: datetime
+    terms: EventTerms,
+    *,
+    picture: Picture | None = None,
+    key: UUID | None = None,
+    actor: Actor,
+    now: datetime,
 ) -> Event:
-    """Draft an event."""
+    """Draft an event, with `key` as its id."""
     require_staff(actor=actor)
     check_dates(terms)
     check_audience(terms)
     event = Event(
-        slug=address_for(terms.title_en or terms.title_nb), updated_at=now, **terms.columns()
+        id=key or uuid7(),
+        slug=address_for(terms.title_en or terms.title_nb),
+        updated_at=now,
+        **terms.columns(),
     )
     event.tiers = tiers_of(terms.tier_ids)
     db.session.add(event)
@@ -335,10 +344,14 @@ def discard_event(event: Event, *, actor: Actor, now: datetime) -> None:
     db.session.delete(event)
 
 
-def duplicate_event(event: Event, *, actor: Actor, now: datetime) -> Event:
-    """Draft the same event a year later, with its tickets and quotas and nobody in them."""
+def duplicate_event(event: Event, *, key: UUID | None = None, actor: Actor, now: datetime) -> Event:
+    """Draft the same event a year later, with empty tickets and quotas, once for each key."""
     require_staff(actor=actor)
-    copy = Event(slug=address_for(event.title_en or event.title_nb), updated_at=now)
+    if key and (existing := db.session.get(Event, key)):
+        return existing
+    copy = Event(
+        id=key or uuid7(), slug=address_for(event.title_en or event.title_nb), updated_at=now
+    )
     for name in OF_AN_EVENT:
         setattr(copy, name, getattr(event, name))
     for name in MOMENTS:

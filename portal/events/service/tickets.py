@@ -6,6 +6,7 @@ from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import delete, exists, select
+from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
@@ -76,10 +77,16 @@ class TicketTerms:
         return {name: value for name, value in asdict(self).items() if name != "quota_ids"}
 
 
-def add_quota(event: Event, terms: QuotaTerms, *, actor: Actor, now: datetime) -> Quota:
-    """Add a quota, at the end."""
+def add_quota(
+    event: Event, terms: QuotaTerms, *, key: UUID | None = None, actor: Actor, now: datetime
+) -> Quota:
+    """Add a quota, at the end, once for each key."""
     lock_for_editing(event, actor=actor, now=now)
-    quota = Quota(event_id=event.id, position=next_position(event.quotas), **asdict(terms))
+    if key and (existing := db.session.get(Quota, key)):
+        return existing
+    quota = Quota(
+        id=key or uuid7(), event_id=event.id, position=next_position(event.quotas), **asdict(terms)
+    )
     db.session.add(quota)
     record_change(EventAction.QUOTA_ADDED, event, part=terms, actor=actor, now=now)
     db.session.expire(event, ["quotas"])
@@ -128,11 +135,20 @@ def remove_quota(quota: Quota, *, actor: Actor, now: datetime) -> None:
     record_change(EventAction.QUOTA_REMOVED, event, part=quota, actor=actor, now=now)
 
 
-def add_ticket(event: Event, terms: TicketTerms, *, actor: Actor, now: datetime) -> TicketType:
-    """Add a kind of ticket, at the end."""
+def add_ticket(
+    event: Event, terms: TicketTerms, *, key: UUID | None = None, actor: Actor, now: datetime
+) -> TicketType:
+    """Add a kind of ticket, at the end, once for each key."""
     lock_for_editing(event, actor=actor, now=now)
+    if key and (existing := db.session.get(TicketType, key)):
+        return existing
     check_price(terms)
-    ticket = TicketType(event_id=event.id, position=next_position(event.tickets), **terms.columns())
+    ticket = TicketType(
+        id=key or uuid7(),
+        event_id=event.id,
+        position=next_position(event.tickets),
+        **terms.columns(),
+    )
     ticket.quotas = chosen_quotas(event, terms.quota_ids)
     db.session.add(ticket)
     record_change(EventAction.TICKET_ADDED, event, part=terms, actor=actor, now=now)

@@ -8,7 +8,13 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.events import policy, rules
-from portal.events.forms.events import CancelForm, EditEventForm, MoveForm, NewEventForm
+from portal.events.forms.events import (
+    CancelForm,
+    DuplicateForm,
+    EditEventForm,
+    MoveForm,
+    NewEventForm,
+)
 from portal.events.presentation.structured_data import event_data
 from portal.events.queries import delegates
 from portal.events.queries import events as queries
@@ -105,8 +111,11 @@ def make_event(form: NewEventForm) -> ResponseReturnValue:
     """Make an event: a draft, or public at once."""
     if not form.accepted:
         return form.page("events/manage/make.html")
+    if existing := queries.find_event(form.key.data, actor=current_actor()):
+        return to_event(existing)
     by: Any = {"actor": current_actor(), "now": request_time()}
-    new_event = service.make_event(form.terms(), picture=form.chosen_picture(), **by)
+    picture, key = form.chosen_picture(), form.key.data
+    new_event = service.make_event(form.terms(), picture=picture, key=key, **by)
     add_first_places(new_event, form.places.data, free_for=form.free_for.data, **by)
     if form.publish.data:
         service.publish_at_once(new_event, **by)
@@ -137,6 +146,7 @@ def manage_event(event: Event) -> ResponseReturnValue:
         by_hand=rules.offers_by_hand(event, now=now),
         moves=moves,
         contact=queries.contact_of(event, now=now),
+        duplicate=DuplicateForm(),
         settled=rules.why_not_editable(event, now=now),
         may_unpublish="unpublish" in moves and not service.has_registrations(event),
         lacking=lacking,
@@ -216,10 +226,11 @@ def cancel_event(event: Event, form: CancelForm) -> ResponseReturnValue:
 
 
 @bp.post("/<slug>/duplicate")
-@allows(policy.runs, on=queries.whole_event)
-def duplicate_event(event: Event) -> ResponseReturnValue:
+@allows(policy.runs, on=queries.whole_event, form=DuplicateForm)
+def duplicate_event(event: Event, form: DuplicateForm) -> ResponseReturnValue:
     """Draft the same event a year later, with its tickets and without its people."""
-    duplicate = service.duplicate_event(event, actor=current_actor(), now=request_time())
+    key, actor = form.key.data, current_actor()
+    duplicate = service.duplicate_event(event, key=key, actor=actor, now=request_time())
     flash(_("A draft is made from it, a year later. Look at its dates first."), "good")
     return to_event(duplicate)
 

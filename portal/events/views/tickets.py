@@ -30,7 +30,8 @@ def add_quota(event: Event, form: NewQuotaForm) -> ResponseReturnValue:
     """Add a quota."""
     if not form.accepted:
         return form.page("events/manage/add_quota.html", event=event)
-    service.add_quota(event, form.terms(), actor=current_actor(), now=request_time())
+    key, actor = form.key.data, current_actor()
+    service.add_quota(event, form.terms(), key=key, actor=actor, now=request_time())
     flash(_("The quota is added."), "good")
     return redirect_to_tickets(event)
 
@@ -66,7 +67,8 @@ def add_ticket(event: Event, form: NewTicketForm) -> ResponseReturnValue:
     if not form.accepted:
         closed = rules.why_not_editable(event, now=request_time())
         return form.page("events/manage/add_ticket.html", event=event, closed=closed)
-    service.add_ticket(event, form.terms(), actor=current_actor(), now=request_time())
+    key, actor = form.key.data, current_actor()
+    service.add_ticket(event, form.terms(), key=key, actor=actor, now=request_time())
     flash(_("The ticket is added."), "good")
     return redirect_to_tickets(event)
 

@@ -14,7 +14,7 @@ from portal.news.service.articles import Text, text_values
 from portal.platform import language, throttle
 from portal.platform.auth.who import current_actor
 from portal.platform.language import NAMES, say
-from portal.web.forms.fields import MarkedText, Prose, Trimmed
+from portal.web.forms.fields import MarkedText, NewKey, Prose, Trimmed
 from portal.web.forms.form import Edited, Form, earlier_version
 from portal.web.forms.uploads import PictureField
 
@@ -131,6 +131,7 @@ class TextForm(Edited, WrittenText):
 class NewArticleForm(TextFields):
     """The first version of an article."""
 
+    key = NewKey()
     language = SelectField(_("Language"), choices=LANGUAGES)
 
     @classmethod

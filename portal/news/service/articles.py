@@ -64,9 +64,13 @@ class Details:
     success: bool = False
 
 
-def make_article(text: Text, details: Details, *, actor: Actor, now: datetime) -> Article:
-    """Begin an article that only editors see."""
-    article = create_article(text, details, actor=actor, now=now)
+def make_article(
+    text: Text, details: Details, *, key: UUID | None = None, actor: Actor, now: datetime
+) -> Article:
+    """Begin an article that only editors see, once for each key."""
+    if key and (existing := db.session.get(Article, key)):
+        return existing
+    article = create_article(text, details, key=key, actor=actor, now=now)
     audit.record(NewsAction.MADE, article, actor=actor, now=now)
     return article
 
@@ -77,6 +81,7 @@ def create_article(
     *,
     state: ArticleState = ArticleState.DRAFT,
     proposed_for_id: UUID | None = None,
+    key: UUID | None = None,
     actor: Actor,
     now: datetime,
 ) -> Article:
@@ -96,7 +101,7 @@ def create_article(
         organisations=[*details.organisations],
         success=details.success,
     )
-    article.id = uuid7()
+    article.id = key or uuid7()
     write(article, text, actor=actor, now=now)
     return article
 

@@ -1,9 +1,11 @@
 """How members propose news about themselves, and how editors answer."""
 
 from datetime import datetime
+from uuid import UUID
 
 from portal.core.errors import NotAllowed, Refused
 from portal.core.workflow import Step
+from portal.extensions import db
 from portal.models import Actor, Article, ArticleState, Organisation
 from portal.news import mails, policy, rules
 from portal.news.audit_actions import NewsAction
@@ -20,12 +22,15 @@ def propose(
     text: Text,
     *,
     language: str = "en",
+    key: UUID | None = None,
     actor: Actor,
     now: datetime,
 ) -> Article:
-    """Propose news about an organisation of one's own, and get a receipt."""
+    """Propose news about an organisation of one's own, and get a receipt, once for each key."""
     if not actor.belongs_to(organisation.id):
         raise NotAllowed
+    if key and (existing := db.session.get(Article, key)):
+        return existing
     if not queries.is_member(organisation.id, now=now):
         raise Refused(rules.NOT_A_MEMBER)
     details = Details(
@@ -36,6 +41,7 @@ def propose(
         details,
         state=ArticleState.PROPOSED,
         proposed_for_id=organisation.id,
+        key=key,
         actor=actor,
         now=now,
     )

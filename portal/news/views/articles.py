@@ -41,7 +41,9 @@ def make_article(form: NewArticleForm) -> ResponseReturnValue:
         return form.page("news/manage/make.html")
     actor = current_actor()
     details = Details(language=form.language.data, byline=actor.name)
-    article = service.make_article(form.text(), details, actor=actor, now=request_time())
+    article = service.make_article(
+        form.text(), details, key=form.key.data, actor=actor, now=request_time()
+    )
     flash(_("The draft is kept. Only editors see it until it is published."), "good")
     return redirect(url_for(".article", id=article.id))
 

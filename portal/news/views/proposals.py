@@ -39,7 +39,7 @@ def propose(form: ProposalForm) -> ResponseReturnValue:
     organisation = queries.own_organisation(UUID(form.organisation_id.data), actor=actor)
     text, language = form.text(), form.language.data
     article = service.propose(
-        organisation, text, language=language, actor=actor, now=request_time()
+        organisation, text, language=language, key=form.key.data, actor=actor, now=request_time()
     )
     flash(_("Thank you. The editors look at it and write to you."), "good")
     return redirect(url_for(".proposal", id=article.id))

@@ -22,7 +22,15 @@ from portal.programmes.forms.programmes import (
 )
 from portal.programmes.queries import calls as queries
 from portal.programmes.service.calls import CallTerms, Limits
-from portal.web.forms.fields import DayField, MarkedText, OneLanguage, Prose, Trimmed, WholeField
+from portal.web.forms.fields import (
+    DayField,
+    MarkedText,
+    NewKey,
+    OneLanguage,
+    Prose,
+    Trimmed,
+    WholeField,
+)
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.reasons import ReasonInBothLanguages
 from portal.web.forms.times import ZonedField, ZonedForm
@@ -91,6 +99,7 @@ class EditCallForm(Edited, CallForm):
 class NewCallForm(CallForm):
     """The first terms of a call for a cohort, perhaps like an earlier one."""
 
+    key = NewKey()
     like = SelectField(
         _("Begin with a copy of"),
         description=_("With its questions, terms and assessment; with its text, where you write"

@@ -59,6 +59,11 @@ class BudgetForm(Form):
         _("Year"), [InputRequired(_("Write a year.")), NumberRange(min=2000, max=2199)]
     )
     amount = Sum(_("How much, in kroner?"), [InputRequired(_("Write an amount."))])
+
+
+class NewBudgetLineForm(BudgetForm):
+    """Add a line to the budget."""
+
     key = NewKey()
 
     @classmethod

@@ -12,7 +12,15 @@ from portal.models import Cohort, ProgrammeKind
 from portal.platform.auth.who import current_actor, request_time
 from portal.programmes.queries import programmes as queries
 from portal.programmes.service.programmes import RETENTION_MONTHS, CohortTerms, ProgrammeWords
-from portal.web.forms.fields import DayField, MarkedText, OneLanguage, Prose, Trimmed, WholeField
+from portal.web.forms.fields import (
+    DayField,
+    MarkedText,
+    NewKey,
+    OneLanguage,
+    Prose,
+    Trimmed,
+    WholeField,
+)
 from portal.web.forms.form import Edited, EditedVersion, Form
 from portal.web.forms.words import WordField, choices
 
@@ -76,6 +84,12 @@ class ProgrammeForm(Form):
         )
 
 
+class NewProgrammeForm(ProgrammeForm):
+    """Create a programme."""
+
+    key = NewKey()
+
+
 class EditProgrammeForm(Edited, ProgrammeForm):
     """Edit a programme."""
 
@@ -125,6 +139,8 @@ class CohortForm(Form):
 
 class NewCohortForm(CohortForm):
     """The first terms of a cohort of a programme."""
+
+    key = NewKey()
 
     @classmethod
     def about(cls, *_subjects: object) -> Self:

@@ -15,7 +15,7 @@ from portal.programmes.queries.questions import NewQuestion, earlier_questions
 from portal.programmes.rules.company_facts import facts_for
 from portal.programmes.rules.conditions import Condition, codes_of
 from portal.programmes.service.questions import QuestionWords, condition_of
-from portal.web.forms.fields import OneLanguage, Prose, Trimmed, WholeField
+from portal.web.forms.fields import NewKey, OneLanguage, Prose, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
 
@@ -173,6 +173,8 @@ class QuestionForm(Form):
 
 class NewQuestionForm(QuestionForm):
     """Add a question."""
+
+    key = NewKey()
 
     @classmethod
     def about(cls, new: NewQuestion) -> Self:

@@ -10,7 +10,7 @@ from portal.models import CallStage, CommentRule, StageKind
 from portal.programmes.forms.programmes import LINE, NAME
 from portal.programmes.service.rubric import CriterionWords
 from portal.programmes.service.stages import StagePlan
-from portal.web.forms.fields import DayField, OneLanguage, Trimmed, WholeField
+from portal.web.forms.fields import DayField, NewKey, OneLanguage, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.times import ZonedField
 from portal.web.forms.words import WordField, choices
@@ -70,6 +70,8 @@ class StageForm(Form):
 
 class NewStageForm(StageForm):
     """Add a stage."""
+
+    key = NewKey()
 
     @classmethod
     def about(cls, *_subjects: object) -> Self:

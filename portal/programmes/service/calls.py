@@ -5,6 +5,8 @@ from dataclasses import asdict, dataclass
 from datetime import date, datetime
 from uuid import UUID
 
+from uuid_utils.compat import uuid7
+
 from portal.core.errors import Mistake, Refused
 from portal.core.slugs import distinct, slug
 from portal.core.wording import N_, Bilingual, InZone, Sentence
@@ -70,13 +72,22 @@ class CallTerms:
 
 
 def make_call(
-    cohort: Cohort, terms: CallTerms, *, like: Call | None = None, actor: Actor, now: datetime
+    cohort: Cohort,
+    terms: CallTerms,
+    *,
+    like: Call | None = None,
+    key: UUID | None = None,
+    actor: Actor,
+    now: datetime,
 ) -> Call:
-    """Draft a call for a cohort, perhaps with all that there is of an earlier one."""
+    """Draft a call for a cohort, once for each key, perhaps as a copy of an earlier one."""
+    if key and (existing := db.session.get(Call, key)):
+        return existing
     if offer_rules.cohort_over(cohort):
         raise Refused(COHORT_OVER)
     require_order(terms)
     call = Call(
+        id=key or uuid7(),
         programme_id=cohort.programme_id,
         cohort_id=cohort.id,
         slug=address_for(terms.title_en or terms.title_nb),

@@ -7,6 +7,8 @@ from datetime import date, datetime
 from typing import Any
 from uuid import UUID
 
+from uuid_utils.compat import uuid7
+
 from portal.core.errors import Clash, Mistake, Refused
 from portal.core.slugs import distinct, slug
 from portal.core.wording import N_, Sentence
@@ -78,11 +80,15 @@ class CohortTerms:
     manager_id: UUID
 
 
-def make_programme(words: ProgrammeWords, *, actor: Actor, now: datetime) -> Programme:
-    """Create a programme. Its slug comes from its name and never changes."""
+def make_programme(
+    words: ProgrammeWords, *, key: UUID | None = None, actor: Actor, now: datetime
+) -> Programme:
+    """Create a programme, once for each key. Its slug comes from its name and never changes."""
+    if key and (existing := db.session.get(Programme, key)):
+        return existing
     base = slug(words.name_en or words.name_nb) or "programme"
     taken = RESERVED | queries.taken_slugs(Programme.slug, base)
-    programme = Programme(slug=distinct(base, taken), **asdict(words))
+    programme = Programme(id=key or uuid7(), slug=distinct(base, taken), **asdict(words))
     db.session.add(programme)
     audit.record(ProgrammeAction.PROGRAMME_MADE, programme, actor=actor, now=now)
     return programme
@@ -113,10 +119,19 @@ def restore_programme(programme: Programme, *, actor: Actor, now: datetime) -> N
     audit.record(ProgrammeAction.PROGRAMME_RESTORED, programme, actor=actor, now=now)
 
 
-def make_cohort(programme: Programme, terms: CohortTerms, *, actor: Actor, now: datetime) -> Cohort:
-    """Plan a cohort of a programme."""
+def make_cohort(
+    programme: Programme,
+    terms: CohortTerms,
+    *,
+    key: UUID | None = None,
+    actor: Actor,
+    now: datetime,
+) -> Cohort:
+    """Plan a cohort of a programme, once for each key."""
+    if key and (existing := db.session.get(Cohort, key)):
+        return existing
     require_order(terms)
-    cohort = Cohort(programme_id=programme.id, **asdict(terms))
+    cohort = Cohort(id=key or uuid7(), programme_id=programme.id, **asdict(terms))
     db.session.add(cohort)
     audit.record(ProgrammeAction.COHORT_MADE, cohort, actor=actor, now=now)
     notify_manager(cohort, actor=actor)

@@ -2,8 +2,10 @@
 
 from dataclasses import dataclass
 from datetime import datetime
+from uuid import UUID
 
 from sqlalchemy import update
+from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Bilingual, Sentence
@@ -115,13 +117,25 @@ def remove_section(section: Section, *, actor: Actor, now: datetime) -> None:
 
 
 def add_question(
-    section: Section, kind: QuestionKind, words: QuestionWords, *, actor: Actor, now: datetime
+    section: Section,
+    kind: QuestionKind,
+    words: QuestionWords,
+    *,
+    key: UUID | None = None,
+    actor: Actor,
+    now: datetime,
 ) -> Question:
-    """Add a question at the end of a page. Its key comes from its label and never changes."""
+    """Add a question at the end of a page, once for each `key`, which becomes its id.
+
+    What answers are stored under comes from its label and never changes.
+    """
+    if key and (existing := db.session.get(Question, key)):
+        return existing
     form = section.form
     require_draft(form)
     last = max((each.position for each in section.questions), default=0)
     question = Question(
+        id=key or uuid7(),
         form_version_id=form.id,
         section=section,
         position=last + 1,

@@ -2,8 +2,10 @@
 
 from dataclasses import asdict, dataclass
 from datetime import date, datetime
+from uuid import UUID
 
 from sqlalchemy import delete, select
+from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Bilingual, Sentence
@@ -49,9 +51,13 @@ class StagePlan:
     shows_other_scores: bool = True
 
 
-def add_stage(call: Call, plan: StagePlan, *, actor: Actor, now: datetime) -> CallStage:
-    """Plan a stage more, after the others."""
+def add_stage(
+    call: Call, plan: StagePlan, *, key: UUID | None = None, actor: Actor, now: datetime
+) -> CallStage:
+    """Plan a stage more, after the others, once for each key."""
     require_planned(call)
+    if key and (existing := db.session.get(CallStage, key)):
+        return existing
     require_sensible(plan)
     others = queries.stages(call)
     if not others and (
@@ -61,7 +67,7 @@ def add_stage(call: Call, plan: StagePlan, *, actor: Actor, now: datetime) -> Ca
     ):
         raise Refused(reason)
     last = max((each.position for each in others), default=0)
-    stage = CallStage(call_id=call.id, position=last + 1, **asdict(plan))
+    stage = CallStage(id=key or uuid7(), call_id=call.id, position=last + 1, **asdict(plan))
     db.session.add(stage)
     record_stage(call, stage, actor=actor, now=now)
     return stage

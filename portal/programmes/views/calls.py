@@ -42,8 +42,8 @@ def make_call(cohort: Cohort, form: NewCallForm) -> ResponseReturnValue:
     if not form.accepted:
         closed = offer_rules.cohort_over(cohort)
         return form.page("programmes/calls/make.html", cohort=cohort, closed=closed)
-    like, actor = form.model(), current_actor()
-    call = service.make_call(cohort, form.terms(), like=like, actor=actor, now=request_time())
+    like, key, actor, now = form.model(), form.key.data, current_actor(), request_time()
+    call = service.make_call(cohort, form.terms(), like=like, key=key, actor=actor, now=now)
     flash(_("The call is drafted. Only the team sees it until you publish it."), "good")
     return redirect(url_for(".manage_call", id=call.id))
 

@@ -7,10 +7,10 @@ from flask_babel import gettext as _
 from portal.models import BudgetLine, FunderReport, Programme, ReportState
 from portal.programmes import policy
 from portal.programmes.forms.funder_reports import (
-    BudgetForm,
     BudgetLineForm,
     ExpenseForm,
     HandOverForm,
+    NewBudgetLineForm,
     ReportForm,
 )
 from portal.programmes.presentation import funder_copies as copies
@@ -112,8 +112,8 @@ def report_copy(report: FunderReport) -> ResponseReturnValue:
 
 
 @bp.route("/manage/programmes/<uuid:id>/budget", methods=["GET", "POST"])
-@allows(policy.runs, on=programme_queries.programme, form=BudgetForm)
-def budget(programme: Programme, form: BudgetForm) -> ResponseReturnValue:
+@allows(policy.runs, on=programme_queries.programme, form=NewBudgetLineForm)
+def budget(programme: Programme, form: NewBudgetLineForm) -> ResponseReturnValue:
     """Show what a programme may spend, and what it spent."""
     if form.accepted:
         title, year, most = form.title.data or "", form.year.data, form.amount.data

@@ -15,7 +15,7 @@ from portal.programmes.forms.programmes import (
     EditCohortForm,
     EditProgrammeForm,
     NewCohortForm,
-    ProgrammeForm,
+    NewProgrammeForm,
 )
 from portal.programmes.queries import calls as call_queries
 from portal.programmes.queries import programmes as queries
@@ -51,12 +51,14 @@ def phase_now(call: Call) -> CallPhase:
 
 
 @bp.route("/manage/programmes/new", methods=["GET", "POST"])
-@signed_in(may=policy.runs_programmes, form=ProgrammeForm)
-def make_programme(form: ProgrammeForm) -> ResponseReturnValue:
+@signed_in(may=policy.runs_programmes, form=NewProgrammeForm)
+def make_programme(form: NewProgrammeForm) -> ResponseReturnValue:
     """Create a programme."""
     if not form.accepted:
         return form.page("programmes/programmes/make.html")
-    programme = service.make_programme(form.words(), actor=current_actor(), now=request_time())
+    programme = service.make_programme(
+        form.words(), key=form.key.data, actor=current_actor(), now=request_time()
+    )
     flash(_("The programme is made. Plan its first cohort next."), "good")
     return redirect(url_for(".manage_programme", id=programme.id))
 
@@ -114,7 +116,9 @@ def make_cohort(programme: Programme, form: CohortForm) -> ResponseReturnValue:
     """Plan a cohort."""
     if not form.accepted:
         return form.page("programmes/programmes/make_cohort.html", programme=programme)
-    cohort = service.make_cohort(programme, form.terms(), actor=current_actor(), now=request_time())
+    cohort = service.make_cohort(
+        programme, form.terms(), key=form.key.data, actor=current_actor(), now=request_time()
+    )
     if like := request.args.get("like"):
         flash(_("The cohort is planned. Draft its call next."), "good")
         return redirect(url_for(".make_call", id=cohort.id, like=like))

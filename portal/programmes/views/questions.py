@@ -90,9 +90,8 @@ def add_question(new: NewQuestion, form: NewQuestionForm) -> ResponseReturnValue
     if not form.accepted:
         closed = rules.not_editable(new.section.form)
         return form.page("programmes/questions/add.html", new=new, closed=closed)
-    service.add_question(
-        new.section, new.kind, form.words(), actor=current_actor(), now=request_time()
-    )
+    key, actor, now = form.key.data, current_actor(), request_time()
+    service.add_question(new.section, new.kind, form.words(), key=key, actor=actor, now=now)
     flash(_("The question is added."), "good")
     return redirect(url_for(".questions", id=new.section.form.call_id))
 

@@ -26,7 +26,8 @@ from portal.web.access import allows, current_actor, request_time
 def stages(call: Call, form: NewStageForm) -> ResponseReturnValue:
     """Show the stages in which a call is assessed, and plan one more."""
     if form.accepted:
-        stage = service.add_stage(call, form.plan(), actor=current_actor(), now=request_time())
+        key, actor = form.key.data, current_actor()
+        stage = service.add_stage(call, form.plan(), key=key, actor=actor, now=request_time())
         flash(_("The stage is planned. Write what is scored in it."), "good")
         return redirect(url_for(".rubric", id=stage.id))
     planned = queries.stages(call)

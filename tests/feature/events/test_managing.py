@@ -455,3 +455,11 @@ def test_unpublishing_is_not_offered_once_somebody_has_registered(browser, make,
     assert "Unpublish" in browser.get("events.manage_event", slug="ibc").text
     make.delegate(ibc.tickets[0], "requested")
     assert "Unpublish" not in browser.get("events.manage_event", slug="ibc").text
+
+
+def test_a_double_click_drafts_next_years_event_once(browser, session, team, ibc):
+    page = browser.get("events.manage_event", slug="ibc")
+    [key] = page.select("form[action$='/duplicate'] [name=key]")
+    for _click in range(2):
+        browser.send("events.duplicate_event", {"key": key["value"]}, slug="ibc")
+    assert len(session.scalars(select(Event)).all()) == 2
