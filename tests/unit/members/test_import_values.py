@@ -238,6 +238,7 @@ def test_postcodes_of_other_countries_stay():
         ("email", "kari at example.org", "whole e-mail address"),
         ("email", "kari@", "whole e-mail address"),
         ("email", "kari,lie@example.org", "whole e-mail address"),
+        ("email", "kari@mail.fjord,no", "whole e-mail address"),
         ("email", "kari. lie@example.org", "whole e-mail address"),
         ("email", f"kari@{'fjord.' * 41}example", "whole e-mail address"),
         ("website", "not a page", "whole address"),

@@ -45,6 +45,8 @@ IN_EMAIL = r"[^\s<>()\[\]\"',;:|/]+"
 EMAIL = re.compile(rf"(?:{IN_EMAIL}')?{IN_EMAIL}@{IN_EMAIL}")
 #: The beginning of an address that a slip of the keys cut off: “kari,” before “lie@example.org”.
 CUT_OFF = re.compile(r"[\w.-]+[ ,]")
+#: Its end, cut off in the same way: “,no” after “kari@mail.fjord”.
+CUT_OFF_END = re.compile(r",[a-z]{2,3}")
 #: What people put between two values in a cell.
 BETWEEN = re.compile(r"[/;|\n]")
 #: The same between two names, but not in “A/S” or within brackets; and what may be part of a name.
@@ -335,6 +337,8 @@ def read_email(text: str, _settings: Settings) -> str | Noted:
 
     match = EMAIL.search(text)
     if match is None or CUT_OFF.fullmatch(text[: match.start()]):
+        raise Refused(NOT_EMAIL)
+    if CUT_OFF_END.fullmatch(text[match.end() :]):
         raise Refused(NOT_EMAIL)
     address = match[0].strip(".").lower()
     try:
