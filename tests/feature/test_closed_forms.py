@@ -115,3 +115,12 @@ def test_evidence_that_is_frozen_or_given_up(browser, make, refusal):
     browser.send("assessments.give_up", {"reason": "Too early"}, id=assessment.id)
     browser.get("assessments.index")  # where that is said
     assert "was given up" in refusal("assessments.answer", id=question.id)
+
+
+@pytest.mark.parametrize(("asked", "status"), [({"shown_again": ""}, 200), ({}, 422)])
+def test_what_was_typed_before_the_subject_moved_on_is_kept(browser, make, asked, status):
+    browser.sign_in(make.staff("administrator"))
+    article = make.article(state=ArticleState.ARCHIVED)
+    typed = {"title": "", "body": "An hour of writing."} | asked
+    page = browser.send("news.edit_text", typed, expect=status, id=article.id)
+    assert "An hour of writing." in page.select("textarea[name=body]")[0].text

@@ -321,7 +321,7 @@ def test_pages_and_letters_name_a_contact_only_while_they_are_of_the_team(
         assert is_staff or "nora@" not in str(page)
     browser.sign_in(make.staff("events"), now=NOW)
     page = browser.get("events.manage_event", slug="ibc")
-    assert ("Nora Dal looks after no events any more" in page.text) is not is_staff
+    assert ("Nora Dal has left the event team" in page.text) is not is_staff
     browser.fill("events.cancel", {"reason": "No room."}, id=delegate.id)
     text = session.scalars(select(OutgoingMail.text).filter_by(recipient=anna.email)).one()
     assert f"Ask {'Nora Dal' if is_staff else 'us'} whatever you want to know." in text
