@@ -91,12 +91,12 @@ def write_batch(list_id: UUID, *, now: datetime) -> bool:
 
 def next_rows(row: MemberImport) -> Sequence[ImportRow]:
     """Return the rows that are written next."""
-    found = select(ImportRow).where(
+    pending = select(ImportRow).where(
         ImportRow.import_id == row.id,
         ImportRow.number > row.reached,
         ImportRow.verdict.in_((ImportVerdict.NEW, ImportVerdict.CHANGED)),
     )
-    return db.session.scalars(found.order_by(ImportRow.number).limit(BATCH)).all()
+    return db.session.scalars(pending.order_by(ImportRow.number).limit(BATCH)).all()
 
 
 def write_row(

@@ -28,8 +28,8 @@ WORKING = (ImportState.CHECKING, ImportState.WRITING)
 @signed_in(may=accounts_policy.membership_staff)
 def imports() -> ResponseReturnValue:
     """List what was brought in, the newest first."""
-    found = queries.imports(request.args.get("mark"), actor=current_actor())
-    return render_template("members/imports.html", found=found)
+    page = queries.imports(request.args.get("mark"), actor=current_actor())
+    return render_template("members/imports.html", found=page)
 
 
 @bp.route("/admin/imports/new", methods=["GET", "POST"])
@@ -117,8 +117,8 @@ def discard_import(row: MemberImport, form: Form) -> ResponseReturnValue:
 def import_refused(row: MemberImport) -> ResponseReturnValue:
     """Give the rows that were not written as a file, each with the reason."""
     headings = [*row.headings, _("Row in the list"), _("Why it was not imported")]
-    found = [headings, *imports_exports.refused_cells(row)]
-    return exports.download(request.args.get("kind", "csv"), "refused", found)
+    lines = [headings, *imports_exports.refused_cells(row)]
+    return exports.download(request.args.get("kind", "csv"), "refused", lines)
 
 
 @bp.route("/admin/imports/invite", methods=["GET", "POST"])

@@ -98,12 +98,12 @@ def clashes_of_organisations(survivor: Organisation, duplicate: Organisation) ->
 
 def moving_rows(row: MergeRecord) -> dict[tuple[str, ReferenceRule], int]:
     """Return how many rows move or end, by what people call them."""
-    found: Counter[tuple[str, ReferenceRule]] = Counter()
+    counts: Counter[tuple[str, ReferenceRule]] = Counter()
     for key, number in row.counted.get("rows", {}).items():
         name, rule = TABLE_LABELS.get(key.partition(".")[0]), RULES.get(key, ReferenceRule.STAYS)
         if name and rule is not ReferenceRule.STAYS:
-            found[name, rule] += number
-    return dict(sorted(found.items()))
+            counts[name, rule] += number
+    return dict(sorted(counts.items()))
 
 
 def sentences(clashes: Iterable[Clash]) -> list[Sentence]:

@@ -88,8 +88,8 @@ def similar_organisations(organisation: Organisation, *, actor: Actor) -> Sequen
 
 def organisation_called(text: str) -> Organisation | None:
     """Find an organisation by the last part of its address here, its number or its name."""
-    found = select(Organisation).where(
+    matching = select(Organisation).where(
         Organisation.slug == text.strip().rpartition("/")[2],
         Organisation.merged_into_id.is_(None),
     )
-    return db.session.scalar(found) or find_organisation(text)
+    return db.session.scalar(matching) or find_organisation(text)

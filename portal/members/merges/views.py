@@ -25,8 +25,8 @@ from portal.web.forms.form import Form
 @signed_in(may=accounts_policy.membership_staff)
 def merges() -> ResponseReturnValue:
     """List what was and is to be brought together, the newest first."""
-    found = queries.merges(request.args.get("mark"), actor=current_actor())
-    return render_template("members/merges/merges.html", found=found)
+    page = queries.merges(request.args.get("mark"), actor=current_actor())
+    return render_template("members/merges/merges.html", found=page)
 
 
 @bp.route("/admin/people/<uuid:id>/merge", methods=["GET", "POST"])

@@ -130,8 +130,8 @@ class Records:
 
     def find_by_name(self, names: Iterable[str]) -> list[OrganisationRecord]:
         """Find the organisations that are called so, perhaps but for AS or the like."""
-        found = (one for name in names for one in self.by_name.get(organisation_key(name), ()))
-        return list(dict.fromkeys(found))
+        namesakes = (one for name in names for one in self.by_name.get(organisation_key(name), ()))
+        return list(dict.fromkeys(namesakes))
 
 
 def load_records(rows: Sequence[Values], *, now: datetime) -> Records:

@@ -125,12 +125,12 @@ def find_tier(plan: Plan, name: str | None) -> MembershipTier | None:
 
 def tiers_called(name: str, tiers: Sequence[MembershipTier]) -> Sequence[MembershipTier]:
     """Return the kinds of membership of a name; a code names one alone."""
-    found = [
+    matching = [
         tier
         for tier in tiers
         if name_key(name) in map(name_key, (tier.code, tier.name_en, tier.name_nb))
     ]
-    return [tier for tier in found if tier.code == name.casefold()] or found
+    return [tier for tier in matching if tier.code == name.casefold()] or matching
 
 
 def unknown_tiers(cells: Iterable[str], tiers: Sequence[MembershipTier]) -> Mapping[str, str]:

@@ -79,9 +79,9 @@ def tells_of_somebody(cells: Sequence[str]) -> bool:
 
 def read_headings(rows: Rows, header: int) -> list[str]:
     """Return the headings in a row, and an empty one for each column that has none."""
-    found = next((cells for number, cells in rows if number == header), ())
+    header_cells = next((cells for number, cells in rows if number == header), ())
     width = max(len(cells) for number, cells in rows if number >= header)
-    return [*found, *[""] * (width - len(found))]
+    return [*header_cells, *[""] * (width - len(header_cells))]
 
 
 def guess_columns(rows: Rows, header: int) -> dict[str, int]:
@@ -132,10 +132,10 @@ def find_other_contacts(headings: Sequence[str], columns: Mapping[str, int]) -> 
     """Return the headings of further contacts that are left out: “Contact 2”, “E-mail 2”."""
     left = [heading for at, heading in enumerate(headings) if at not in columns.values()]
     keys = {heading: heading_key(heading) for heading in left}
-    found = {heading: OF_PEOPLE.get(key[:-1]) for heading, key in keys.items()
+    person_keys = {heading: OF_PEOPLE.get(key[:-1]) for heading, key in keys.items()
              if key[-1:] in set("23456789")}  # fmt: skip
-    names = {"person_name", "given_name"} & set(found.values())
-    return [heading for heading, field in found.items() if field and names]
+    names = {"person_name", "given_name"} & set(person_keys.values())
+    return [heading for heading, field in person_keys.items() if field and names]
 
 
 def find_unused_names(samples: Sequence[Sequence[str]], columns: Mapping[str, int]) -> int | None:

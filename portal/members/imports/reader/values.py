@@ -142,12 +142,12 @@ def read_rows(
 
     `above` holds, by number, the rows whose organisation is also that of another.
     """
-    found = []
+    read_values = []
     for row in rows:
         cells = fill_down(row.cells, above.get(row.number, ()), of.columns)
-        found.append(read_row(cells, of.columns, of.defaults, number=row.number))
-        found[-1].registered = row.registered
-    return found
+        read_values.append(read_row(cells, of.columns, of.defaults, number=row.number))
+        read_values[-1].registered = row.registered
+    return read_values
 
 
 def read_row(
@@ -376,10 +376,10 @@ def read_place(text: str, settings: Settings) -> str:
 
 def read_country(text: str, _settings: Settings) -> str:
     """Read a country by its name in either language, or by its two letters."""
-    found = countries().get(text.casefold())
-    if found is None:
+    country = countries().get(text.casefold())
+    if country is None:
         raise Refused(NO_SUCH_COUNTRY)
-    return found
+    return country
 
 
 @lru_cache(maxsize=1)
