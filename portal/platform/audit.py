@@ -7,7 +7,7 @@ from typing import Any
 from uuid import UUID
 
 from flask import g, has_request_context
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import aliased
 
 from portal.core.vocabulary import Word
@@ -145,11 +145,14 @@ def timeline_of(
     internal: bool,
     most: int = 50,
     with_organisation: bool = False,
+    only: ColumnElement[bool] | None = None,
 ) -> PageOfRows:
-    """Return the timeline of something that was read by its columns."""
+    """Return the timeline of something by its key; `only` narrows it to some of its lines."""
     concerned = (AuditEvent.subject_type == kind.__tablename__) & (AuditEvent.subject_id == id)
     if with_organisation:
         concerned |= AuditEvent.organisation_id == id
+    if only is not None:
+        concerned &= only
     events = (
         select(
             AuditEvent.seq,

@@ -13,6 +13,7 @@ from sqlalchemy import func, select
 from portal import demo
 from portal.core.errors import Refused
 from portal.extensions import db
+from portal.members.organisations.queries.timeline import has_visible_subject
 from portal.members.organisations.rules.memberships import status
 from portal.models import (
     Application,
@@ -376,3 +377,23 @@ def test_a_place_that_is_offered_now_brings_aid(demo_app: Flask) -> None:
     agreement = latest_agreement(cohort.id)
     assert agreement is not None
     assert value_by_scheme(support_lines(agreement.support)) == {"de_minimis": 104_000_00}
+
+
+@pytest.mark.parametrize("name", ["editor", "events", "membership", "programmes"])
+def test_no_timeline_of_an_organisation_tells_of_what_its_reader_may_not_see(
+    demo_app: Flask, name: str
+) -> None:
+    person = db.session.scalars(select(Person).filter_by(email=f"{name}@demo.example")).one()
+    actor = actor_of(person, now=NOW)
+    lines = select(AuditEvent.subject_type, AuditEvent.subject_id).where(
+        AuditEvent.organisation_id.is_not(None), has_visible_subject(actor, now=NOW)
+    )
+    models = {mapper.local_table.name: mapper.class_ for mapper in Row.registry.mappers}
+    shown = db.session.execute(lines.distinct()).all()
+    tables = {table for table, _id in shown} - {"article"}  # its `visible_to` takes the time
+    assert len(tables) > 5
+    for table in tables:
+        model = models[table]
+        ids = {id for each, id in shown if each == table}
+        stored = set(db.session.scalars(select(model.id).where(model.id.in_(ids))))
+        assert stored <= {row.id for row in db.session.scalars(model.visible_to(actor))}, table

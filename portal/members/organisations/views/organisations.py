@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
-from uuid import UUID
 
 from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
@@ -28,13 +27,13 @@ from portal.members.organisations.queries import (
     staff_tasks,
 )
 from portal.members.organisations.queries import organisations as organisations_queries
+from portal.members.organisations.queries.timeline import organisation_timeline
 from portal.members.organisations.service import company_records, join_requests
 from portal.members.organisations.service import organisations as organisations_service
 from portal.members.organisations.service.organisations import CONFIRM_FIRST
 from portal.members.organisations.service.registered_companies import facts_of, registration_of
 from portal.models import Actor, AffiliationRole, JoinRequest, NumberKind, Organisation, Viewer
-from portal.platform import audit, language
-from portal.platform.paging import PageOfRows
+from portal.platform import language
 from portal.web import panels
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.arrivals import lead_on
@@ -156,7 +155,7 @@ def organisation(organisation: Organisation) -> ResponseReturnValue:
     """Show an organisation to its own people and to staff: how it stands, what happened."""
     if to_itself := redirect_from_former(organisation, "members.organisation"):
         return to_itself
-    actor, now = current_actor(), request_time()
+    actor, now, mark = current_actor(), request_time(), request.args.get("mark")
     membership, status = organisations_queries.membership_status(
         organisation.id, actor=actor, now=now
     )
@@ -167,22 +166,11 @@ def organisation(organisation: Organisation) -> ResponseReturnValue:
         status=status,
         today=organisations_queries.today(now=now),
         **organisation_permissions(organisation, actor=actor),
-        timeline=organisation_timeline(organisation.id, actor=actor),
+        timeline=organisation_timeline(organisation.id, mark, actor=actor, now=now),
         beside=panels_beside(organisation, is_member=membership is not None, now=now),
         figures=company_figures.company_figures(organisation, actor=actor),
         **staff_tasks.people_to_name(organisation.id),
         talks=contact_notes.latest_notes(organisation, actor=actor),
-    )
-
-
-def organisation_timeline(organisation_id: UUID, *, actor: Actor) -> PageOfRows:
-    """Return a page of what happened to an organisation, as far as this person may read it."""
-    return audit.timeline_of(
-        Organisation,
-        organisation_id,
-        request.args.get("mark"),
-        internal=actor.is_staff_of_any and not actor.belongs_to(organisation_id),
-        with_organisation=True,
     )
 
 
