@@ -1,8 +1,9 @@
-"""Without script a double click sends a form twice: one with a key makes its row once."""
+"""Without script a double click sends a form twice: one with a key does its work once."""
 
 from uuid import uuid4
 
 import pytest
+from lxml.html import document_fromstring
 
 from portal.web.forms.fields import NewKey
 from portal.web.unsent_forms import fields_of
@@ -12,9 +13,15 @@ from tests.architecture.visits import ROWS, who_may
 #: Nothing else keeps these from making a second row.
 NEED_A_KEY = {
     "events.add_quota", "events.add_ticket", "events.duplicate_event", "events.make_event",
-    "news.make_article", "news.propose",
-    "programmes.add_question", "programmes.make_call", "programmes.make_cohort",
-    "programmes.make_programme", "programmes.stages",
+    "governance.update_strategy_action", "members.new_import", "news.make_article", "news.propose",
+    "programmes.add_question", "programmes.criteria", "programmes.make_call",
+    "programmes.make_cohort", "programmes.make_programme", "programmes.questions",
+    "programmes.rubric", "programmes.stages",
+}  # fmt: skip
+#: These write once for each key, and again from a page that is opened anew.
+SEND_AGAIN = {
+    "figures.hand_over", "members.invite_staff", "members.resend_invitation", "mentors.invite",
+    "programmes.reopen", "programmes.send_figures_letter",
 }  # fmt: skip
 
 
@@ -27,7 +34,7 @@ def has_key(sample: SamplePortal, endpoint: str) -> bool:
 def test_a_form_with_a_key_that_is_sent_again_adds_nothing(sample: SamplePortal, subtests) -> None:
     actions = [row for row in ROWS if row.method == "POST" and row.status(who_may(row)) < 400]
     keyed = [row for row in actions if has_key(sample, row.endpoint)]
-    assert {row.endpoint for row in keyed} >= NEED_A_KEY
+    assert {row.endpoint for row in keyed} >= NEED_A_KEY | SEND_AGAIN
     for row in keyed:
         with subtests.test(str(row)):
             path, body = sample.path_of(row), sample.resolve(row.to.body) | {"key": str(uuid4())}
@@ -37,5 +44,23 @@ def test_a_form_with_a_key_that_is_sent_again_adds_nothing(sample: SamplePortal,
                 second = sample.post(path, body, kind=who_may(row))
                 assert sample.changed_rows("throttle") == once
                 assert (second.status_code, second.location) == (302, first.location)
+                if row.endpoint in SEND_AGAIN:
+                    sample.post(path, body | {"key": str(uuid4())}, kind=who_may(row))
+                    letters = sample.changed_rows()["outgoing_mail"]
+                    assert len(letters) == 2 * len(once["outgoing_mail"])
             finally:
                 sample.restore()
+
+
+@pytest.mark.parametrize("action", ["members.resend_invitation", "programmes.send_figures_letter"])
+def test_a_button_that_sends_again_has_a_new_key_on_each_visit(
+    sample: SamplePortal, action: str
+) -> None:
+    path = sample.path_of(next(row for row in ROWS if row.endpoint == action))
+    try:
+        back = sample.post(path, {}, kind="boss").location
+        pages = [document_fromstring(sample.open("GET", back, kind="boss").text) for _ in range(2)]
+    finally:
+        sample.restore()
+    first, second = (page.cssselect(f"form[action='{path}'] [name=key]")[0] for page in pages)
+    assert first.value != second.value

@@ -35,7 +35,7 @@ from portal.members.organisations.forms.organisations import countries
 from portal.members.organisations.forms.people import EXPLAINED
 from portal.models import AffiliationRole, MemberImport, OrganisationKind, SizeClass
 from portal.platform.language import NAMES, says, translate
-from portal.web.forms.fields import DayField, Label, Trimmed, WholeField
+from portal.web.forms.fields import DayField, Label, NewKey, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.uploads import UploadField
 from portal.web.forms.words import choices
@@ -93,6 +93,7 @@ class ImportForm(Form):
         _("Sheet of the workbook"),
         description=_("Only if several sheets hold lists. Left empty, we read the longest."),
     )
+    key = NewKey()
 
     @classmethod
     def about(cls, *_subjects: object) -> Self:

@@ -28,7 +28,7 @@ from portal.models import (
 )
 from portal.platform.auth.roles import in_force
 from portal.platform.paging import Order, PageOfRows, page
-from portal.platform.spreadsheets import LOOKED_AT
+from portal.platform.spreadsheets import LOOKED_AT, Rows
 
 MARKED = "marked"
 #: So many organisations can be left out one by one.
@@ -97,6 +97,13 @@ def marked_organisations(row: MemberImport) -> Mapping[str, tuple[str, RegisterM
         registered["number"]: (dict(enumerate(cells)).get(column) or registered["legal_name"], mark)
         for cells, registered, mark in db.session.execute(statement)
     }
+
+
+def has_rows(row: MemberImport, rows: Rows) -> bool:
+    """Tell whether a list was uploaded with exactly these rows."""
+    stored = select(ImportRow.number, ImportRow.cells).where(ImportRow.import_id == row.id)
+    found = db.session.execute(stored.order_by(ImportRow.number)).all()
+    return [tuple(each) for each in found] == [(number, list(cells)) for number, cells in rows]
 
 
 def first_rows(row: MemberImport, header: int) -> Sequence[Row[int, list[str]]]:

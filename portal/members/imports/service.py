@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from uuid import UUID
 
 from sqlalchemy import delete, insert, select
+from uuid_utils.compat import uuid7
 
 from portal.core.dates import find_day_order
 from portal.core.errors import Mistake, NotAllowed, Refused
@@ -77,14 +78,19 @@ INVITATION_BATCH = 20
 INVITATION_VALID = timedelta(days=14)
 
 
-def upload(table: Table, *, actor: Actor, now: datetime) -> MemberImport:
+def upload(table: Table, *, key: UUID | None = None, actor: Actor, now: datetime) -> MemberImport:
     """Take a list in, with a guess which row holds its headings and what stands in its columns."""
     if not policy.membership_staff(actor):
         raise NotAllowed
+    if key and (existing := db.session.get(MemberImport, key)):
+        if queries.has_rows(existing, table.rows):
+            return existing
+        key = None  # somebody went back and chose another file or sheet
     header = find_header(table.rows)
     columns = guess_columns(table.rows, header)
     below = [(number, cells) for number, cells in table.rows if number > header]
     row = MemberImport(
+        id=key or uuid7(),
         name=table.name,
         header=header,
         headings=read_headings(table.rows, header),

@@ -38,7 +38,8 @@ def new_import(form: ImportForm) -> ResponseReturnValue:
     """Upload a list. Nothing of it is written by that."""
     if not form.accepted:
         return form.page("members/import_new.html")
-    row = service.upload(form.file.upload, actor=current_actor(), now=request_time())
+    key, actor = form.key.data, current_actor()
+    row = service.upload(form.file.upload, key=key, actor=actor, now=request_time())
     return redirect(url_for(".import_columns", id=row.id))
 
 

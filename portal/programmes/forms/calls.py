@@ -170,6 +170,8 @@ class CriterionForm(Form):
 class NewCriterionForm(CriterionForm):
     """Add a term."""
 
+    key = NewKey()
+
     @classmethod
     def about(cls, *_subjects: object) -> Self:
         """Begin empty: the call's own text is no term."""

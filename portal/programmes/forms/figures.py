@@ -21,7 +21,7 @@ from portal.programmes.rules.answers import NOT_A_NUMBER, NOT_AN_AMOUNT
 from portal.programmes.rules.figure_times import OVER
 from portal.programmes.rules.figure_values import guess_meant, is_counted_whole, read_figure
 from portal.programmes.service.figure_answers import SubmittedAnswer, SubmittedFigure
-from portal.web.forms.fields import DisplayValue, Prose, Trimmed
+from portal.web.forms.fields import DisplayValue, NewKey, Prose, Trimmed
 from portal.web.forms.form import BlankForm, EditedVersion, Form
 from portal.web.forms.words import WordField, choices
 
@@ -355,6 +355,7 @@ class HandOverForm(BlankForm):
             Length(max=254, message=_("This address is too long.")),
         ],
     )
+    key = NewKey()
 
     figure_request: FigureRequest
 

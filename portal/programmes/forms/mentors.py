@@ -21,11 +21,18 @@ from portal.programmes.queries.reviews import trades
 from portal.programmes.rules.mentors import Candidate, propose
 from portal.programmes.service.mentorings import Terms
 from portal.programmes.service.mentors import Absence, Profile, profile_values
-from portal.web.forms.fields import DayField, Prose, Trimmed
+from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed
 from portal.web.forms.form import Edited, Form
+from portal.web.forms.newcomers import InvitationForm
 from portal.web.forms.words import WordField, choices
 
 TEXT = Length(max=2000, message=_("Write at most 2,000 characters."))
+
+
+class InviteMentorForm(InvitationForm):
+    """Whom to ask to be a mentor."""
+
+    key = NewKey()
 
 
 class ProfileForm(Form):

@@ -44,6 +44,8 @@ class SectionForm(Form):
 class NewSectionForm(SectionForm):
     """Add a page."""
 
+    key = NewKey()
+
     @classmethod
     def about(cls, *_subjects: object) -> Self:
         """Begin empty: the call's own title is not a page's."""

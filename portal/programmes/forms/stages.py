@@ -126,6 +126,8 @@ class RubricForm(Form):
 class NewRubricForm(RubricForm):
     """Add a scoring criterion."""
 
+    key = NewKey()
+
     @classmethod
     def about(cls, _stage: CallStage) -> Self:
         """Begin with what counts once and everybody scores."""

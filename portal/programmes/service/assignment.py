@@ -6,6 +6,8 @@ from datetime import datetime, timedelta
 from hashlib import sha256
 from uuid import UUID
 
+from uuid_utils.compat import uuid7
+
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
@@ -107,16 +109,20 @@ def find_one_more(reviewer: Reviewer) -> UUID | None:
     return rules.next_for(asking, pool.needs) if asking else None
 
 
-def take_one_more(reviewer: Reviewer, *, actor: Actor, now: datetime) -> Review:
+def take_one_more(
+    reviewer: Reviewer, *, key: UUID | None = None, actor: Actor, now: datetime
+) -> Review:
     """Give a reviewer who asks for it one application more, where it is needed most."""
     stage = reviewer.stage
     lock(stage)
+    if key and (existing := db.session.get(Review, key)):
+        return existing
     application_id = find_one_more(reviewer)
     if application_id is None:
         raise Refused(NO_MORE)
     sent = queries.newest_revisions([application_id])
     row = Review(
-        application_id=application_id, stage_id=stage.id, reviewer=reviewer,
+        id=key or uuid7(), application_id=application_id, stage_id=stage.id, reviewer=reviewer,
         revision_id=sent[application_id], assigned_by_id=actor.id, created_at=now,
     )  # fmt: skip
     db.session.add(row)

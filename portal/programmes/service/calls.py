@@ -154,15 +154,23 @@ def add_criterion(
     text_en: str,
     text_nb: str,
     limits: Limits = Limits(),
+    key: UUID | None = None,
     actor: Actor,
     now: datetime,
 ) -> Criterion:
-    """Add a term that applicants have to meet, at the end."""
+    """Add a term that applicants have to meet, at the end, once for each key."""
+    if key and (existing := db.session.get(Criterion, key)):
+        return existing
     require_draft(call)
     require_limits(limits)
     last = max((each.position for each in queries.criteria(call)), default=0)
     criterion = Criterion(
-        call=call, position=last + 1, text_en=text_en, text_nb=text_nb, **asdict(limits)
+        id=key or uuid7(),
+        call=call,
+        position=last + 1,
+        text_en=text_en,
+        text_nb=text_nb,
+        **asdict(limits),
     )
     db.session.add(criterion)
     audit.record(ProgrammeAction.CRITERION_CHANGED, call, actor=actor, now=now)

@@ -161,6 +161,8 @@ def name_responsible(
     ours = {person.id for person in people_of(participation.organisation_id, now=now)}
     if person_id not in ours:
         raise Mistake("responsible_id", NOT_OURS)
+    if participation.responsible_id == person_id:
+        return
     person = db.session.get_one(Person, person_id)
     participation.responsible = person
     about = audit_context(participation, actor=actor, note=person.name)

@@ -29,6 +29,7 @@ from portal.platform import audit, language, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
 from portal.platform.mail import Letter
+from portal.platform.repeats import is_repeat
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.mails import figures as letters
 from portal.programmes.queries import figure_requests as queries
@@ -152,11 +153,15 @@ def remind(request: FigureRequest, *, now: datetime) -> None:
     write_to_company(request, letters.reminder_letters, now=now)
 
 
-def send_again(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
+def send_again(
+    request: FigureRequest, *, key: UUID | None = None, actor: Actor, now: datetime
+) -> None:
     """Send the letter with the link once more, with two weeks to answer it."""
     lock(request)
     if request.state not in queries.UNANSWERED:
         raise Refused(ANSWERED)
+    if is_repeat(key, request.id, now=now):
+        return
     extend_deadline(request, today(now=now) + 2 * times.SILENT_AFTER)
     record(FigureAction.SENT_AGAIN, request, actor=actor, now=now)
     is_question = request.state is FigureRequestState.RETURNED
@@ -207,13 +212,17 @@ def look_up(request: FigureRequest, *, now: datetime) -> None:
         record(FigureAction.LOOKED_UP, request, actor=PORTAL, now=now)
 
 
-def hand_over(request: FigureRequest, address: str, *, now: datetime) -> None:
+def hand_over(
+    request: FigureRequest, address: str, *, key: UUID | None = None, now: datetime
+) -> None:
     """Send the link to a colleague. Everybody who has one already can go on with theirs."""
     lock(request)
     if times.is_answered(request):
         raise Refused(ANSWERED)
     if queries.is_blocked_address(address):
         raise Mistake("email", NOT_THERE)
+    if is_repeat(key, request.id, address, now=now):
+        return
     others = [each for each in request.contact_email.split() if each != address]
     request.contact_email = " ".join([*others, address])
     db.session.flush()

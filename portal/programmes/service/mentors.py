@@ -24,6 +24,7 @@ from portal.platform import audit, mail, newcomers
 from portal.platform.audit import About
 from portal.platform.cluster import today
 from portal.platform.newcomers import Invited, find_or_make
+from portal.platform.repeats import is_repeat
 from portal.platform.versions import bump_version, require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import MentorAction
@@ -59,8 +60,8 @@ class Absence:
     reason: str = ""
 
 
-def invite(invited: Invited, *, actor: Actor, now: datetime) -> Mentor:
-    """Ask somebody to be a mentor, by mail; who has not answered is asked again."""
+def invite(invited: Invited, *, key: UUID | None = None, actor: Actor, now: datetime) -> Mentor:
+    """Ask somebody to be a mentor, by mail; who has not answered is asked again, once a key."""
     require(policy.runs_programmes(actor))
     person = find_or_make(invited, now=now)
     mentor = queries.mentor_of_person(person)
@@ -69,6 +70,8 @@ def invite(invited: Invited, *, actor: Actor, now: datetime) -> Mentor:
         db.session.add(mentor)
     elif mentor.ended_on is None and mentor.accepted_at is not None:
         raise Mistake("email", ALREADY)
+    if is_repeat(key, person.id, now=now):
+        return mentor
     mentor.ended_on = mentor.accepted_at = None
     db.session.flush()
     mail.queue(letters.invitation(mentor, invitation_link(mentor, now=now)))

@@ -68,12 +68,22 @@ class QuestionWords:
 
 
 def add_section(
-    form: FormVersion, *, title_en: str, title_nb: str, actor: Actor, now: datetime
+    form: FormVersion,
+    *,
+    title_en: str,
+    title_nb: str,
+    key: UUID | None = None,
+    actor: Actor,
+    now: datetime,
 ) -> Section:
-    """Add a page of questions, at the end."""
+    """Add a page of questions, at the end, once for each key."""
+    if key and (existing := db.session.get(Section, key)):
+        return existing
     require_draft(form)
     last = max((each.position for each in queries.sections_of(form)), default=0)
-    section = Section(form=form, position=last + 1, title_en=title_en, title_nb=title_nb)
+    section = Section(
+        id=key or uuid7(), form=form, position=last + 1, title_en=title_en, title_nb=title_nb
+    )
     db.session.add(section)
     record_change(
         form,

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection
 from datetime import datetime
+from uuid import UUID
 
 from sqlalchemy import update
 
@@ -20,6 +21,7 @@ from portal.models import (
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.auth.who import actor_of
+from portal.platform.repeats import is_repeat
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.mails import corrections as letters
@@ -42,6 +44,7 @@ def reopen(
     actor: Actor,
     now: datetime,
     by_language: Bilingual | None = None,
+    key: UUID | None = None,
 ) -> Reopening:
     """Let an applicant correct some sections, named by their ids, and say what is missing."""
     if not policy.assesses(actor, application):
@@ -52,6 +55,8 @@ def reopen(
         raise Refused(reason)
     if until <= now:
         raise Mistake("until", PASSED)
+    if is_repeat(key, sorted(sections), request, until, now=now) and application.reopening:
+        return application.reopening
     reopening = application.reopening or Reopening(application_id=application.id)
     reopening.created_at = now  # what was sent before does not answer this request
     reopening.sections = list(sections)

@@ -2,8 +2,10 @@
 
 from dataclasses import asdict, dataclass
 from datetime import datetime
+from uuid import UUID
 
 from sqlalchemy import delete
+from uuid_utils.compat import uuid7
 
 from portal.core.errors import Refused
 from portal.extensions import db
@@ -34,12 +36,14 @@ class CriterionWords:
 
 
 def add_criterion(
-    stage: CallStage, words: CriterionWords, *, actor: Actor, now: datetime
+    stage: CallStage, words: CriterionWords, *, key: UUID | None = None, actor: Actor, now: datetime
 ) -> RubricCriterion:
-    """Add a scoring criterion to a stage."""
+    """Add a scoring criterion to a stage, once for each key."""
+    if key and (existing := db.session.get(RubricCriterion, key)):
+        return existing
     require_unscored(stage)
     last = max((each.position for each in stage.criteria), default=0)
-    criterion = RubricCriterion(stage=stage, position=last + 1, **asdict(words))
+    criterion = RubricCriterion(id=key or uuid7(), stage=stage, position=last + 1, **asdict(words))
     db.session.add(criterion)
     record_stage(stage.call, stage, actor=actor, now=now)
     return criterion

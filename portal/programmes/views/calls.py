@@ -103,8 +103,8 @@ def criteria(call: Call, form: NewCriterionForm) -> ResponseReturnValue:
         listed = queries.criteria(call)
         return form.page("programmes/calls/criteria.html", call=call, criteria=listed)
     texts = {"text_en": form.text_en.data or "", "text_nb": form.text_nb.data or ""}
-    limits, actor = form.limits(), current_actor()
-    service.add_criterion(call, **texts, limits=limits, actor=actor, now=request_time())
+    limits, key, actor = form.limits(), form.key.data, current_actor()
+    service.add_criterion(call, **texts, limits=limits, key=key, actor=actor, now=request_time())
     flash(_("The term is added."), "good")
     return redirect(url_for(".criteria", id=call.id))
 

@@ -60,6 +60,7 @@ def reopen(application: Application, form: ReopenForm) -> ResponseReturnValue:
             "request": form.request.data or "",
             "by_language": form.reason_by_language(),
             "until": form.until.data,
+            "key": form.key.data,
         }
         actor, now = current_actor(), request_time()
         reopenings.reopen(application, form.sections.data, **arguments, actor=actor, now=now)

@@ -27,6 +27,7 @@ from portal.programmes.views.blueprint import bp, figures_bp
 from portal.programmes.workflow import FIGURES
 from portal.web.access import allows, current_actor, find_actor_if_known, request_time, sees
 from portal.web.error_pages import explain
+from portal.web.forms.form import KeyedButton
 from portal.web.headers import for_one_reader
 
 ASKED_NOW = N_(
@@ -83,7 +84,8 @@ def hand_over(figure_request: FigureRequest, form: HandOverForm) -> ResponseRetu
             "programmes/figures/hand_over.html", figure_request=figure_request, token=token
         )
         return for_one_reader(page)
-    figure_requests.hand_over(figure_request, form.email.data or "", now=request_time())
+    address, key = form.email.data or "", form.key.data
+    figure_requests.hand_over(figure_request, address, key=key, now=request_time())
     flash(_("We have sent the link to %(address)s.", address=form.email.data))
     return redirect(url_for(".answer", token=token))
 
@@ -99,6 +101,7 @@ def figure_request(sheet: FigureSheet) -> ResponseReturnValue:
         figure_request=sheet.request,
         source=queries.source_of_answer(sheet.request),
         moves={move.name for move in moves},
+        resend=KeyedButton(),
         timeline=audit.timeline(sheet.request, request.args.get("mark"), internal=True),
     )
 
@@ -114,10 +117,11 @@ def move_figures(moved: queries.RequestMove) -> ResponseReturnValue:
 
 
 @bp.post("/manage/figure-requests/<uuid:id>/send-again")
-@allows(policy.checks_figures, on=queries.figure_request)
-def send_figures_letter(figure_request: FigureRequest) -> ResponseReturnValue:
+@allows(policy.checks_figures, on=queries.figure_request, form=KeyedButton)
+def send_figures_letter(figure_request: FigureRequest, form: KeyedButton) -> ResponseReturnValue:
     """Send a company its link once more."""
-    figure_requests.send_again(figure_request, actor=current_actor(), now=request_time())
+    key, actor = form.key.data, current_actor()
+    figure_requests.send_again(figure_request, key=key, actor=actor, now=request_time())
     if figure_request.contact:
         flash(_("We have sent the link to %(address)s.", address=figure_request.contact.email))
     else:

@@ -12,6 +12,7 @@ from portal.programmes.forms.mentors import (
     AcceptMentorForm,
     AwayForm,
     EditProfileForm,
+    InviteMentorForm,
 )
 from portal.programmes.queries import mentor_sessions as session_queries
 from portal.programmes.queries import mentorings as mentoring_queries
@@ -19,7 +20,6 @@ from portal.programmes.queries import mentors as queries
 from portal.programmes.queries.desk import own_participations
 from portal.programmes.service import mentors as service
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
-from portal.web.forms.newcomers import InvitationForm
 
 bp = Blueprint("mentors", __name__, url_prefix="/mentors")
 
@@ -59,12 +59,12 @@ def pool_context() -> dict[str, Any]:
 
 
 @bp.route("/invite", methods=["GET", "POST"])
-@signed_in(may=policy.runs_programmes, form=InvitationForm)
-def invite(form: InvitationForm) -> ResponseReturnValue:
+@signed_in(may=policy.runs_programmes, form=InviteMentorForm)
+def invite(form: InviteMentorForm) -> ResponseReturnValue:
     """Ask somebody to be a mentor."""
     if not form.accepted:
         return form.page("programmes/mentors/invite.html")
-    service.invite(form.invitee(), actor=current_actor(), now=request_time())
+    service.invite(form.invitee(), key=form.key.data, actor=current_actor(), now=request_time())
     flash(_("Asked. They answer with a link in the letter."), "good")
     return redirect(url_for(".index"))
 

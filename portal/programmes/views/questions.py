@@ -30,7 +30,7 @@ def questions(call: Call, form: NewSectionForm) -> ResponseReturnValue:
     form_version = queries.newest_form(call, actor=actor)
     if form.accepted and form_version is not None:
         titles = {"title_en": form.title_en.data or "", "title_nb": form.title_nb.data or ""}
-        service.add_section(form_version, **titles, actor=actor, now=now)
+        service.add_section(form_version, **titles, key=form.key.data, actor=actor, now=now)
         flash(_("The page is added. Ask something on it."), "good")
         return redirect(url_for(".questions", id=call.id))
     return form.page(

@@ -16,6 +16,7 @@ from portal.programmes.service import reviews as service
 from portal.programmes.views.blueprint import bp
 from portal.web.access import allows, current_actor, request_time, signed_in
 from portal.web.files import content_of
+from portal.web.forms.form import KeyedButton
 
 
 @bp.get("/reviews")
@@ -31,6 +32,7 @@ def reviews() -> ResponseReturnValue:
         "programmes/reviews/reviews.html",
         invitations=invitations,
         reviews=reviews,
+        one_more=KeyedButton(),
         more={
             each.id for each in invitations if each.id in done and assignment.find_one_more(each)
         },
@@ -60,10 +62,11 @@ def decline_reviewing(reviewer: Reviewer) -> ResponseReturnValue:
 
 
 @bp.post("/reviews/invitations/<uuid:id>/more")
-@allows(policy.reads, on=queries.reviewer)
-def one_more(reviewer: Reviewer) -> ResponseReturnValue:
+@allows(policy.reads, on=queries.reviewer, form=KeyedButton)
+def one_more(reviewer: Reviewer, form: KeyedButton) -> ResponseReturnValue:
     """Give a reviewer one application more."""
-    review = assignment.take_one_more(reviewer, actor=current_actor(), now=request_time())
+    key, actor = form.key.data, current_actor()
+    review = assignment.take_one_more(reviewer, key=key, actor=actor, now=request_time())
     return redirect(url_for(".review", id=review.id))
 
 

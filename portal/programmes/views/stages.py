@@ -88,7 +88,8 @@ def rubric(stage: CallStage, form: NewRubricForm) -> ResponseReturnValue:
             reviews=queries.has_reviews(stage)
         )
         return form.page("programmes/stages/rubric.html", stage=stage, locked=locked)
-    criteria.add_criterion(stage, form.words(), actor=current_actor(), now=request_time())
+    key, actor = form.key.data, current_actor()
+    criteria.add_criterion(stage, form.words(), key=key, actor=actor, now=request_time())
     flash(_("Reviewers score it from 1 to 5."), "good")
     return redirect(url_for(".rubric", id=stage.id))
 

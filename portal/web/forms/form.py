@@ -21,7 +21,7 @@ from portal.core.errors import Clash, Mistake, TooOften
 from portal.core.legible import legible, without_controls
 from portal.platform import language
 from portal.platform.language import OtherLanguage, translate_sentence
-from portal.web.forms.fields import DisplayValue, WholeField
+from portal.web.forms.fields import DisplayValue, NewKey, WholeField
 
 
 @cache
@@ -185,6 +185,12 @@ class BlankForm(Form):
     def about(cls, *_subject: Any, **_kwargs: Any) -> Self:
         """Begin with nothing."""
         return cls()
+
+
+class KeyedButton(BlankForm):
+    """A button that asks nothing, and does its work once though it is pressed twice."""
+
+    key = NewKey()
 
 
 class EditedVersion(DisplayValue, WholeField):

@@ -13,6 +13,7 @@ from portal.members.imports import apply, jobs, service
 from portal.models import (
     AuditEvent,
     ImportRow,
+    MemberImport,
     Organisation,
     Person,
     StaffGrant,
@@ -302,3 +303,11 @@ def test_other_staff_bring_nothing_in(browser, session, make):
     browser.get("members.export_members", expect=403)
     browser.get("members.member_import", id=row.id, expect=404)
     browser.send("members.confirm_import", id=row.id, expect=404)
+
+
+def test_one_page_stores_the_same_list_once_and_another_list_too(browser, session):
+    key = browser.get("members.new_import").select_one("[name=key]")["value"]
+    for row, lists in ((FJORD, 1), (FJORD, 1), (SKOG, 2)):
+        file = (BytesIO(csv(HEADINGS, row)), "members.csv")
+        browser.send("members.new_import", {"key": key, "file": file})
+        assert session.scalar(select(func.count(MemberImport.id))) == lists

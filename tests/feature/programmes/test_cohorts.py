@@ -134,7 +134,9 @@ def test_the_company_names_who_is_responsible_and_that_person_hears_of_it(
     answers = {"responsible_id": str(stranger.id)}
     browser.fill("programmes.name_responsible", answers, id=place.id, expect=422)
     assert place.responsible_id is None
-    browser.fill("programmes.name_responsible", {"responsible_id": str(partner.id)}, id=place.id)
+    answers = {"responsible_id": str(partner.id)}
+    for _click in range(2):
+        browser.fill("programmes.name_responsible", answers, id=place.id)
     assert place.responsible_id == partner.id
     assert mails(session) == [
         (partner.email, "You are responsible for Nordlys Graphics in “Spring cohort”")

@@ -273,6 +273,7 @@ class UpdateForm(Form):
         description=_("What was done, or what stands in the way. Readers of the strategy see it."),
         validators=[Length(max=1000, message=_("Write at most 1,000 characters."))],
     )
+    key = NewKey()
     measured = False
 
     @classmethod

@@ -36,6 +36,7 @@ from portal.models import (
 from portal.platform import audit, cluster, language, mail
 from portal.platform.audit import About
 from portal.platform.locks import lock
+from portal.platform.repeats import is_repeat
 from portal.platform.versions import require_version
 
 IN_USE = Sentence(N_("Thoughts from a consultation went into this. Let them go elsewhere first."))
@@ -338,10 +339,13 @@ def update_action(
     *,
     read_on: date,
     note: str = "",
+    key: UUID | None = None,
     actor: Actor,
     now: datetime,
 ) -> None:
     """Write down how far an action was on a day; earlier readings stay."""
+    if is_repeat(key, value, read_on, note, now=now):
+        return
     reading = StrategyReading(
         action_id=action.history_id, read_on=read_on, value=value, note=note, created_at=now
     )

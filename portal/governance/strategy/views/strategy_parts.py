@@ -116,7 +116,7 @@ def update_strategy_action(action: StrategyAction, form: UpdateForm) -> Response
         latest = queries.latest_readings([action]).get(action.history_id)
         return form.page("governance/strategy/update.html", action=action, latest=latest)
     value = form.value.data if form.measured else None
-    reading = {"read_on": form.read_on.data, "note": form.note.data or ""}
+    reading = {"read_on": form.read_on.data, "note": form.note.data or "", "key": form.key.data}
     service.update_action(action, value, **reading, actor=current_actor(), now=request_time())
     flash(_("Thank you. Readers of the strategy see it now."), "good")
     return redirect(url_for(".strategy_action", id=action.id))

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from datetime import datetime
+from uuid import UUID
 
 from sqlalchemy import func, select, update
 
@@ -20,6 +21,7 @@ from portal.platform.audit import About
 from portal.platform.auth.roles import in_force
 from portal.platform.auth.sessions import ABSOLUTE_FOR_STAFF, end_sessions
 from portal.platform.newcomers import BLOCKED, Invited, find_or_make, lead_to
+from portal.platform.repeats import is_repeat
 
 LAST = Sentence(
     N_("This is the last administrator of the portal. Make somebody else administrator first.")
@@ -62,14 +64,18 @@ def has_role(person: Person, role: StaffRole) -> bool:
     return db.session.scalar(grants) is not None
 
 
-def invite(invited: Invited, role: StaffRole, *, actor: Actor, now: datetime) -> Person:
+def invite(
+    invited: Invited, role: StaffRole, *, key: UUID | None = None, actor: Actor, now: datetime
+) -> Person:
     """Give a role to whoever has an address, and write to them how to begin.
 
-    Who has it and never came gets the letter again.
+    Who has it and never came gets the letter again, once for each key.
     """
     if not policy.administrator(actor):
         raise NotAllowed
     person = find_or_make(invited, now=now)
+    if is_repeat(key, person.id, role.value, now=now):
+        return person
     if not has_role(person, role):
         give_grant(person, role, actor=actor, now=now)
     elif person.last_signed_in_at:

@@ -41,7 +41,9 @@ def invite_staff(form: InviteStaffForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("members/invite_staff.html")
     actor, now = current_actor(), request_time()
-    person = staff_roles.invite(form.invitee(), form.role.data, actor=actor, now=now)
+    person = staff_roles.invite(
+        form.invitee(), form.role.data, key=form.key.data, actor=actor, now=now
+    )
     flash(_("The role is given, and %(name)s gets an e-mail.", name=person.name))
     return redirect(url_for(".staff_person", id=person.id))
 

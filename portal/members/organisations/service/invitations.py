@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from uuid import UUID
 
 from sqlalchemy import select
 
@@ -27,6 +28,7 @@ from portal.models import (
 from portal.platform import audit, mail, tokens
 from portal.platform.audit import About
 from portal.platform.auth.who import actor_of
+from portal.platform.repeats import is_repeat
 
 VALID = timedelta(days=14)
 
@@ -107,10 +109,15 @@ def refuse_needless(organisation: Organisation, email: str) -> None:
         raise Mistake("email", BELONGS_ALREADY)
 
 
-def resend(row: Invitation, *, actor: Actor, now: datetime) -> str:
-    """Send an invitation once more: with a new secret, and good for two weeks from now."""
+def resend(row: Invitation, *, key: UUID | None = None, actor: Actor, now: datetime) -> str:
+    """Send an invitation once more: with a new secret, and good for two weeks from now.
+
+    Return the secret; nothing if it was sent with this key already.
+    """
     if not INVITATION.offers("revoke", row, actor=actor):
         raise NotAllowed
+    if is_repeat(key, row.id, now=now):
+        return ""
     row.invited_by = db.session.get_one(Person, actor.id)
     return send_anew(row, actor=actor, now=now)
 

@@ -18,7 +18,7 @@ from portal.members.organisations.queries import organisations, seats
 from portal.members.organisations.service import affiliations, invitations, join_requests
 from portal.models import Affiliation, Invitation, InvitationState, JoinRequest, Organisation
 from portal.web.access import allows, current_actor, find_actor_if_known, request_time, sees
-from portal.web.forms.form import Form
+from portal.web.forms.form import Form, KeyedButton
 
 
 @bp.get("/organisations/<slug>/people")
@@ -34,6 +34,7 @@ def people(organisation: Organisation) -> ResponseReturnValue:
         invitations=organisations.invitations(organisation.id, actor=actor) if manages else (),
         requests=organisations.join_requests(organisation.id, actor=actor) if manages else (),
         manages=manages,
+        resend=KeyedButton(),
         seats=seats.seats(organisation.id, now=request_time()),
         now=request_time(),
     )
@@ -52,10 +53,10 @@ def invite(organisation: Organisation, form: InviteForm) -> ResponseReturnValue:
 
 
 @bp.post("/organisations/<slug>/invitations/<uuid:id>/resend")
-@allows(policy.manages_invitation, on=organisations.pending_invitation, form=Form)
-def resend_invitation(invitation: Invitation, form: Form) -> ResponseReturnValue:
+@allows(policy.manages_invitation, on=organisations.pending_invitation, form=KeyedButton)
+def resend_invitation(invitation: Invitation, form: KeyedButton) -> ResponseReturnValue:
     """Send an invitation once more."""
-    invitations.resend(invitation, actor=current_actor(), now=request_time())
+    invitations.resend(invitation, key=form.key.data, actor=current_actor(), now=request_time())
     flash(_("The invitation is on its way again. The first e-mail no longer works."))
     return redirect(url_for(".people", slug=invitation.organisation.slug))
 

@@ -174,6 +174,19 @@ def test_who_has_read_all_asks_for_one_more(browser, session, make, stage):
     assert session.scalars(select(Review.reviewer_id)).all() == [reviewer.id] * 3
 
 
+def test_a_double_click_gives_one_more_and_not_two(browser, session, make, stage):
+    ann = make.Person(name="Ann")
+    reviewer = make.Reviewer(stage=stage, person=ann, capacity=1)
+    browser.sign_in(ann)
+    browser.send("programmes.one_more", id=reviewer.id)
+    review = session.scalars(select(Review)).one()
+    review.state, review.submitted_at = ReviewState.SUBMITTED, days(-1)
+    key = browser.get("programmes.reviews").select_one("form[action$='/more'] [name=key]")["value"]
+    for _click in range(2):
+        browser.send("programmes.one_more", {"key": key}, id=reviewer.id)
+    assert session.scalar(select(func.count(Review.id))) == 2
+
+
 def test_what_a_panel_agreed_on_counts_until_it_is_taken_back(browser, session, read, team):
     application = read("Alfa", 20.0, 80.0)[0].application
     browser.sign_in(team)
