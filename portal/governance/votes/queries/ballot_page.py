@@ -31,7 +31,7 @@ class BallotPage:
     `counts` says which counts it shows; `arriving`, that they may still change. `unseated` are who
     was elected and found no empty seat. `reads_earlier` says that they may read what it replaces.
     `without_voters` tells those who prepare it that no member could vote.
-    `voted_as` tells people without a vote under which name theirs was cast before a merge.
+    `voted_as` says under which name their organisations without a vote cast it before a merge.
     """
 
     phase: BallotState
@@ -48,7 +48,7 @@ class BallotPage:
     unseated: Sequence[BallotOption]
     reads_earlier: bool
     without_voters: bool
-    voted_as: str | None
+    voted_as: Mapping[str, str]
 
 
 def ballot_page(ballot: Ballot, *, actor: Actor, now: datetime) -> BallotPage:
@@ -60,7 +60,8 @@ def ballot_page(ballot: Ballot, *, actor: Actor, now: datetime) -> BallotPage:
     turnout = electorate.turnout(ballot)
     is_counted = phase in {BallotState.CLOSED, BallotState.CERTIFIED}
     certifies = phase is BallotState.CLOSED and policy.certifies(actor, ballot)
-    lacks_vote = phase is BallotState.OPEN and actor.standings and not (rights or runs)
+    without_vote = set(actor.organisation_ids) - {right.organisation_id for right in rights}
+    lacks_vote = phase is BallotState.OPEN and without_vote and not runs
     moves = {move.name for move in BALLOT.open_to(ballot, actor=actor)} - {"certify"}
     if rules.has_result(ballot, now=now):
         moves.discard("cancel")
@@ -79,5 +80,5 @@ def ballot_page(ballot: Ballot, *, actor: Actor, now: datetime) -> BallotPage:
         unseated=unseated_winners(ballot, now=now) if runs else (),
         reads_earlier=is_readable(ballot.replaces, actor=actor),
         without_voters=runs and phase in electorate.BEFORE and not electorate.has_voters(ballot),
-        voted_as=electorate.find_merged_voter(ballot, actor=actor) if lacks_vote else None,
+        voted_as=electorate.find_merged_voters(ballot, without_vote) if lacks_vote else {},
     )

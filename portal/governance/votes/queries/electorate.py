@@ -1,6 +1,6 @@
 """Who may vote, with how many votes, and who did."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
@@ -125,15 +125,17 @@ def own_rights(ballot: Ballot, *, actor: Actor) -> Sequence[VotingRight]:
     return [make_right(ballot, row) for row in rows]
 
 
-def find_merged_voter(ballot: Ballot, *, actor: Actor) -> str | None:
-    """Return the name of one that has voted, and was merged into somebody's organisation since."""
+def find_merged_voters(ballot: Ballot, among: Collection[UUID]) -> dict[str, str]:
+    """Return, by name, which of some organisations voted as one that was merged into them since."""
+    survivor = aliased(Organisation)
     names = (
-        select(Organisation.display_name)
+        select(survivor.display_name, Organisation.display_name)
+        .join_from(Organisation, survivor, survivor.id == Organisation.merged_into_id)
         .join(BallotEntitlement, BallotEntitlement.organisation_id == Organisation.id)
         .where(BallotEntitlement.ballot_id == ballot.id, BallotEntitlement.voted_at.is_not(None))
-        .where(Organisation.merged_into_id.in_(actor.organisation_ids))
+        .where(Organisation.merged_into_id.in_(among))
     )
-    return db.session.scalar(names.order_by(Organisation.id).limit(1))
+    return dict(db.session.execute(names.order_by(Organisation.id)).all())
 
 
 def make_right(ballot: Ballot, row: RowMapping) -> VotingRight:

@@ -390,6 +390,21 @@ def test_a_member_that_was_here_twice_and_has_voted_votes_no_second_time(
     browser.send("governance.cast_vote", answer, id=ballot.id, slug=survivor.slug, expect=404)
 
 
+def test_who_belongs_to_another_member_too_reads_which_has_voted_before_its_merge(
+    app, browser, session, make, strime, by_tier, ballot
+):
+    survivor = make.voting_member()
+    strime.number_kind, strime.number = NumberKind.NONE, None
+    person, other = make.colleague(survivor), make.voting_member()
+    make.Affiliation(person=person, organisation=other)
+    cast_for(browser, make, ballot, strime)
+    merge_organisations(app, session, make, survivor, strime)
+    browser.sign_in(person)
+    page = browser.get("governance.ballot", id=ballot.id)
+    assert f"{survivor.display_name} has voted already, as Strime" in page.main.text
+    assert other.display_name in page.select_one("[aria-labelledby=yours]").text
+
+
 def test_a_member_that_takes_over_one_that_has_voted_keeps_its_own_vote(
     app, browser, session, make, strime, by_tier, ballot
 ):
