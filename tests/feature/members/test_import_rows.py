@@ -356,6 +356,7 @@ def test_the_preview_tells_each_of_the_staff_which_rows_are_their_own_matter(
     row = checked(browser, session, work, csv(MEMBERS, *rows))
     page = browser.get("members.member_import", id=row.id)
     assert "You cannot write row 3" in page.main.text
+    assert "Write 1 row" in page.main.text
     flagged = ["A colleague has to import" in line.text for line in page.select("tbody tr")]
     assert flagged == [False, True]
     browser.sign_in(colleague)
@@ -364,6 +365,17 @@ def test_the_preview_tells_each_of_the_staff_which_rows_are_their_own_matter(
     work()
     session.rollback()
     assert row.tallies["written"] == 2
+
+
+def test_a_list_of_own_matters_alone_is_not_offered_to_be_written(
+    browser, session, work, make, staff
+):
+    make.MembershipTier(code="gold")
+    make.Affiliation(person=staff, organisation=make.Organisation(display_name="Own"))
+    row = checked(browser, session, work, csv(MEMBERS, ["Own", "", "gold", str(today()), ""]))
+    page = browser.get("members.member_import", id=row.id)
+    assert not page.select("form[action$='/confirm']")
+    assert page.main.find("a", string="Change the columns")
 
 
 def test_the_first_of_two_confirms_no_membership_of_their_own(browser, session, work, make, staff):
