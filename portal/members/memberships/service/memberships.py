@@ -286,7 +286,7 @@ def suspend(
     require_membership_staff(actor=actor)
     lock_membership(membership, now=now)
     if wrong := memberships.wrong_suspension(membership, from_on, to_on):
-        raise Mistake("from_on", wrong)
+        raise Mistake("to_on" if wrong is memberships.ENDS_TOO_EARLY else "from_on", wrong)
     if membership.suspended_to and membership.suspended_to > organisations.today(now=now):
         raise Mistake("from_on", memberships.SUSPENDED_ALREADY)
     archive_suspension(membership)

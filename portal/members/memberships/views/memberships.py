@@ -147,7 +147,7 @@ def suspend(membership: Membership, form: SuspendForm) -> ResponseReturnValue:
         return form.page("members/suspend.html", organisation=membership.organisation)
     first, after = form.from_on.data, form.to_on.data
     memberships.suspend(membership, first, to_on=after, actor=current_actor(), now=request_time())
-    flash(_("The membership is suspended."))
+    flash(_("The suspension is noted."))
     return redirect_to_membership(membership.organisation.slug)
 
 

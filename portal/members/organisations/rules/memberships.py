@@ -19,6 +19,7 @@ from portal.models import (
 
 OVERLAPS = Sentence(N_("This period overlaps another that is already there."))
 NO_LENGTH = Sentence(N_("The last day must come after the first."))
+ENDS_TOO_EARLY = Sentence(N_("The first day after must come later than the first day."))
 SUSPENDED_ALREADY = Sentence(N_("This membership is suspended already."))
 OUTSIDE = Sentence(N_("There is no period of membership on this day. Renew it first."))
 SAME_TIER = Sentence(N_("It is this kind of membership already."))
@@ -121,7 +122,7 @@ def wrong_suspension(membership: Membership, from_on: date, to_on: date | None) 
     before, after = membership.suspended_from, membership.suspended_to
     if before and (after is None or from_on < after):
         return SUSPENDED_ALREADY
-    return NO_LENGTH if to_on and to_on <= from_on else None
+    return ENDS_TOO_EARLY if to_on and to_on <= from_on else None
 
 
 def comes_back_too_late(

@@ -329,3 +329,20 @@ def test_an_exclusion_does_not_lengthen_a_membership_under_notice(browser, make,
     browser.sign_in(make.staff("membership"))
     browser.fill("members.exclude", {"reason": "x", "from_on": "2027-02-01"}, **where)
     assert (row.end_reason, row.ends_on) == (EndReason.EXCLUDED, date(2027, 1, 1))
+
+
+@pytest.mark.parametrize(("to_on", "end"), [("", "."), ("2026-10-01", " to 30 September 2026.")])
+def test_the_page_of_a_membership_tells_of_a_suspension_to_come(browser, make, member, to_on, end):
+    where = {"slug": member(YEAR).organisation.slug}
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.suspend", {"from_on": "2026-09-01", "to_on": to_on}, **where)
+    text = browser.get("members.membership", **where).main.text
+    assert f"will be suspended from 1 September 2026{end}" in text
+    assert "is suspended" not in text
+
+
+def test_a_suspension_that_ends_as_it_begins_is_wrong_at_its_end(browser, make, member):
+    browser.sign_in(make.staff("membership"))
+    answers = {"from_on": "2026-09-01", "to_on": "2026-09-01"}
+    page = browser.fill("members.suspend", answers, slug=member(YEAR).organisation.slug, expect=422)
+    assert "The first day after must come later" in page.select_one("#to_on-error").text
