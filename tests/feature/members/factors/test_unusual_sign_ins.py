@@ -74,3 +74,10 @@ def test_until_then_the_account_offers_nothing_that_is_refused(browser, with_app
     page = browser.get("members.security")
     assert page.select("form[action$='/app/remove']")
     assert not page.select("form[action$='/app/begin'], form[action$='/codes']")
+
+
+@pytest.mark.parametrize("confirmed", [True, False])
+def test_the_account_leads_to_confirming_an_address_that_is_not(browser, make, confirmed):
+    browser.sign_in(make.Person() if confirmed else make.Person(verified_at=None))
+    links = browser.get("members.account").select("main a[href='/confirm-address']")
+    assert bool(links) is not confirmed
