@@ -297,6 +297,7 @@ def test_a_place_whose_holder_left_the_company_is_marked_until_a_colleague_has_i
     banner = browser.get("events.delegate", id=delegate.id).select(".banner")[-1].text
     assert vacant in banner
     assert "Give it to a colleague" in banner
+    assert browser.get("events.delegate", id=delegate.id).select(".btn-primary[href$=substitute]")
     browser.fill("events.substitute", {"name": "Ola", "email": "ola@nordlys.no"}, id=delegate.id)
     assert "has left" not in browser.get("events.delegate", id=delegate.id).text
 

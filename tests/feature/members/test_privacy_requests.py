@@ -322,4 +322,4 @@ def test_staff_are_told_that_somebody_who_is_blocked_cannot_fetch_a_copy(keeper,
     id = only(session, PrivacyRequest).id
     keeper.fill("members.step_privacy_request", {"words": "Called."}, id=id, move="check")
     page = keeper.get("members.step_privacy_request", id=id, move="finish")
-    assert "only if an administrator lifts the block" in page.text
+    assert "only if an administrator lifts the block" in page.select_one(".banner--wait").text

@@ -346,3 +346,12 @@ def test_a_suspension_that_ends_as_it_begins_is_wrong_at_its_end(browser, make, 
     answers = {"from_on": "2026-09-01", "to_on": "2026-09-01"}
     page = browser.fill("members.suspend", answers, slug=member(YEAR).organisation.slug, expect=422)
     assert "The first day after must come later" in page.select_one("#to_on-error").text
+
+
+def test_a_membership_that_ends_has_one_main_action(browser, make, member):
+    row = member(YEAR, ends_on=date(2026, 9, 1), end_reason=EndReason.DISSOLVED)
+    make.Benefit(tier=row.periods[0].tier)
+    browser.sign_in(make.staff("membership"))
+    page = browser.get("members.membership", slug=row.organisation.slug)
+    assert page.select("main a[href$='/benefits']")
+    assert [each.text for each in page.select("main .btn-primary")] == ["Take back that it ends"]
