@@ -122,9 +122,7 @@ def merge(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now:
     successions.cancel_successions(Succession.organisation_id == duplicate.id, actor=actor, now=now)
     unite_partners(survivor, duplicate)
     move_rows(survivor, duplicate)
-    lapse_unused_votes(duplicate, now=now)
-    if not have_own_numbers(survivor, duplicate):
-        lapse_second_votes(survivor, duplicate, now=now)
+    lapse_second_votes(survivor, duplicate, now=now)
     duplicate.merged_into_id, duplicate.listed = survivor.id, False
     if duplicate.number and not survivor.number:
         move_number(survivor, duplicate)
@@ -243,34 +241,35 @@ def entitlement_stays(survivor: Organisation) -> ColumnElement[bool]:
     )
 
 
-def lapse_unused_votes(duplicate: Organisation, *, now: datetime) -> None:
-    """Take the votes that stayed with the duplicate out of open ballots: nobody can cast them."""
-    lapse_votes(duplicate, true(), now=now)
-
-
-def lapse_second_votes(survivor: Organisation, duplicate: Organisation, *, now: datetime) -> None:
-    """Take the survivor's votes out of open ballots in which it has voted as the duplicate."""
-    voted = select(BallotEntitlement.ballot_id).where(
-        BallotEntitlement.organisation_id == duplicate.id, BallotEntitlement.voted_at.is_not(None)
-    )
-    lapse_votes(survivor, Ballot.id.in_(voted), now=now)
-
-
-def lapse_votes(organisation: Organisation, among: ColumnElement[bool], *, now: datetime) -> None:
-    """Take an organisation's unused votes out of some open ballots.
+def select_lapsing_votes(
+    survivor: Organisation, duplicate: Organisation, *, now: datetime
+) -> Select[BallotEntitlement]:
+    """Select the unused votes in open ballots that would be a second one after the merge.
 
     Of a secret ballot nobody knows here who has voted.
     """
-    unused = select(BallotEntitlement).filter_by(organisation_id=organisation.id, voted_at=None)
+    vote = BallotEntitlement
+    has_vote = select(vote.ballot_id).filter_by(organisation_id=survivor.id)
+    second = (vote.organisation_id == duplicate.id) & vote.ballot_id.in_(has_vote)
+    if not have_own_numbers(survivor, duplicate):  # one company, which may have voted as the other
+        voted = select(vote.ballot_id).where(
+            vote.organisation_id == duplicate.id, vote.voted_at.is_not(None)
+        )
+        second |= (vote.organisation_id == survivor.id) & vote.ballot_id.in_(voted)
+    open_ballots = select(Ballot.id).where(
+        Ballot.state == BallotState.OPEN, Ballot.closes_at > now, Ballot.secret.is_(False)
+    )
+    return select(vote).where(second, vote.voted_at.is_(None), vote.ballot_id.in_(open_ballots))
+
+
+def lapse_second_votes(survivor: Organisation, duplicate: Organisation, *, now: datetime) -> None:
+    """Take the votes that nobody may cast after the merge out of their ballots."""
+    lapsing = select_lapsing_votes(survivor, duplicate, now=now)
     ballots = select(Ballot).where(
-        among,
-        Ballot.id.in_(unused.with_only_columns(BallotEntitlement.ballot_id)),
-        Ballot.state == BallotState.OPEN,
-        Ballot.closes_at > now,
-        Ballot.secret.is_(False),
+        Ballot.id.in_(lapsing.with_only_columns(BallotEntitlement.ballot_id))
     )
     for ballot in db.session.scalars(ballots.order_by(Ballot.id).with_for_update()).all():
-        for entitlement in db.session.scalars(unused.filter_by(ballot_id=ballot.id)).all():
+        for entitlement in db.session.scalars(lapsing.filter_by(ballot_id=ballot.id)).all():
             ballot.total_votes = (ballot.total_votes or 0) - entitlement.weight
             db.session.delete(entitlement)
 

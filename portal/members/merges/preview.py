@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
+from datetime import datetime
 from typing import Any, TypeVar
 
 from sqlalchemy import func, select
@@ -14,6 +15,7 @@ from portal.members.merges.organisations import (
     rows_that_stay,
     second_membership,
     select_ending_applications,
+    select_lapsing_votes,
     shared_events,
 )
 from portal.members.merges.reference_rules import (
@@ -39,12 +41,12 @@ Clash = Mapping[str, Any]
 T = TypeVar("T", Person, Organisation)
 
 
-def preview_merge(survivor: T, duplicate: T) -> dict[str, object]:
+def preview_merge(survivor: T, duplicate: T, *, now: datetime) -> dict[str, object]:
     """Return how many rows point to the duplicate, by column, and where the two clash."""
     if isinstance(survivor, Person):
         clashes = clashes_of_people(survivor, duplicate)
     else:
-        clashes = clashes_of_organisations(survivor, duplicate)
+        clashes = clashes_of_organisations(survivor, duplicate, now=now)
     return {
         "rows": count_references(duplicate),
         "clashes": [clash for clash in clashes if clash.get("number") != 0],
@@ -68,7 +70,9 @@ def clashes_of_people(survivor: Person, duplicate: Person) -> Iterator[Clash]:
     yield {"what": "grants_end", "number": db.session.scalar(grants)}
 
 
-def clashes_of_organisations(survivor: Organisation, duplicate: Organisation) -> Iterator[Clash]:
+def clashes_of_organisations(
+    survivor: Organisation, duplicate: Organisation, *, now: datetime
+) -> Iterator[Clash]:
     """Yield what the two both have, and how many people are asked for afresh."""
     ours, theirs = ({row.person_id for row in live_roles(each)} for each in (survivor, duplicate))
     yield {"what": "people_stay", "number": len(theirs & ours)}
@@ -90,6 +94,8 @@ def clashes_of_organisations(survivor: Organisation, duplicate: Organisation) ->
         rows_that_stay(survivor)[Participation.__tablename__],
     )
     yield {"what": "places_end", "number": db.session.scalar(places)}
+    votes = db.session.scalars(select_lapsing_votes(survivor, duplicate, now=now)).all()
+    yield {"what": "votes_lapse", "number": len(votes)}
     if have_own_numbers(survivor, duplicate):
         yield {"what": "number_stays", "number": duplicate.number}
     elif duplicate.number and not survivor.number:
@@ -157,6 +163,8 @@ CLASH_TEXTS: Mapping[str, str] = {
                            " the same call: %(number)s."),
     "places_end": N_("Places in cohorts that end today, since the one that is kept is in the same"
                      " cohort, or was: %(number)s."),
+    "votes_lapse": N_("Open votes of members in which an unused vote lapses, since the two have"
+                      " one between them: %(number)s."),
     "number_moves": N_("The number %(number)s goes along: the one that is kept has none."),
     "number_stays": N_("The number %(number)s stays with the row that goes, so that nobody"
                        " registers it again."),

@@ -45,7 +45,7 @@ def propose(survivor: T, duplicate: T, reason: str, *, actor: Actor, now: dateti
     if not policy.may_propose(actor, row):
         raise NotAllowed(YOURS)
     check(survivor, duplicate)
-    row.counted = preview_merge(survivor, duplicate)
+    row.counted = preview_merge(survivor, duplicate, now=now)
     db.session.add(row)
     about = About(internal=True, details={"kept": str(survivor.id)})
     audit.record(MemberAction.MERGE_PROPOSED, row, actor=actor, now=now, about=about)

@@ -12,6 +12,7 @@ from portal.models import (
     BallotVote,
     Cluster,
     MembershipPeriod,
+    MergeRecord,
     NumberKind,
     OutgoingMail,
 )
@@ -372,6 +373,9 @@ def test_a_vote_that_lapses_by_a_merge_does_not_count_for_the_quorum(
         ballot.opens_at, ballot.closes_at = days(-8), days(-1)
     merge_organisations(app, session, make, survivor, strime)
     assert ballot.total_votes == (1 if case == "unused" else 3)
+    browser.sign_in(make.staff("membership"))
+    preview = browser.get("members.merge", id=session.scalar(select(MergeRecord.id))).main.text
+    assert ("an unused vote lapses" in preview) is (case == "unused")
 
 
 @pytest.mark.both_databases
