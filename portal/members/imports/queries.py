@@ -102,8 +102,8 @@ def marked_organisations(row: MemberImport) -> Mapping[str, tuple[str, RegisterM
 def has_rows(row: MemberImport, rows: Rows) -> bool:
     """Tell whether a list was uploaded with exactly these rows."""
     stored = select(ImportRow.number, ImportRow.cells).where(ImportRow.import_id == row.id)
-    found = db.session.execute(stored.order_by(ImportRow.number)).all()
-    return [tuple(each) for each in found] == [(number, list(cells)) for number, cells in rows]
+    uploaded = db.session.execute(stored.order_by(ImportRow.number))
+    return [tuple(each) for each in uploaded] == [(number, list(cells)) for number, cells in rows]
 
 
 def first_rows(row: MemberImport, header: int) -> Sequence[Row[int, list[str]]]:

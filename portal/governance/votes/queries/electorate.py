@@ -29,6 +29,7 @@ from portal.models import (
 from portal.platform.paging import Order, PageOfRows, page
 
 Deputy, Voter = aliased(Person), aliased(Person)
+Survivor = aliased(Organisation)
 BY_NAME = Order(Organisation.name_key, Organisation.id)
 #: States in which nobody wrote down yet who may vote.
 BEFORE = (BallotState.DRAFT, BallotState.SCHEDULED)
@@ -127,10 +128,9 @@ def own_rights(ballot: Ballot, *, actor: Actor) -> Sequence[VotingRight]:
 
 def find_merged_voters(ballot: Ballot, among: Collection[UUID]) -> dict[str, str]:
     """Return, by name, which of some organisations voted as one that was merged into them since."""
-    survivor = aliased(Organisation)
     names = (
-        select(survivor.display_name, Organisation.display_name)
-        .join_from(Organisation, survivor, survivor.id == Organisation.merged_into_id)
+        select(Survivor.display_name, Organisation.display_name)
+        .join_from(Organisation, Survivor, Survivor.id == Organisation.merged_into_id)
         .join(BallotEntitlement, BallotEntitlement.organisation_id == Organisation.id)
         .where(BallotEntitlement.ballot_id == ballot.id, BallotEntitlement.voted_at.is_not(None))
         .where(Organisation.merged_into_id.in_(among))
