@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Select, exists, func, select
+from sqlalchemy import Select, and_, exists, func, select
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import Missing, Refused, present
@@ -49,6 +49,19 @@ GIVEN_AWAY = Sentence(
 GIVEN_UP = Sentence(
     N_("This place stays with the organisation that you have left. Ask them if you want to come.")
 )
+#: Of a former holder: somebody was given the place when they left it, or later.
+PASSED_ON = exists().where(
+    DelegateHistory.delegate_id == FormerDelegate.delegate_id,
+    DelegateHistory.move == "substitute",
+    DelegateHistory.at >= FormerDelegate.left_at,
+)
+#: `is_given_up` of active delegates, as a column of lists.
+IS_VACANT = and_(
+    Delegate.person_id.is_(None),
+    Delegate.organisation_id.is_not(None),
+    Delegate.state.in_(ACTIVE_STATES),
+    exists().where(FormerDelegate.delegate_id == Delegate.id, ~PASSED_ON),
+).label("is_vacant")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -169,12 +182,7 @@ def is_given_up(delegate: Delegate) -> bool:
     """Tell whether the holder of a place has left its organisation, and nobody got it since."""
     if delegate.person_id or not (delegate.organisation_id and delegate.sequence):
         return False  # somebody holds it, it is no organisation's, or it never changed
-    passed_on = exists().where(
-        DelegateHistory.delegate_id == delegate.id,
-        DelegateHistory.move == "substitute",
-        DelegateHistory.at >= FormerDelegate.left_at,
-    )
-    left = select(FormerDelegate.id).where(FormerDelegate.delegate_id == delegate.id, ~passed_on)
+    left = select(FormerDelegate.id).where(FormerDelegate.delegate_id == delegate.id, ~PASSED_ON)
     return db.session.scalar(left.limit(1)) is not None
 
 
@@ -220,8 +228,12 @@ def find_registered(event_id: UUID, email: str) -> Delegate | None:
 
 def delegates_page(query: Select[Delegate], order: Order, mark: str | None) -> PageOfRows:
     """Return one page of the delegates that a filter finds."""
-    organisation = joinedload(Delegate.organisation).load_only(Organisation.confirmed_at)
-    return page(query.options(organisation), order, mark)
+    rows = query.outerjoin(Delegate.organisation).with_only_columns(
+        Delegate.id, Delegate.name, Delegate.name_key, Delegate.organisation_id,
+        Delegate.organisation_name, Delegate.organisation_key, Delegate.ticket_id, Delegate.state,
+        Delegate.waiting_number, Delegate.offer_expires_at, Organisation.confirmed_at, IS_VACANT,
+    )  # fmt: skip
+    return page(rows, order, mark)
 
 
 def count_delegates(query: Select[Delegate]) -> int:
@@ -244,7 +256,7 @@ def delegates_for_file(event: Event, filters: DelegateFilter, *, actor: Actor) -
             Delegate.organisation_name, TicketType.name_en, TicketType.name_nb, Delegate.state,
             Delegate.price_ore, Delegate.currency, Delegate.vat_code, Delegate.waiting_number,
             Delegate.offer_expires_at, Registration.purchase_reference, Registration.note,
-            Registration.created_at, Person.name.label("registered_by"),
+            Registration.created_at, Person.name.label("registered_by"), IS_VACANT,
         )
         .order_by(*order)
         .limit(MOST_IN_FILE + 1)

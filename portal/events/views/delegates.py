@@ -287,6 +287,7 @@ def delegates(event: Event) -> ResponseReturnValue:
         "events/manage/delegates.html",
         event=event,
         phase=rules.phase(event, now=now),
+        over=rules.not_held(event, now=now),
         by_hand=rules.offers_by_hand(event, now=now),
         chosen=filters,
         page=page,
@@ -335,12 +336,15 @@ def file_rows(event: Event, rows: Sequence[Any]) -> Iterator[Sequence[object]]:
         _("Purchase reference"), _("Note"), _("Registered on"), _("Registered by"),
         _("Offer expires"),
     ]  # fmt: skip
+    over = rules.not_held(event, now=request_time())
     for row in rows:
         price = None if row.price_ore is None else row.price_ore / 100
-        stands = delegate_status(row.state, event)
+        status = _(delegate_status(row.state, event).label)
+        if row.is_vacant and not over:
+            status = ", ".join((status, _("vacant: has left the organisation")))
         yield [
             row.name, row.email, PhoneNumber(row.phone), row.title, row.organisation_name,
-            says(row, "name"), _(stands.label), price, row.currency if price else None,
+            says(row, "name"), status, price, row.currency if price else None,
             _(row.vat_code.label) if row.vat_code else None, row.purchase_reference, row.note,
             row.created_at, row.registered_by, row.offer_expires_at,
         ]  # fmt: skip

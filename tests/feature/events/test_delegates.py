@@ -302,6 +302,40 @@ def test_a_place_whose_holder_left_the_company_is_marked_until_a_colleague_has_i
     assert "has left" not in browser.get("events.delegate", id=delegate.id).text
 
 
+@pytest.mark.both_databases
+def test_the_list_and_its_file_mark_a_place_while_it_is_vacant(
+    browser, another_browser, session, make, at, ticket, company
+):
+    def marked():
+        page = another_browser.get("events.delegates", slug="ibc")
+        listed = [row.a.text for row in page.select("tbody tr") if "vacant" in row.text]
+        another_browser.get("events.export_delegates", slug="ibc", kind="csv")
+        lines = another_browser.response.data.decode("utf-8-sig").splitlines()
+        assert [line.split(";")[0] for line in lines if "vacant" in line] == listed
+        return listed
+
+    places = {
+        name: make.delegate(ticket, organisation=company, name=name, email=who.email, person=who)
+        for name in ("Anna", "Bo", "Cato")
+        for who in [make.colleague(company)]
+    }
+    make.delegate(ticket, "withdrawn", organisation=company, name="Dag")
+    browser.sign_in(make.colleague(company, "administrator"), now=NOW)
+    another_browser.sign_in(make.staff("events"), now=NOW)
+    assert marked() == []
+    for person_id in [place.person_id for place in places.values()]:
+        role = session.scalars(select(Affiliation).filter_by(person_id=person_id)).one()
+        browser.fill("members.end_affiliation", slug=company.slug, id=role.id)
+    assert marked() == ["Anna", "Bo", "Cato"]
+    ola = {"name": "Ola", "email": "ola@nordlys.no"}
+    browser.fill("events.substitute", ola, id=places["Anna"].id)
+    another_browser.fill("events.cancel", {"reason": "Gone."}, id=places["Bo"].id)
+    assert marked() == ["Cato"]
+    at(ticket.event.ends_at)
+    another_browser.sign_in(make.staff("events"), now=ticket.event.ends_at)
+    assert marked() == []
+
+
 @pytest.mark.parametrize("is_staff", [True, False])
 def test_pages_and_letters_name_a_contact_only_while_they_are_of_the_team(
     app, browser, session, make, ticket, company, anna, is_staff
