@@ -2,18 +2,28 @@
 
 from collections.abc import Iterable, Sequence
 
+from portal.core import clock
 from portal.core.wording import N_, Bilingual, InZone, Sentence
 from portal.models import Application, ApplicationState, Call, Person
 from portal.platform import mail
 from portal.platform.mail import Letter
+from portal.programmes.queries.programmes import contact_of
 from portal.programmes.rules.answers import Progress
-from portal.programmes.rules.applications import promised_on
+from portal.programmes.rules.applications import US, promised_on
 
 BELONGING = N_("You get this because you belong to %(applicant)s, which applies.")
 OPEN = Sentence(N_("Open the application"))
 GO_ON = Sentence(N_("Go on with the application"))
 CONTACT = Sentence(N_("You get this because you answer for this call."))
 NO_CONTACT = Sentence(N_("You get this because nobody on the team answers for this call any more."))
+
+
+def whom_to_ask(call: Call) -> dict[str, object]:
+    """Return the name and address of a call's contact; the office's page once they have left."""
+    contact = contact_of(call, now=clock.now())
+    if contact is None:
+        return {"contact": US, "email": mail.link("/contact")}
+    return {"contact": contact.name, "email": contact.email}
 
 
 def why_contact(call: Call, person: Person) -> Sentence:

@@ -6,7 +6,7 @@ from portal.core.wording import N_, InZone, Sentence
 from portal.models import Application, ApplicationRevision, Person, Reopening
 from portal.platform import mail
 from portal.platform.mail import Letter
-from portal.programmes.mails.applications import OPEN, letter, sentence_values
+from portal.programmes.mails.applications import OPEN, letter, sentence_values, whom_to_ask
 
 
 def correction_receipt(
@@ -61,7 +61,7 @@ def taken_in(
         N_("What you sent counts. You hear from us by %(promised)s."),
     )  # fmt: skip
     subject = N_("We have begun to assess your application to “%(call)s”")
-    more = {"unsent": unsent, "contact": application.call.contact.name}
+    more = {"unsent": unsent, **whom_to_ask(application.call)} if unsent else {}
     return [
         letter(application, person, subject=subject, paragraphs=paragraphs, **more)
         for person in people

@@ -14,7 +14,7 @@ from portal.models import (
 )
 from portal.platform import mail
 from portal.platform.mail import Letter
-from portal.programmes.mails.applications import why_contact
+from portal.programmes.mails.applications import whom_to_ask, why_contact
 from portal.programmes.mails.cohorts import why_staff
 from portal.programmes.rules.applications import promised_on
 
@@ -118,7 +118,7 @@ def expiry_notice(offer: Offer, people: Iterable[Person]) -> Sequence[Letter]:
         N_("If this was not what you wanted, ask %(contact)s soon."),
     )  # fmt: skip
     subject = N_("The offer of a place has ended: “%(call)s”")
-    return to_applicant(offer, people, (subject, paragraphs), at_offer=False)
+    return after_offer(offer, people, (subject, paragraphs))
 
 
 def taken_back(offer: Offer, people: Iterable[Person]) -> Sequence[Letter]:
@@ -130,7 +130,7 @@ def taken_back(offer: Offer, people: Iterable[Person]) -> Sequence[Letter]:
         N_("We are sorry. Ask %(contact)s whatever you want to know."),
     )  # fmt: skip
     subject = N_("We have to take back our offer: “%(call)s”")
-    return to_applicant(offer, people, (subject, paragraphs), at_offer=False)
+    return after_offer(offer, people, (subject, paragraphs))
 
 
 def assessed_again(
@@ -168,7 +168,7 @@ def explain(
     why: Quotation | str,
 ) -> Sequence[Letter]:
     """Write to the people of an applicant, with the reason that staff gave."""
-    values = sentence_values(application, None) | {"why": why}
+    values = sentence_values(application, None) | whom_to_ask(application.call) | {"why": why}
     return [letter(application, person, words, values=values) for person in people]
 
 
@@ -264,16 +264,21 @@ def to_team(
 
 
 def to_applicant(
-    offer: Offer,
-    people: Iterable[Person],
-    words: tuple[str, Iterable[str]],
-    *,
-    at_offer: bool = True,
+    offer: Offer, people: Iterable[Person], words: tuple[str, Iterable[str]]
 ) -> Sequence[Letter]:
     """Write to those who hear about an application, about its offer."""
     application = offer.application
-    values, at = sentence_values(application, offer), offer if at_offer else None
-    return [letter(application, person, words, values=values, offer=at) for person in people]
+    values = sentence_values(application, offer)
+    return [letter(application, person, words, values=values, offer=offer) for person in people]
+
+
+def after_offer(
+    offer: Offer, people: Iterable[Person], words: tuple[str, Iterable[str]]
+) -> Sequence[Letter]:
+    """Write to them about an offer that has ended, with whom to ask."""
+    application = offer.application
+    values = sentence_values(application, offer) | whom_to_ask(application.call)
+    return [letter(application, person, words, values=values) for person in people]
 
 
 def letter(
@@ -308,7 +313,6 @@ def sentence_values(application: Application, offer: Offer | None) -> dict[str, 
         "reference": application.reference or "",
         "stage": Bilingual.of(stage, "name") if stage else "",
         "promised": promised_on(application),
-        "contact": call.contact.name,
         "reason": application.quote_reason(application.closed_reason),
         "about": str(application.id),
     }

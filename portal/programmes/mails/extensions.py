@@ -7,6 +7,7 @@ from portal.core.wording import N_, Bilingual, InZone, Sentence
 from portal.models import Call, DeadlineExtension, Person
 from portal.platform import mail
 from portal.platform.mail import Letter
+from portal.programmes.mails.applications import whom_to_ask
 
 SUBJECT = N_("You have more time for “%(call)s”: until %(until)s")
 PARAGRAPHS = (
@@ -51,7 +52,7 @@ def taken_back(
 ) -> Sequence[Letter]:
     """Tell an organisation that it has no more time than others, and until when that is."""
     call = extension.call
-    values = sentence_values(call, extension)
+    values = sentence_values(call, extension) | whom_to_ask(call)
     mistake, as_others = TAKEN_BACK
     paragraphs = (mistake, as_others if now < call.closes_at else CLOSED, QUESTIONS)
     return [
@@ -73,8 +74,6 @@ def sentence_values(call: Call, extension: DeadlineExtension) -> dict[str, objec
         "call": Bilingual.of(call, "title"),
         "until": InZone(extension.until, call.zone),
         "closes": InZone(call.closes_at, call.zone),
-        "contact": call.contact.name,
-        "email": call.contact.email,
         "reason": extension.quote_reason(extension.reason),
         "about": str(extension.id),
     }

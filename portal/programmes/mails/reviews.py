@@ -6,7 +6,7 @@ from portal.core.wording import N_, Bilingual, InZone, Sentence
 from portal.models import Person, Reviewer
 from portal.platform import mail
 from portal.platform.mail import Letter
-from portal.programmes.mails.applications import why_contact
+from portal.programmes.mails.applications import whom_to_ask, why_contact
 
 WHY = Sentence(N_("You get this because the programme team asked you to read applications."))
 
@@ -19,14 +19,12 @@ def sentence_values(reviewer: Reviewer) -> dict[str, object]:
         "name": reviewer.person.name,
         "call": Bilingual.of(stage.call, "title"),
         "due": InZone(due, stage.call.zone) if due else "",
-        "contact": stage.call.contact.name,
-        "email": stage.call.contact.email,
     }
 
 
 def invitation(reviewer: Reviewer, link: str) -> Letter:
     """Ask somebody to read applications."""
-    values = sentence_values(reviewer)
+    values = sentence_values(reviewer) | whom_to_ask(reviewer.stage.call)
     due = (Sentence(N_("Reviews are due on %(due)s."), values),) if values["due"] else ()
     return Letter(
         **mail.to(reviewer.person),

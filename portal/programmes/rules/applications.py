@@ -48,9 +48,13 @@ CLEARED = N_(
 )
 OVERDUE = N_("You were promised an answer by %(promised)s, and it is late. We are sorry. Ask"
              " %(contact)s how it stands.")  # fmt: skip
+#: Whom to ask once the contact of a call has left the team.
+US = Sentence(N_("us"))
 
 
-def what_next(application: Application, offer: Offer | None, *, now: datetime) -> Sentence:
+def what_next(
+    application: Application, offer: Offer | None, *, now: datetime, has_contact: bool = True
+) -> Sentence:
     """Say in plain words what happens next, and when."""
     call, state = application.call, application.state
     if state is S.DRAFT:
@@ -63,7 +67,8 @@ def what_next(application: Application, offer: Offer | None, *, now: datetime) -
         return Sentence(OFFERED, {"answer_by": InZone(offer.expires_at, call.zone)})
     promised = promised_on(application)
     if state in {S.SUBMITTED, S.IN_REVIEW} and language.day_of(now, language.zone()) > promised:
-        return Sentence(OVERDUE, {"promised": promised, "contact": call.contact.name})
+        contact = call.contact.name if has_contact else US
+        return Sentence(OVERDUE, {"promised": promised, "contact": contact})
     gaps = {"promised": promised, "starts": call.cohort.starts_on}
     if state is S.IN_REVIEW and (stage := application.stage):
         return Sentence(IN_STAGE, {"stage": Bilingual.of(stage, "name"), "promised": promised})

@@ -107,15 +107,16 @@ def applications() -> ResponseReturnValue:
 @sees(on=queries.application_with_history)
 def application(application: Application) -> ResponseReturnValue:
     """Tell where an application stands, what happens next, and when."""
-    actor = current_actor()
+    actor, now = current_actor(), request_time()
+    offer, contact = application.open_offer, contact_of(application.call, now=now)
     is_draft = application.state is ApplicationState.DRAFT
     assesses, mark = policy.assesses(actor, application), request.args.get("mark")
     return render_template(
         "programmes/applications/application.html",
         application=application,
-        next=rules.what_next(application, application.open_offer, now=request_time()),
+        next=rules.what_next(application, offer, now=now, has_contact=contact is not None),
         promised=rules.promised_on(application),
-        contact=contact_of(application.call, now=request_time()),
+        contact=contact,
         waiting_position=waiting_position(application),
         comments=comments_for_applicant(application),
         **next_steps(application),

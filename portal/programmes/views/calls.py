@@ -69,6 +69,7 @@ def manage_call(call: Call) -> ResponseReturnValue:
         call=call,
         phase=rules.phase(call, now=now),
         closed=extension_queries.not_open_to_anybody(call, now=now),
+        lacks_contact=not (rules.not_editable(call) or programme_queries.contact_of(call, now=now)),
         form_version=form,
         next_call=address_of_next(call, actor=actor),
         criteria=queries.criteria(call),
@@ -170,6 +171,7 @@ def preview_page(subject: CallPreview, form: PreviewForm) -> ResponseReturnValue
     return form.page(
         "programmes/calls/preview.html",
         call=subject.call,
+        contact=programme_queries.contact_of(subject.call, now=request_time()),
         criteria=queries.criteria(subject.call),
         sections=subject.form.sections if subject.form else (),
         conditions=conditions(form.questions),

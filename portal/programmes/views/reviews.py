@@ -10,6 +10,7 @@ from portal.platform.language import says
 from portal.programmes import policy
 from portal.programmes.forms.reviews import AcceptForm, ReviewForm, TieForm
 from portal.programmes.queries import reviews as queries
+from portal.programmes.queries.programmes import contact_of
 from portal.programmes.rules import reviews as rules
 from portal.programmes.service import assignment, conflicts, reviewers
 from portal.programmes.service import reviews as service
@@ -44,7 +45,8 @@ def reviews() -> ResponseReturnValue:
 def accept_reviewing(reviewer: Reviewer, form: AcceptForm) -> ResponseReturnValue:
     """Say how many applications one reads."""
     if not form.accepted:
-        return form.page("programmes/reviews/invitation.html", reviewer=reviewer)
+        contact = contact_of(reviewer.stage.call, now=request_time())
+        return form.page("programmes/reviews/invitation.html", reviewer=reviewer, contact=contact)
     thanks = _("Thank you. We write to you when there is something to read.")
     text = _("Saved.") if reviewer.state is ReviewerState.READY else thanks
     reviewers.accept(reviewer, form.commitment(), actor=current_actor(), now=request_time())

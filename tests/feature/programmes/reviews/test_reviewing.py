@@ -57,6 +57,7 @@ def answers(session, review, value, **more):
 def test_somebody_from_outside_comes_from_the_letter_to_the_desk(
     browser, another_browser, session, team, read
 ):
+    read.stage.call.contact = team
     browser.sign_in(team)
     asked = {"people": "Nora New <nora@example.org>", "language": "en"}
     browser.send("programmes.reviewers", asked, id=read.stage.id)
