@@ -23,7 +23,7 @@ from portal.programmes.panels import (
     public,
     tasks,
 )
-from portal.programmes.presentation.figures import write_figure
+from portal.programmes.presentation.figures import write_figure, write_source
 from portal.programmes.views import bp, figures_bp
 from portal.programmes.views import mentors as mentor_pages
 
@@ -47,6 +47,7 @@ def init_app(app: Flask) -> None:
     searchable.init_app()
     personal_data.init_app()
     app.jinja_env.filters["figure"] = write_figure
+    app.jinja_env.filters["figure_source"] = write_source
     app.register_blueprint(bp)
     app.register_blueprint(mentor_pages.bp)
     app.register_blueprint(figures_bp)

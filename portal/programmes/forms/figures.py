@@ -15,7 +15,7 @@ from portal.core.wording import N_, Bilingual, Sentence
 from portal.models import CompanyFate, FigureRequest, FigureRequestState, FigureSource, FigureUnit
 from portal.platform import throttle
 from portal.platform.language import say, says, translate
-from portal.programmes.presentation.figures import write_figure, write_number
+from portal.programmes.presentation.figures import write_figure, write_number, write_source
 from portal.programmes.queries.figure_sheets import FigureSheet, SheetEntry
 from portal.programmes.rules.answers import NOT_A_NUMBER, NOT_AN_AMOUNT
 from portal.programmes.rules.figure_times import OVER
@@ -104,7 +104,7 @@ def describe_register_value(entry: SheetEntry) -> str:
     """Say what a register tells of a figure, also once that was put down as the answer."""
     from_register, current = entry.from_register, entry.current
     if current and current.source is FigureSource.REGISTER:
-        value, register = current.hundredths, current.source_note
+        value, register = current.hundredths, write_source(current.source_note)
         if from_register and from_register.hundredths == value:
             register = from_register.label
     elif from_register and from_register.hint:

@@ -10,6 +10,7 @@ from portal.models import Figure, FigureMoment, FigureUnit
 from portal.platform import language, money
 from portal.platform.language import translate, translate_sentence
 from portal.programmes.rules.portfolio import Change
+from portal.programmes.rules.register_figures import source_in_words
 
 #: What a time is called by which companies are compared.
 AT_START, AT_END = N_("At the start"), N_("At the end")
@@ -45,6 +46,12 @@ def write_figure(hundredths: int | None, unit: FigureUnit) -> str:
         return money.amount(hundredths)
     number = write_number(hundredths)
     return f"{number}\N{NO-BREAK SPACE}%" if unit is FigureUnit.PERCENT else number
+
+
+def write_source(note: str) -> str:
+    """Write where a value was looked up; a note that is no register's stays as it is."""
+    words = source_in_words(note)
+    return translate_sentence(words) if words else note
 
 
 def write_month(day: date) -> str:

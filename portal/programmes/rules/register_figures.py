@@ -1,11 +1,12 @@
 """What open registers know of the figures that companies are asked for."""
 
+import re
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date, timedelta
 
 from portal.core.dates import months_after
-from portal.core.wording import N_, Sentence
+from portal.core.wording import N_, Money, Sentence
 from portal.models import SOLE_PROPRIETOR, CompanyAccounts, CompanyRecord, Organisation
 from portal.platform import language
 
@@ -24,6 +25,14 @@ FEW = N_("%(register)s says 1 to 4 employees.")
 BANKRUPT = N_("%(register)s says that the company is bankrupt.")
 DELETED = N_("%(register)s says that the company was deleted on %(day)s.")
 FOREIGN = N_("%(register)s says %(currency)s %(amount)s for %(year)s. Write it in kroner.")
+LOOKED_UP = N_("%(register)s, looked up on %(day)s")
+OF_YEAR = N_("annual accounts for %(year)s in %(register)s, looked up on %(day)s")
+CONVERTED = N_("%(source)s, converted from %(amount)s")
+#: A source as it is stored: the register and the day, then the year and an amount not in kroner.
+SOURCE = re.compile(
+    rf"(?P<register>{COMPANIES}|{ACCOUNTS}) (?P<day>\d{{4}}-\d\d-\d\d)"
+    r"(: (?P<year>\d{4})(, (?P<currency>[A-Z]{3}) (?P<amount>-?\d+))?)?"
+)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -48,6 +57,22 @@ def accounts_year(source: str) -> str:
     """Return the year of the accounts that a value is from, given its source; else nothing."""
     register, _colon, year = source.partition(": ")
     return year[:4] if register.startswith(ACCOUNTS) else ""
+
+
+def source_in_words(source: str) -> Sentence | None:
+    """Say which register a stored source names and when it was asked; None for any other text."""
+    found = SOURCE.fullmatch(source)
+    if found is None:
+        return None
+    try:
+        values = found.groupdict() | {"day": date.fromisoformat(found["day"])}
+    except ValueError:
+        return None
+    words = Sentence(OF_YEAR if found["year"] else LOOKED_UP, values)
+    if found["currency"] is None:
+        return words
+    amount = Money(int(found["amount"]) * 100, found["currency"])
+    return Sentence(CONVERTED, {"source": words, "amount": amount})
 
 
 def employees(record: CompanyRecord | None, *, as_of: date) -> RegisterFigure | None:

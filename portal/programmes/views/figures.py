@@ -1,5 +1,7 @@
 """Figures of companies: told by a link without signing in, read by staff."""
 
+from dataclasses import replace
+
 from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
@@ -16,6 +18,7 @@ from portal.programmes.forms.figures import (
     QuestionForm,
     WaiveFiguresForm,
 )
+from portal.programmes.presentation.figures import write_source
 from portal.programmes.queries import figure_requests as queries
 from portal.programmes.queries import figure_sheets as sheets
 from portal.programmes.queries.figure_curves import own_figures
@@ -95,6 +98,8 @@ def hand_over(figure_request: FigureRequest, form: HandOverForm) -> ResponseRetu
 def figure_request(sheet: FigureSheet) -> ResponseReturnValue:
     """Show staff what a company told, and what they can do with it."""
     moves = FIGURES.open_to(sheet.request, actor=current_actor())
+    timeline = audit.timeline(sheet.request, request.args.get("mark"), internal=True)
+    rows = [replace(row, note=write_source(row.note)) for row in timeline.rows]
     return render_template(
         "programmes/figures/request.html",
         sheet=sheet,
@@ -102,7 +107,7 @@ def figure_request(sheet: FigureSheet) -> ResponseReturnValue:
         source=queries.source_of_answer(sheet.request),
         moves={move.name for move in moves},
         resend=KeyedButton(),
-        timeline=audit.timeline(sheet.request, request.args.get("mark"), internal=True),
+        timeline=replace(timeline, rows=rows),
     )
 
 

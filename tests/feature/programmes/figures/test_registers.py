@@ -5,7 +5,8 @@ from datetime import UTC, date, datetime
 import pytest
 from sqlalchemy import select
 
-from portal.models import CompanyFate, FigureRequest, FigureRequestState, FigureValue
+from portal.core import clock
+from portal.models import CompanyFate, FigureRequest, FigureRequestState, FigureSource, FigureValue
 from tests.feature.programmes.figures.request_steps import accounts, newest_link, record, told
 from tests.feature.programmes.records import mails
 
@@ -37,6 +38,45 @@ def test_the_accounts_of_the_year_stand_there_and_are_only_confirmed(
     browser.fill("figures.answer", {}, token=link)
     assert told(session) == [("turnover", 1, 120_000_000, "register")]
     assert session.scalar(select(FigureValue.source_note)) == "Regnskapsregisteret 2026-03-01: 2025"
+
+
+@pytest.mark.parametrize(
+    ("note", "words"),
+    [
+        ("Enhetsregisteret 2026-03-01", "Enhetsregisteret, looked up on 1 March 2026"),
+        (
+            "Regnskapsregisteret 2026-03-01: 2025",
+            "annual accounts for 2025 in Regnskapsregisteret, looked up on 1 March 2026",
+        ),
+        (
+            "Regnskapsregisteret 2026-03-01: 2025, EUR 100000",
+            "looked up on 1 March 2026, converted from EUR 100,000",
+        ),
+        ("Some other register", "Some other register"),
+        ("Enhetsregisteret 2026-13-01", "Enhetsregisteret 2026-13-01"),
+    ],
+)
+def test_where_a_figure_was_looked_up_is_said_in_words(
+    browser, session, team, figure_request, link, note, words
+):
+    figure = figure_request.figures[0]
+    value = {"hundredths": 1200, "source": FigureSource.REGISTER, "source_note": note}
+    session.add(FigureValue(request=figure_request, figure=figure, created_at=clock.now(), **value))
+    assert words in " ".join(browser.get("figures.answer", token=link).text.split())
+    browser.sign_in(team)
+    for endpoint in ("programmes.figure_request", "programmes.enter_figures"):
+        assert words in " ".join(browser.get(endpoint, id=figure_request.id).text.split())
+
+
+def test_when_a_company_was_found_to_be_gone_is_said_in_words(
+    browser, session, team, later, company, figure_request, link, run_jobs
+):
+    session.add(record(company, datetime(2026, 3, 20, tzinfo=UTC), bankrupt=True))
+    later(2026, 4, 1)
+    run_jobs()
+    browser.sign_in(team, now=clock.now())
+    page = browser.get("programmes.figure_request", id=figure_request.id)
+    assert "Enhetsregisteret, looked up on 20 March 2026" in " ".join(page.text.split())
 
 
 def test_what_registers_know_is_no_answer_of_a_company_that_was_sold(
