@@ -6,7 +6,7 @@ from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
-from portal.models import Actor, Call, Cohort, Criterion
+from portal.models import Actor, Call, CallState, Cohort, Criterion
 from portal.platform import audit
 from portal.programmes import policy
 from portal.programmes.forms.calls import (
@@ -63,7 +63,7 @@ def address_of_next(call: Call, *, actor: Actor) -> str:
 def manage_call(call: Call) -> ResponseReturnValue:
     """Show staff how far a call is, what it still lacks and what can be done with it."""
     actor, now = current_actor(), request_time()
-    form = question_queries.newest_form(call, actor=actor)
+    form, is_draft = question_queries.newest_form(call, actor=actor), call.state is CallState.DRAFT
     return render_template(
         "programmes/calls/call.html",
         call=call,
@@ -74,8 +74,8 @@ def manage_call(call: Call) -> ResponseReturnValue:
         next_call=address_of_next(call, actor=actor),
         criteria=queries.criteria(call),
         stages=stage_queries.stages(call),
-        lacking=service.publication_blockers(call, form, now=now),
-        stays_public=service.ANSWERED if queries.is_answered(call) else None,
+        lacking=service.publication_blockers(call, form, now=now) if is_draft else (),
+        stays_public=service.ANSWERED if not is_draft and queries.is_answered(call) else None,
         moves={move.name for move in CALL.open_to(call, actor=actor)},
         history=audit.timeline(call, request.args.get("mark"), internal=True, most=20),
     )
