@@ -1,4 +1,4 @@
-"""Long forms say when they are opened that their subject has moved on, before anybody types."""
+"""Forms say when they are opened that their subject has moved on, before anybody types."""
 
 from datetime import timedelta
 
@@ -6,8 +6,11 @@ import pytest
 
 from portal.models import (
     ArticleState,
+    BallotState,
+    BodyMeetingState,
     CallState,
     CohortState,
+    FigureRequestState,
     MilestoneState,
     ParticipationState,
     SessionState,
@@ -40,6 +43,8 @@ def test_an_event_that_is_over_or_cancelled(make, refusal, terms):
     assert "over or cancelled" in refusal("events.edit_event", slug=event.slug)
     assert "over or cancelled" in refusal("events.add_ticket", slug=event.slug)
     assert "over or cancelled" in refusal("events.edit_ticket", id=ticket.id)
+    assert "over or cancelled" in refusal("events.add_quota", slug=event.slug)
+    assert "over or cancelled" in refusal("events.edit_quota", id=event.quotas[0].id)
 
 
 def test_an_event_that_is_over_is_not_offered_to_be_cancelled(make, refusal):
@@ -58,18 +63,24 @@ def test_a_call_that_is_cancelled(make, refusal):
     call = make.Call(state=CallState.CANCELLED)
     assert "is not edited any more" in refusal("programmes.edit_call", id=call.id)
     assert "It is “Cancelled”." in refusal("programmes.cancel_call", id=call.id)
+    term, stage = make.Criterion(call_id=call.id), make.CallStage(call=call)
+    assert "stay as they were published" in refusal("programmes.edit_criterion", id=term.id)
+    assert "This call is over." in refusal("programmes.edit_stage", id=stage.id)
 
 
 def test_questions_that_are_published(make, refusal):
     [section] = make.questions(make.Call(), "short").sections
     assert "are published" in refusal("programmes.add_question", id=section.id, kind="long")
     assert "are published" in refusal("programmes.edit_question", id=section.questions[0].id)
+    assert "are published" in refusal("programmes.edit_section", id=section.id)
 
 
 def test_a_cohort_that_is_over(make, refusal):
     cohort = make.Cohort(state=CohortState.CANCELLED)
     for endpoint in ("programmes.make_call", "programmes.plan_cohort_session"):
         assert "This cohort is over." in refusal(endpoint, id=cohort.id)
+    assert "is not edited any more" in refusal("programmes.edit_cohort", id=cohort.id)
+    assert "takes no more companies" in refusal("programmes.admit", id=cohort.id)
 
 
 def test_a_session_of_a_cohort_that_is_cancelled_or_has_begun(make, refusal):
@@ -84,6 +95,7 @@ def test_a_company_that_has_left(make, refusal):
     milestone = make.Milestone(participation=place)
     assert "not in the cohort" in refusal("programmes.plan_milestone", id=place.id)
     assert "not in the cohort" in refusal("programmes.edit_milestone", id=milestone.id)
+    assert "not in the cohort" in refusal("programmes.name_responsible", id=place.id)
     for endpoint in ("finish_participation", "leave_cohort", "end_participation"):
         assert "This cannot be done now." in refusal(f"programmes.{endpoint}", id=place.id)
 
@@ -97,12 +109,26 @@ def test_figures_that_nobody_has_told(make, refusal):
     assert "This cannot be done now." in refusal("programmes.ask_back", id=make.FigureRequest().id)
 
 
+def test_figures_that_are_not_needed(make, refusal):
+    waived = make.FigureRequest(state=FigureRequestState.WAIVED)
+    assert "This cannot be done now." in refusal("programmes.waive_figures", id=waived.id)
+
+
+def test_a_mentoring_that_has_ended(browser, make, refusal):
+    mentoring = make.Mentoring(ended_on=days(-1).date())
+    assert "has ended already" in refusal("mentors.change_terms", id=mentoring.id)
+    browser.sign_in(mentoring.mentor.person)
+    assert "does not follow the company" in refusal("mentors.plan_session", id=mentoring.id)
+
+
 def test_a_time_with_a_mentor_that_is_to_come_or_cancelled(browser, make, refusal):
     time = make.MentorSession(booked=True)
     browser.sign_in(time.mentor.person)
     assert "once it has begun" in refusal("mentors.report", id=time.id)
     time.state, time.starts_at = SessionState.CANCELLED, time.starts_at - timedelta(days=9)
     assert "It is “Cancelled”." in refusal("mentors.report", id=time.id)
+    assert "It is “Cancelled”." in refusal("mentors.cancel", id=time.id)
+    assert "Only a time that is booked" in refusal("mentors.move", id=time.id)
 
 
 def test_evidence_that_is_frozen_or_given_up(browser, make, refusal):
@@ -112,9 +138,49 @@ def test_evidence_that_is_frozen_or_given_up(browser, make, refusal):
     question = make.ExpertQuestion(expert__assessment=assessment, indicator=indicator)
     assert "is frozen" in refusal("assessments.add_document", id=assessment.id, position=1)
     assert "is frozen" in refusal("assessments.freeze", id=assessment.id)
+    document = make.AssessmentDocument(assessment=assessment, indicator=indicator)
+    assert "is frozen" in refusal("assessments.remove_document", id=document.id)
+    task = make.AssessmentTask(assessment=assessment)
     browser.send("assessments.give_up", {"reason": "Too early"}, id=assessment.id)
     browser.get("assessments.index")  # where that is said
     assert "was given up" in refusal("assessments.answer", id=question.id)
+    assert "was given up" in refusal("assessments.give_task", id=assessment.id, position=1)
+    assert "was given up" in refusal("assessments.change_task", id=task.id)
+    assert "was given up" in refusal("assessments.recommend", id=assessment.id)
+    for endpoint in ("visit", "invite_expert", "give_up"):
+        assert "This assessment is over." in refusal(f"assessments.{endpoint}", id=assessment.id)
+
+
+def test_a_visit_that_is_over_takes_no_more_experts(make, refusal):
+    assessment = make.FrozenAssessment(visit_starts_at=days(-2), visit_ends_at=days(-1))
+    assert "The visit is over." in refusal("assessments.invite_expert", id=assessment.id)
+
+
+def test_a_strategy_that_is_adopted(make, refusal):
+    action = make.StrategyAction()
+    aim, strategy = action.aim, action.aim.strategy
+    for endpoint, subject in (
+        ("edit_strategy", strategy), ("add_aim", strategy), ("edit_aim", aim),
+        ("add_strategy_action", aim), ("edit_strategy_action", action),
+    ):  # fmt: skip
+        assert "This version is adopted" in refusal(f"governance.{endpoint}", id=subject.id)
+
+
+def test_a_consultation_that_is_published(make, refusal):
+    question = make.ConsultationQuestion()
+    consultation = question.consultation
+    assert "are published" in refusal("governance.add_consultation_question", id=consultation.id)
+    assert "are published" in refusal("governance.edit_consultation_question", id=question.id)
+
+
+def test_a_vote_that_is_announced(make, refusal):
+    ballot = make.Ballot(state=BallotState.SCHEDULED, opens_at=days(1))
+    assert "Members know of this vote." in refusal("governance.edit_ballot", id=ballot.id)
+
+
+def test_a_meeting_whose_minutes_are_written(make, refusal):
+    meeting = make.BodyMeeting(state=BodyMeetingState.MINUTED)
+    assert "The agenda stays as it is." in refusal("governance.add_item", id=meeting.id)
 
 
 @pytest.mark.parametrize(("asked", "status"), [({"shown_again": ""}, 200), ({}, 422)])

@@ -29,7 +29,8 @@ def redirect_to_tickets(event: Event) -> ResponseReturnValue:
 def add_quota(event: Event, form: NewQuotaForm) -> ResponseReturnValue:
     """Add a quota."""
     if not form.accepted:
-        return form.page("events/manage/add_quota.html", event=event)
+        closed = rules.why_not_editable(event, now=request_time())
+        return form.page("events/manage/add_quota.html", event=event, closed=closed)
     key, actor = form.key.data, current_actor()
     service.add_quota(event, form.terms(), key=key, actor=actor, now=request_time())
     flash(_("The quota is added."), "good")
@@ -41,7 +42,8 @@ def add_quota(event: Event, form: NewQuotaForm) -> ResponseReturnValue:
 def edit_quota(quota: Quota, form: EditQuotaForm) -> ResponseReturnValue:
     """Change how many places there are; more places go to those who wait."""
     if not form.accepted:
-        return form.page("events/manage/edit_quota.html", quota=quota)
+        closed = rules.why_not_editable(quota.event, now=request_time())
+        return form.page("events/manage/edit_quota.html", quota=quota, closed=closed)
     version = form.edited_version.data
     service.edit_quota(
         quota, form.terms(), version=version, actor=current_actor(), now=request_time()

@@ -27,6 +27,7 @@ LATE = N_(
     "This is late: the evidence was to be frozen by %(day)s, two weeks before the visit. You can"
     " still freeze it. The experts have less time to read it."
 )
+OVER = Sentence(N_("This assessment is over."))
 NOT_OVER = Sentence(N_("Enter the result when the visit is over."))
 FROZEN = Sentence(N_("The evidence is frozen. Nothing in it can be changed any more."))
 STILL_NEW = Sentence(
@@ -123,6 +124,18 @@ def not_over(assessment: Assessment, *, now: datetime) -> Sentence | None:
 def given_up(assessment: Assessment) -> Sentence | None:
     """Say that an assessment was given up, if it was."""
     return GIVEN_UP if assessment.state is AssessmentState.GIVEN_UP else None
+
+
+def not_under_way(assessment: Assessment) -> Sentence | None:
+    """Say that an assessment has its result or was given up, if so."""
+    is_under_way = assessment.state in {AssessmentState.PREPARING, AssessmentState.FROZEN}
+    return None if is_under_way else OVER
+
+
+def takes_no_experts(assessment: Assessment, *, now: datetime) -> Sentence | None:
+    """Say why no expert can be invited."""
+    is_visited = assessment.state_at(now=now) is AssessmentState.VISITED
+    return VISIT_OVER if is_visited else not_under_way(assessment)
 
 
 def not_preparing(assessment: Assessment) -> Sentence | None:

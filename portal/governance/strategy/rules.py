@@ -78,6 +78,11 @@ def is_not_over(consultation: Consultation, *, now: datetime) -> Sentence | None
     return NOT_OVER if consultation.closes_on >= local_day(now=now) else None
 
 
+def why_questions_stay(consultation: Consultation) -> Sentence | None:
+    """Say why the questions of a consultation cannot be changed."""
+    return None if consultation.state is ConsultationState.DRAFT else ASKED_ALREADY
+
+
 def why_frozen(strategy: Strategy) -> Sentence | None:
     """Say why the words of a version cannot be changed."""
     return None if strategy.state in UNFROZEN else FROZEN

@@ -78,6 +78,13 @@ def not_closed(call: Call, *, now: datetime) -> Sentence | None:
     return None
 
 
+def terms_published(call: Call) -> Sentence | None:
+    """Say that the terms of a call stay as they are, once it is no draft."""
+    if call.state is CallState.DRAFT:
+        return None
+    return Sentence(N_("Applicants have read these terms. They stay as they were published."))
+
+
 def not_editable(call: Call) -> Sentence | None:
     """Say that a call is over and is not edited any more, if so."""
     if call.state in {CallState.DRAFT, CallState.PUBLISHED}:

@@ -15,7 +15,6 @@ from portal.models import (
     Actor,
     Application,
     Call,
-    CallState,
     Cohort,
     Criterion,
     FormState,
@@ -223,9 +222,8 @@ def move_criterion(criterion: Criterion, *, up: bool, actor: Actor, now: datetim
 
 def require_draft(call: Call) -> None:
     """Require that the call is still a draft."""
-    if call.state is not CallState.DRAFT:
-        text = N_("Applicants have read these terms. They stay as they were published.")
-        raise Refused(Sentence(text))
+    if reason := rules.terms_published(call):
+        raise Refused(reason)
 
 
 def preview_call(call: Call, *, actor: Actor, now: datetime) -> None:

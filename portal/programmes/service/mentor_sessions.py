@@ -139,13 +139,19 @@ def book(
     mail.queue(*letters.booking_confirmation(session, people_of_session(session, now=now)))
 
 
+def why_not_planned(mentoring: Mentoring) -> Sentence | None:
+    """Say that a mentor follows a company no more, if so."""
+    has_ended = mentoring.ended_on or cohort_rules.not_in_cohort(mentoring.participation)
+    return ENDED if has_ended else None
+
+
 def plan(mentoring: Mentoring, when: Appointment, *, actor: Actor, now: datetime) -> MentorSession:
     """Plan a time with a company that a mentor follows, or write down one that they had lately."""
     require(policy.plans_hours(actor, mentoring))
     lock(mentoring.mentor)
     lock(mentoring)
-    if mentoring.ended_on is not None or cohort_rules.not_in_cohort(mentoring.participation):
-        raise Refused(ENDED)
+    if reason := why_not_planned(mentoring):
+        raise Refused(reason)
     if when.starts_at < now - LATE:
         raise Mistake("starts_at", TOO_LATE)
     require_not_away(mentoring.mentor, when, actor=actor)
@@ -197,6 +203,11 @@ def require_free_company(session: MentorSession, organisation_id: UUID) -> None:
         raise Mistake("starts_at", COMPANY_BUSY)
 
 
+def why_not_movable(session: MentorSession, *, now: datetime) -> Sentence | None:
+    """Say that a time stays where it is, unless it is booked and still to come."""
+    return None if session.state is SessionState.BOOKED and now < session.starts_at else GONE_BY
+
+
 def move(
     session: MentorSession,
     when: Appointment,
@@ -213,11 +224,7 @@ def move(
     lock(session.mentor)
     lock(session)
     participation = session.participation
-    if (
-        participation is None
-        or session.state is not SessionState.BOOKED
-        or session.starts_at <= now
-    ):
+    if participation is None or why_not_movable(session, now=now):
         raise Refused(GONE_BY)
     fields = ("starts_at", "minutes", "place")
     require_version(session, version, theirs={name: getattr(session, name) for name in fields})

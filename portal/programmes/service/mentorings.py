@@ -93,6 +93,11 @@ def require_free_hours(
         raise Mistake("hours", Sentence(ONE_HOUR_FREE if fit == 1 else TOO_MUCH, values))
 
 
+def why_not_editable(mentoring: Mentoring) -> Sentence | None:
+    """Say that goal and hours stay as they are, once a mentoring has ended."""
+    return OVER if mentoring.ended_on else None
+
+
 def change(
     mentoring: Mentoring, terms: Terms, *, version: int, actor: Actor, now: datetime
 ) -> None:
@@ -101,8 +106,8 @@ def change(
     lock(mentoring.mentor)
     lock(mentoring)
     require_version(mentoring, version, theirs={"goal": mentoring.goal, "hours": mentoring.hours})
-    if mentoring.ended_on is not None:
-        raise Refused(OVER)
+    if reason := why_not_editable(mentoring):
+        raise Refused(reason)
     if terms.hours > mentoring.hours:
         last = mentoring.participation.cohort.ends_on
         require_free_hours(

@@ -138,13 +138,18 @@ def make_cohort(
     return cohort
 
 
+def why_not_editable(cohort: Cohort) -> Sentence | None:
+    """Say that a cohort stays as it is, if it is over."""
+    return OVER if cohort.state in {CohortState.COMPLETED, CohortState.CANCELLED} else None
+
+
 def edit_cohort(
     cohort: Cohort, terms: CohortTerms, *, version: int, actor: Actor, now: datetime
 ) -> None:
     """Change a cohort's terms; there are never fewer places than are held."""
     require_version(cohort, version, theirs=field_values(cohort, terms))
-    if cohort.state in {CohortState.COMPLETED, CohortState.CANCELLED}:
-        raise Refused(OVER)
+    if reason := why_not_editable(cohort):
+        raise Refused(reason)
     require_order(terms)
     if terms.ends_on < cohort.ends_on:
         require_no_session_after(cohort, terms.ends_on)

@@ -115,7 +115,8 @@ def criteria(call: Call, form: NewCriterionForm) -> ResponseReturnValue:
 def edit_criterion(criterion: Criterion, form: EditCriterionForm) -> ResponseReturnValue:
     """Reword a term."""
     if not form.accepted:
-        return form.page("programmes/calls/edit_criterion.html", criterion=criterion)
+        closed = rules.terms_published(criterion.call)
+        return form.page("programmes/calls/edit_criterion.html", criterion=criterion, closed=closed)
     texts, version = (form.text_en.data or "", form.text_nb.data or ""), form.edited_version.data
     actor, now, limits = current_actor(), request_time(), form.limits()
     service.edit_criterion(criterion, texts, limits=limits, version=version, actor=actor, now=now)

@@ -33,7 +33,8 @@ from portal.programmes.queries.mentorings import mentorings_of_company
 from portal.programmes.queries.organisations import organisation
 from portal.programmes.queries.register_figures import record_to_use
 from portal.programmes.rules.cohort_needs import Need
-from portal.programmes.rules.offers import OVER
+from portal.programmes.rules.cohorts import not_in_cohort
+from portal.programmes.rules.offers import OVER, cohort_over
 from portal.programmes.rules.register_figures import closing
 from portal.programmes.service import cohorts as service
 from portal.programmes.service import returns
@@ -91,7 +92,7 @@ def followed_companies(
 def admit(cohort: Cohort, form: AdmitForm) -> ResponseReturnValue:
     """Take a company into a cohort without an application."""
     if not form.accepted:
-        return form.page("programmes/cohorts/admit.html", cohort=cohort)
+        return form.page("programmes/cohorts/admit.html", cohort=cohort, closed=cohort_over(cohort))
     company = organisation(form.found_id)
     arguments: dict[str, Any] = {
         "reason": form.reason.data or "",
@@ -148,7 +149,10 @@ def participation(participation: Participation) -> ResponseReturnValue:
 def name_responsible(participation: Participation, form: ResponsibleForm) -> ResponseReturnValue:
     """Say who of the company is responsible."""
     if not form.accepted:
-        return form.page("programmes/cohorts/responsible.html", participation=participation)
+        closed = not_in_cohort(participation)
+        return form.page(
+            "programmes/cohorts/responsible.html", participation=participation, closed=closed
+        )
     chosen = UUID(form.responsible_id.data)
     service.name_responsible(participation, chosen, actor=current_actor(), now=request_time())
     flash(_("Saved. We write to this person from now on."))

@@ -139,7 +139,8 @@ def send_figures_letter(figure_request: FigureRequest, form: KeyedButton) -> Res
 def waive_figures(figure_request: FigureRequest, form: WaiveFiguresForm) -> ResponseReturnValue:
     """Do without the figures of a company, and say why."""
     if not form.accepted:
-        return form.page("programmes/figures/waive.html", figure_request=figure_request)
+        may = FIGURES.offers("waive", figure_request, actor=current_actor())
+        return form.page("programmes/figures/waive.html", figure_request=figure_request, may=may)
     reason = form.reason.data or ""
     figure_requests.waive(figure_request, reason=reason, actor=current_actor(), now=request_time())
     flash(_("Saved."))

@@ -121,7 +121,8 @@ def offer_others(session: MentorSession, form: BookForm) -> ResponseReturnValue:
 def move(session: MentorSession, form: MoveSessionForm) -> ResponseReturnValue:
     """Move a time that is booked."""
     if not form.accepted:
-        return form.page("programmes/mentors/move.html", session=session)
+        closed = service.why_not_movable(session, now=request_time())
+        return form.page("programmes/mentors/move.html", session=session, closed=closed)
     arguments = {
         "version": form.edited_version.data,
         "actor": current_actor(),
@@ -137,7 +138,8 @@ def move(session: MentorSession, form: MoveSessionForm) -> ResponseReturnValue:
 def cancel(session: MentorSession, form: CancelSessionForm) -> ResponseReturnValue:
     """Cancel a time that is booked."""
     if not form.accepted:
-        return form.page("programmes/mentors/cancel.html", session=session)
+        may = MENTOR_SESSION.offers("cancel", session, actor=current_actor())
+        return form.page("programmes/mentors/cancel.html", session=session, may=may)
     actor, reason, reopen = current_actor(), form.reason.data or "", form.reopens(session)
     service.cancel(session, reason=reason, reopen=reopen, actor=actor, now=request_time())
     notified = session.starts_at > request_time()

@@ -51,7 +51,8 @@ def mentoring(mentoring: Mentoring) -> ResponseReturnValue:
 def change_terms(mentoring: Mentoring, form: ChangeTermsForm) -> ResponseReturnValue:
     """Change the goal or the hours of a mentor and a company."""
     if not form.accepted:
-        return form.page("programmes/mentors/change_terms.html", mentoring=mentoring)
+        closed = mentorings.why_not_editable(mentoring)
+        return form.page("programmes/mentors/change_terms.html", mentoring=mentoring, closed=closed)
     version, actor = form.edited_version.data, current_actor()
     mentorings.change(mentoring, form.terms(), version=version, actor=actor, now=request_time())
     flash(_("Saved."), "good")
@@ -72,7 +73,8 @@ def end_mentoring(mentoring: Mentoring) -> ResponseReturnValue:
 def plan_session(mentoring: Mentoring, form: PlanSessionForm) -> ResponseReturnValue:
     """Plan a time that a mentor and a company agreed on, or write down one that they had."""
     if not form.accepted:
-        return form.page("programmes/mentors/plan_session.html", mentoring=mentoring)
+        closed = mentor_sessions.why_not_planned(mentoring)
+        return form.page("programmes/mentors/plan_session.html", mentoring=mentoring, closed=closed)
     actor, now = current_actor(), request_time()
     session = mentor_sessions.plan(mentoring, form.appointment(), actor=actor, now=now)
     flash(_("The time is planned."), "good")

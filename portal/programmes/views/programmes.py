@@ -148,7 +148,8 @@ def manage_cohort(cohort: Cohort) -> ResponseReturnValue:
 def edit_cohort(cohort: Cohort, form: EditCohortForm) -> ResponseReturnValue:
     """Change a cohort's dates, places or manager."""
     if not form.accepted:
-        return form.page("programmes/programmes/edit_cohort.html", cohort=cohort)
+        closed = service.why_not_editable(cohort)
+        return form.page("programmes/programmes/edit_cohort.html", cohort=cohort, closed=closed)
     version = form.edited_version.data
     service.edit_cohort(
         cohort, form.terms(), version=version, actor=current_actor(), now=request_time()

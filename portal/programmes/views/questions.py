@@ -49,7 +49,8 @@ def questions(call: Call, form: NewSectionForm) -> ResponseReturnValue:
 def edit_section(section: Section, form: EditSectionForm) -> ResponseReturnValue:
     """Rename a page of questions."""
     if not form.accepted:
-        return form.page("programmes/questions/edit_section.html", section=section)
+        closed = rules.not_editable(section.form)
+        return form.page("programmes/questions/edit_section.html", section=section, closed=closed)
     titles = (form.title_en.data or "", form.title_nb.data or "")
     version, actor = form.edited_version.data, current_actor()
     service.edit_section(section, titles, version=version, actor=actor, now=request_time())

@@ -46,7 +46,8 @@ def stages(call: Call, form: NewStageForm) -> ResponseReturnValue:
 def edit_stage(stage: CallStage, form: EditStageForm) -> ResponseReturnValue:
     """Change what happens in a stage."""
     if not form.accepted:
-        return form.page("programmes/stages/edit.html", stage=stage)
+        closed = rules.not_planned(stage.call)
+        return form.page("programmes/stages/edit.html", stage=stage, closed=closed)
     version, actor = form.edited_version.data, current_actor()
     service.edit_stage(stage, form.plan(), version=version, actor=actor, now=request_time())
     flash(_("Saved."), "good")

@@ -20,7 +20,6 @@ from portal.models import (
     Actor,
     Assessment,
     AssessmentScore,
-    AssessmentState,
     Reminder,
 )
 from portal.platform import audit, mail
@@ -31,7 +30,6 @@ LONGEST_VISIT = timedelta(days=14)
 
 NO_SET = Sentence(N_("There are no indicators yet. Enter them first."))
 BACKWARDS = Sentence(N_("The last day must not come before the first."))
-OVER = Sentence(N_("This assessment is over."))
 TOO_LONG = Sentence(N_("A visit lasts at most 14 days."))
 
 
@@ -92,8 +90,8 @@ def plan_visit(
     if not policy.prepares(actor, assessment):
         raise NotAllowed
     lock(assessment)
-    if assessment.state not in {AssessmentState.PREPARING, AssessmentState.FROZEN}:
-        raise Refused(OVER)
+    if reason := rules.not_under_way(assessment):
+        raise Refused(reason)
     if last < first:
         raise Mistake("last", BACKWARDS)
     if last - first >= LONGEST_VISIT:

@@ -32,7 +32,6 @@ HAS_ROLE = Sentence(
     N_("This person has a role here, and would judge their own cluster. Ask somebody else.")
 )
 ENOUGH = Sentence(N_("Two experts assess the cluster already. End the part of one first."))
-OVER = Sentence(N_("This assessment is over."))
 
 
 def invite(
@@ -42,10 +41,8 @@ def invite(
     if not policy.prepares(actor, assessment):
         raise NotAllowed
     lock(assessment)
-    if assessment.state not in {AssessmentState.PREPARING, AssessmentState.FROZEN}:
-        raise Refused(OVER)
-    if assessment.state_at(now=now) is AssessmentState.VISITED:
-        raise Refused(rules.VISIT_OVER)
+    if reason := rules.takes_no_experts(assessment, now=now):
+        raise Refused(reason)
     person = newcomers.find_or_make(invited, now=now)
     require_eligible(person, now=now)
     experts = queries.experts(assessment)

@@ -21,7 +21,10 @@ from portal.web.forms.newcomers import InvitationForm
 def invite_expert(assessment: Assessment, form: InvitationForm) -> ResponseReturnValue:
     """Give an expert an account."""
     if not form.accepted:
-        return form.page("excellence/assessments/invite_expert.html", assessment=assessment)
+        closed = rules.takes_no_experts(assessment, now=request_time())
+        return form.page(
+            "excellence/assessments/invite_expert.html", assessment=assessment, closed=closed
+        )
     service.invite(assessment, form.invitee(), actor=current_actor(), now=request_time())
     flash(_("The expert has a letter with the way in."), "good")
     return redirect(url_for(".assessment", id=assessment.id))

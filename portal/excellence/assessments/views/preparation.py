@@ -71,7 +71,8 @@ def assessment(assessment: Assessment) -> ResponseReturnValue:
 def visit(assessment: Assessment, form: VisitForm) -> ResponseReturnValue:
     """Say when the experts come."""
     if not form.accepted:
-        return form.page("excellence/assessments/visit.html", assessment=assessment)
+        closed = rules.not_under_way(assessment)
+        return form.page("excellence/assessments/visit.html", assessment=assessment, closed=closed)
     first, last = form.first.data, form.last.data
     assessments.plan_visit(assessment, first, last, actor=current_actor(), now=request_time())
     flash(_("Saved."), "good")
@@ -83,7 +84,10 @@ def visit(assessment: Assessment, form: VisitForm) -> ResponseReturnValue:
 def give_up(assessment: Assessment, form: GiveUpForm) -> ResponseReturnValue:
     """Give up an assessment that was begun, and say why."""
     if not form.accepted:
-        return form.page("excellence/assessments/give_up.html", assessment=assessment)
+        closed = rules.not_under_way(assessment)
+        return form.page(
+            "excellence/assessments/give_up.html", assessment=assessment, closed=closed
+        )
     reason = form.reason.data or ""
     assessments.give_up(assessment, reason, actor=current_actor(), now=request_time())
     flash(_("It is given up. Your answers, documents and open tasks go on in the next one."))
@@ -153,7 +157,10 @@ def add_document(score: AssessmentScore, form: DocumentForm) -> ResponseReturnVa
 def remove_document(document: AssessmentDocument, form: Form) -> ResponseReturnValue:
     """Ask, then take a document out of the evidence."""
     if not form.accepted:
-        return form.page("excellence/assessments/remove_document.html", document=document)
+        closed = rules.not_preparing(document.assessment)
+        return form.page(
+            "excellence/assessments/remove_document.html", document=document, closed=closed
+        )
     id, position = document.assessment_id, document.indicator.position
     service.remove_document(document, actor=current_actor(), now=request_time())
     flash(_("The document is gone."))
@@ -165,7 +172,8 @@ def remove_document(document: AssessmentDocument, form: Form) -> ResponseReturnV
 def give_task(score: AssessmentScore, form: TaskForm) -> ResponseReturnValue:
     """Give somebody a task that a question brought up."""
     if not form.accepted:
-        return form.page("excellence/assessments/give_task.html", score=score)
+        closed = rules.given_up(score.assessment)
+        return form.page("excellence/assessments/give_task.html", score=score, closed=closed)
     service.give_task(
         score.assessment,
         form.words(),
@@ -203,7 +211,8 @@ def task(task: AssessmentTask, form: DoneForm) -> ResponseReturnValue:
 def change_task(task: AssessmentTask, form: ChangeTaskForm) -> ResponseReturnValue:
     """Reword a task, move its day, or give it to somebody else."""
     if not form.accepted:
-        return form.page("excellence/assessments/change_task.html", task=task)
+        closed = rules.given_up(task.assessment)
+        return form.page("excellence/assessments/change_task.html", task=task, closed=closed)
     version, actor, now = form.edited_version.data, current_actor(), request_time()
     service.change_task(task, form.words(), version=version, actor=actor, now=now)
     flash(_("Saved."), "good")

@@ -67,7 +67,10 @@ def name_result(tally: Tally) -> str:
 def recommend(assessment: Assessment, form: RecommendationForm) -> ResponseReturnValue:
     """Make something that the report recommends somebody's task."""
     if not form.accepted:
-        return form.page("excellence/assessments/recommend.html", assessment=assessment)
+        closed = rules.given_up(assessment)
+        return form.page(
+            "excellence/assessments/recommend.html", assessment=assessment, closed=closed
+        )
     preparation.give_task(
         assessment,
         form.words(),

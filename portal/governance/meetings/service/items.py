@@ -102,8 +102,13 @@ def announce_item(item: AgendaItem, news: str = "added", *, now: datetime) -> No
 def lock_agenda(meeting: BodyMeeting) -> None:
     """Lock a meeting, and refuse when its agenda is closed."""
     lock(meeting)
-    if meeting.state not in OPEN:
-        raise Refused(CLOSED)
+    if reason := why_closed(meeting):
+        raise Refused(reason)
+
+
+def why_closed(meeting: BodyMeeting) -> Sentence | None:
+    """Say that the agenda of a meeting is closed, if it is."""
+    return None if meeting.state in OPEN else CLOSED
 
 
 def lock_item(item: AgendaItem, *, actor: Actor) -> None:

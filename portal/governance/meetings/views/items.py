@@ -20,7 +20,8 @@ from portal.web.access import allows, current_actor, request_time
 def add_item(meeting: BodyMeeting, form: NewItemForm) -> ResponseReturnValue:
     """Put an item on the agenda."""
     if not form.accepted:
-        return form.page("governance/meetings/add_item.html", meeting=meeting)
+        closed = service.why_closed(meeting)
+        return form.page("governance/meetings/add_item.html", meeting=meeting, closed=closed)
     paper, actor = form.paper.upload, current_actor()
     service.add(
         meeting, form.words(), key=form.key.data, paper=paper, actor=actor, now=request_time()

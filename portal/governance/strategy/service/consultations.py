@@ -141,8 +141,8 @@ def require_free_year(consultation: Consultation, year: int) -> None:
 def require_draft(consultation: Consultation) -> None:
     """Refuse to change questions that are published."""
     lock(consultation)
-    if consultation.state is not ConsultationState.DRAFT:
-        raise Refused(rules.ASKED_ALREADY)
+    if reason := rules.why_questions_stay(consultation):
+        raise Refused(reason)
 
 
 def add_question(

@@ -109,7 +109,10 @@ def add_consultation_question(
 ) -> ResponseReturnValue:
     """Add a question."""
     if not form.accepted:
-        return form.page("governance/consultations/question.html", consultation=consultation)
+        closed = rules.why_questions_stay(consultation)
+        return form.page(
+            "governance/consultations/question.html", consultation=consultation, closed=closed
+        )
     key, actor, now = form.key.data, current_actor(), request_time()
     service.add_question(consultation, form.terms(), key=key, actor=actor, now=now)
     flash(_("The question is there."), "good")
@@ -124,7 +127,10 @@ def edit_consultation_question(
     """Edit a question."""
     consultation = question.consultation
     if not form.accepted:
-        return form.page("governance/consultations/question.html", consultation=consultation)
+        closed = rules.why_questions_stay(consultation)
+        return form.page(
+            "governance/consultations/question.html", consultation=consultation, closed=closed
+        )
     version, actor = form.edited_version.data, current_actor()
     service.edit_question(question, form.terms(), version=version, actor=actor, now=request_time())
     flash(_("Saved."), "good")

@@ -102,7 +102,8 @@ def begin_strategy(form: NewStrategyForm) -> ResponseReturnValue:
 def edit_strategy(strategy: Strategy, form: EditStrategyForm) -> ResponseReturnValue:
     """Change what a version says of itself."""
     if not form.accepted:
-        return form.page("governance/strategy/edit.html", strategy=strategy)
+        closed = rules.why_frozen(strategy)
+        return form.page("governance/strategy/edit.html", strategy=strategy, closed=closed)
     version, actor = form.edited_version.data, current_actor()
     service.edit_strategy(strategy, form.terms(), version=version, actor=actor, now=request_time())
     flash(_("Saved."), "good")

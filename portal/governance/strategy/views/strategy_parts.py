@@ -26,7 +26,8 @@ from portal.web.access import allows, current_actor, find_actor_if_known, reques
 def add_aim(strategy: Strategy, form: NewAimForm) -> ResponseReturnValue:
     """Add an aim."""
     if not form.accepted:
-        return form.page("governance/strategy/aim.html", strategy=strategy)
+        closed = rules.why_frozen(strategy)
+        return form.page("governance/strategy/aim.html", strategy=strategy, closed=closed)
     key, actor, now = form.key.data, current_actor(), request_time()
     service.add_aim(strategy, form.terms(), key=key, actor=actor, now=now)
     flash(_("The aim is there. Say next what is done for it."), "good")
@@ -38,7 +39,8 @@ def add_aim(strategy: Strategy, form: NewAimForm) -> ResponseReturnValue:
 def edit_aim(aim: StrategyAim, form: EditAimForm) -> ResponseReturnValue:
     """Change an aim of a draft."""
     if not form.accepted:
-        return form.page("governance/strategy/aim.html", strategy=aim.strategy)
+        closed = rules.why_frozen(aim.strategy)
+        return form.page("governance/strategy/aim.html", strategy=aim.strategy, closed=closed)
     change = {"of": aim.strategy, "version": form.edited_version.data}
     service.edit(aim, form.terms(), **change, actor=current_actor(), now=request_time())
     flash(_("Saved."), "good")
@@ -60,7 +62,8 @@ def remove_aim(aim: StrategyAim) -> ResponseReturnValue:
 def add_strategy_action(aim: StrategyAim, form: NewActionForm) -> ResponseReturnValue:
     """Add an action to an aim."""
     if not form.accepted:
-        return form.page("governance/strategy/edit_action.html", aim=aim)
+        closed = rules.why_frozen(aim.strategy)
+        return form.page("governance/strategy/edit_action.html", aim=aim, closed=closed)
     key, actor, now = form.key.data, current_actor(), request_time()
     service.add_action(aim, form.terms(), key=key, actor=actor, now=now)
     flash(_("The action is there."), "good")
@@ -91,7 +94,8 @@ def edit_strategy_action(action: StrategyAction, form: EditActionForm) -> Respon
     """Change an action of a draft."""
     aim = action.aim
     if not form.accepted:
-        return form.page("governance/strategy/edit_action.html", aim=aim)
+        closed = rules.why_frozen(aim.strategy)
+        return form.page("governance/strategy/edit_action.html", aim=aim, closed=closed)
     change = {"of": aim.strategy, "version": form.edited_version.data}
     service.edit(action, form.terms(), **change, actor=current_actor(), now=request_time())
     flash(_("Saved."), "good")

@@ -105,8 +105,13 @@ def require_draft(ballot: Ballot, *, actor: Actor) -> None:
     if not policy.runs(actor, ballot):
         raise NotAllowed
     lock(ballot)
-    if ballot.state is not BallotState.DRAFT:
-        raise Refused(ANNOUNCED)
+    if reason := why_not_editable(ballot):
+        raise Refused(reason)
+
+
+def why_not_editable(ballot: Ballot) -> Sentence | None:
+    """Say that a vote stays as it is, once it is no draft."""
+    return None if ballot.state is BallotState.DRAFT else ANNOUNCED
 
 
 def require_sensible_times(terms: BallotTerms) -> None:

@@ -79,7 +79,8 @@ def ballot(ballot: Ballot) -> ResponseReturnValue:
 def edit_ballot(ballot: Ballot, form: EditBallotForm) -> ResponseReturnValue:
     """Change the draft of a vote."""
     if not form.accepted:
-        return form.page("governance/votes/edit.html", ballot=ballot)
+        closed = service.why_not_editable(ballot)
+        return form.page("governance/votes/edit.html", ballot=ballot, closed=closed)
     version, now = form.edited_version.data, request_time()
     service.edit(ballot, form.terms(), version=version, actor=current_actor(), now=now)
     flash(_("Saved."))

@@ -15,6 +15,7 @@ from portal.models import (
 )
 from tests.architecture.sample_data.assessment import evidence
 from tests.factories.base import days
+from tests.support.browser import data_to_submit
 
 
 @pytest.fixture
@@ -169,9 +170,10 @@ def test_nobody_with_a_blocked_account_is_invited(browser, make, office, frozen)
 
 
 def test_nobody_is_invited_to_a_visit_that_is_over(browser, office, frozen):
+    opened = browser.get("assessments.invite_expert", id=frozen.id).select_one("main form")
     frozen.visit_starts_at, frozen.visit_ends_at = days(-3), days(-1)
-    answers = {"email": "late@esca.example", "name": "Ana Sousa"}
-    page = browser.fill("assessments.invite_expert", answers, expect=409, id=frozen.id)
+    answers = data_to_submit(opened) | {"email": "late@esca.example", "name": "Ana Sousa"}
+    page = browser.send("assessments.invite_expert", answers, expect=409, id=frozen.id)
     assert "The visit is over" in page.text
     assert "Invite an expert" not in browser.get("assessments.assessment", id=frozen.id).text
 

@@ -16,6 +16,7 @@ from portal.models import (
     StoredFile,
 )
 from tests.factories.base import days
+from tests.support.browser import data_to_submit
 
 PDF = b"%PDF-1.4 our statutes"
 
@@ -297,6 +298,7 @@ def test_what_has_only_its_number_from_an_older_set_begins_empty(browser, make, 
 
 
 def test_what_was_given_up_stays_as_it_is(browser, session, begun, office):
+    opened = browser.get("assessments.give_task", id=begun.id, position=1).select_one("main form")
     browser.send("assessments.give_up", {"reason": "Too early"}, id=begun.id)
     page = browser.send("assessments.give_up", {"reason": "Again"}, expect=409, id=begun.id)
     assert "Given up" in page.text
@@ -306,7 +308,7 @@ def test_what_was_given_up_stays_as_it_is(browser, session, begun, office):
     page = browser.send("assessments.question", sent, expect=409, **asked)
     assert "This assessment was given up" in page.text
     task = {"title": "Ask", "owner_id": office.id, "due_on": f"{days(9):%Y-%m-%d}"}
-    browser.fill("assessments.give_task", task, expect=409, **asked)
+    browser.send("assessments.give_task", data_to_submit(opened) | task, expect=409, **asked)
     browser.send("assessments.visit", {"first": f"{days(9):%Y-%m-%d}",
                  "last": f"{days(9):%Y-%m-%d}"}, expect=409, id=begun.id)  # fmt: skip
     assert session.scalars(select(AssessmentTask)).all() == []
@@ -328,7 +330,8 @@ def test_a_new_round_that_came_to_nothing_hides_no_renewal(browser, make, indica
 
 def test_no_task_of_what_was_given_up_is_given_again(browser, session, make, begun, office):
     task = make.AssessmentTask(assessment=begun, owner=make.staff("editor"), done_at=days(-1))
+    opened = browser.get("assessments.change_task", id=task.id).select_one("main form")
     browser.send("assessments.give_up", {"reason": "Too early"}, id=begun.id)
-    browser.fill("assessments.change_task", id=task.id, expect=409)
+    browser.send("assessments.change_task", data_to_submit(opened), id=task.id, expect=409)
     assert session.scalars(select(OutgoingMail)).all() == []
     assert "give it again" not in browser.get("assessments.task", id=task.id).text

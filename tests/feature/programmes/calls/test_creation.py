@@ -17,7 +17,7 @@ from portal.models import (
 )
 from portal.programmes.rules.support import SupportLine
 from tests.feature.programmes.calls.records import NOW, deeds, words
-from tests.support.browser import filled_in
+from tests.support.browser import data_to_submit, filled_in
 
 HOURS = asdict(SupportLine(kind="hours", quantity=20, worth=1000, price=0, scheme="small"))
 
@@ -164,9 +164,12 @@ def test_a_cohort_ends_after_it_starts(browser, cohort):
 def test_a_cohort_starts_and_completes_by_its_buttons(browser, session, cohort):
     browser.press("programmes.manage_cohort", "Start cohort", id=cohort.id)
     assert cohort.state == "running"
+    opened = browser.get("programmes.edit_cohort", id=cohort.id).select_one("main form")
     browser.fill("programmes.end_cohort", id=cohort.id, move="complete")
     assert cohort.state == "completed"
-    browser.fill("programmes.edit_cohort", {"name_en": "Else"}, id=cohort.id, expect=409)
+    answers = data_to_submit(opened) | {"name_en": "Else", "edited_version": cohort.version}
+    page = browser.send("programmes.edit_cohort", answers, id=cohort.id, expect=409)
+    assert "This cohort is over" in page.text
     events = session.scalars(select(AuditEvent).order_by(AuditEvent.seq)).all()
     assert [(each.before, each.after) for each in events] == [
         ("planned", "running"), ("running", "completed"),
