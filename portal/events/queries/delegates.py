@@ -178,6 +178,12 @@ def offered_delegate(token: str, *, actor: Actor | None) -> Delegate:
     return delegate
 
 
+def vacant_among(delegates: Collection[Delegate]) -> set[UUID]:
+    """Return which of some places are vacant."""
+    ids = [delegate.id for delegate in delegates]
+    return set(db.session.scalars(select(Delegate.id).where(Delegate.id.in_(ids), IS_VACANT)))
+
+
 def is_given_up(delegate: Delegate) -> bool:
     """Tell whether the holder of a place has left its organisation, and nobody got it since."""
     if delegate.person_id or not (delegate.organisation_id and delegate.sequence):

@@ -12,6 +12,7 @@ from portal.events.forms.registrations import OneselfForm, RegisterForForm, Regi
 from portal.events.presentation.waiting_list import standing
 from portal.events.queries import events
 from portal.events.queries import registrations as queries
+from portal.events.queries.delegates import vacant_among
 from portal.events.queries.eligibility import obstacles, places_left, withheld_tickets
 from portal.events.service import registrations as service
 from portal.events.views.blueprint import bp
@@ -91,9 +92,11 @@ def registrations() -> ResponseReturnValue:
     binds = actor.represents(organisation_id)
     whole, past = binds and request.args.get("whose") != "own", "past" in request.args
     whose = organisation_id if whole else None
+    page = queries.own_delegates(whose, mark, past=past, actor=actor, now=request_time())
     return render_template(
         "events/registrations/registrations.html",
-        page=queries.own_delegates(whose, mark, past=past, actor=actor, now=request_time()),
+        page=page,
+        vacant=vacant_among(page.rows) if whole and not past else (),
         whole=whole,
         past=past,
         binds=binds,

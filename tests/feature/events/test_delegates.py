@@ -312,6 +312,8 @@ def test_the_list_and_its_file_mark_a_place_while_it_is_vacant(
         another_browser.get("events.export_delegates", slug="ibc", kind="csv")
         lines = another_browser.response.data.decode("utf-8-sig").splitlines()
         assert [line.split(";")[0] for line in lines if "vacant" in line] == listed
+        own = browser.get("events.registrations").select("tbody tr")
+        assert sorted(row.a.text for row in own if "vacant" in row.text) == listed
         return listed
 
     places = {
@@ -332,6 +334,7 @@ def test_the_list_and_its_file_mark_a_place_while_it_is_vacant(
     another_browser.fill("events.cancel", {"reason": "Gone."}, id=places["Bo"].id)
     assert marked() == ["Cato"]
     at(ticket.event.ends_at)
+    browser.sign_in(make.colleague(company, "administrator"), now=ticket.event.ends_at)
     another_browser.sign_in(make.staff("events"), now=ticket.event.ends_at)
     assert marked() == []
 
