@@ -184,10 +184,15 @@ def approve(row: MembershipApplication, from_on: date, *, actor: Actor, now: dat
     if waits_for_first(row, now=now):
         approve_first(row, actor=actor, now=now)
         return False
-    if row.first_approved_by_id == actor.id:
-        raise Refused(ANOTHER)
+    if reason := why_not_second(row, actor=actor):
+        raise Refused(reason)
     admit(row, from_on, actor=actor, now=now)
     return True
+
+
+def why_not_second(row: MembershipApplication, *, actor: Actor) -> Sentence | None:
+    """Say that somebody gave the first approval, if so."""
+    return ANOTHER if row.first_approved_by_id == actor.id else None
 
 
 def waits_for_first(row: MembershipApplication, *, now: datetime) -> bool:

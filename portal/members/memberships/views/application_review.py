@@ -189,9 +189,9 @@ def approve_joining(row: MembershipApplication, form: ApproveForm) -> ResponseRe
         may = JOINING.offers("approve", row, actor=current_actor())
         begins = form.from_on.data or today(now=request_time())
         period = first_period(row.tier.year, begins)
-        return form.page(
-            "members/applications/approve.html", row=row, is_first=first, may=may, period=period
-        )
+        closed = may and not first and application_review.why_not_second(row, actor=current_actor())
+        context = {"is_first": first, "may": may, "period": period, "closed": closed}
+        return form.page("members/applications/approve.html", row=row, **context)
     before = row.first_approved_by
     is_member = application_review.approve(
         row, form.from_on.data, actor=current_actor(), now=request_time()

@@ -130,7 +130,11 @@ def test_where_two_approve_the_second_is_somebody_else(
     assert not session.scalars(select(Membership)).all()
     [asked] = letters("other@cluster.example")
     assert asked.subject == "Nordlys waits for a second approval"
-    page = browser.fill("members.approve_joining", id=submission.id, expect=409)
+    page = browser.get("members.approve_joining", id=submission.id)
+    assert "Somebody else has to approve it too" in page.main.text
+    assert not page.select("main form")
+    again = {"from_on": str(clock.now().date() + timedelta(days=1))}
+    page = browser.send("members.approve_joining", again, id=submission.id, expect=409)
     assert "Somebody else has to approve it too" in page.text
     another_browser.sign_in(other)
     page = another_browser.get("members.handle_joining", id=submission.id)
