@@ -183,6 +183,11 @@ def test_a_meeting_whose_minutes_are_written(make, refusal):
     assert "The agenda stays as it is." in refusal("governance.add_item", id=meeting.id)
 
 
+def test_a_meeting_that_is_cancelled(make, refusal):
+    meeting = make.BodyMeeting(state=BodyMeetingState.CANCELLED)
+    assert "This meeting is cancelled." in refusal("governance.add_item", id=meeting.id)
+
+
 @pytest.mark.parametrize(("asked", "status"), [({"shown_again": ""}, 200), ({}, 422)])
 def test_what_was_typed_before_the_subject_moved_on_is_kept(browser, make, asked, status):
     browser.sign_in(make.staff("administrator"))

@@ -31,6 +31,7 @@ from portal.platform.versions import require_version
 OPEN = (BodyMeetingState.PLANNED, BodyMeetingState.CALLED, BodyMeetingState.HELD)
 FROZEN = Sentence(N_("What was resolved about this item holds on to it. It stays as it is."))
 CLOSED = Sentence(N_("The minutes are written. The agenda stays as it is."))
+CANCELLED = Sentence(N_("This meeting is cancelled. The agenda stays as it is."))
 BEGUN = Sentence(
     N_("The meeting has begun, and nobody was told of this. It can be discussed, not decided.")
 )
@@ -108,6 +109,8 @@ def lock_agenda(meeting: BodyMeeting) -> None:
 
 def why_closed(meeting: BodyMeeting) -> Sentence | None:
     """Say that the agenda of a meeting is closed, if it is."""
+    if meeting.state is BodyMeetingState.CANCELLED:
+        return CANCELLED
     return None if meeting.state in OPEN else CLOSED
 
 
