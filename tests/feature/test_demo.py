@@ -13,7 +13,7 @@ from sqlalchemy import func, select
 from portal import demo
 from portal.core.errors import Refused
 from portal.extensions import db
-from portal.members.organisations.queries.timeline import has_visible_subject
+from portal.members.organisations.queries.timeline import has_visible_subject, is_for_roles_of
 from portal.members.organisations.rules.memberships import status
 from portal.models import (
     Application,
@@ -386,7 +386,9 @@ def test_no_timeline_of_an_organisation_tells_of_what_its_reader_may_not_see(
     person = db.session.scalars(select(Person).filter_by(email=f"{name}@demo.example")).one()
     actor = actor_of(person, now=NOW)
     lines = select(AuditEvent.subject_type, AuditEvent.subject_id).where(
-        AuditEvent.organisation_id.is_not(None), has_visible_subject(actor, now=NOW)
+        AuditEvent.organisation_id.is_not(None),
+        has_visible_subject(actor, now=NOW),
+        is_for_roles_of(actor),
     )
     models = {mapper.local_table.name: mapper.class_ for mapper in Row.registry.mappers}
     shown = db.session.execute(lines.distinct()).all()
