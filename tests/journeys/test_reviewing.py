@@ -12,19 +12,20 @@ LANGUAGES = {"en": "English", "nb": "Norsk"}
 @pytest.fixture
 def call(make, credentials):
     """A closed call with three applications that were taken into assessment."""
-    found = make.Call(closed=True, title_en="The lab", title_nb="Laben")
-    make.Agreement(cohort_id=found.cohort.id)
-    form = make.questions(found, "short", "long")
+    contact = make.staff("programmes")
+    closed_call = make.Call(closed=True, title_en="The lab", title_nb="Laben", contact=contact)
+    make.Agreement(cohort_id=closed_call.cohort.id)
+    form = make.questions(closed_call, "short", "long")
     sender = make.Person()
     for name in ("Alfa", "Beta", "Gamma"):
         row = make.Application(
-            call=found, organisation=make.Organisation(display_name=name), sent=True
+            call=closed_call, organisation=make.Organisation(display_name=name), sent=True
         )  # fmt: skip
         make.ApplicationRevision(
             application_id=row.id, form_version_id=form.id, submitted_by_id=sender.id,
             answers={"short": f"{name} makes subtitles.", "long": "For everybody."},
         )  # fmt: skip
-    return found
+    return closed_call
 
 
 def test_from_a_planned_stage_to_published_decisions(db_session, make, credentials, visitors, call):

@@ -61,17 +61,17 @@ def accounts_year(source: str) -> str:
 
 def source_in_words(source: str) -> Sentence | None:
     """Say which register a stored source names and when it was asked; None for any other text."""
-    found = SOURCE.fullmatch(source)
-    if found is None:
+    parts = SOURCE.fullmatch(source)
+    if parts is None:
         return None
     try:
-        values = found.groupdict() | {"day": date.fromisoformat(found["day"])}
+        values = parts.groupdict() | {"day": date.fromisoformat(parts["day"])}
     except ValueError:
         return None
-    words = Sentence(OF_YEAR if found["year"] else LOOKED_UP, values)
-    if found["currency"] is None:
+    words = Sentence(OF_YEAR if parts["year"] else LOOKED_UP, values)
+    if parts["currency"] is None:
         return words
-    amount = Money(int(found["amount"]) * 100, found["currency"])
+    amount = Money(int(parts["amount"]) * 100, parts["currency"])
     return Sentence(CONVERTED, {"source": words, "amount": amount})
 
 
