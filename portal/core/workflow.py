@@ -33,6 +33,11 @@ def nothing_forbids(_thing: object, *, now: datetime) -> Sentence | None:
     return None
 
 
+def wrong_state(thing: Stateful) -> Sentence:
+    """Say that the state of a thing does not allow what was tried."""
+    return Sentence(N_("This cannot be done now. It is “%(state)s”."), {"state": thing.state})
+
+
 @dataclass(frozen=True, kw_only=True)
 class Move(Generic[T, A]):
     """One permitted change of state: from where, to where, by whom, and unless what."""
@@ -71,6 +76,10 @@ class Workflow(Generic[T, A]):
         move = self._moves[name]
         return thing.state in move.sources and move.may(actor, thing)
 
+    def why_closed(self, name: str, thing: T, *, actor: A) -> Sentence | None:
+        """Say that this actor cannot try this move now, if so: for the page of its form."""
+        return None if self.offers(name, thing, actor=actor) else wrong_state(thing)
+
     def make(self, name: str, thing: T, *, actor: A, now: datetime) -> Step:
         """Change the state, or refuse and say why.
 
@@ -80,9 +89,7 @@ class Workflow(Generic[T, A]):
         if not move.may(actor, thing):
             raise NotAllowed
         if thing.state not in move.sources:
-            raise Refused(
-                Sentence(N_("This cannot be done now. It is “%(state)s”."), {"state": thing.state})
-            )
+            raise Refused(wrong_state(thing))
         if reason := move.unless(thing, now=now):
             raise Refused(reason)
         step = Step(thing.state, move.target)
@@ -99,9 +106,7 @@ class Workflow(Generic[T, A]):
             raise NotAllowed
         earlier = {source.value: source for source in move.sources}
         if thing.state is not move.target or before not in earlier:
-            raise Refused(
-                Sentence(N_("This cannot be done now. It is “%(state)s”."), {"state": thing.state})
-            )
+            raise Refused(wrong_state(thing))
         step = Step(thing.state, earlier[before])
         thing.state = earlier[before]
         return step

@@ -98,6 +98,13 @@ def out_already(article: Article, *, now: datetime) -> Sentence | None:
     return OUT_ALREADY if is_out(article, now=now) else None
 
 
+def why_no_new_version(article: Article) -> Sentence | None:
+    """Say why no newer version of an article can be shown to its readers."""
+    if article.live_number is None or article.live_number == article.number:
+        return NOT_YET_LIVE
+    return why_closed(article)
+
+
 def why_closed(article: Article) -> Sentence | None:
     """Say why an article cannot be changed."""
     return None if article.state in OPEN else CLOSED

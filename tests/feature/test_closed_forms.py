@@ -10,7 +10,9 @@ from portal.models import (
     BodyMeetingState,
     CallState,
     CohortState,
+    ConsultationState,
     FigureRequestState,
+    FollowUpState,
     MilestoneState,
     ParticipationState,
     SessionState,
@@ -55,8 +57,18 @@ def test_an_article_that_is_put_away(make, refusal):
     article = make.article(state=ArticleState.ARCHIVED)
     for endpoint in ("news.edit_text", "news.edit_details"):
         assert "This article is put away." in refusal(endpoint, id=article.id)
-    for endpoint in ("news.send_back", "news.decline"):
+    for endpoint in ("news.send_back", "news.decline", "news.publish", "news.archive"):
         assert "This cannot be done now. It is “Archived”." in refusal(endpoint, id=article.id)
+
+
+def test_an_article_whose_newest_version_is_out(make, refusal):
+    article = make.story()
+    assert "Readers see the newest version" in refusal("news.publish_version", id=article.id)
+
+
+def test_an_application_that_is_in_no_stage(make, refusal):
+    application = make.Application(sent=True)
+    assert "is in no stage" in refusal("programmes.agree_on_score", id=application.id)
 
 
 def test_a_call_that_is_cancelled(make, refusal):
@@ -181,6 +193,33 @@ def test_a_vote_that_is_announced(make, refusal):
 def test_a_meeting_whose_minutes_are_written(make, refusal):
     meeting = make.BodyMeeting(state=BodyMeetingState.MINUTED)
     assert "The agenda stays as it is." in refusal("governance.add_item", id=meeting.id)
+
+
+def test_a_meeting_that_is_called(make, refusal):
+    assert "It is “Called”." in refusal("governance.call_meeting", id=make.BodyMeeting().id)
+
+
+def test_a_meeting_whose_minutes_are_approved(make, refusal):
+    meeting = make.BodyMeeting(state=BodyMeetingState.APPROVED, starts_at=days(-1))
+    for endpoint in ("governance.meeting_attendance", "governance.cancel_meeting"):
+        assert "This cannot be done now." in refusal(endpoint, id=meeting.id)
+    assert "is over" in refusal("governance.edit_meeting", id=meeting.id)
+
+
+def test_a_resolution_that_is_carried_out(make, refusal):
+    done = make.FollowUp(state=FollowUpState.DONE, closed_at=days(-1))
+    assert "It is “Done”." in refusal("governance.finish_follow_up", id=done.resolution_id)
+
+
+def test_a_consultation_that_is_answered(make, refusal):
+    consultation = make.Consultation(state=ConsultationState.ANSWERED)
+    assert "is published" in refusal("governance.edit_consultation", id=consultation.id)
+
+
+@pytest.mark.parametrize(("secret", "why"), [(False, "counts this vote"), (True, "is closed")])
+def test_a_vote_that_takes_no_counts(make, refusal, secret, why):
+    ballot = make.Ballot(state=BallotState.SCHEDULED, opens_at=days(1), secret=secret)
+    assert why in refusal("governance.enter_counts", id=ballot.id)
 
 
 def test_a_meeting_that_is_cancelled(make, refusal):

@@ -151,7 +151,7 @@ def deliver(help_request: HelpRequest, form: DeliverForm) -> ResponseReturnValue
     if is_shut(help_request, "deliver", form):
         return back_to(help_request)
     if not form.accepted:
-        return form.page("initiatives/deliver.html", help_request=help_request)
+        return form.page("initiatives/deliver.html", help_request=help_request, closed=None)
     quantity, day = form.quantity.data, form.delivered_on.data
     service.deliver(
         help_request, quantity, delivered_on=day, actor=current_actor(), now=request_time()
@@ -167,7 +167,9 @@ def correct(help_request: HelpRequest, form: CorrectForm) -> ResponseReturnValue
     if is_shut(help_request, "still_deliver", form):
         return back_to(help_request)
     if not form.accepted:
-        return form.page("initiatives/deliver.html", help_request=help_request)
+        in_time = queries.can_be_corrected(help_request, now=request_time())
+        closed = None if in_time else service.TOO_LATE
+        return form.page("initiatives/deliver.html", help_request=help_request, closed=closed)
     quantity, day = form.quantity.data, form.delivered_on.data
     service.correct(
         help_request, quantity, delivered_on=day, actor=current_actor(), now=request_time()

@@ -102,9 +102,7 @@ def publish_version(
 
     A small correction tells nobody that the story changed: feeds keep the day of its last change.
     """
-    if article.live_number is None or article.live_number == article.number:
-        raise Refused(rules.NOT_YET_LIVE)
-    if reason := rules.why_closed(article):
+    if reason := rules.why_no_new_version(article):
         raise Refused(reason)
     require_newest(article, number)
     require_complete(article)

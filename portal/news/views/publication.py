@@ -41,8 +41,8 @@ def send_back(article: Article, form: ReturnForm) -> ResponseReturnValue:
     """Ask for changes."""
     if not form.accepted:
         newest = queries.newest_version(article)
-        may = ARTICLE.offers("return", article, actor=current_actor())
-        return form.page("news/manage/return.html", article=article, newest=newest, may=may)
+        closed = ARTICLE.why_closed("return", article, actor=current_actor())
+        return form.page("news/manage/return.html", article=article, newest=newest, closed=closed)
     note = form.note.data or ""
     service.send_back(article, note=note, actor=current_actor(), now=request_time())
     flash(_("It is a draft again."), "good")
@@ -56,8 +56,9 @@ def publish(article: Article, form: PublishForm) -> ResponseReturnValue:
     if not form.accepted:
         newest = queries.newest_version(article)
         lacking = rules.lacks(newest, pictured=newest.picture_id is not None)
-        page = "news/manage/publish.html"
-        return form.show(newest.number).page(page, article=article, newest=newest, lacking=lacking)
+        closed = ARTICLE.why_closed("publish", article, actor=current_actor())
+        shown = {"article": article, "newest": newest, "lacking": lacking, "closed": closed}
+        return form.show(newest.number).page("news/manage/publish.html", **shown)
     actor, now, when = current_actor(), request_time(), {"at": form.at.data, "zone": form.zone.data}
     service.publish(article, number=form.number.data, **when, actor=actor, now=now)
     out = rules.is_out(article, now=now)
@@ -71,9 +72,9 @@ def publish_version(article: Article, form: NewVersionForm) -> ResponseReturnVal
     """Let readers of a live article see its newest version."""
     if not form.accepted:
         newest = queries.newest_version(article)
-        page = "news/manage/publish_version.html"
-        out = rules.is_out(article, now=request_time())
-        return form.show(newest.number).page(page, article=article, newest=newest, out=out)
+        out, closed = rules.is_out(article, now=request_time()), rules.why_no_new_version(article)
+        shown = {"article": article, "newest": newest, "out": out, "closed": closed}
+        return form.show(newest.number).page("news/manage/publish_version.html", **shown)
     how = {"number": form.number.data, "small": bool(form.small.data)}
     service.publish_version(article, **how, actor=current_actor(), now=request_time())
     out = rules.is_out(article, now=request_time())
@@ -96,7 +97,8 @@ def archive(article: Article, form: ArchiveForm) -> ResponseReturnValue:
     """Say what archiving does; then put an article away."""
     if not form.accepted:
         newest = queries.newest_version(article)
-        return form.page("news/manage/archive.html", article=article, newest=newest)
+        closed = ARTICLE.why_closed("archive", article, actor=current_actor())
+        return form.page("news/manage/archive.html", article=article, newest=newest, closed=closed)
     version = form.edited_version.data
     service.archive(article, version=version, actor=current_actor(), now=request_time())
     flash(_("It is archived. Readers find it no more."), "good")
@@ -127,8 +129,8 @@ def decline(article: Article, form: DeclineForm) -> ResponseReturnValue:
     """Say why a proposal becomes no article."""
     if not form.accepted:
         newest = queries.newest_version(article)
-        may = ARTICLE.offers("decline", article, actor=current_actor())
-        return form.page("news/manage/decline.html", article=article, newest=newest, may=may)
+        closed = ARTICLE.why_closed("decline", article, actor=current_actor())
+        return form.page("news/manage/decline.html", article=article, newest=newest, closed=closed)
     reason = form.reason.data or ""
     proposals.decline(article, reason, actor=current_actor(), now=request_time())
     flash(_("Its proposer is told why."), "good")

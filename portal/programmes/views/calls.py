@@ -212,8 +212,8 @@ def unpublish_call(call: Call) -> ResponseReturnValue:
 def cancel_call(call: Call, form: CancelCallForm) -> ResponseReturnValue:
     """Cancel a call, with a reason that applicants read."""
     if not form.accepted:
-        may = CALL.offers("cancel", call, actor=current_actor())
-        return form.page("programmes/calls/cancel.html", call=call, may=may)
+        closed = CALL.why_closed("cancel", call, actor=current_actor())
+        return form.page("programmes/calls/cancel.html", call=call, closed=closed)
     arguments: dict[str, Any] = {
         "reason": form.reason.data or "",
         "by_language": form.reason_by_language(),

@@ -183,9 +183,9 @@ def move_participation(moved: ParticipationMove) -> ResponseReturnValue:
 
 def departure_page(form: Form, participation: Participation, move: str) -> ResponseReturnValue:
     """Ask why a company's part ends, or say that it cannot end so now."""
-    may = PARTICIPATION.offers(move, participation, actor=current_actor())
+    closed = PARTICIPATION.why_closed(move, participation, actor=current_actor())
     page = "programmes/cohorts/depart.html"
-    return form.page(page, participation=participation, move=move, may=may)
+    return form.page(page, participation=participation, move=move, closed=closed)
 
 
 @bp.route("/participations/<uuid:id>/finish", methods=["GET", "POST"])

@@ -139,8 +139,9 @@ def send_figures_letter(figure_request: FigureRequest, form: KeyedButton) -> Res
 def waive_figures(figure_request: FigureRequest, form: WaiveFiguresForm) -> ResponseReturnValue:
     """Do without the figures of a company, and say why."""
     if not form.accepted:
-        may = FIGURES.offers("waive", figure_request, actor=current_actor())
-        return form.page("programmes/figures/waive.html", figure_request=figure_request, may=may)
+        closed = FIGURES.why_closed("waive", figure_request, actor=current_actor())
+        page = "programmes/figures/waive.html"
+        return form.page(page, figure_request=figure_request, closed=closed)
     reason = form.reason.data or ""
     figure_requests.waive(figure_request, reason=reason, actor=current_actor(), now=request_time())
     flash(_("Saved."))
@@ -152,8 +153,9 @@ def waive_figures(figure_request: FigureRequest, form: WaiveFiguresForm) -> Resp
 def ask_back(figure_request: FigureRequest, form: QuestionForm) -> ResponseReturnValue:
     """Ask a company about its figures."""
     if not form.accepted:
-        may = FIGURES.offers("return", figure_request, actor=current_actor())
-        return form.page("programmes/figures/ask_back.html", figure_request=figure_request, may=may)
+        closed = FIGURES.why_closed("return", figure_request, actor=current_actor())
+        page = "programmes/figures/ask_back.html"
+        return form.page(page, figure_request=figure_request, closed=closed)
     question = form.question.data or ""
     service.ask_back(figure_request, question, actor=current_actor(), now=request_time())
     flash(_("The company has got your question."))

@@ -138,8 +138,8 @@ def move(session: MentorSession, form: MoveSessionForm) -> ResponseReturnValue:
 def cancel(session: MentorSession, form: CancelSessionForm) -> ResponseReturnValue:
     """Cancel a time that is booked."""
     if not form.accepted:
-        may = MENTOR_SESSION.offers("cancel", session, actor=current_actor())
-        return form.page("programmes/mentors/cancel.html", session=session, may=may)
+        closed = MENTOR_SESSION.why_closed("cancel", session, actor=current_actor())
+        return form.page("programmes/mentors/cancel.html", session=session, closed=closed)
     actor, reason, reopen = current_actor(), form.reason.data or "", form.reopens(session)
     service.cancel(session, reason=reason, reopen=reopen, actor=actor, now=request_time())
     notified = session.starts_at > request_time()
@@ -172,9 +172,9 @@ def remove_free(mentor: Mentor) -> ResponseReturnValue:
 def report(session: MentorSession, form: ReportForm) -> ResponseReturnValue:
     """Say as a mentor whether one met, and write down what was said and agreed."""
     if not form.accepted:
-        may = MENTOR_SESSION.offers("hold", session, actor=current_actor())
-        closed = rules.NOT_YET if may and session.starts_at > request_time() else None
-        return form.page("programmes/mentors/report.html", session=session, may=may, closed=closed)
+        too_early = rules.NOT_YET if session.starts_at > request_time() else None
+        closed = MENTOR_SESSION.why_closed("hold", session, actor=current_actor()) or too_early
+        return form.page("programmes/mentors/report.html", session=session, closed=closed)
     actor, now = current_actor(), request_time()
     if "outcome" in form:
         mentor_reports.report(session, form.absent(), form.session_notes(), actor=actor, now=now)

@@ -18,6 +18,7 @@ from portal.models import (
     PersonState,
 )
 from tests.feature.initiatives.request_steps import NOW, WISH, answer, ask, only
+from tests.support.browser import data_to_submit
 
 pytestmark = pytest.mark.usefixtures("that_day")
 
@@ -175,8 +176,13 @@ def test_what_was_rated_is_put_right_no_more(browser, make, session, member, ite
     answer(browser, only(session), expert.person)
     browser.fill("initiatives.deliver", id=only(session).id)
     assert "Put it right" in browser.get("initiatives.help_request", id=only(session).id).text
+    browser.get("initiatives.correct", id=only(session).id)
+    sent = data_to_submit(browser.read().cssselect("main form")[0])
     only(session).rating = 5
-    browser.fill("initiatives.correct", id=only(session).id, expect=409)
+    page = browser.get("initiatives.correct", id=only(session).id)
+    assert "for 30 days" in page.main.text
+    assert not page.select("main form")
+    browser.send("initiatives.correct", sent, id=only(session).id, expect=409)
 
 
 def test_a_yes_needs_a_number_and_a_no_needs_none(browser, make, session, member, item, expert):

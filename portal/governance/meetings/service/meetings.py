@@ -178,12 +178,17 @@ def lock_open(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> None:
     if not policy.prepares(actor, meeting):
         raise NotAllowed
     lock(meeting)
+    if reason := why_not_editable(meeting, now=now):
+        raise Refused(reason)
+
+
+def why_not_editable(meeting: BodyMeeting, *, now: datetime) -> Sentence | None:
+    """Say that a meeting has begun or is cancelled, if so."""
     open_states = {BodyMeetingState.PLANNED, BodyMeetingState.CALLED}
     if meeting.called_elsewhere:
         open_states.add(BodyMeetingState.HELD)
     has_begun = meeting.called_at and meeting.starts_at <= now
-    if meeting.state not in open_states or has_begun:
-        raise Refused(OVER)
+    return OVER if meeting.state not in open_states or has_begun else None
 
 
 def call(meeting: BodyMeeting, *, reason: str, actor: Actor, now: datetime) -> None:

@@ -280,6 +280,11 @@ def notify_former_owner(follow_up: FollowUp | None, *, actor: Actor, now: dateti
             mail.queue(*(letters.to_former_owner(old, each, now=now) for each in people))
 
 
+def why_not_entrusted(resolution: Resolution, follow_up: FollowUp | None) -> Sentence | None:
+    """Say that a resolution leaves nothing to see to, if so."""
+    return None if rules.can_be_entrusted(resolution, follow_up) else NOT_OPEN
+
+
 def entrust(
     resolution: Resolution, owner_id: UUID, due_on: date | None, *, actor: Actor, now: datetime
 ) -> None:
@@ -288,8 +293,8 @@ def entrust(
         raise NotAllowed
     lock(resolution)
     follow_up = queries.follow_up_of(resolution)
-    if not rules.can_be_entrusted(resolution, follow_up):
-        raise Refused(NOT_OPEN)
+    if reason := why_not_entrusted(resolution, follow_up):
+        raise Refused(reason)
     if owner_id in queries.people_who_left(resolution):
         raise Mistake("owner_id", STEPPED_OUT)
     if due_on and due_on < resolution.decided_on:

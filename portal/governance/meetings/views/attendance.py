@@ -13,6 +13,7 @@ from portal.governance.meetings.queries.meetings import MeetingAnswer
 from portal.governance.meetings.service import attendance as service
 from portal.governance.meetings.views.items import to_meeting
 from portal.governance.meetings.views.meetings import redirect_to_meeting
+from portal.governance.meetings.workflow import MEETING
 from portal.models import AgendaItem, BodyMeeting, Presence, Recusal
 from portal.web.access import allows, current_actor, request_time
 
@@ -35,8 +36,9 @@ def meeting_attendance(meeting: BodyMeeting, form: AttendanceForm) -> ResponseRe
     """Say who came."""
     if not form.accepted:
         has_begun, office = meeting.starts_at <= request_time(), policy.office(current_actor())
+        closed = has_begun and MEETING.why_closed("hold", meeting, actor=current_actor())
         page = "governance/meetings/attendance.html"
-        return form.page(page, meeting=meeting, begun=has_begun, office=office)
+        return form.page(page, meeting=meeting, begun=has_begun, office=office, closed=closed)
     actor, now, members = current_actor(), request_time(), form.presence_by_member()
     service.save_attendance(meeting, form.presence_by_seat(), members=members, actor=actor, now=now)
     if (following := form.next_page()) is not None:

@@ -108,7 +108,8 @@ def meeting(meeting: BodyMeeting) -> ResponseReturnValue:
 def edit_meeting(meeting: BodyMeeting, form: EditMeetingForm) -> ResponseReturnValue:
     """Change when and where a meeting is."""
     if not form.accepted:
-        return form.page("governance/meetings/edit.html", meeting=meeting)
+        closed = service.why_not_editable(meeting, now=request_time())
+        return form.page("governance/meetings/edit.html", meeting=meeting, closed=closed)
     version, actor, now = form.edited_version.data, current_actor(), request_time()
     service.edit(meeting, form.facts(), version=version, **form.words(), actor=actor, now=now)
     flash(_("Saved."), "good")
@@ -123,7 +124,9 @@ def call_meeting(meeting: BodyMeeting, form: CallForm) -> ResponseReturnValue:
     if not form.accepted:
         late = rules.is_late(meeting, now=now)
         whom = member_queries.whom_to_call(meeting, now=now)
-        return form.page("governance/meetings/call.html", meeting=meeting, late=late, **whom)
+        closed = MEETING.why_closed("call", meeting, actor=current_actor())
+        page = "governance/meetings/call.html"
+        return form.page(page, meeting=meeting, late=late, closed=closed, **whom)
     service.call(meeting, reason=form.reason.data or "", actor=current_actor(), now=now)
     flash(_("The meeting is called. Everybody gets an e-mail with the agenda."), "good")
     return redirect_to_meeting(meeting)
@@ -136,7 +139,9 @@ def cancel_meeting(meeting: BodyMeeting, form: CancelForm) -> ResponseReturnValu
     now = request_time()
     missed = rules.is_missed(meeting, now=now)
     if not form.accepted:
-        return form.page("governance/meetings/cancel.html", meeting=meeting, missed=missed)
+        closed = MEETING.why_closed("cancel", meeting, actor=current_actor())
+        page = "governance/meetings/cancel.html"
+        return form.page(page, meeting=meeting, missed=missed, closed=closed)
     service.cancel(meeting, reason=form.reason.data or "", actor=current_actor(), now=now)
     if missed:
         flash(_("That is written down. Whoever the portal called is told why."))

@@ -108,7 +108,8 @@ def redirect_to_resolution(follow_up: FollowUp) -> ResponseReturnValue:
 def entrust_resolution(resolution: Resolution, form: OwnerForm) -> ResponseReturnValue:
     """Choose who sees to a resolution."""
     if not form.accepted:
-        return form.page("governance/resolutions/owner.html", resolution=resolution)
+        closed = service.why_not_entrusted(resolution, queries.follow_up_of(resolution))
+        return form.page("governance/resolutions/owner.html", resolution=resolution, closed=closed)
     owner_id, due_on = form.owner_id.data, form.due_on.data
     service.entrust(resolution, owner_id, due_on, actor=current_actor(), now=request_time())
     flash(_("Saved."), "good")
@@ -120,7 +121,8 @@ def entrust_resolution(resolution: Resolution, form: OwnerForm) -> ResponseRetur
 def finish_follow_up(follow_up: FollowUp, form: FinishForm) -> ResponseReturnValue:
     """Say that what a resolution asks for is done."""
     if not form.accepted:
-        return form.page("governance/resolutions/done.html", follow_up=follow_up)
+        closed = FOLLOW_UP.why_closed("finish", follow_up, actor=current_actor())
+        return form.page("governance/resolutions/done.html", follow_up=follow_up, closed=closed)
     note, actor = form.note.data or "", current_actor()
     service.finish(follow_up, note=note, actor=actor, now=request_time())
     flash(_("Thank you. It is off your desk."), "good")

@@ -94,6 +94,11 @@ def make_consultation(
     return consultation
 
 
+def why_not_editable(consultation: Consultation) -> Sentence | None:
+    """Say that people were told what became of a consultation, if so."""
+    return TOLD_ALREADY if consultation.state is ConsultationState.ANSWERED else None
+
+
 def edit_consultation(
     consultation: Consultation,
     terms: ConsultationTerms,
@@ -107,8 +112,8 @@ def edit_consultation(
     lock(consultation)
     stored_values = {name: getattr(consultation, name) for name in asdict(terms)}
     require_version(consultation, version, theirs=stored_values)
-    if consultation.state is ConsultationState.ANSWERED:
-        raise Refused(TOLD_ALREADY)
+    if reason := why_not_editable(consultation):
+        raise Refused(reason)
     if consultation.state is ConsultationState.PUBLISHED:
         require_possible_days(consultation, terms, now=now)
     require_free_year(consultation, terms.closes_on.year)

@@ -79,7 +79,7 @@ def consultation(consultation: Consultation) -> ResponseReturnValue:
 def make_consultation(form: NewConsultationForm) -> ResponseReturnValue:
     """Draft a consultation."""
     if not form.accepted:
-        return form.page("governance/consultations/edit.html", consultation=None)
+        return form.page("governance/consultations/edit.html", consultation=None, closed=None)
     key, actor, now = form.key.data, current_actor(), request_time()
     draft = service.make_consultation(
         form.terms(), form.chosen_bodies(), key=key, actor=actor, now=now
@@ -95,7 +95,8 @@ def edit_consultation(
 ) -> ResponseReturnValue:
     """Change a consultation."""
     if not form.accepted:
-        return form.page("governance/consultations/edit.html", consultation=consultation)
+        page, closed = "governance/consultations/edit.html", service.why_not_editable(consultation)
+        return form.page(page, consultation=consultation, closed=closed)
     who = {"version": form.edited_version.data, "actor": current_actor(), "now": request_time()}
     service.edit_consultation(consultation, form.terms(), form.chosen_bodies(), **who)
     flash(_("Saved."), "good")

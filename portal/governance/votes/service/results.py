@@ -71,6 +71,13 @@ class Counts:
     notes: str = ""
 
 
+def why_no_counts(ballot: Ballot, *, now: datetime) -> Sentence | None:
+    """Say why no counts can be entered for a vote, if so."""
+    if not ballot.secret:
+        return NOT_SECRET
+    return None if rules.phase(ballot, now=now) == "closed" else NOT_CLOSED
+
+
 def enter_counts(ballot: Ballot, counts: Counts, *, actor: Actor, now: datetime) -> None:
     """Enter what a secret vote in the meeting came to. Whoever certified other counts has not."""
     if not ballot.secret:

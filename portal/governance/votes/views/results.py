@@ -52,7 +52,8 @@ def protocol_document(ballot: Ballot) -> ResponseReturnValue:
 def enter_counts(ballot: Ballot, form: CountsForm) -> ResponseReturnValue:
     """Enter what a secret vote in the meeting came to."""
     if not form.accepted:
-        return form.page("governance/votes/counts.html", ballot=ballot)
+        closed = service.why_no_counts(ballot, now=request_time())
+        return form.page("governance/votes/counts.html", ballot=ballot, closed=closed)
     counts, now = form.counts(ballot), request_time()
     service.enter_counts(ballot, counts, actor=current_actor(), now=now)
     flash(_("The counts are entered. Two people certify them."))

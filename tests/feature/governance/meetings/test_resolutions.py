@@ -114,7 +114,8 @@ def test_what_members_voted_for_gets_an_owner_and_what_holds_no_more_gets_none(
     rejected = make.Resolution(body=board, outcome="rejected")
     for each in (made, rejected):
         assert "Choose" not in browser.get("governance.resolution", id=each.id).aside.text
-        browser.fill(
+        assert not browser.get("governance.entrust_resolution", id=each.id).select("main form")
+        browser.send(
             "governance.entrust_resolution", {"owner_id": str(per.id)}, id=each.id, expect=409
         )
 
