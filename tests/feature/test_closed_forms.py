@@ -63,7 +63,7 @@ def test_an_article_that_is_put_away(make, refusal):
 
 def test_an_article_whose_newest_version_is_out(make, refusal):
     article = make.story()
-    assert "Readers see the newest version" in refusal("news.publish_version", id=article.id)
+    assert "Nothing is waiting" in refusal("news.publish_version", id=article.id)
 
 
 def test_an_application_that_is_in_no_stage(make, refusal):
