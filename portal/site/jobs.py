@@ -1,4 +1,4 @@
-"""What the worker does for the whole portal: the day's rates, and statistics of the tables."""
+"""What the worker does for the whole portal: the day's rates, and upkeep of the tables."""
 
 import logging
 from collections.abc import Sequence
@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from portal.core import clock
 from portal.extensions import db
-from portal.platform import exchange_rates, jobs
+from portal.platform import exchange_rates, jobs, repeats
 from portal.platform.database import transaction
 from portal.registers import rates, sources
 from portal.registers.client import NotRegistered, Register, RegisterUnavailable
@@ -50,6 +50,13 @@ def missing_rates(bank: Register, currency: str) -> Sequence[QuotedRate]:
     if begun:
         return [rates.latest_rate(bank, currency)]
     return rates.rates_since(bank, currency, clock.now().date() - HISTORY)
+
+
+@jobs.job("site.forget_sent_forms", every=timedelta(days=1))
+def forget_sent_forms() -> None:
+    """Forget which forms were sent long ago."""
+    with transaction():
+        repeats.forget_old_forms(now=clock.now())
 
 
 #: ANALYZE passes over empty tables, and SQLite takes what it knows nothing of for a million rows.

@@ -25,6 +25,7 @@ from portal.models import Person
 from portal.platform import language, passwords
 from portal.platform.auth.who import current_actor
 from portal.platform.language import NAMES, say
+from portal.web.forms.fields import NewKey
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.times import zone_choices
 
@@ -113,6 +114,7 @@ class VerifyAgainForm(Form):
     """Ask for the letter once more: to the first address, or to another that is named."""
 
     address = HiddenField()
+    key = NewKey()
 
     def read(self) -> None:
         """Count the letter."""
@@ -125,6 +127,7 @@ class ForgottenForm(Form):
     """Ask for a letter that lets you choose a new password."""
 
     email = email_field(_("Your e-mail address"))
+    key = NewKey()
 
     def read(self) -> None:
         """Count the letter, whether the address is known or not."""
@@ -136,6 +139,7 @@ class ForgottenForm(Form):
 class AnotherLinkForm(Form):
     """Ask for such a letter again, on the page of a link that no longer works."""
 
+    key = NewKey()
     address = ""
 
     @classmethod

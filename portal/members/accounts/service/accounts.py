@@ -29,6 +29,7 @@ from portal.models import (
 )
 from portal.platform import audit, jobs, mail, signals, tokens
 from portal.platform.auth.sessions import end_sessions
+from portal.platform.repeats import is_repeat
 from portal.platform.versions import require_version
 
 #: How long somebody who was added by others may take to choose a first password.
@@ -267,8 +268,10 @@ def verify(person: Person, *, now: datetime) -> None:
     audit.record(MemberAction.VERIFIED, person, actor=owner_as_actor(person), now=now)
 
 
-def ask_to_verify(*, after: str = "", actor: Actor, now: datetime) -> None:
+def ask_to_verify(*, after: str = "", key: UUID | None = None, actor: Actor, now: datetime) -> None:
     """Send the letter that proves an address once more."""
+    if is_repeat(key, actor.id, now=now):
+        return
     person = db.session.get_one(Person, actor.id)
     if person.verified_at is None:
         secret = issue_token(person, TokenPurpose.VERIFY, now=now)
@@ -276,8 +279,10 @@ def ask_to_verify(*, after: str = "", actor: Actor, now: datetime) -> None:
     audit.record(MemberAction.VERIFY_ASKED, person, actor=actor, now=now)
 
 
-def ask_for_reset(email: str, *, after: str = "") -> None:
+def ask_for_reset(email: str, *, after: str = "", key: UUID | None = None, now: datetime) -> None:
     """Have a letter sent if the address is known: later, so that nobody can tell by the time."""
+    if is_repeat(key, email, now=now):
+        return
     jobs.enqueue(SEND_RESET, {"email": email, "after": after, "key": str(uuid7())}, urgent=True)
 
 

@@ -37,6 +37,7 @@ from portal.models import (
 from portal.platform import audit, mail, signals, tokens
 from portal.platform.audit import About
 from portal.platform.locks import lock
+from portal.platform.repeats import is_repeat
 
 ONE_OF_US = Sentence(
     N_("This person works for the cluster. Only an administrator of the portal marks their"
@@ -128,10 +129,14 @@ def make_primary(row: EmailAddress, *, actor: Actor, now: datetime) -> None:
     audit.record(AddressAction.MADE_PRIMARY, person, actor=actor, now=now)
 
 
-def ask_to_verify_spare(address: str, *, after: str = "", actor: Actor, now: datetime) -> None:
+def ask_to_verify_spare(
+    address: str, *, after: str = "", key: UUID | None = None, actor: Actor, now: datetime
+) -> None:
     """Let somebody who is back after a year prove another address of theirs than the first."""
     if address not in {row.address for row in email_owners.spare_addresses(actor.id)}:
         raise Refused(NO_SPARE)
+    if is_repeat(key, actor.id, address, now=now):
+        return
     person = db.session.get_one(Person, actor.id)
     consume_tokens(person.id, TokenPurpose.VERIFY, now=now)
     token = issue_extra_token(person, TokenPurpose.VERIFY, address=address, now=now)

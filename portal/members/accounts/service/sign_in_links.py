@@ -22,13 +22,18 @@ from portal.members.accounts.service.accounts import owner_as_actor
 from portal.models import Actor, IssuerIdentity, Person, SignInLink, SignInWay, UsedAnswer
 from portal.platform import audit, jobs, mail, tokens
 from portal.platform.audit import About
+from portal.platform.repeats import is_repeat
 
 SEND_LINK = "members.send_sign_in_link"
 
 
-def ask_for_link(email: str, *, browser: str, after: str) -> None:
+def ask_for_link(
+    email: str, *, browser: str, after: str, key: UUID | None = None, now: datetime
+) -> None:
     """Have a link sent if the address is known: later, so that nobody can tell by the time."""
     arguments = {"email": email, "browser": tokens.digest(browser), "after": after}
+    if is_repeat(key, arguments, now=now):
+        return
     jobs.enqueue(SEND_LINK, arguments | {"key": str(uuid7())}, urgent=True)
 
 

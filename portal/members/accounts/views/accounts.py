@@ -4,6 +4,7 @@ from flask import flash, make_response, redirect, render_template, request, url_
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 from flask_babel import ngettext
+from uuid_utils.compat import uuid7
 
 from portal.core.errors import Refused
 from portal.members.accounts import policy
@@ -96,7 +97,8 @@ def reset_link(token: str, *, actor: Actor | None) -> Person:
 def offer_another_link(_ended: accounts.ResetLinkEnded) -> ResponseReturnValue:
     """Let whoever comes with an old link have a new one sent, and tell nobody whose it was."""
     token = (request.view_args or {})["token"]
-    return render_template("members/old_link.html", token=token, after=next_path()), 409
+    key = uuid7()
+    return render_template("members/old_link.html", token=token, after=next_path(), key=key), 409
 
 
 def address_of_letter(token: str, *, actor: Actor | None) -> str:
@@ -111,7 +113,7 @@ def ask_for_another_link(address: str, form: AnotherLinkForm) -> ResponseReturnV
     if not address:
         flash(_("We no longer know where this link was sent. Write your address."), "warning")
         return redirect(url_with_next(".forgotten"))
-    accounts.ask_for_reset(address, after=next_path())
+    accounts.ask_for_reset(address, after=next_path(), key=form.key.data, now=request_time())
     return redirect(url_with_next(".forgotten_sent"))
 
 
@@ -150,12 +152,12 @@ def confirm_address(form: VerifyAgainForm) -> ResponseReturnValue:
     if not form.accepted:
         spares = email_owners.spare_addresses(actor.id)
         return form.page("members/confirm_address.html", spares=spares, after=next_path())
-    after, now = next_path(), request_time()
+    after, key, now = next_path(), form.key.data, request_time()
     if address := form.address.data:
-        addresses.ask_to_verify_spare(address, after=after, actor=actor, now=now)
+        addresses.ask_to_verify_spare(address, after=after, key=key, actor=actor, now=now)
         flash(_("We have sent an e-mail to %(email)s. Press its button.", email=address))
     else:
-        accounts.ask_to_verify(after=after, actor=actor, now=now)
+        accounts.ask_to_verify(after=after, key=key, actor=actor, now=now)
         flash(_("We have sent you another e-mail. Use the newest one."))
     return redirect(url_with_next(".confirm_address"))
 
@@ -165,7 +167,8 @@ def confirm_address(form: VerifyAgainForm) -> ResponseReturnValue:
 def forgotten_password(form: ForgottenForm) -> ResponseReturnValue:
     """Send a letter that lets its reader choose a password, if the address is known."""
     if form.accepted:
-        accounts.ask_for_reset(form.email.data, after=next_path())
+        key, now = form.key.data, request_time()
+        accounts.ask_for_reset(form.email.data, after=next_path(), key=key, now=now)
         return redirect(url_with_next(".forgotten_sent"))
     return form.page("members/forgotten.html", after=next_path())
 

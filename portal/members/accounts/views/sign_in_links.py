@@ -47,9 +47,11 @@ from portal.web.forms.form import Form
 @everyone(form=LinkForm)
 def ask_for_link(form: LinkForm) -> ResponseReturnValue:
     """Send a link that signs its reader in, if the address is known."""
+    browser, after = mark_browser(), next_path()  # on opening: a double click loses one answer
     if not form.accepted:
-        return form.page("members/sign_in/ask_for_link.html", after=next_path())
-    sign_in_links_service.ask_for_link(form.email.data, browser=mark_browser(), after=next_path())
+        return form.page("members/sign_in/ask_for_link.html", after=after)
+    email, key, now = form.email.data, form.key.data, request_time()
+    sign_in_links_service.ask_for_link(email, browser=browser, after=after, key=key, now=now)
     return redirect(url_with_next(".link_sent"))
 
 
