@@ -302,6 +302,23 @@ def test_a_place_whose_holder_left_the_company_is_marked_until_a_colleague_has_i
     assert "has left" not in browser.get("events.delegate", id=delegate.id).text
 
 
+def test_the_team_is_not_led_to_approve_somebody_who_has_left(
+    browser, session, make, ticket, company, anna
+):
+    asked = make.delegate(ticket, state="requested", organisation=company, person=anna)
+
+    def main_actions():
+        browser.sign_in(make.staff("events"), now=NOW)
+        page = browser.get("events.delegate", id=asked.id)
+        return [button.text.strip() for button in page.select("main .btn-primary")]
+
+    assert main_actions() == ["Approve"]
+    browser.sign_in(make.colleague(company, "administrator"), now=NOW)
+    role = session.scalars(select(Affiliation).filter_by(person_id=anna.id)).one()
+    browser.fill("members.end_affiliation", slug=company.slug, id=role.id)
+    assert main_actions() == ["Do not approve"]
+
+
 @pytest.mark.both_databases
 def test_the_list_and_its_file_mark_a_place_while_it_is_vacant(
     browser, another_browser, session, make, at, ticket, company
