@@ -11,6 +11,7 @@ from portal.platform import cluster, language
 from portal.platform.documents import write_pdf
 from portal.platform.language import localized_text, translate
 from portal.programmes.presentation.funder_reports import (
+    NOT_DISCLOSED,
     SECTIONS,
     UNITS,
     changes_in,
@@ -22,6 +23,7 @@ from portal.programmes.presentation.funder_reports import (
     explain_number,
     head_changes,
     headings,
+    is_told,
     list_rows,
     name_change,
     name_number,
@@ -102,7 +104,7 @@ def write_workbook(
     book = [[translate(N_("What")), translate(N_("What it means"))]]
     for section in sections:
         for number, text in disclosed_numbers(section, earlier):
-            cells = cells_of(number) if text == write_number(number) else ("", text, "")
+            cells = cells_of(number, text) if is_told(text) else ("", text, "")
             first.append([translate(SECTIONS[section.key]), name_number(number), *cells])
             book.append([name_number(number), explain_number(number)])
     first += [[translate(N_("Method and gaps")), gap] for gap in describe_gaps(report)]
@@ -147,11 +149,13 @@ def rows_of_changes(
     ]  # fmt: skip
 
 
-def cells_of(number: ReportNumber) -> Sequence[object]:
+def cells_of(number: ReportNumber, text: str) -> Sequence[object]:
     """Return a number as a spreadsheet counts with it: at the start, now, its unit, its reach."""
     if number.value is None or (number.name and not number.who):
         return "", write_number(number), ""
     before = "" if number.before is None else in_units(number.before, number.unit)
+    if text != write_number(number):  # the text for funders leaves the start out
+        before = translate(NOT_DISCLOSED)
     reach = write_coverage(number, exactly=False)
     return before, in_units(number.value, number.unit), name_unit(number.unit), reach
 
@@ -203,7 +207,7 @@ def document_part(
     numbers = [
         {
             "name": name_number(number), "means": explain_number(number), "value": text,
-            "covers": write_coverage(number, exactly=False) if text == write_number(number) else "",
+            "covers": write_coverage(number, exactly=False) if is_told(text) else "",
         }
         for number, text in disclosed_numbers(section, earlier)
     ]  # fmt: skip

@@ -30,6 +30,7 @@ from portal.programmes.rules.funder_reports import (
     Shares,
     disclosed_keys,
     is_few_missing,
+    is_start_disclosed,
 )
 
 #: What sections and numbers are called, and what each means: the code book.
@@ -153,6 +154,7 @@ WORDS: Mapping[str, Mapping[str, str]] = {
 NO_COMPANIES = N_("No companies yet.")
 UNITS = {"euro": "EUR", "kroner": "NOK", "hours": N_("hours"), "percent": "%"}
 NOT_DISCLOSED = N_("Not told: it would say something about one or two companies.")
+NOT_TOLD = N_("not told")
 NOT_ENTERED = N_("not entered")
 #: What is missing where nobody entered a sum.
 UNENTERED = {
@@ -274,11 +276,23 @@ def disclosed_numbers(
     section: ReportSection, earlier: Mapping[str, Sequence[Shares]]
 ) -> Sequence[tuple[ReportNumber, str]]:
     """Return each number with its text for funders: the value, or why it is suppressed."""
-    disclosed = disclosed_keys(section.numbers, earlier)
+    disclosed, withheld = disclosed_keys(section.numbers, earlier), translate(NOT_DISCLOSED)
     return [
-        (number, write_number(number) if number.key in disclosed else translate(NOT_DISCLOSED))
-        for number in section.numbers
+        (each, write_for_funder(each, earlier) if each.key in disclosed else withheld)
+        for each in section.numbers
     ]
+
+
+def write_for_funder(number: ReportNumber, earlier: Mapping[str, Sequence[Shares]]) -> str:
+    """Write a number that is disclosed; of a figure perhaps not the start."""
+    if is_start_disclosed(number, earlier):
+        return write_number(number)
+    return f"{translate(NOT_TOLD)} → {write_value(number.value, number.unit)}"
+
+
+def is_told(text: str) -> bool:
+    """Tell whether the text of a number for funders has its value."""
+    return text != translate(NOT_DISCLOSED)
 
 
 def write_change(change: ChangedNumber) -> str:

@@ -22,7 +22,12 @@ from portal.models import (
     StaffRole,
 )
 from portal.models.programmes.conflicts import kept_from
-from portal.programmes.rules.funder_reports import ReportSection, Shares, disclosed_keys
+from portal.programmes.rules.funder_reports import (
+    ReportSection,
+    Shares,
+    disclosed_keys,
+    is_start_disclosed,
+)
 
 
 def any_report(id: UUID) -> FunderReport:
@@ -75,6 +80,8 @@ def disclosed_before(report: FunderReport) -> Mapping[str, Sequence[Shares]]:
             for number in section.numbers:
                 if number.who and number.key in keys:
                     disclosed[number.key].append(number.who)
+                    if number.before is not None and is_start_disclosed(number, disclosed):
+                        disclosed[number.start.key].append(number.start.who)
     return disclosed
 
 

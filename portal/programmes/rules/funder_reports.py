@@ -20,7 +20,8 @@ class ReportNumber:
     Sums of money and figures are in hundredths, and None where nobody entered any. A figure has a
     name of its own, perhaps a value `before`, and says how many companies were `asked` for it both
     times. What is `public` says nothing that the names and the aid do not say too. Numbers that are
-    `part_of` another add up to it.
+    `part_of` another add up to it. With `checks_start` the value before is a total of its own;
+    reports that were handed over without it stay as they were.
     """
 
     key: str
@@ -32,6 +33,13 @@ class ReportNumber:
     who: Shares = field(default_factory=dict)
     part_of: str = ""
     asked: int = 0
+    checks_start: bool = False
+
+    @property
+    def start(self) -> "ReportNumber":
+        """The value of a figure at the start, with what each company brought to that."""
+        who = {id: each[:1] if isinstance(each, list) else None for id, each in self.who.items()}
+        return replace(self, key=f"{self.key}.start", value=self.before, before=None, who=who)
 
     @classmethod
     def of(cls, stored: Mapping[str, Any]) -> "ReportNumber":
@@ -74,6 +82,16 @@ def is_disclosed(number: ReportNumber, earlier: Sequence[Shares]) -> bool:
     return len(number.who) >= FEWEST and all(
         not alone or len(alone) >= FEWEST for alone in differences(number.who, earlier)
     )
+
+
+def is_start_disclosed(number: ReportNumber, earlier: Mapping[str, Sequence[Shares]]) -> bool:
+    """Tell whether a figure that is disclosed may be so with its value at the start.
+
+    Starts stay as they are while the rest moves, so two reports may differ by one newcomer's alone.
+    """
+    if number.before is None or not number.checks_start:
+        return True
+    return is_disclosed(number.start, earlier.get(number.start.key, ()))
 
 
 def is_few_missing(number: ReportNumber) -> bool:

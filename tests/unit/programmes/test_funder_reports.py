@@ -10,6 +10,7 @@ from portal.programmes.rules.funder_reports import (
     disclosed_keys,
     is_disclosed,
     is_few_missing,
+    is_start_disclosed,
 )
 
 
@@ -60,6 +61,14 @@ def test_of_a_figure_it_is_not_told_that_one_or_two_companies_are_missing():
 def test_figures_do_not_add_up_over_totals():
     told = {"a": [1, 2], "b": [1, 2], "c": [1, 2]}
     assert is_disclosed(number(told), [told, told])
+
+
+@pytest.mark.parametrize(("checks_start", "told"), [(True, False), (False, True)])
+def test_the_start_is_kept_back_but_not_in_what_was_handed_over_with_it(checks_start, told):
+    spring = number({id: [1, 2] for id in "abc"}, before=3)
+    year = number({id: [1, 3] for id in "abcd"}, before=4, checks_start=checks_start)
+    assert is_disclosed(year, [spring.who])
+    assert is_start_disclosed(year, {spring.start.key: [spring.start.who]}) is told
 
 
 def test_a_part_that_is_not_told_cannot_be_worked_out_from_the_others():

@@ -1,0 +1,79 @@
+"""Two reports to a funder do not give away where one company began."""
+
+from datetime import date
+from io import BytesIO
+
+import pytest
+from openpyxl import load_workbook
+from sqlalchemy import insert
+
+from portal.models import requested_figure
+from tests.feature.programmes.report_data import at, made, make_year
+
+
+@pytest.fixture
+def programme(make):
+    return make.Programme()
+
+
+@pytest.fixture
+def figure(make, programme):
+    return make.PlannedFigure(programme=programme).figure
+
+
+@pytest.fixture
+def places(browser, make, programme):
+    browser.sign_in(make.staff("programmes"))
+    return [place for place, _entry in make_year(make, programme)]
+
+
+@pytest.fixture
+def tell(make, session, figure):
+    """Let a company tell its jobs on the first day of a month."""
+
+    def told(place, month, jobs):
+        day = date(2025, month, 1)
+        asked = make.FigureRequest(
+            participation=place, as_of=day, due_on=day, state="accepted", answered_at=at(month)
+        )
+        session.execute(insert(requested_figure).values(request_id=asked.id, figure_id=figure.id))
+        make.FigureValue(request=asked, figure=figure, hundredths=jobs * 100)
+        session.commit()
+
+    return told
+
+
+def in_workbook(browser, report, figure):
+    copy = browser.client.get(f"/programmes/manage/reports/{report.id}/copy?kind=xlsx")
+    rows = load_workbook(BytesIO(copy.data)).worksheets[0].values
+    return next(row[2:4] for row in rows if row[1] == figure.name_en)
+
+
+def test_the_start_of_a_newcomer_is_not_the_difference_of_two_reports(
+    app, browser, session, programme, places, figure, tell
+):
+    for place in places[:3]:
+        for month, jobs in ((2, 2), (5, 3), (11, 5)):
+            tell(place, month, jobs)
+    tell(places[3], 7, 40)
+    tell(places[3], 11, 41)
+    spring = made(app, browser, session, programme, to_on="2025-06-30")
+    browser.fill("programmes.funder_report", {"comment": "", "is_final": "y"}, id=spring.id)
+    year = made(app, browser, session, programme)
+    assert in_workbook(browser, spring, figure) == (6, 9)
+    start, now = in_workbook(browser, year, figure)
+    assert (str(start)[:8], now) == ("Not told", 56)
+    page = browser.get("programmes.funder_report", id=year.id).text
+    assert "46 → 56" in page
+    assert "leaves the start out" in page
+
+
+def test_the_start_is_told_again_of_the_same_companies(
+    app, browser, session, programme, places, figure, tell
+):
+    for place in places[:3]:
+        for month, jobs in ((2, 2), (5, 3), (11, 5)):
+            tell(place, month, jobs)
+    spring = made(app, browser, session, programme, to_on="2025-06-30")
+    browser.fill("programmes.funder_report", {"comment": "", "is_final": "y"}, id=spring.id)
+    assert in_workbook(browser, made(app, browser, session, programme), figure) == (6, 15)
