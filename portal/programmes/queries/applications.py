@@ -31,7 +31,9 @@ from portal.models import (
     Reminder,
     Reopening,
 )
+from portal.platform.auth.who import actor_of
 from portal.platform.paging import Order, PageOfRows, page
+from portal.programmes import policy
 from portal.programmes.queries.organisations import BINDING, people_to_notify
 from portal.programmes.rules.answers import CORRECTED
 from portal.programmes.rules.applications import (
@@ -189,6 +191,12 @@ def may_see(id: UUID, *, actor: Actor | None) -> bool:
         return False
     statement = Application.visible_to(actor).where(Application.id == id)
     return db.session.scalar(statement.with_only_columns(Application.id)) is not None
+
+
+def still_assesses(person: Person, application: Application, *, now: datetime) -> bool:
+    """Tell whether somebody of the team decides on an application, with no conflict in the way."""
+    actor = actor_of(person, now=now)
+    return policy.assesses(actor, application) and may_see(application.id, actor=actor)
 
 
 def is_own(id: UUID, *, actor: Actor | None) -> bool:

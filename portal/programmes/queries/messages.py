@@ -19,9 +19,9 @@ from portal.models import (
     Call,
     Person,
 )
-from portal.platform.auth.who import actor_of
 from portal.platform.paging import Order, PageOfRows, page
 from portal.programmes import policy
+from portal.programmes.queries.applications import still_assesses
 from portal.programmes.queries.organisations import BINDING, people_to_notify
 
 #: How many stand on the page of the application; all are on a page of their own.
@@ -122,7 +122,7 @@ def staff_to_notify(application: Application, *, now: datetime) -> Sequence[Pers
     )
     candidates = [db.session.scalar(wrote.limit(1)), application.call.contact]
     for person in candidates:
-        if person and policy.assesses(actor_of(person, now=now), application):
+        if person and still_assesses(person, application, now=now):
             return [person]
     return []
 

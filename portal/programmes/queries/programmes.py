@@ -14,9 +14,12 @@ from portal.extensions import db
 from portal.models import (
     Actor,
     Agreement,
+    Application,
     Call,
     Cohort,
     CohortState,
+    ConflictOfInterest,
+    ConflictState,
     Person,
     PersonState,
     Programme,
@@ -144,10 +147,20 @@ def contact_of(call: Call, *, now: datetime) -> Person | None:
     return contact
 
 
-def who_runs(run: Cohort | Call, *, now: datetime) -> Sequence[Person]:
-    """Return who runs a cohort or answers for a call; once they have left the team, all of it."""
+def who_runs(
+    run: Cohort | Call, *, about: Application | None = None, now: datetime
+) -> Sequence[Person]:
+    """Return who runs a cohort or answers for a call; once they have left the team, all of it.
+
+    Nobody is among them whom a conflict of interest keeps from the application that it is `about`.
+    """
     responsible_id = run.contact_id if isinstance(run, Call) else run.manager_id
     team = select_programme_team(Person, now=now).order_by(Person.name, Person.id)
+    if about is not None:
+        kept_out = select(ConflictOfInterest.person_id).filter_by(
+            application_id=about.id, state=ConflictState.UPHELD
+        )
+        team = team.where(Person.id.not_in(kept_out))
     people = db.session.scalars(team).all()
     return [person for person in people if person.id == responsible_id] or people
 

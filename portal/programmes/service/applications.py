@@ -153,11 +153,12 @@ def withdraw(application: Application, *, reason: str = "", actor: Actor, now: d
     about = About(organisation_id=application.organisation_id, step=step, note=reason)
     audit.record(ApplicationAction.WITHDRAWN, application, actor=actor, now=now, about=about)
     if sent:
+        team = who_runs(application.call, about=application, now=now)
         mail.queue(
             *letters.withdrawal_receipt(
                 application, queries.applicants_to_notify(application, now=now)
             ),
-            *letters.withdrawal_notice(application, who_runs(application.call, now=now)),
+            *letters.withdrawal_notice(application, team),
         )
 
 

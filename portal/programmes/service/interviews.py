@@ -92,5 +92,5 @@ def take_time(application: Application, id: UUID, *, actor: Actor, now: datetime
     about = About(organisation_id=application.organisation_id)
     audit.record(ApplicationAction.TIME_TAKEN, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
-    team = who_runs(application.call, now=now)
+    team = who_runs(application.call, about=application, now=now)
     mail.queue(*letters.time_taken(application, time, people, team=team))

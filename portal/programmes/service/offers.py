@@ -172,7 +172,8 @@ def decline(offer: Offer, *, note: str = "", actor: Actor, now: datetime) -> Non
     step = end_offer(offer, ("decline", "decline"), note=note, actor=actor, now=now)
     offer.answered_by_id = actor.id
     record_for_applicant(ApplicationAction.DECLINED, offer, step, note=note, actor=actor, now=now)
-    mail.queue(*letters.decline_notice(offer, who_runs(offer.application.call, now=now)))
+    team = who_runs(offer.application.call, about=offer.application, now=now)
+    mail.queue(*letters.decline_notice(offer, team))
 
 
 def lapse(offer: Offer, *, actor: Actor, now: datetime) -> None:
@@ -183,7 +184,7 @@ def lapse(offer: Offer, *, actor: Actor, now: datetime) -> None:
     step = end_offer(offer, ("lapse", "lapse_offer"), note="", actor=actor, now=now)
     record_for_applicant(ApplicationAction.OFFER_LAPSED, offer, step, actor=actor, now=now)
     people = applicants_to_notify(application, now=now)
-    team = who_runs(application.call, now=now)
+    team = who_runs(application.call, about=application, now=now)
     mail.queue(*letters.expiry_notice(offer, people), *letters.not_answered(offer, team))
 
 

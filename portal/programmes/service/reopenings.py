@@ -20,12 +20,11 @@ from portal.models import (
 )
 from portal.platform import audit, mail
 from portal.platform.audit import About
-from portal.platform.auth.who import actor_of
 from portal.platform.repeats import is_repeat
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.mails import corrections as letters
-from portal.programmes.queries.applications import applicants_to_notify
+from portal.programmes.queries.applications import applicants_to_notify, still_assesses
 from portal.programmes.queries.decisions import lock_pending_decision
 from portal.programmes.rules import reopenings as rules
 from portal.programmes.rules.applications import CORRECTION
@@ -93,5 +92,5 @@ def report(
     )
     db.session.execute(waiting.values(revision_id=revision.id))
     asked_by = db.session.get(Person, reopening.opened_by_id)
-    if asked_by is not None and policy.assesses(actor_of(asked_by, now=now), application):
+    if asked_by is not None and still_assesses(asked_by, application, now=now):
         mail.queue(letters.correction_notice(application, asked_by))
