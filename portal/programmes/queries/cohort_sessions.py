@@ -18,11 +18,13 @@ from portal.models import (
     CohortState,
     Organisation,
     Participation,
+    Person,
     StaffRole,
 )
 from portal.platform.cluster import today
 from portal.programmes.queries.cohort_companies import MOST
 from portal.programmes.queries.mentor_sessions import LOOK_BACK
+from portal.programmes.queries.programmes import select_programme_team
 from portal.programmes.rules.cohorts import PRESENT
 
 
@@ -142,11 +144,13 @@ def sessions_in_calendar(person_id: UUID, *, now: datetime) -> Sequence[CohortSe
         Participation.responsible_id == person_id,
         Participation.state.in_(PRESENT),
     )
+    team = select_programme_team(Person.id, now=now)
+    runs = (Cohort.manager_id == person_id) & Cohort.manager_id.in_(team)
     statement = (
         select(CohortSession)
         .join(CohortSession.cohort)
         .where(CohortSession.starts_at > now - LOOK_BACK)
-        .where(or_(Cohort.manager_id == person_id, looks_after))
+        .where(or_(runs, looks_after))
     )
     in_order = statement.order_by(CohortSession.starts_at, CohortSession.id)
     return db.session.scalars(in_order.limit(200)).all()

@@ -4,9 +4,16 @@ from datetime import UTC, date, datetime
 
 import pytest
 from icalendar import Calendar
-from sqlalchemy import select
+from sqlalchemy import select, update
 
-from portal.models import Attendance, CohortSession, CohortState, OutgoingMail, ParticipationState
+from portal.models import (
+    Attendance,
+    CohortSession,
+    CohortState,
+    OutgoingMail,
+    ParticipationState,
+    StaffGrant,
+)
 from tests.factories.base import days
 from tests.feature.programmes.records import mails
 
@@ -90,6 +97,18 @@ def test_who_joins_later_finds_the_sessions_in_the_calendar_that_they_follow(
         browser.get("events.calendar_feed", token=token)
         events = Calendar.from_ical(browser.response.data).walk("VEVENT")
         assert [str(each["SUMMARY"]) for each in events] == ["Selling abroad"] * there
+
+
+def test_who_has_left_the_team_follows_the_sessions_of_their_cohort_no_more(
+    browser, session, make, team, cohort
+):
+    make.CohortSession(cohort=cohort, starts_at=days(9))
+    browser.sign_in(team)
+    address = browser.send("events.own_calendar", expect=200).select_one("code.address").text
+    session.execute(update(StaffGrant).filter_by(person_id=team.id).values(ends_at=days(-1)))
+    session.commit()
+    browser.get("events.calendar_feed", token=address.rsplit("/", 1)[1].removesuffix(".ics"))
+    assert Calendar.from_ical(browser.response.data).walk("VEVENT") == []
 
 
 def test_a_session_lies_ahead_and_in_a_cohort_that_goes_on(browser, session, make, team, cohort):
