@@ -22,6 +22,7 @@ from portal.core.legible import legible
 from portal.core.wording import Bilingual, Sentence
 from portal.extensions import db
 from portal.models import Actor, Delivery, EmailAddress, MailOutage, MailState, OutgoingMail, Person
+from portal.models.members.people import is_notified
 from portal.platform import cluster, jobs, mail_outages, signals, smtp, tokens
 from portal.platform.calendar import CalendarEntry, method_of, write_invitation
 from portal.platform.database import transaction
@@ -108,6 +109,13 @@ def queue(*letters: Letter) -> None:
         wanted[letter.urgent].append((SEND, arguments, f"{SEND}:{row.id}"))
     for urgent, letters_of_kind in wanted.items():
         jobs.enqueue_all(letters_of_kind, urgent=urgent)
+
+
+def queue_to_notified(*letters: Letter) -> None:
+    """Leave those letters whose readers are written to: not to an account that is blocked."""
+    ids = {letter.person_id for letter in letters}
+    readers = set(db.session.scalars(select(Person.id).where(Person.id.in_(ids), *is_notified())))
+    queue(*(letter for letter in letters if letter.person_id in readers))
 
 
 def render_letter(letter: Letter, sender: cluster.Profile | None) -> OutgoingMail:

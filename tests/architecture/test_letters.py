@@ -166,6 +166,31 @@ def test_a_deed_writes_to_those_alone_who_may_see_what_it_was_about(
         people.restore()
 
 
+#: Whose letter goes to somebody that a row names, and not to people who are looked for.
+TO_THE_NAMED = (
+    "members.answer_request", "members.decline_request", "governance.decline_request",
+    "governance.dissolve_body", "governance.remove_deputy",
+)  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    "row", [each for each in row_params(method="POST") if each.values[0].endpoint in TO_THE_NAMED]
+)
+def test_nobody_who_is_blocked_hears_of_their_seat_vote_or_request(
+    people, lay_there, no_throttle, row
+):
+    try:
+        for kind in row.those_who(get_in=True)[:1]:
+            others = update(Person).filter_by(state="active").values(state="blocked")
+            with people.app.app_context(), db.engine.begin() as connection:
+                connection.execute(others.where(Person.email != f"{kind}@data.example"))
+            people.post(people.path_of(row), people.resolve(row.to.body), kind=kind)
+            readers = {letter.recipient for letter in letters(people, lay_there)}
+            assert readers <= {f"{kind}@data.example"}
+    finally:
+        people.restore()
+
+
 def test_the_worker_writes_to_those_alone_who_may_see_what_it_tells(people, lay_there, monkeypatch):
     running = clock.now
     try:

@@ -97,3 +97,11 @@ def test_who_follows_somebody_that_left_has_the_rest_of_their_term(browser, make
     page = browser.get("governance.hand_on_seat", id=seat.id)
     last = months_after(today() - timedelta(days=100), 12) - timedelta(days=1)
     assert page.select_one("[name=ends_on]")["value"] == f"{last}"
+
+
+def test_who_is_blocked_does_not_hear_that_their_seat_was_ended(browser, session, make):
+    seat = make.BodySeat(person=make.Person(state="blocked"))
+    browser.sign_in(make.staff("membership"))
+    browser.send("governance.end_seat", id=seat.id)
+    session.rollback()
+    assert session.scalars(select(OutgoingMail)).all() == []

@@ -143,7 +143,7 @@ def accept(request: SeatRequest, *, actor: Actor, now: datetime) -> BodySeat:
 def decline(request: SeatRequest, reason: str = "", *, actor: Actor, now: datetime) -> None:
     """Say no to somebody who asked for a seat, perhaps with a reason."""
     answer(request, "decline", actor=actor, now=now)
-    mail.queue(mails.request_declined_letter(request, reason))
+    mail.queue_to_notified(mails.request_declined_letter(request, reason))
     record(BodyAction.DECLINED, request, actor=actor, now=now)
 
 

@@ -126,7 +126,9 @@ def edit_body(
         setattr(body, name, value)
     if became_rivals:
         competition.write_first_rules(now=now)
-        mail.queue(*(mails.rules_to_accept(seat) for seat in seats if not seat.rules_id))
+        mail.queue_to_notified(
+            *(mails.rules_to_accept(seat) for seat in seats if not seat.rules_id)
+        )
     audit.record(BodyAction.EDITED, body, actor=actor, now=now)
 
 
@@ -193,7 +195,7 @@ def dissolve_body(body: Body, *, actor: Actor, now: datetime) -> None:
             seat.reason = DISSOLVED
             letters[seat.person_id] = mails.seat_ended_letter(seat)
         seat.awaits_successor = False
-    mail.queue(*letters.values())
+    mail.queue_to_notified(*letters.values())
     closed_requests = close_requests(SeatRequest.body_id == body.id, now=now)
-    mail.queue(*(mails.request_declined_letter(request, "") for request in closed_requests))
+    mail.queue_to_notified(*(mails.request_declined_letter(each, "") for each in closed_requests))
     audit.record(BodyAction.DISSOLVED, body, actor=actor, now=now)

@@ -40,7 +40,7 @@ def end_with_affiliation(person_id: UUID, organisation_id: UUID, *, now: datetim
     if waiting:
         people = representatives(organisation_id, but=person_id)
         mail.queue(*(mails.successor_wanted(seat, each) for seat in waiting for each in people))
-        mail.queue(*(mails.seat_ended_letter(seat) for seat in waiting))
+        mail.queue_to_notified(*(mails.seat_ended_letter(seat) for seat in waiting))
 
 
 def end_with_account(person: Person, *, now: datetime) -> None:

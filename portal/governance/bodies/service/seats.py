@@ -191,7 +191,7 @@ def end_seat(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
         ask_who_follows(seat)
     close(seat, ENDED, actor=actor, now=now)
     if actor.id != seat.person_id:
-        mail.queue(mails.seat_ended_letter(seat))
+        mail.queue_to_notified(mails.seat_ended_letter(seat))
     record(BodyAction.ENDED, seat, actor=actor, now=now)
 
 

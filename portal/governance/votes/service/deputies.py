@@ -50,7 +50,7 @@ def name_deputy(right: VotingRight, person: Person, *, actor: Actor, now: dateti
     if deputy is None:
         deputy = BallotDeputy(ballot=right.ballot, organisation_id=right.organisation_id)
     else:
-        mail.queue(mails.released_deputy(right, deputy.person))
+        mail.queue_to_notified(mails.released_deputy(right, deputy.person))
     deputy.person, deputy.named_by_id = person, actor.id
     db.session.add(deputy)
     record_for_organisation(BallotAction.DEPUTY_NAMED, right, actor=actor, now=now)
@@ -63,7 +63,7 @@ def remove_deputy(right: VotingRight, *, actor: Actor, now: datetime) -> None:
     deputy = queries.deputy(right.ballot.id, right.organisation_id)
     if deputy is None:
         return
-    mail.queue(mails.released_deputy(right, deputy.person))
+    mail.queue_to_notified(mails.released_deputy(right, deputy.person))
     db.session.delete(deputy)
     record_for_organisation(BallotAction.DEPUTY_REMOVED, right, actor=actor, now=now)
 

@@ -75,7 +75,7 @@ def accept_request(row: JoinRequest, role: AffiliationRole, *, actor: Actor, now
     record_answer(row, actor=actor, now=now)
     if not affiliations.live_affiliation(row.person_id, row.organisation_id):
         affiliations.grant(row.person, row.organisation, role=role, actor=actor, now=now)
-    mail.queue(organisations.join_answered(row, accepted=True))
+    mail.queue_to_notified(organisations.join_answered(row, accepted=True))
     about = About(organisation_id=row.organisation_id, step=step, note=row.person.name)
     audit.record(MemberAction.JOIN_ACCEPTED, row, actor=actor, now=now, about=about)
 
@@ -84,7 +84,7 @@ def decline_request(row: JoinRequest, *, actor: Actor, now: datetime) -> None:
     """Do not let somebody join."""
     step = REQUEST.make("decline", row, actor=actor, now=now)
     record_answer(row, actor=actor, now=now)
-    mail.queue(organisations.join_answered(row, accepted=False))
+    mail.queue_to_notified(organisations.join_answered(row, accepted=False))
     about = About(organisation_id=row.organisation_id, step=step)
     audit.record(MemberAction.JOIN_DECLINED, row, actor=actor, now=now, about=about)
 
