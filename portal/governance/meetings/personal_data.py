@@ -1,6 +1,6 @@
 """What meetings keep about people."""
 
-from sqlalchemy import ColumnElement, func, select
+from sqlalchemy import ColumnElement, exists, func, select
 
 from portal.core.wording import N_
 from portal.models import (
@@ -8,6 +8,7 @@ from portal.models import (
     BodyMeeting,
     BodySeat,
     FollowUp,
+    GovernanceAudience,
     MeetingAttendance,
     Recusal,
     Resolution,
@@ -38,6 +39,10 @@ def by_seat(column: ColumnElement[object]) -> Condition:
     return condition
 
 
+#: Whoever stepped out of an item reads what was resolved only where others than the body do.
+OWNER_READS = (Resolution.audience != GovernanceAudience.BODY) | ~exists().where(
+    Recusal.item_id == Resolution.item_id, Recusal.person_id == FollowUp.owner_id
+)
 HOLDINGS = (
     DataCategory(
         key="body_meetings",
@@ -93,7 +98,7 @@ HOLDINGS = (
             Resolution.number, Resolution.title, FollowUp.due_on, FollowUp.state, FollowUp.note,
             FollowUp.closed_at,
         ),
-        joined=lambda rows: rows.join(Resolution, Resolution.id == FollowUp.resolution_id),
+        joined=lambda rows: rows.join(FollowUp.resolution).where(OWNER_READS),
         on_erasure=Erasure.KEPT,
         reason=N_(
             "What became of a resolution is part of the cluster’s history. It holds no name."

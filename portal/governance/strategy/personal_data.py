@@ -1,12 +1,20 @@
 """What the strategy and its consultations keep about people."""
 
-from sqlalchemy import ColumnElement, or_, select
+from sqlalchemy import ColumnElement, case, or_, select
 
 from portal.core.wording import N_
-from portal.models import ConsultationAnswer, ConsultationResponse, StrategyAction
+from portal.models import (
+    Consultation,
+    ConsultationAnswer,
+    ConsultationResponse,
+    ConsultationState,
+    StrategyAction,
+)
 from portal.platform.personal_data import DataCategory, DataSubject, Erasure, by_person, register
 
 RECORD = N_("How the cluster came to its strategy is part of its record.")
+#: What became of a thought is the office's until it is published.
+OUTCOME = case((Consultation.state == ConsultationState.ANSWERED, ConsultationAnswer.outcome))
 
 
 def are_written_by(subject: DataSubject) -> ColumnElement[bool]:
@@ -61,7 +69,10 @@ CATEGORIES = (
         label=N_("What they wrote in consultations"),
         model=ConsultationAnswer,
         belongs_to=are_written_by,
-        exported=(ConsultationAnswer.text, ConsultationAnswer.number, ConsultationAnswer.outcome),
+        exported=(ConsultationAnswer.text, ConsultationAnswer.number, OUTCOME.label("outcome")),
+        joined=lambda rows: rows.join(ConsultationAnswer.response).join(
+            ConsultationResponse.consultation
+        ),
         on_erasure=Erasure.KEPT,
         reason=RECORD,
     ),

@@ -22,6 +22,7 @@ def consultation_thoughts(consultation: Consultation) -> ResponseReturnValue:
         "governance/consultations/thoughts.html",
         consultation=consultation,
         thoughts=queries.thoughts(consultation, request.args.get("mark"), actor=actor),
+        writes=actor is not None and policy.office(actor),
     )
 
 

@@ -19,6 +19,7 @@ from portal.models import (
 from portal.platform import jobs
 from portal.platform.auth.who import actor_of
 from tests.factories.base import days
+from tests.support.own_data import in_copy
 
 PDF = b"%PDF-1.7 terms of the loan"
 SECRETS = ("Secret terms.", "borrows a million", "Per objected.", "terms.pdf")
@@ -177,6 +178,13 @@ def test_their_copy_of_their_data_says_no_more(browser, app, session, loan, per,
             str(row) for each in personal_data.exported_categories() for row in each.rows(subject)
         ]
     assert not any(secret in line for line in told for secret in SECRETS)
+
+
+def test_nor_does_it_say_what_they_were_to_see_to(browser, app, loan, per, kari):
+    resolve(browser, loan, title="A million from the bank", owner_id=str(per.id))
+    assert len(in_copy(app, per, "follow_ups")) == 1
+    browser.fill("governance.step_out", {"person_id": str(per.id)}, id=loan.id)
+    assert in_copy(app, per, "follow_ups") == []
 
 
 def test_who_steps_out_of_what_they_see_to_hears_no_more_of_it_and_another_is_chosen(

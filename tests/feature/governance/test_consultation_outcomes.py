@@ -1,0 +1,29 @@
+"""What became of a thought is read by whoever gave it once the office has published it."""
+
+import pytest
+
+from portal.models import ConsultationState, ThoughtOutcome
+from tests.factories import days
+from tests.support.own_data import in_copy
+
+
+@pytest.mark.parametrize(
+    ("state", "is_read"), [(ConsultationState.PUBLISHED, False), (ConsultationState.ANSWERED, True)]
+)
+def test_neither_their_list_nor_their_copy_tells_it_before(app, browser, make, state, is_read):
+    consultation = make.Consultation(
+        state=state, opens_on=days(-9).date(), closes_on=days(-2).date()
+    )
+    response = make.ConsultationResponse(consultation=consultation, sent_at=days(-3))
+    response.author = kari = make.colleague(response.organisation)
+    make.ConsultationAnswer(
+        response=response, question=make.ConsultationQuestion(consultation=consultation),
+        outcome=ThoughtOutcome.PARTLY, reason_en="Too dear.",
+    )  # fmt: skip
+    browser.sign_in(kari)
+    page = browser.get("governance.consultation_thoughts", id=consultation.id).text
+    assert ("Meet more often." in page, "Too dear." in page) == (True, is_read)
+    [row] = in_copy(app, kari, "consultation_answers")
+    assert row["outcome"] is (ThoughtOutcome.PARTLY if is_read else None)
+    browser.sign_in(make.staff("membership"))
+    assert "Too dear." in browser.get("governance.consultation_thoughts", id=consultation.id).text
