@@ -1,6 +1,6 @@
 """The personal data that the programmes store."""
 
-from sqlalchemy import and_, func
+from sqlalchemy import SQLColumnExpression, and_, func, select
 
 from portal.core.wording import N_
 from portal.models import (
@@ -11,14 +11,21 @@ from portal.models import (
     ConflictOfInterest,
     FigureRequest,
     Mentor,
+    Mentoring,
+    MentorSession,
+    MentorSkill,
     Milestone,
     Offer,
     Organisation,
+    Participation,
     Review,
     Reviewer,
     ReviewerTie,
+    ReviewScore,
+    RubricCriterion,
+    Tag,
 )
-from portal.platform.personal_data import DataCategory, Erasure, by_person, register
+from portal.platform.personal_data import Condition, DataCategory, Erasure, by_person, register
 
 PUBLIC_MONEY = N_(
     "An application, its decision and its agreement are the organisation’s and the proof of how"
@@ -27,6 +34,12 @@ PUBLIC_MONEY = N_(
 )
 
 
+def by_mentor(column: SQLColumnExpression[object]) -> Condition:
+    """Return what finds the rows about somebody as a mentor."""
+    return lambda subject: column.in_(select(Mentor.id).where(Mentor.person_id == subject.id))
+
+
+COMPANY = Organisation.display_name.label("organisation")
 CALL_TITLE = func.coalesce(func.nullif(Call.title_en, ""), Call.title_nb)
 CATEGORIES = (
     DataCategory(
@@ -94,6 +107,50 @@ CATEGORIES = (
         reason=PUBLIC_MONEY,
     ),
     DataCategory(
+        key="mentor_skills",
+        label=N_("What they help with as a mentor"),
+        model=MentorSkill,
+        belongs_to=by_mentor(MentorSkill.mentor_id),
+        exported=(MentorSkill.skill,),
+        on_erasure=Erasure.KEPT,
+        reason=PUBLIC_MONEY,
+    ),
+    DataCategory(
+        key="mentor_trades",
+        label=N_("Trades that they know as a mentor"),
+        model=Mentor,
+        belongs_to=lambda subject: (Mentor.person_id == subject.id) & Mentor.trades.any(),
+        exported=(Tag.label_en, Tag.label_nb),
+        joined=lambda rows: rows.join(Mentor.trades),
+        on_erasure=Erasure.KEPT,
+        reason=PUBLIC_MONEY,
+    ),
+    DataCategory(
+        key="mentorings",
+        label=N_("Companies that they followed as a mentor"),
+        model=Mentoring,
+        belongs_to=by_mentor(Mentoring.mentor_id),
+        exported=(COMPANY, Mentoring.goal, Mentoring.hours, Mentoring.began_on, Mentoring.ended_on),
+        joined=lambda rows: rows.join(Mentoring.participation).join(Participation.organisation),
+        on_erasure=Erasure.KEPT,
+        reason=PUBLIC_MONEY,
+    ),
+    DataCategory(
+        key="mentor_sessions",
+        label=N_("Their hours as a mentor, with the notes"),
+        model=MentorSession,
+        belongs_to=by_mentor(MentorSession.mentor_id),
+        exported=(
+            COMPANY, MentorSession.starts_at, MentorSession.minutes, MentorSession.state,
+            MentorSession.notes, MentorSession.agreed, MentorSession.staff_notes,
+        ),
+        joined=lambda rows: rows.outerjoin(MentorSession.participation).outerjoin(
+            Participation.organisation
+        ),
+        on_erasure=Erasure.KEPT,
+        reason=PUBLIC_MONEY,
+    ),
+    DataCategory(
         key="figure_requests",
         label=N_("Figures of companies that they were asked for"),
         model=FigureRequest,
@@ -117,6 +174,21 @@ CATEGORIES = (
         joined=lambda rows: rows.join(CallStage, CallStage.id == Reviewer.stage_id)
         .join(Call, Call.id == CallStage.call_id)
         .outerjoin(Review, Review.reviewer_id == Reviewer.id),
+        on_erasure=Erasure.KEPT,
+        reason=PUBLIC_MONEY,
+    ),
+    DataCategory(
+        key="review_scores",
+        label=N_("The scores that they gave as a reviewer, and their reasons"),
+        model=ReviewScore,
+        belongs_to=lambda subject: ReviewScore.review_id.in_(
+            select(Review.id).join(Review.reviewer).where(Reviewer.person_id == subject.id)
+        ),
+        exported=(  # nothing of the applicant: the stage may be blind
+            RubricCriterion.label_en, RubricCriterion.label_nb, ReviewScore.value,
+            ReviewScore.comment,
+        ),
+        joined=lambda rows: rows.join(ReviewScore.criterion),
         on_erasure=Erasure.KEPT,
         reason=PUBLIC_MONEY,
     ),

@@ -125,6 +125,7 @@ KEPT = {
     "files", "events_given_up", "articles", "article_versions", "applications", "agreements",
     "milestones", "reviews", "conflicts_of_interest", "application_messages",
     "mentors", "figure_requests", "assessment_experts", "follow_ups", "seats",
+    "mentor_skills", "mentor_trades", "mentorings", "mentor_sessions", "review_scores",
     "votes_cast", "vote_deputies",
     "help_requests", "help_messages",
     "consultation_answers", "consultation_responses", "strategy_actions",
