@@ -3,10 +3,21 @@
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
+from hashlib import sha256
 from typing import TYPE_CHECKING, Any
 
 from flask import Flask
-from sqlalchemy import Connection, CursorResult, Executable, event, text
+from sqlalchemy import (
+    BigInteger,
+    Connection,
+    CursorResult,
+    Executable,
+    event,
+    func,
+    literal,
+    select,
+    text,
+)
 from sqlalchemy.dialects import postgresql
 from sqlalchemy.dialects import sqlite as sqlite_dialect
 
@@ -102,6 +113,16 @@ def begin(*, writing: bool) -> None:
     """Begin a transaction of the session. The one before it ends: what it read may be outdated."""
     db.session.rollback()
     db.session.connection(execution_options={"writing": writing})
+
+
+def take_turns(name: str) -> None:
+    """Wait until no other transaction under this name is left. On SQLite all writers do.
+
+    Call it before anything else is locked, so that whoever waits here holds up nobody.
+    """
+    if db.engine.dialect.name == "postgresql":
+        number = int.from_bytes(sha256(name.encode()).digest()[:8], "big", signed=True)
+        db.session.execute(select(func.pg_advisory_xact_lock(literal(number, BigInteger))))
 
 
 def read_columns(

@@ -1,0 +1,51 @@
+"""Two transactions that overlap in a known order, without a pause to guess at."""
+
+from collections.abc import Callable, Iterator
+from concurrent.futures import Future, ThreadPoolExecutor, wait
+from contextlib import contextmanager
+from unittest.mock import patch
+
+from flask import Flask
+from sqlalchemy import text
+
+from portal.extensions import db
+
+SOMEBODY_WAITS = text(
+    "SELECT EXISTS (SELECT FROM pg_stat_activity"
+    " WHERE datname = current_database() AND wait_event_type = 'Lock')"
+)
+
+
+@contextmanager
+def meanwhile(
+    app: Flask, other: Callable[[], object], *, after: tuple[object, str]
+) -> Iterator[None]:
+    """Do `other` in a thread when a function first returns, as far as locks let it; then go on.
+
+    What `other` raises is raised at the end. For PostgreSQL.
+    """
+    step, begun = getattr(*after), []
+
+    def run() -> None:
+        with app.app_context():
+            other()
+
+    def step_and_wait(*given, **more):
+        result = step(*given, **more)
+        if not begun:
+            begun.append(None)
+            begun[0] = pool.submit(run)
+            wait_until_done_or_locked(begun[0])
+        return result
+
+    with ThreadPoolExecutor(1) as pool, patch.object(*after, step_and_wait):
+        yield
+    assert begun, f"{after[1]} was never called"
+    begun[0].result()
+
+
+def wait_until_done_or_locked(other: Future) -> None:
+    while wait([other], timeout=0.01).not_done:
+        with db.engine.connect() as connection:
+            if connection.scalar(SOMEBODY_WAITS):
+                return
