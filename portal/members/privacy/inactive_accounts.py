@@ -99,5 +99,7 @@ def anonymise_people(keys: Sequence[UUID], *, now: datetime) -> None:
     """Take the names and addresses of people who did not answer."""
     for key in keys:
         person = db.session.get_one(Person, key, with_for_update=True)
+        if not db.session.scalar(select_unanswered(now=now).where(Person.id == key)):
+            continue  # they came back after the list was read
         erasure.wipe(person, goodbye=mails.inactivity_farewell(person), actor=PORTAL, now=now)
         audit.record(PrivacyAction.DORMANT_CLEARED, person, actor=PORTAL, now=now)
