@@ -17,6 +17,7 @@ from portal.models import (
     AidHold,
     AidKind,
     AidScheme,
+    Application,
     ExchangeRate,
     Offer,
     Organisation,
@@ -26,6 +27,7 @@ from portal.platform.database import begin, transaction
 from portal.programmes.service import offers as offer_service
 from portal.programmes.service import support
 from tests.races.concurrency import Race, load_actor
+from tests.support.overlaps import meanwhile
 
 pytestmark = pytest.mark.both_databases
 
@@ -177,3 +179,33 @@ def test_without_the_lock_more_would_be_signed_for_than_there_is(
 ):
     outcomes = Race(app, session, tmp_path)(signatures, count_together)
     assert session.scalar(GRANTED) > 300_000_00, outcomes
+
+
+@pytest.mark.on_postgresql
+def test_one_signs_while_the_next_is_offered_a_place(app, session, make):
+    now, scheme = clock.now(), make.AidScheme()
+    session.add(
+        ExchangeRate(currency="EUR", quoted_on=now.date(), millionths=10_000_000, asked_at=now)
+    )
+    call = make.Call(closed=True, cohort=make.Cohort(held=1))
+    brings = [{"kind": "desk", "quantity": 1, "worth": EACH, "price": 0, "scheme": scheme.key}]
+    agreement = make.Agreement(cohort_id=call.cohort.id, support=brings)
+    first, second = (
+        make.Application(call=call, sent=True, organisation=make.Organisation(), **state)
+        for state in ({"state": "offered"}, {"state": "waitlisted", "waiting_rank": 1})
+    )
+    for each in (first, second):
+        make.AidHistory(organisation_id=each.organisation.id)
+    offer_id, next_id = make.Offer(application=first, agreement=agreement).id, second.id
+    signer_id = make.colleague(first.organisation, "administrator").id
+    staff_id = make.staff("programmes").id
+    session.commit()
+
+    def promote() -> None:
+        with transaction():
+            application = db.session.get_one(Application, next_id)
+            offer_service.promote(application, actor=load_actor(staff_id), now=now)
+
+    with app.app_context(), meanwhile(app, promote, after=(support, "lock_room")):
+        assert sign(Offer, offer_id, signer_id) == "signed"
+    assert (first.state, second.state) == ("accepted", "offered")

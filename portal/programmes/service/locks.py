@@ -1,3 +1,3 @@
-"""The order of locks in this room: applications by id, then a decision or an offer, the cohort."""
+"""The order of locks in this room: applications by id, a decision or an offer, the cohort, aid."""
 
 from portal.platform.locks import lock as lock

@@ -100,8 +100,10 @@ def sign(offer: Offer, *, name: str, actor: Actor, now: datetime) -> Participati
     """Accept an offer; where its aid does not fit today, leave it open and hand it to staff."""
     lock(offer.application)
     lock(offer)
-    support.lock_room(offer.agreement)
     company = offer.application.organisation
+    cohort_queries.lock_waiting_applications(offer.cohort_id, company.id)
+    cohort_queries.lock_cohort(offer.cohort_id)  # before the aid, as those who offer a place do
+    support.lock_room(offer.agreement)
     stands = offer.state is OfferState.OPEN and not rules.not_acceptable(offer, now=now)
     if stands and (reason := support.why_unfit(offer.agreement, company, about=offer, now=now)):
         give_more_time(offer, now=now)
