@@ -144,7 +144,7 @@ def remind_of_figures() -> None:
         silent = figure_queries.requests_to_call(now=now)
     find = figure_queries.any_request
     for_each(due, lambda id: figure_requests.remind(find(id), now=now))
-    for_each(silent, lambda id: figure_requests.ask_for_call(find(id), now=now))
+    for_each(silent, lambda id: figure_requests.ask_for_call_if_silent(find(id), now=now))
 
 
 @jobs.job("figures.look_up", every=timedelta(hours=12))

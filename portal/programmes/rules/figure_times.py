@@ -146,6 +146,12 @@ def is_answered(request: FigureRequest) -> bool:
     return not waits and request.fate is not CompanyFate.UNREACHABLE
 
 
+def is_silent(request: FigureRequest, *, today: date) -> bool:
+    """Tell whether a company has let its last day and the week after it pass without an answer."""
+    waits = request.state in {FigureRequestState.OPEN, FigureRequestState.RETURNED}
+    return waits and request.due_on <= today - SILENT_AFTER
+
+
 def not_reportable(request: FigureRequest, *, now: datetime) -> Sentence | None:
     """Say that figures are in that staff have accepted already, or do without."""
     is_final = request.state in {FigureRequestState.ACCEPTED, FigureRequestState.WAIVED}

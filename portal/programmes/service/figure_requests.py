@@ -146,7 +146,8 @@ def remind(request: FigureRequest, *, now: datetime) -> None:
     """Remind a company of what it was asked, before the last day and after it, once each."""
     lock(request)
     rule = queries.RULES.get((request.state, request.due_on <= today(now=now)))
-    if rule is None or was_reminded(request.id, rule):
+    is_near = request.due_on <= today(now=now) + times.REMINDED_BEFORE
+    if rule is None or not is_near or was_reminded(request.id, rule):
         return
     db.session.add(Reminder(subject_id=request.id, rule=rule, sent_at=now))
     record(FigureAction.REMINDED, request, actor=PORTAL, now=now)
@@ -182,9 +183,19 @@ def ask_for_call(request: FigureRequest, *, now: datetime) -> None:
         mail.queue(*(letters.call_letter(request, place.cohort, person) for person in people))
 
 
+def ask_for_call_if_silent(request: FigureRequest, *, now: datetime) -> None:
+    """Ask for a call, unless the company was given more time meanwhile."""
+    lock(request)
+    if times.is_silent(request, today=today(now=now)):
+        ask_for_call(request, now=now)
+
+
 def look_up(request: FigureRequest, *, now: datetime) -> None:
     """Save what open registers know of a company that does not answer."""
     lock(request)
+    is_unreachable = request.fate is CompanyFate.UNREACHABLE
+    if not is_unreachable and not times.is_silent(request, today=today(now=now)):
+        return
     company_record = record_to_use(request.organisation)
     if closure := closing(company_record):
         if request.state in queries.UNANSWERED:

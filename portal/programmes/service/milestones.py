@@ -291,6 +291,8 @@ def remind(milestone: Milestone, *, actor: Actor, now: datetime) -> bool:
     lock(milestone)
     if milestone.state not in cohort_rules.EDITABLE or was_reminded(milestone.id, queries.NEAR):
         return False
+    if milestone.due_on > today(now=now) + cohort_rules.MILESTONE_NEAR:  # moved meanwhile
+        return False
     db.session.add(Reminder(subject_id=milestone.id, rule=queries.NEAR, sent_at=now))
     if today(now=milestone.created_at) >= milestone.due_on - cohort_rules.MILESTONE_NEAR:
         return False

@@ -1,6 +1,7 @@
 """Milestones: planned and worked on by companies, judged by staff, missed by the calendar."""
 
 from datetime import UTC, date, datetime, timedelta
+from functools import partial
 
 import pytest
 from sqlalchemy import select
@@ -14,8 +15,10 @@ from portal.models import (
     StaffGrant,
 )
 from portal.programmes import jobs
+from portal.programmes.queries import milestones as queries
 from tests.factories.base import days
 from tests.feature.programmes.records import actions, mails
+from tests.support.overlaps import meanwhile
 
 M = MilestoneState
 
@@ -350,3 +353,21 @@ def test_milestones_whose_day_comes_stand_on_the_companys_desk(
     browser.sign_in(founder)
     page = browser.get("site.desk")
     assert page.select(f"a[href='/programmes/milestones/{milestone.id}']")
+
+
+@pytest.mark.on_postgresql
+def test_a_milestone_that_is_moved_while_the_job_runs_is_reminded_of_in_its_time(
+    app, browser, session, milestone, founder, at
+):
+    milestone.due_on = days(2).date()
+    milestone.created_at = days(-30)
+    browser.sign_in(founder)
+    later = {"due_on": days(30).date().isoformat()}
+    move = partial(browser.fill, "programmes.edit_milestone", later, id=milestone.id)
+    with app.app_context(), meanwhile(app, move, after=(queries, "milestones_to_remind")):
+        jobs.remind_of_milestones()
+    assert mails(session) == []
+    at(days(28))
+    with app.app_context():
+        jobs.remind_of_milestones()
+    assert [to for to, _subject in mails(session)] == [founder.email]

@@ -1,0 +1,42 @@
+"""Somebody acts on a request after a job has listed it, and before the job comes to it."""
+
+from datetime import UTC, date, datetime
+from functools import partial
+
+import pytest
+
+from portal.models import CompanyFate, ParticipationState
+from portal.programmes.queries import figure_requests as queries
+from tests.feature.programmes.figures.request_steps import record
+from tests.feature.programmes.records import mails
+from tests.support.overlaps import meanwhile
+
+pytestmark = pytest.mark.on_postgresql
+
+
+@pytest.mark.parametrize("overdue", [0, 7], ids=["reminder", "call"])
+def test_nothing_follows_a_letter_that_was_just_sent_again(
+    app, browser, session, team, later, place, founder, figure_request, run_jobs, overdue
+):
+    place.state, place.left_on = ParticipationState.LEFT_EARLY, date(2026, 8, 1)
+    figure_request.due_on = date(2026, 3, 20 - overdue)
+    later(2026, 3, 20)
+    browser.sign_in(team)
+    before = len(mails(session))
+    again = partial(
+        browser.press, "programmes.figure_request", "Send the letter again", id=figure_request.id
+    )
+    with meanwhile(app, again, after=(queries, "requests_to_call")):
+        run_jobs()
+    assert [to for to, _subject in mails(session)[before:]] == [founder.email]
+
+
+def test_a_register_does_not_overrule_what_a_company_has_just_told(
+    app, browser, session, later, company, figure_request, link, run_jobs
+):
+    session.add(record(company, datetime(2026, 3, 20, tzinfo=UTC), bankrupt=True))
+    later(2026, 4, 1)
+    sold = partial(browser.fill, "figures.answer", {"fate": "sold"}, token=link)
+    with meanwhile(app, sold, after=(queries, "requests_to_look_up")):
+        run_jobs()
+    assert figure_request.fate is CompanyFate.SOLD
