@@ -234,6 +234,9 @@ def close_due(*, now: datetime) -> None:
     """
     for id in queries.due(now=now):
         procedure = db.session.get_one(WrittenProcedure, id)
+        lock(procedure)
+        if procedure.state is not WrittenState.OPEN:  # counted or taken back meanwhile
+            continue
         attempt = db.session.begin_nested()
         try:
             close(procedure, replaces_id=procedure.replaces_id, actor=PORTAL, now=now)

@@ -7,9 +7,11 @@ import pytest
 from sqlalchemy import select
 
 from portal.core import clock
+from portal.governance.meetings.queries import written as queries
 from portal.models import BodySeat, PersonState, Resolution, WrittenProcedure, WrittenState
 from portal.platform import jobs
 from tests.factories.base import days
+from tests.support.overlaps import meanwhile
 
 OSLO = ZoneInfo("Europe/Oslo")
 
@@ -394,3 +396,18 @@ def test_what_was_counted_early_still_names_those_who_answered(
     page = browser.get("governance.procedure", id=asked.id)
     names = [each.text for each in page.select("aside strong")]
     assert names == ["Eva Moe", "Kari Lie", "Per Dahl"]
+
+
+@pytest.mark.on_postgresql
+def test_answers_that_somebody_counts_while_the_job_runs_are_counted_once(
+    app, at, browser, session, asked, people
+):
+    all_answer(browser, people, asked, "yes")
+
+    def count():
+        browser.sign_in(people[0])
+        browser.press("governance.procedure", "Count the answers", id=asked.id)
+
+    with meanwhile(app, count, after=(queries, "due")):
+        close(app, at)
+    assert session.scalars(select(Resolution)).one() is asked.resolution
