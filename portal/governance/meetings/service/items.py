@@ -26,7 +26,7 @@ from portal.platform import audit, files
 from portal.platform.files import Upload
 from portal.platform.language import translate
 from portal.platform.locks import lock
-from portal.platform.versions import require_version
+from portal.platform.versions import bump_version, require_version
 
 OPEN = (BodyMeetingState.PLANNED, BodyMeetingState.CALLED, BodyMeetingState.HELD)
 FROZEN = Sentence(N_("What was resolved about this item holds on to it. It stays as it is."))
@@ -149,6 +149,8 @@ def edit(
         require_time(item.meeting, now=now)
     for name, value in asdict(words).items():
         setattr(item, name, value)
+    if paper is not None:
+        bump_version(item)  # or the same form, sent again, would add it again
     add_paper(item, paper, actor=actor)
     audit.record(MeetingAction.ITEM_EDITED, item, actor=actor, now=now)
     if decides:

@@ -19,6 +19,7 @@ from portal.models import (
 from portal.platform import jobs
 from portal.platform.auth.who import actor_of
 from tests.factories.base import days
+from tests.support.browser import data_to_submit
 from tests.support.own_data import in_copy
 
 PDF = b"%PDF-1.7 terms of the loan"
@@ -236,3 +237,18 @@ def test_who_was_called_hears_that_a_paper_is_taken_away_unless_they_stepped_out
     mails()
     browser.press("governance.edit_item", "Take away", id=item.id)
     assert {letter.recipient for letter in mails()} == {kari.email, eva.email}
+
+
+def test_a_paper_that_is_sent_twice_is_added_and_told_of_once(
+    browser, session, meeting, kari, mails
+):
+    [item] = meeting.items
+    browser.sign_in(kari)
+    page = browser.get("governance.edit_item", id=item.id)
+    given = data_to_submit(page.select_one("main form[enctype]"))
+    for expect in (302, 422):
+        mails()
+        paper = {"paper": (BytesIO(PDF), "terms.pdf")}
+        browser.send("governance.edit_item", given | paper, id=item.id, expect=expect)
+    assert mails() == []
+    assert session.scalars(select(StoredFile.name)).all() == ["terms.pdf"]
