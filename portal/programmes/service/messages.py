@@ -3,7 +3,7 @@
 from datetime import datetime
 from uuid import UUID
 
-from portal.core.errors import Mistake, NotAllowed
+from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.extensions import db
 from portal.models import Actor, Application, ApplicationMessage
 from portal.platform import audit, mail
@@ -59,6 +59,8 @@ def write_note(
     if not policy.assesses(actor, application):
         raise NotAllowed
     lock(application)
+    if application.cleared_at is not None:  # nothing would ever clear this note
+        raise Refused(rules.CLEARED)
     newer = seen and queries.written_since(application, seen, internal=True)
     if newer and is_same(newer, text, actor=actor):
         return newer

@@ -225,3 +225,13 @@ def test_a_programme_says_for_how_many_months(app, browser, session, draft, team
     assert clear(app) == 0
     browser.fill("programmes.edit_programme", {"retention_months": ""}, id=programme.id)
     assert clear(app) == 1
+
+
+def test_no_note_is_kept_about_an_application_that_was_cleared(app, browser, session, make, call):
+    ended = make.Application(call=call, sent=True, state="unsuccessful")
+    browser.sign_in(make.staff("programmes"))
+    assert clear(app, later=timedelta(days=800)) == 1
+    assert "Add a note" not in browser.get("programmes.messages", id=ended.id).text
+    page = browser.send("programmes.notes", {"note": SECRET}, id=ended.id, expect=409)
+    assert "The messages about this application are deleted" in page.text
+    assert session.scalars(select(ApplicationMessage)).all() == []
