@@ -242,6 +242,8 @@ def correct(
     first, last = queries.noted_between(request)
     if not rules.can_be_corrected(request, first, now=now):
         raise Refused(TOO_LATE)
+    if (quantity, delivered_on) == (request.delivered, request.delivered_on):
+        return
     if quantity == 0:
         still_deliver(request, corrects=last, actor=actor, now=now)
         return

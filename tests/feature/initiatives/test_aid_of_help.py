@@ -186,3 +186,18 @@ def test_aid_beyond_the_ceiling_is_told_at_its_field(
     page = browser.fill("initiatives.answer", {"answer": "yes"}, id=only(session).id, expect=422)
     assert "Nordlys has room for EUR 500" in page.text
     assert only(session).state is HelpState.ASKED
+
+
+def test_a_correction_that_is_sent_twice_is_counted_once(
+    browser, make, session, member, item, expert, aid, at
+):
+    make.Benefit(tier=member[1], key="expert", quantity=20)
+    item.benefit_key = "expert"
+    ask(browser, make, member, item)
+    answer(browser, only(session), expert.person)
+    id = only(session).id
+    browser.fill("initiatives.deliver", {"quantity": "3", "was_all": "y"}, id=id)
+    for minutes in (1, 2):
+        at(NOW + timedelta(minutes=minutes))
+        browser.fill("initiatives.correct", {"quantity": "8", "was_all": "y"}, id=id)
+    assert sorted(session.scalars(select(BenefitUse.quantity))) == [-3, 3, 8]
