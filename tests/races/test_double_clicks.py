@@ -5,7 +5,7 @@ from functools import partial
 import pytest
 from sqlalchemy import func, select
 
-from portal.models import Initiative
+from portal.models import Agreement, Initiative
 from portal.platform import audit
 from tests.support.browser import data_to_submit
 from tests.support.overlaps import meanwhile
@@ -13,13 +13,29 @@ from tests.support.overlaps import meanwhile
 pytestmark = pytest.mark.on_postgresql
 
 
-def test_both_halves_of_a_double_click_lead_to_what_was_made(app, browser, session, make):
-    browser.sign_in(make.staff("administrator"))
-    form = browser.get("initiatives.make").select_one("main form[method=post]")
-    data = data_to_submit(form) | {"name_en": "Test centre", "name_nb": "Testsenter"}
-    send, answers = partial(browser.client.post, browser.address("initiatives.make"), data=data), []
+def click_twice(app, browser, endpoint, typed, **values):
+    """Send a form, and again once the first has written its audit line; return both answers."""
+    form = browser.get(endpoint, **values).select_one("main form[method=post]")
+    address, answers = browser.address(endpoint, **values), []
+    send = partial(browser.client.post, address, data=data_to_submit(form) | typed)
     with meanwhile(app, lambda: answers.append(send()), after=(audit, "record")):
         answers.append(send())
+    return answers
+
+
+def test_both_halves_of_a_double_click_lead_to_what_was_made(app, browser, session, make):
+    browser.sign_in(make.staff("administrator"))
+    answers = click_twice(app, browser, "initiatives.make", {"name_en": "Test centre"})
     assert [each.status_code for each in answers] == [302, 302]
     assert answers[0].location == answers[1].location
     assert session.scalar(select(func.count(Initiative.id))) == 1
+
+
+def test_what_a_place_brings_makes_one_version_of_the_agreement(app, browser, session, make):
+    cohort = make.Cohort()
+    make.Agreement(cohort_id=cohort.id)
+    make.AidScheme()
+    browser.sign_in(make.staff("programmes"))
+    answers = click_twice(app, browser, "programmes.write_package", {}, id=cohort.id)
+    assert sorted(each.status_code for each in answers) == [302, 422]
+    assert session.scalar(select(func.max(Agreement.number))) == 2

@@ -223,7 +223,12 @@ def write_agreement(
 
 
 def write_package(
-    cohort: Cohort, lines: Sequence[SupportLine], *, actor: Actor, now: datetime
+    cohort: Cohort,
+    lines: Sequence[SupportLine],
+    *,
+    seen: int | None = None,
+    actor: Actor,
+    now: datetime,
 ) -> Agreement:
     """Say what a place brings: the next version of the agreement. Open offers keep theirs.
 
@@ -234,7 +239,7 @@ def write_package(
         raise Refused(NO_TEXT)
     agreement = write_agreement(
         cohort, text_en=latest.text_en, text_nb=latest.text_nb,
-        support=[asdict(line) for line in lines], actor=actor, now=now,
+        support=[asdict(line) for line in lines], seen=seen, actor=actor, now=now,
     )  # fmt: skip
     for company in cohort_queries.unsigned_places(cohort):
         if company.agreement and not company.agreement.support:

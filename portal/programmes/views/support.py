@@ -31,8 +31,8 @@ def write_package(cohort: Cohort, form: PackageForm) -> ResponseReturnValue:
     """Say what a place in a cohort brings, and what it is worth."""
     if not form.accepted:
         return form.page("programmes/support/package.html", cohort=cohort)
-    actor, now = current_actor(), request_time()
-    programme_service.write_package(cohort, form.filled_lines(), actor=actor, now=now)
+    seen, actor, now = form.edited_version.data, current_actor(), request_time()
+    programme_service.write_package(cohort, form.filled_lines(), seen=seen, actor=actor, now=now)
     flash(_("Saved. New offers bring it."))
     return redirect(url_for(".manage_cohort", id=cohort.id))
 
