@@ -1,26 +1,12 @@
 """A form arrives a second time while the first is being saved."""
 
-from functools import partial
-
 import pytest
 from sqlalchemy import func, select
 
 from portal.models import Agreement, Initiative
-from portal.platform import audit
-from tests.support.browser import data_to_submit
-from tests.support.overlaps import meanwhile
+from tests.support.overlaps import click_twice
 
 pytestmark = pytest.mark.on_postgresql
-
-
-def click_twice(app, browser, endpoint, typed, **values):
-    """Send a form, and again once the first has written its audit line; return both answers."""
-    form = browser.get(endpoint, **values).select_one("main form[method=post]")
-    address, answers = browser.address(endpoint, **values), []
-    send = partial(browser.client.post, address, data=data_to_submit(form) | typed)
-    with meanwhile(app, lambda: answers.append(send()), after=(audit, "record")):
-        answers.append(send())
-    return answers
 
 
 def test_both_halves_of_a_double_click_lead_to_what_was_made(app, browser, session, make):

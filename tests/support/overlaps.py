@@ -3,12 +3,15 @@
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor, wait
 from contextlib import contextmanager
+from functools import partial
 from unittest.mock import patch
 
 from flask import Flask
 from sqlalchemy import text
 
 from portal.extensions import db
+from portal.platform import audit
+from tests.support.browser import data_to_submit
 
 SOMEBODY_WAITS = text(
     "SELECT EXISTS (SELECT FROM pg_stat_activity"
@@ -49,3 +52,13 @@ def wait_until_done_or_locked(other: Future) -> None:
         with db.engine.connect() as connection:
             if connection.scalar(SOMEBODY_WAITS):
                 return
+
+
+def click_twice(app, browser, endpoint, typed, **values):
+    """Send a form, and again once the first has written its audit line; return both answers."""
+    form = browser.get(endpoint, **values).select_one("main form[method=post]")
+    address, answers = browser.address(endpoint, **values), []
+    send = partial(browser.client.post, address, data=data_to_submit(form) | typed)
+    with meanwhile(app, lambda: answers.append(send()), after=(audit, "record")):
+        answers.append(send())
+    return answers

@@ -21,6 +21,7 @@ from portal.models import (
     Reminder,
     Review,
     Reviewer,
+    ReviewState,
 )
 from portal.platform import audit, mail
 from portal.platform.audit import About
@@ -65,8 +66,10 @@ def give(
     if tie := queries.tie_between(reviewer, application):
         save_ties([tie], now=now)
         return None
+    earlier = review_queries.review_by(reviewer, application)
+    is_new = earlier is None or earlier.state is ReviewState.VOID
     review = reviews.assign(application, reviewer, actor=actor, now=now)
-    if review.submitted_at is None:
+    if is_new and review.submitted_at is None:
         mail.queue(letters.to_read(reviewer, 1))
     return review
 

@@ -17,6 +17,7 @@ from portal.models import (
 )
 from portal.platform import jobs
 from tests.factories.base import days
+from tests.support.overlaps import click_twice
 
 
 @pytest.fixture
@@ -256,3 +257,15 @@ def test_a_withdrawn_application_is_given_to_nobody(browser, session, make, stag
     assert not page.select("#reviewer_id")
     given = {"reviewer_id": reviewer.id}
     browser.send("programmes.application_reviews", given, id=application.id, expect=422)
+
+
+@pytest.mark.on_postgresql
+def test_a_double_click_writes_to_a_reviewer_once(app, browser, session, make, stage):
+    reviewer = make.Reviewer(stage=stage, capacity=5)
+    chosen, id = (
+        {"reviewer_id": str(reviewer.id)},
+        session.scalar(select(StageResult.application_id)),
+    )
+    answers = click_twice(app, browser, "programmes.application_reviews", chosen, id=id)
+    assert [each.status_code for each in answers] == [302, 302]
+    assert session.scalars(select(OutgoingMail.recipient)).all() == [reviewer.person.email]
