@@ -21,6 +21,7 @@ from sqlalchemy import (
     or_,
     select,
     text,
+    true,
 )
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
@@ -223,6 +224,14 @@ class ConsultationAnswer(WithReason, Row):
         mine = or_(of_read, is_own(actor)) if actor else of_read
         sent = cls.response.has(and_(ConsultationResponse.sent_at.is_not(None), mine))
         return select(cls).where(cls.text != "", sent)
+
+    @classmethod
+    def shows_outcome(cls, actor: Actor | None) -> ColumnElement[bool]:
+        """Return what is true where this visitor may read what became of a thought."""
+        if actor and actor.works_on(StaffRole.MEMBERSHIP):
+            return true()
+        answered = select(Consultation.id).where(Consultation.state == ConsultationState.ANSWERED)
+        return cls.question.has(ConsultationQuestion.consultation_id.in_(answered))
 
 
 def satisfaction_of_members(today: date) -> Select[int, int, int, float | None, date]:

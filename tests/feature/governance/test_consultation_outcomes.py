@@ -27,3 +27,26 @@ def test_neither_their_list_nor_their_copy_tells_it_before(app, browser, make, s
     assert row["outcome"] is (ThoughtOutcome.PARTLY if is_read else None)
     browser.sign_in(make.staff("membership"))
     assert "Too dear." in browser.get("governance.consultation_thoughts", id=consultation.id).text
+
+
+@pytest.mark.parametrize(
+    ("state", "is_read"), [(ConsultationState.PUBLISHED, False), (ConsultationState.ANSWERED, True)]
+)
+def test_no_page_tells_before_where_it_went(browser, make, state, is_read):
+    consultation = make.Consultation(
+        state=state, opens_on=days(-9).date(), closes_on=days(-2).date()
+    )
+    response = make.ConsultationResponse(consultation=consultation, sent_at=days(-3))
+    action = make.StrategyAction(aim__strategy__audience="everybody")
+    make.ConsultationAnswer(
+        response=response, question=make.ConsultationQuestion(consultation=consultation),
+        outcome=ThoughtOutcome.PARTLY, reason_en="Too dear.", action=action,
+    )  # fmt: skip
+    for reader, reads in (
+        (make.colleague(response.organisation), is_read), (make.staff("membership"), True),
+    ):  # fmt: skip
+        browser.sign_in(reader)
+        page = browser.get("governance.strategy_action", id=action.id).text
+        assert ("Meet more often." in page, "Too dear." in page) == (reads, reads)
+        page = browser.get("governance.consultation", id=consultation.id).text
+        assert ("What it led to" in page) is reads

@@ -347,7 +347,7 @@ def reviews_since(thought: ConsultationAnswer, strategy: Strategy) -> Sequence[S
 
 def strategies_from(consultation: Consultation, *, actor: Actor | None) -> Sequence[Strategy]:
     """Return the versions of the strategy that thoughts of a consultation went into."""
-    thought = exists().where(is_thought_of(consultation))
+    thought = exists().where(is_thought_of(consultation), ConsultationAnswer.shows_outcome(actor))
     of_actions = select(StrategyAction.aim_id).where(
         thought.where(ConsultationAnswer.action_id == StrategyAction.id)
     )

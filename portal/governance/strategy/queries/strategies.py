@@ -183,7 +183,7 @@ def thoughts_in(action: StrategyAction, *, actor: Actor | None) -> Sequence[Cons
     first = (
         ConsultationAnswer.visible_to(actor)
         .with_only_columns(ConsultationAnswer.id)
-        .where(ConsultationAnswer.action_id.in_(same))
+        .where(ConsultationAnswer.action_id.in_(same), ConsultationAnswer.shows_outcome(actor))
         .order_by(*order)
         .limit(MOST_THOUGHTS)
     )
