@@ -8,11 +8,16 @@ from portal.models import (
     ConsultationAnswer,
     ConsultationResponse,
     ConsultationState,
+    Strategy,
     StrategyAction,
+    StrategyAim,
 )
+from portal.models.governance.strategies import INTERNAL
 from portal.platform.personal_data import DataCategory, DataSubject, Erasure, by_person, register
 
 RECORD = N_("How the cluster came to its strategy is part of its record.")
+#: Drafts of the strategy, and versions that were a mistake, are the office's.
+SHOWN = Strategy.state.not_in(INTERNAL)
 #: What became of a thought is the office's until it is published.
 OUTCOME = case((Consultation.state == ConsultationState.ANSWERED, ConsultationAnswer.outcome))
 
@@ -36,6 +41,7 @@ CATEGORIES = (
         keys=(StrategyAction.owner_id,),
         belongs_to=by_person(StrategyAction.owner_id),
         exported=(StrategyAction.title_en, StrategyAction.title_nb, StrategyAction.due_on),
+        joined=lambda rows: rows.join(StrategyAction.aim).join(StrategyAim.strategy).where(SHOWN),
         on_erasure=Erasure.KEPT,
         reason=RECORD,
     ),

@@ -1,10 +1,12 @@
 """What votes keep about people."""
 
 from portal.core.wording import N_
-from portal.models import Ballot, BallotDeputy, BallotEntitlement, BallotOption
+from portal.models import Ballot, BallotDeputy, BallotEntitlement, BallotOption, BallotState
 from portal.platform.personal_data import DataCategory, Erasure, by_person, register
 
 RECORD = N_("The protocol of the members’ assembly is kept as it was certified.")
+#: Whom the office thinks of for an election is its own until the vote is announced.
+ANNOUNCED = Ballot.state != BallotState.DRAFT
 
 HOLDINGS = (
     DataCategory(
@@ -13,7 +15,7 @@ HOLDINGS = (
         model=BallotOption,
         keys=(BallotOption.person_id,),
         belongs_to=by_person(BallotOption.person_id),
-        joined=lambda rows: rows.join(Ballot, Ballot.id == BallotOption.ballot_id),
+        joined=lambda rows: rows.join(Ballot, Ballot.id == BallotOption.ballot_id).where(ANNOUNCED),
         exported=(
             Ballot.title_en, Ballot.title_nb, BallotOption.about, BallotOption.votes,
             BallotOption.elected,
