@@ -9,7 +9,14 @@ from portal.events.presentation.calendars import delegate_entry
 from portal.events.queries.delegates import is_given_up, owners_of
 from portal.events.queries.events import contact_of
 from portal.events.rules import link_purpose, offers_end, purpose_of
-from portal.models import ACTIVE_STATES, Delegate, DelegateState, Event, UnconfirmedRegistration
+from portal.models import (
+    ACTIVE_STATES,
+    Delegate,
+    DelegateState,
+    Event,
+    PersonState,
+    UnconfirmedRegistration,
+)
 from portal.platform import language, mail, tokens
 from portal.platform.calendar import CalendarEntry
 from portal.platform.mail import Letter
@@ -138,12 +145,20 @@ def to_delegate(delegate: Delegate, words: Words, *, values: Mapping[str, object
     )
 
 
+def is_blocked(delegate: Delegate) -> bool:
+    """Tell whether the holder of a place has an account that is blocked."""
+    return delegate.person is not None and delegate.person.state is PersonState.BLOCKED
+
+
 def to_holder(delegate: Delegate, words: Words, *, values: Mapping[str, object]) -> list[Letter]:
     """Write to the delegate, unless they have left the organisation whose place it is.
 
-    That it has ended they hear all the same: the letter strikes it from their calendar.
+    That it has ended they hear all the same: the letter strikes it from their calendar. A blocked
+    account keeps its place, and hears only what its calendar has to follow.
     """
     if delegate.state in ACTIVE_STATES and is_given_up(delegate):
+        return []
+    if is_blocked(delegate) and not words.with_entry:
         return []
     return [to_delegate(delegate, words, values=values)]
 

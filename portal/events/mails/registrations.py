@@ -3,7 +3,15 @@
 from dataclasses import replace
 
 from portal.core.wording import N_, Bilingual, Money, Sentence
-from portal.events.mails.letters import COORDINATES, OPEN, Words, about, about_event, to_delegate
+from portal.events.mails.letters import (
+    COORDINATES,
+    OPEN,
+    Words,
+    about,
+    about_event,
+    is_blocked,
+    to_delegate,
+)
 from portal.models import Delegate, DelegateState, Person, Registration
 from portal.platform import mail
 from portal.platform.mail import Letter
@@ -53,7 +61,11 @@ THEY_WAIT = N_(
 def registration_letters(registration: Registration) -> list[Letter]:
     """Tell everybody how they stand, and whoever registered them how all of them do."""
     coordinator = registration.registered_by
-    letters = [first(delegate) for delegate in registration.delegates]
+    letters = [
+        first(delegate)
+        for delegate in registration.delegates
+        if OWN[delegate.state].with_entry or not is_blocked(delegate)
+    ]
     if coordinator and any(map(was_registered_by_another, registration.delegates)):
         letters.append(summary(registration, coordinator))
     return letters

@@ -11,6 +11,7 @@ from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.events.audit_actions import EventAction
 from portal.events.mails import delegates as letters
+from portal.events.mails.letters import is_blocked
 from portal.events.queries.delegates import is_given_up
 from portal.events.service.events import require_staff
 from portal.events.service.reminders import was_reminded
@@ -38,7 +39,7 @@ def message_delegates(
     """Write to delegates of an event, each in a letter of their own. Returns to how many.
 
     The same message to the same people goes out once a day. Who has left the organisation whose
-    place it is gets none.
+    place it is gets none, nor does a blocked account.
     """
     require_staff(actor=actor)
     if not subject.strip():
@@ -61,7 +62,7 @@ def message_delegates(
     if not delegates:
         raise Refused(NOBODY)
     lock(event)
-    number = sum(not is_given_up(each) for each in delegates)
+    number = sum(map(is_written_to, delegates))
     key = uuid5(event.id, repr((today(now=now), subject, text, [each.id for each in delegates])))
     if not was_reminded(key, SENT):
         db.session.add(Reminder(subject_id=key, rule=SENT, sent_at=now))
@@ -69,6 +70,11 @@ def message_delegates(
         audit.record(EventAction.WRITTEN_TO, event, actor=actor, now=now, about=about)
         queue_letters(event, delegates, subject=subject, text=text, actor=actor)
     return number
+
+
+def is_written_to(delegate: Delegate) -> bool:
+    """Tell whether the holder of a place gets what staff write."""
+    return not (is_given_up(delegate) or is_blocked(delegate))
 
 
 def queue_letters(
@@ -79,8 +85,7 @@ def queue_letters(
     mail.queue(
         *(
             letters.message(each, **words, writer=actor)
-            for each in delegates
-            if not is_given_up(each)
+            for each in filter(is_written_to, delegates)
         ),
         *(
             letters.message_copy(event, coordinator, names, **words, writer=actor)
