@@ -71,6 +71,7 @@ def report_number(
         asked=companies,
         public=False,
         checks_start=True,
+        checks_now=True,
     )
 
 

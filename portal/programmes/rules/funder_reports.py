@@ -20,8 +20,8 @@ class ReportNumber:
     Sums of money and figures are in hundredths, and None where nobody entered any. A figure has a
     name of its own, perhaps a value `before`, and says how many companies were `asked` for it both
     times. What is `public` says nothing that the names and the aid do not say too. Numbers that are
-    `part_of` another add up to it. With `checks_start` the value before is a total of its own;
-    reports that were handed over without it stay as they were.
+    `part_of` another add up to it. With `checks_start` the value before is a total of its own, and
+    with `checks_now` the present one; reports that were handed over without them stay as they were.
     """
 
     key: str
@@ -34,12 +34,14 @@ class ReportNumber:
     part_of: str = ""
     asked: int = 0
     checks_start: bool = False
+    checks_now: bool = False
 
     @property
     def start(self) -> "ReportNumber":
         """The value of a figure at the start, with what each company brought to that."""
         who = {id: each[:1] if isinstance(each, list) else None for id, each in self.who.items()}
-        return replace(self, key=f"{self.key}.start", value=self.before, before=None, who=who)
+        key = f"{self.key}.start"
+        return replace(self, key=key, value=self.before, before=None, who=who, checks_now=False)
 
     @classmethod
     def of(cls, stored: Mapping[str, Any]) -> "ReportNumber":
@@ -79,9 +81,15 @@ def is_disclosed(number: ReportNumber, earlier: Sequence[Shares]) -> bool:
     """
     if number.public or not number.who:
         return True
-    return len(number.who) >= FEWEST and all(
-        not alone or len(alone) >= FEWEST for alone in differences(number.who, earlier)
-    )
+    apart = [*differences(number.who, earlier)]
+    if number.checks_now:  # others' corrected starts do not cover a lone change of the present
+        apart += differences(present_shares(number.who), [*map(present_shares, earlier)])
+    return len(number.who) >= FEWEST and all(not alone or len(alone) >= FEWEST for alone in apart)
+
+
+def present_shares(shares: Shares) -> Shares:
+    """Return what each company brought to the present value of a figure."""
+    return {id: each[1:] if isinstance(each, list) else None for id, each in shares.items()}
 
 
 def is_start_disclosed(number: ReportNumber, earlier: Mapping[str, Sequence[Shares]]) -> bool:

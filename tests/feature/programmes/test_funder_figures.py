@@ -77,3 +77,20 @@ def test_the_start_is_told_again_of_the_same_companies(
     spring = made(app, browser, session, programme, to_on="2025-06-30")
     browser.fill("programmes.funder_report", {"comment": "", "is_final": "y"}, id=spring.id)
     assert in_workbook(browser, made(app, browser, session, programme), figure) == (6, 15)
+
+
+def test_corrected_starts_do_not_hide_that_one_company_alone_has_moved(
+    app, browser, session, programme, places, figure, tell
+):
+    for place in places[:3]:
+        for month, jobs in ((3, 2), (5, 3)):
+            tell(place, month, jobs)
+    spring = made(app, browser, session, programme, to_on="2025-06-30")
+    browser.fill("programmes.funder_report", {"comment": "", "is_final": "y"}, id=spring.id)
+    for place in places[:2]:
+        tell(place, 2, 1)
+    tell(places[2], 11, 43)
+    year = made(app, browser, session, programme)
+    assert "4 → 49" in browser.get("programmes.funder_report", id=year.id).text
+    assert 49 not in in_workbook(browser, year, figure)
+    assert in_workbook(browser, spring, figure) == (6, 9)

@@ -71,6 +71,13 @@ def test_the_start_is_kept_back_but_not_in_what_was_handed_over_with_it(checks_s
     assert is_start_disclosed(year, {spring.start.key: [spring.start.who]}) is told
 
 
+@pytest.mark.parametrize(("checks_now", "told"), [(True, False), (False, True)])
+def test_a_lone_change_is_kept_back_but_not_in_what_was_handed_over_with_it(checks_now, told):
+    spring = {id: [1, 2] for id in "abc"}
+    year = number({"a": [0, 2], "b": [0, 2], "c": [1, 9]}, before=1, checks_now=checks_now)
+    assert is_disclosed(year, [spring]) is told
+
+
 def test_a_part_that_is_not_told_cannot_be_worked_out_from_the_others():
     """Earlier reports keep the second part back, and the third is nothing at all."""
     numbers = [counted("all", "abcdef"), counted("0", "abcdef", "all"), counted("1", "", "all")]
