@@ -15,7 +15,8 @@ BELONGING = N_("You get this because you belong to %(applicant)s, which applies.
 OPEN = Sentence(N_("Open the application"))
 GO_ON = Sentence(N_("Go on with the application"))
 CONTACT = Sentence(N_("You get this because you answer for this call."))
-NO_CONTACT = Sentence(N_("You get this because nobody on the team answers for this call any more."))
+#: The same whether the contact has left or has a conflict of interest, so that it tells of neither.
+NO_CONTACT = Sentence(N_("You get this because you work on programmes."))
 
 
 def whom_to_ask(call: Call) -> dict[str, object]:
@@ -27,7 +28,7 @@ def whom_to_ask(call: Call) -> dict[str, object]:
 
 
 def why_contact(call: Call, person: Person) -> Sentence:
-    """Say why somebody on the team reads of a call: they answer for it, or nobody does."""
+    """Say why somebody on the team reads of a call: they answer for it, or all of them read it."""
     return CONTACT if person.id == call.contact_id else NO_CONTACT
 
 

@@ -153,7 +153,7 @@ def test_the_team_is_told_once_the_contact_has_left_it(
     browser.fill("programmes.decline_offer", id=application.id)
     letter = session.scalars(select(OutgoingMail)).one()
     assert letter.recipient == colleague.email
-    assert "nobody on the team answers for this call any more" in letter.text
+    assert "You get this because you work on programmes." in letter.text
 
 
 def test_a_company_that_is_in_the_cohort_already_takes_no_second_place(
