@@ -155,3 +155,10 @@ def test_a_page_of_somebody_blocked_is_not_there(browser, session, world):
     assert "Set-Cookie" not in browser.response.headers
     kari.state = PersonState.BLOCKED
     browser.get("members.somebody", id=kari.id, expect=404)
+
+
+def test_the_choice_says_who_gets_the_address_all_the_same(browser, make):
+    browser.sign_in(make.Person())
+    page = browser.get("members.shown").main.text
+    assert "the other side in mentoring or in a request for help" in page
+    assert "Your name also stands with a role" in page

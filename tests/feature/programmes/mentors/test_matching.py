@@ -141,3 +141,11 @@ def test_a_company_that_comes_back_gets_no_mentor_who_has_not_said_yes_again(
     browser.fill("mentors.invite", {"email": ola.email, "language": "en"})
     browser.fill("programmes.readmit", {"reason": "They stay."}, id=place.id)
     assert mentoring.ended_on is not None
+
+
+def test_the_address_of_who_is_responsible_is_for_the_mentor_and_not_for_colleagues(
+    browser, make, mentoring, company, ola, founder
+):
+    browser.sign_in(make.colleague(company, "member"))
+    page = browser.get("mentors.mentoring", id=mentoring.id).text
+    assert (founder.name in page, founder.email in page, ola.email in page) == (True, False, True)
