@@ -9,6 +9,7 @@ from sqlalchemy import select
 from portal.core.dates import months_after
 from portal.extensions import db
 from portal.governance.bodies import jobs
+from portal.governance.bodies.service import departures
 from portal.members.merges import service as merges
 from portal.members.privacy import erasure, inactive_accounts
 from portal.models import PORTAL, BodySeat, OutgoingMail, Person, RequestState
@@ -105,3 +106,24 @@ def test_who_is_blocked_does_not_hear_that_their_seat_was_ended(browser, session
     browser.send("governance.end_seat", id=seat.id)
     session.rollback()
     assert session.scalars(select(OutgoingMail)).all() == []
+
+
+@pytest.mark.parametrize(("state", "letters"), [("active", 1), ("blocked", 0)])
+def test_who_is_blocked_does_not_hear_that_their_seat_ended_with_their_job(
+    session, make, state, letters
+):
+    seat = make.BodySeat(person__state=state, organisation=make.Organisation())
+    session.commit()
+    with transaction():
+        departures.end_with_affiliation(seat.person_id, seat.organisation_id, now=days(0))
+    assert kept(session, seat).awaits_successor
+    assert session.query(OutgoingMail).filter_by(person_id=seat.person_id).count() == letters
+
+
+def test_who_is_blocked_is_not_asked_to_accept_the_rules_for_rivals(browser, session, make):
+    body = make.Body(kind="working_group")
+    seats = [make.BodySeat(body=body, person__state=state) for state in ("active", "blocked")]
+    browser.sign_in(make.staff("membership"))
+    browser.fill("governance.edit_body", {"rivals": "y"}, slug=body.slug)
+    session.rollback()
+    assert session.scalars(select(OutgoingMail.person_id)).all() == [seats[0].person_id]

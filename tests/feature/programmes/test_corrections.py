@@ -10,6 +10,7 @@ from portal.models import (
     Answer,
     ApplicationRevision,
     ApplicationState,
+    ConflictState,
     FormState,
     FormVersion,
     OutgoingMail,
@@ -321,3 +322,24 @@ def test_staff_read_how_any_two_versions_differ(browser, another_browser, sent, 
     page = another_browser.get("programmes.versions", id=sent.id, before=2, after=2)
     assert "Both versions say the same." in page.text
     another_browser.get("programmes.versions", id=sent.id, before="x", after=99)
+
+
+@pytest.mark.parametrize(
+    ("state", "hears"), [(ConflictState.CLEARED, True), (ConflictState.UPHELD, False)]
+)
+def test_who_asked_for_a_correction_hears_of_it_unless_a_conflict_came_between(
+    browser, another_browser, session, make, sent, team, state, hears
+):
+    sent.state, sent.call.closes_at = ApplicationState.IN_REVIEW, days(-1)
+    another_browser.sign_in(team)
+    page = another_browser.get("programmes.reopen", id=sent.id)
+    given = {
+        "sections": page.select_one("input[name=sections]")["value"],
+        "request": "What do you make?",
+        "until": f"{days(3):%Y-%m-%d}T12:00",
+    }
+    another_browser.fill("programmes.reopen", given, id=sent.id)
+    make.ConflictOfInterest(application=sent, person=team, state=state, judged_at=days(0))
+    correct(browser, sent, short="We make cocoa")
+    browser.fill("programmes.send", {"confirm": "y"}, id=sent.id)
+    assert (team.email in dict(mails(session))) is hears

@@ -177,6 +177,19 @@ def test_a_deputy_votes(browser, session, make, strime, ballot):
     browser.fill("governance.name_deputy", {"colleague": str(colleague.id)}, expect=409, **where)
 
 
+@pytest.mark.parametrize(("state", "letters"), [("active", 2), ("blocked", 1)])
+def test_a_deputy_who_is_blocked_does_not_hear_of_the_next(
+    browser, session, make, strime, ballot, state, letters
+):
+    cai, dag = (make.colleague(strime, "member") for _each in range(2))
+    where = {"id": ballot.id, "slug": "strime"}
+    browser.sign_in(make.colleague(strime))
+    browser.fill("governance.name_deputy", {"colleague": str(cai.id)}, **where)
+    cai.state = state
+    browser.fill("governance.name_deputy", {"colleague": str(dag.id)}, **where)
+    assert session.query(OutgoingMail).filter_by(person_id=cai.id).count() == letters
+
+
 def test_an_organisation_hears_that_its_deputy_has_left(browser, session, make, strime, ballot):
     head, cai = make.colleague(strime), make.colleague(strime, "member", name="Cai")
     where = {"id": ballot.id, "slug": "strime"}

@@ -3,7 +3,8 @@
 import pytest
 from sqlalchemy import select
 
-from portal.models import Affiliation, InterviewTime, OutgoingMail
+from portal.models import Affiliation, ConflictState, InterviewTime, OutgoingMail
+from tests.factories import days
 
 TIMES = {
     "starts_at": "2040-01-01T10:00", "minutes": "30", "number": "2", "place": "Room 2",
@@ -99,3 +100,17 @@ def test_who_waits_for_a_time_hears_when_there_are_some(browser, session, read, 
         time.application_id = None if number else invited[0][0].id
     browser.send("programmes.interview_times", TIMES, id=read.stage.id)
     assert count_letters() == [1, 2]
+
+
+def test_a_contact_with_a_conflict_does_not_hear_of_the_time(
+    browser, session, make, invited, team, colleague
+):
+    [(application, founder), _other] = invited
+    application.call.contact, time = team, session.scalars(select(InterviewTime)).first()
+    make.ConflictOfInterest(
+        application=application, person=team, state=ConflictState.UPHELD, judged_at=days(0)
+    )
+    browser.sign_in(founder)
+    browser.fill("programmes.take_interview_time", {"time_id": time.id}, id=application.id)
+    readers = session.scalars(select(OutgoingMail.person_id)).all()
+    assert (team.id in readers, colleague.id in readers) == (False, True)
