@@ -115,7 +115,7 @@ def begin(*, writing: bool) -> None:
     db.session.connection(execution_options={"writing": writing})
 
 
-def take_turns(name: str) -> None:
+def lock_by_name(name: str) -> None:
     """Wait until no other transaction under this name is left. On SQLite all writers do.
 
     Call it before anything else is locked, so that whoever waits here holds up nobody.

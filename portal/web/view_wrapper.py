@@ -11,7 +11,7 @@ from portal.core.errors import Clash, Mistake, TooOften
 from portal.extensions import db
 from portal.platform import outages
 from portal.platform.auth.who import find_actor, forget_rights, touch
-from portal.platform.database import begin, take_turns
+from portal.platform.database import begin, lock_by_name
 from portal.web import confirmation, form_rates, unsent_forms
 from portal.web.forms.form import Form
 from portal.web.forms.uploads import discard_files, store_files
@@ -131,8 +131,8 @@ class Visit:
             if self.form is not None:
                 store_files(self.form)  # while no transaction waits for the store
             begin(writing=True)
-            if token := request.form.get("csrf_token"):
-                take_turns(request.path + token)  # the second half of a double click sees the first
+            if token := request.form.get("csrf_token"):  # a double click's second half waits here
+                lock_by_name(request.path + token)
             subjects = self.again(*self.seen) if self.again else self.enter(**self.address)
             response = self.answer(subjects)
             if response.status_code < 400:

@@ -70,8 +70,7 @@ def report_number(
         who={str(id): [each.before, each.now] for id, each in changes.items()},
         asked=companies,
         public=False,
-        checks_start=True,
-        checks_now=True,
+        checks_ends=True,
     )
 
 

@@ -20,8 +20,8 @@ class ReportNumber:
     Sums of money and figures are in hundredths, and None where nobody entered any. A figure has a
     name of its own, perhaps a value `before`, and says how many companies were `asked` for it both
     times. What is `public` says nothing that the names and the aid do not say too. Numbers that are
-    `part_of` another add up to it. With `checks_start` the value before is a total of its own, and
-    with `checks_now` the present one; reports that were handed over without them stay as they were.
+    `part_of` another add up to it. With `checks_ends` the value before and the present one are
+    each a total of their own; reports that were handed over without it stay as they were.
     """
 
     key: str
@@ -33,15 +33,14 @@ class ReportNumber:
     who: Shares = field(default_factory=dict)
     part_of: str = ""
     asked: int = 0
-    checks_start: bool = False
-    checks_now: bool = False
+    checks_ends: bool = False
 
     @property
     def start(self) -> "ReportNumber":
         """The value of a figure at the start, with what each company brought to that."""
         who = {id: each[:1] if isinstance(each, list) else None for id, each in self.who.items()}
         key = f"{self.key}.start"
-        return replace(self, key=key, value=self.before, before=None, who=who, checks_now=False)
+        return replace(self, key=key, value=self.before, before=None, who=who, checks_ends=False)
 
     @classmethod
     def of(cls, stored: Mapping[str, Any]) -> "ReportNumber":
@@ -82,7 +81,7 @@ def is_disclosed(number: ReportNumber, earlier: Sequence[Shares]) -> bool:
     if number.public or not number.who:
         return True
     apart = [*differences(number.who, earlier)]
-    if number.checks_now:  # others' corrected starts do not cover a lone change of the present
+    if number.checks_ends:  # others' corrected starts do not cover a lone change of the present
         apart += differences(present_shares(number.who), [*map(present_shares, earlier)])
     return len(number.who) >= FEWEST and all(not alone or len(alone) >= FEWEST for alone in apart)
 
@@ -97,7 +96,7 @@ def is_start_disclosed(number: ReportNumber, earlier: Mapping[str, Sequence[Shar
 
     Starts stay as they are while the rest moves, so two reports may differ by one newcomer's alone.
     """
-    if number.before is None or not number.checks_start:
+    if number.before is None or not number.checks_ends:
         return True
     return is_disclosed(number.start, earlier.get(number.start.key, ()))
 

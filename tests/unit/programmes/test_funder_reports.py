@@ -63,18 +63,18 @@ def test_figures_do_not_add_up_over_totals():
     assert is_disclosed(number(told), [told, told])
 
 
-@pytest.mark.parametrize(("checks_start", "told"), [(True, False), (False, True)])
-def test_the_start_is_kept_back_but_not_in_what_was_handed_over_with_it(checks_start, told):
+@pytest.mark.parametrize(("checks_ends", "told"), [(True, False), (False, True)])
+def test_the_start_is_kept_back_but_not_in_what_was_handed_over_with_it(checks_ends, told):
     spring = number({id: [1, 2] for id in "abc"}, before=3)
-    year = number({id: [1, 3] for id in "abcd"}, before=4, checks_start=checks_start)
+    year = number({id: [1, 3] for id in "abcd"}, before=4, checks_ends=checks_ends)
     assert is_disclosed(year, [spring.who])
     assert is_start_disclosed(year, {spring.start.key: [spring.start.who]}) is told
 
 
-@pytest.mark.parametrize(("checks_now", "told"), [(True, False), (False, True)])
-def test_a_lone_change_is_kept_back_but_not_in_what_was_handed_over_with_it(checks_now, told):
+@pytest.mark.parametrize(("checks_ends", "told"), [(True, False), (False, True)])
+def test_a_lone_change_is_kept_back_but_not_in_what_was_handed_over_with_it(checks_ends, told):
     spring = {id: [1, 2] for id in "abc"}
-    year = number({"a": [0, 2], "b": [0, 2], "c": [1, 9]}, before=1, checks_now=checks_now)
+    year = number({"a": [0, 2], "b": [0, 2], "c": [1, 9]}, before=1, checks_ends=checks_ends)
     assert is_disclosed(year, [spring]) is told
 
 
