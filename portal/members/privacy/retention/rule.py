@@ -114,8 +114,13 @@ def count(rule: Rule, *, now: datetime) -> int:
 
 
 def clear_batch(rule: Rule, *, now: datetime) -> int:
-    """Clear some of what is due by a rule. Return how much."""
-    keys = db.session.scalars(rule.due(now=now).limit(BATCH)).all()
+    """Clear some of what is due by a rule. Return how much.
+
+    The rows are locked as they are listed: of one that somebody is changing, the database waits
+    for the change and asks again whether it is due.
+    """
+    due = rule.due(now=now).limit(BATCH)
+    keys = db.session.scalars(due.with_for_update(of=due.selected_columns[0])).all()
     if keys:
         rule.clear(keys, now=now)
     return len(keys)
