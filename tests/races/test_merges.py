@@ -8,12 +8,14 @@ import pytest
 from sqlalchemy import select
 
 from portal.core import clock
+from portal.core.errors import Refused
 from portal.extensions import db
 from portal.members.merges import service
 from portal.members.organisations.service import affiliations
 from portal.models import Affiliation, AffiliationRole, MergeRecord, Organisation, Person
 from portal.platform.database import begin, separate_transaction, transaction
 from tests.races.concurrency import Race, load_actor, no_patch
+from tests.support.overlaps import meanwhile
 
 pytestmark = pytest.mark.both_databases
 
@@ -117,3 +119,16 @@ def test_without_the_lock_a_role_is_given_to_an_account_that_is_no_more(session,
     outcomes = race([(approve, staff[0]), (give, staff[1], lost, firm.id)], looked_too_early)
     assert outcomes == ["given", "merged"]
     assert (lost, AffiliationRole.ADMINISTRATOR) in in_force(session)
+
+
+@pytest.mark.on_postgresql
+def test_no_role_is_given_in_an_organisation_that_is_merged_meanwhile(app, session, make):
+    kept, lost, person = make.Organisation().id, make.Organisation().id, make.Person().id
+    first, second = (make.staff("membership").id for _each in range(2))
+    pair = {"kept_organisation_id": kept, "lost_organisation_id": lost}
+    session.add(MergeRecord(**pair, counted={}, moved={}, reason="So.", proposed_by_id=first))
+    session.commit()
+    giving = meanwhile(app, lambda: give(first, person, lost), after=(service, "lock_rows"))
+    with pytest.raises(Refused, match="part of another"), app.app_context(), giving:
+        approve(second)
+    assert in_force(session) == set()

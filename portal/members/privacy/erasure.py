@@ -79,6 +79,8 @@ def erase(row: PrivacyRequest, answer: str, *, actor: Actor, now: datetime) -> b
     if waits and not still_counts(row.checked_by_id, policy.handles, row, now=now):
         check_anew(row, actor=actor, now=now)
         return False
+    for place in requests.live_affiliations(row.person_id):
+        affiliations.lock(place.organisation_id)  # before the person, as when a role is given
     person = db.session.get_one(Person, row.person_id, with_for_update=True)
     if reason := reason_against_erasure(person, now=now):
         raise Refused(reason)

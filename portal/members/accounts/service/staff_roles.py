@@ -38,7 +38,9 @@ def give_grant(person: Person, role: StaffRole, *, actor: Actor, now: datetime) 
     """Give somebody a role in the staff. Their sessions keep to the limits of staff from now on."""
     if actor is not PORTAL and not policy.administrator(actor):
         raise NotAllowed
-    if person.state is not PersonState.ACTIVE:
+    state = select(Person.state).where(Person.id == person.id)  # waits for an erasure or a merge
+    locked = state.with_for_update(read=True, key_share=True)
+    if db.session.scalar(locked) is not PersonState.ACTIVE:
         raise Refused(BLOCKED)
     if has_role(person, role):
         raise Refused(HAS_IT)

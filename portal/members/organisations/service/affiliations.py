@@ -33,6 +33,7 @@ from portal.models.members.people import is_notified
 from portal.platform import audit, mail, signals
 from portal.platform.audit import About
 from portal.platform.auth.who import actor_of
+from portal.platform.newcomers import BLOCKED
 from portal.platform.organisations import people_to_notify
 
 LAST = Sentence(
@@ -41,6 +42,7 @@ LAST = Sentence(
 )  # fmt: skip
 ENDED = Sentence(N_("This role has ended already."))
 MERGED = Sentence(N_("This account became a part of another one of the same person."))
+ORGANISATION_MERGED = Sentence(N_("This organisation has become a part of another."))
 SAME = Sentence(N_("This person has that role already."))
 
 
@@ -52,10 +54,20 @@ def lock(organisation_id: UUID) -> None:
 
 
 def require_not_merged(person_id: UUID) -> None:
-    """Refuse to give a role to an account that became a part of another, now or meanwhile."""
-    there = select(Person.id).where(Person.id == person_id, Person.merged_into_id.is_(None))
-    if not db.session.scalar(there.with_for_update(read=True, key_share=True)):
+    """Refuse to give a role to an account that was merged or erased, now or meanwhile."""
+    ends = select(Person.merged_into_id, Person.pseudonymised_at).where(Person.id == person_id)
+    person = db.session.execute(ends.with_for_update(read=True, key_share=True)).one()
+    if person.merged_into_id:
         raise Refused(MERGED)
+    if person.pseudonymised_at:
+        raise Refused(BLOCKED)
+
+
+def lock_unmerged(organisation_id: UUID) -> None:
+    """Lock an organisation; refuse one that became a part of another, now or meanwhile."""
+    into = select(Organisation.merged_into_id).where(Organisation.id == organisation_id)
+    if db.session.scalar(into.with_for_update()):
+        raise Refused(ORGANISATION_MERGED)
 
 
 def live_affiliation(person_id: UUID, organisation_id: UUID) -> Affiliation | None:
@@ -79,7 +91,7 @@ def grant(
     now: datetime,
 ) -> Affiliation:
     """Give somebody a role, replacing one they may have. The caller checks rights."""
-    lock(organisation.id)
+    lock_unmerged(organisation.id)
     require_not_merged(person.id)
     before = live_affiliation(person.id, organisation.id)
     if before:
