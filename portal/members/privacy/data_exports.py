@@ -103,7 +103,10 @@ def write_export(id: UUID) -> None:
         for number, holding in enumerate(personal_data.exported_categories(), start=1):
             enclose_rows(archive, holding, whose, *merged)
             with transaction():
-                db.session.get_one(PersonalExport, id).handled = number
+                row = db.session.get(PersonalExport, id, with_for_update=True)
+                if row is None:  # its owner was erased meanwhile
+                    return
+                row.handled = number
         left_out = enclose_files(archive, whose, *merged)
         archive.writestr("README.txt", read_me(language, left_out))
     finish_export(id, content.getvalue())
@@ -174,8 +177,8 @@ def finish_export(id: UUID, content: bytes) -> None:
         Upload(content=content, name=f"data-{now:%Y-%m-%d}.zip", media_type="application/zip")
     )
     with transaction():
-        row = db.session.get_one(PersonalExport, id, with_for_update=True)
-        if row.state is not ExportState.WAITING:
+        row = db.session.get(PersonalExport, id, with_for_update=True)
+        if row is None or row.state is not ExportState.WAITING:
             jobs.enqueue(files.DISCARD, {"key": upload.key})
             return
         stored_file = files.keep(upload, owner_type="personal_export", owner_id=row.id, actor=None)

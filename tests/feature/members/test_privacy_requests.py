@@ -9,10 +9,12 @@ import pytest
 from sqlalchemy import func, select
 
 from portal.core import clock
+from portal.members.privacy import data_exports
 from portal.models import (
     AuditEvent,
     ConsentEvent,
     ExportState,
+    Job,
     Page,
     PageRevision,
     PersonalExport,
@@ -21,6 +23,7 @@ from portal.models import (
     StoredFile,
 )
 from portal.platform import files, jobs
+from portal.platform.database import transaction
 from tests.factories.members import LONG_AGO, today
 from tests.feature.members.conftest import PASSWORD
 from tests.support.browser import Browser
@@ -219,6 +222,29 @@ def test_a_copy_is_gone_after_seven_days_bytes_and_all(app, at, browser, session
     assert only(session, PersonalExport).state is ExportState.GONE
     with app.app_context():
         assert key not in set(files.every_key())
+
+
+@pytest.mark.parametrize("step", ["enclose_rows", "read_me"])
+def test_nothing_stays_of_a_copy_whose_owner_is_erased_while_it_is_made(
+    app, browser, session, make, monkeypatch, step
+):
+    person = make.Person()
+    id, original = person.id, getattr(data_exports, step)
+    browser.sign_in(person)
+    browser.send("members.ask_for_copy")
+
+    def erase_first(*given):
+        with transaction():
+            data_exports.forget_all(id)
+        return original(*given)
+
+    monkeypatch.setattr(data_exports, step, erase_first)
+    with app.app_context():
+        before = set(files.every_key())
+        while jobs.run_one():
+            pass
+        assert set(files.every_key()) == before
+    assert session.scalar(select(Job.error).where(Job.name == data_exports.MAKE)) == ""
 
 
 def test_a_copy_needs_a_fresh_proof(app, session, make):
