@@ -45,9 +45,11 @@ def remind_of_start(delegate: Delegate, *, now: datetime) -> bool:
 
     Returns whether a letter was written.
     """
-    lock_event(delegate.event_id)
+    event = lock_event(delegate.event_id)
     db.session.refresh(delegate)
-    rule = f"{due.START_RULE}:{delegate.event.starts_at:%Y-%m-%d}"  # anew when the event moves
+    if event.starts_at > now + rules.STARTS_SOON:  # moved meanwhile
+        return False
+    rule = f"{due.START_RULE}:{event.starts_at:%Y-%m-%d}"  # anew when the event moves
     if delegate.state not in due.EXPECTANT or was_reminded(delegate.id, rule):
         return False
     db.session.add(Reminder(subject_id=delegate.id, rule=rule, sent_at=now))
@@ -61,6 +63,8 @@ def remind_of_closing(event: Event, *, now: datetime) -> bool:
     """Remind coordinators and staff that registration closes. Returns whether it was time."""
     lock_event(event.id)
     if event.state is not EventState.PUBLISHED or now >= event.registration_closes_at:
+        return False
+    if event.registration_closes_at > now + rules.CLOSING_SOON:  # extended meanwhile
         return False
     rule = f"{due.CLOSING_RULE}:{event.registration_closes_at:%Y-%m-%d}"  # one for each day
     if was_reminded(event.id, rule):

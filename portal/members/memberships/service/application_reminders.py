@@ -65,7 +65,8 @@ def lock_due(id: UUID) -> MembershipApplication:
 def remind(id: UUID, *, now: datetime) -> None:
     """Remind the applicants of a question, once."""
     row = lock_due(id)
-    if row.answer_by is None or row.answer_by <= now or row.reminded_at is not None:
+    is_near = row.answer_by is not None and now < row.answer_by <= now + REMIND
+    if not is_near or row.reminded_at is not None:
         return
     row.reminded_at = now
     mail.queue(*applications.question_reminder(row, applicant_recipients(row)))

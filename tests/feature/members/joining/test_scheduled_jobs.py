@@ -5,7 +5,9 @@ from datetime import datetime, timedelta
 from sqlalchemy import func, select
 
 from portal.core import clock
+from portal.members.memberships import jobs
 from portal.members.memberships.jobs import look_after_applications
+from portal.members.memberships.service import application_reminders
 from portal.models import AuditEvent, JoiningState, MembershipApplication, OutgoingMail
 from tests.factories.members import today
 
@@ -54,6 +56,14 @@ def test_after_its_last_day_the_application_is_taken_as_withdrawn(
 def test_with_time_left_nothing_happens(app, session, open_question, letters):
     row = sweep(app, session)
     assert (row.state, letters("kari@nordlys.example")) == (JoiningState.ASKED, [])
+
+
+def test_a_question_that_was_asked_anew_after_the_list_was_read_keeps_its_reminder(
+    app, session, open_question, letters, monkeypatch
+):
+    id = open_question.id
+    monkeypatch.setattr(jobs, "ROUNDS", [(lambda now: [id], application_reminders.remind)])
+    assert (sweep(app, session).reminded_at, letters("kari@nordlys.example")) == (None, [])
 
 
 def test_what_was_put_off_comes_back_on_its_day(app, session, submission):
