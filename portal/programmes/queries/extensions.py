@@ -101,13 +101,15 @@ def lock_extension(call: Call, organisation_id: UUID) -> DeadlineExtension | Non
 
 
 def lapsed_application(call: Call, organisation_id: UUID) -> Application | None:
-    """Return the draft that an organisation did not send in time, if it has one."""
+    """Return the draft that an organisation did not send in time, locked, if it is still kept."""
     statement = select(Application).where(
         Application.call_id == call.id,
         Application.organisation_id == organisation_id,
         Application.state == ApplicationState.LAPSED,
+        Application.cleared_at.is_(None),
     )
-    return db.session.scalar(statement.order_by(Application.id.desc()).limit(1))
+    last = statement.order_by(Application.id.desc()).limit(1)
+    return db.session.scalar(last.with_for_update(of=Application))
 
 
 def earlier_application(call: Call, organisation_id: UUID) -> Application | None:

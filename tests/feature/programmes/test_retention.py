@@ -25,9 +25,11 @@ from portal.models import (
 )
 from portal.platform import jobs, language
 from portal.platform.database import transaction
+from portal.programmes.service import extensions
 from tests.factories.base import days
 from tests.feature.programmes.records import actions
 from tests.feature.programmes.test_answers_files import pdf, send_file
+from tests.support.places import EventActions, reload
 
 SECRET = "Hemmelig sjokolade"
 AFTER_A_YEAR = timedelta(days=400)
@@ -235,3 +237,15 @@ def test_no_note_is_kept_about_an_application_that_was_cleared(app, browser, ses
     page = browser.send("programmes.notes", {"note": SECRET}, id=ended.id, expect=409)
     assert "The messages about this application are deleted" in page.text
     assert session.scalars(select(ApplicationMessage)).all() == []
+
+
+def test_more_time_opens_no_draft_that_was_cleared(app, session, draft, team):
+    end(session, draft, ApplicationState.LAPSED)
+    assert clear(app) == 1
+    more = {"until": days(5), "reason": "They ask again.", "by": team}
+    EventActions(app, session)(
+        lambda call, **given: extensions.extend(call, reload(draft.organisation), **given),
+        draft.call,
+        **more,
+    )
+    assert draft.state is ApplicationState.LAPSED
