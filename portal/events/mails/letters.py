@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from portal.core import clock
 from portal.core.wording import N_, Bilingual, InZone, Sentence
 from portal.events.presentation.calendars import delegate_entry
-from portal.events.queries.delegates import is_given_up, owners_of
+from portal.events.queries.delegates import is_blocked, is_given_up, owners_of
 from portal.events.queries.events import contact_of
 from portal.events.rules import link_purpose, offers_end, purpose_of
 from portal.models import (
@@ -14,7 +14,6 @@ from portal.models import (
     Delegate,
     DelegateState,
     Event,
-    PersonState,
     UnconfirmedRegistration,
 )
 from portal.platform import language, mail, tokens
@@ -143,11 +142,6 @@ def to_delegate(delegate: Delegate, words: Words, *, values: Mapping[str, object
         why=YOURS if delegate.state in ACTIVE_STATES else WERE,
         entry=entry_for(delegate) if words.with_entry else None,
     )
-
-
-def is_blocked(delegate: Delegate) -> bool:
-    """Tell whether the holder of a place has an account that is blocked."""
-    return delegate.person is not None and delegate.person.state is PersonState.BLOCKED
 
 
 def to_holder(delegate: Delegate, words: Words, *, values: Mapping[str, object]) -> list[Letter]:

@@ -9,9 +9,9 @@ from portal.events.mails.letters import (
     Words,
     about,
     about_event,
-    is_blocked,
     to_delegate,
 )
+from portal.events.queries.delegates import is_blocked
 from portal.models import Delegate, DelegateState, Person, Registration
 from portal.platform import mail
 from portal.platform.mail import Letter

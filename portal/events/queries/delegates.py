@@ -25,6 +25,7 @@ from portal.models import (
     FormerDelegate,
     Organisation,
     Person,
+    PersonState,
     Registration,
     TicketType,
     UnconfirmedRegistration,
@@ -171,7 +172,7 @@ def offered_delegate(token: str, *, actor: Actor | None) -> Delegate:
     whole = joinedload(Delegate.event).joinedload(Event.contact), joinedload(Delegate.ticket)
     query = select(Delegate).where(Delegate.id == UUID(key)).options(*whole)
     delegate = present(db.session.scalar(query))
-    if not tokens.is_signed(token, purpose=purpose_of(delegate)):
+    if not tokens.is_signed(token, purpose=purpose_of(delegate)) or is_blocked(delegate):
         raise Missing
     if is_given_up(delegate):
         raise Refused(GIVEN_UP)
@@ -182,6 +183,11 @@ def vacant_among(delegates: Collection[Delegate]) -> set[UUID]:
     """Return which of some places are vacant."""
     ids = [delegate.id for delegate in delegates]
     return set(db.session.scalars(select(Delegate.id).where(Delegate.id.in_(ids), IS_VACANT)))
+
+
+def is_blocked(delegate: Delegate) -> bool:
+    """Tell whether the holder of a place has an account that is blocked."""
+    return delegate.person is not None and delegate.person.state is PersonState.BLOCKED
 
 
 def is_given_up(delegate: Delegate) -> bool:
@@ -208,6 +214,8 @@ def registration_by_link(token: str, *, actor: Actor | None) -> Delegate | Uncon
             raise Refused(GIVEN_AWAY)
         raise Missing
     delegate = delegate or find_registered(row.event_id, row.email)
+    if delegate and is_blocked(delegate):
+        raise Missing
     if delegate and is_given_up(delegate):
         raise Refused(GIVEN_UP)
     return delegate or row

@@ -11,8 +11,7 @@ from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.events.audit_actions import EventAction
 from portal.events.mails import delegates as letters
-from portal.events.mails.letters import is_blocked
-from portal.events.queries.delegates import is_given_up
+from portal.events.queries.delegates import is_blocked, is_given_up
 from portal.events.service.events import require_staff
 from portal.events.service.reminders import was_reminded
 from portal.extensions import db

@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 
+from portal.events.mails.letters import link_token, offer_token
 from portal.events.service import delegates, events, messages
 from tests.feature.events.places.test_places_events import moved, work
 
@@ -39,3 +40,20 @@ def test_they_get_no_link_that_takes_a_place_without_signing_in(actions, make, e
     waiting = make.delegate(ticket, "waitlisted", person=ola, email=ola.email)
     actions(delegates.cancel, first, reason="No room.", by=staff)
     assert (actions.states(waiting), actions.letters_to(ola.email)) == (["offered"], [])
+
+
+@pytest.mark.parametrize(
+    ("endpoint", "sign", "answer"),
+    [
+        ("events.answer_offer", offer_token, "accept"),
+        ("events.registration_by_link", link_token, "withdraw"),
+    ],
+)
+def test_links_of_earlier_letters_work_no_more(
+    actions, app, browser, make, ticket, ola, endpoint, sign, answer
+):
+    delegate = make.delegate(ticket, "offered", person=ola, email=ola.email)
+    with app.app_context():
+        token = sign(delegate)
+    browser.send(endpoint, {"answer": answer}, token=token, expect=404)
+    assert actions.states(delegate) == ["offered"]
