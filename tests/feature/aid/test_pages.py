@@ -24,6 +24,7 @@ from portal.models import (
 )
 from portal.platform.language import in_language
 from tests.factories import days
+from tests.factories.members import today
 
 
 @pytest.fixture
@@ -246,9 +247,7 @@ def test_a_grant_is_registered_and_taken_back(browser, session, make, company, s
     assert lines == [20_000_00, -5_000_00]
     account = browser.get("aid.account", slug="fjordlyd").select_one("tbody").text
     assert "Taken back on" in account
-    assert (
-        str(clock.now().year) in account.partition("Taken back on")[2].partition(": Left early")[0]
-    )
+    assert str(today().year) in account.partition("Taken back on")[2].partition(": Left early")[0]
     assert scheme.name_en in account
 
 

@@ -270,7 +270,7 @@ def test_the_office_is_asked_for_the_review_of_the_last_year(office, make):
 
 
 def test_a_year_has_one_review(office, make, session):
-    strategy = make.Strategy()
+    strategy = make.Strategy(first_year=today().year, last_year=today().year + 3)
     review = {"text_en": "Much was done.", "year": str(today().year)}
     office.fill("governance.write_review", review, id=strategy.id)
     again = office.fill("governance.write_review", review, id=strategy.id, expect=422)

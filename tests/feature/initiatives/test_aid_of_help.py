@@ -70,7 +70,8 @@ def test_what_was_delivered_is_put_right_with_its_aid_and_its_benefit(
         browser.sign_in(expert.person, now=NOW + timedelta(days=days_later))
         page = browser.get("initiatives.help_request", id=id)
         assert ("Put it right" in page.text) is is_offered
-    browser.fill("initiatives.correct", {"quantity": "9", "was_all": "y"}, id=id, expect=409)
+    late = {"quantity": "9", "was_all": "y", "delivered_on": only(session).delivered_on.isoformat()}
+    browser.send("initiatives.correct", late, id=id, expect=409)
 
 
 def test_earlier_aid_is_confirmed_by_the_programme_team_before_a_yes(

@@ -87,6 +87,13 @@ def test_every_rule_is_known_and_only_the_harmless_run_at_night():
     assert {rule.key: rule.nightly for rule in rules_retention.RULES} == RULES
 
 
+@pytest.mark.both_databases
+def test_every_rule_can_lock_what_it_lists(app):
+    with app.app_context(), transaction():
+        cleared = [rule_retention.clear_batch(each, now=ago(0)) for each in rules_retention.RULES]
+    assert cleared == [0] * len(RULES)
+
+
 def test_what_is_old_goes_and_what_is_not_stays(app, admin, session, make):
     someone = make.Person()
     for days in (100, 10):

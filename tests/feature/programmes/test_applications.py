@@ -1,6 +1,6 @@
 """An application from its draft to the receipt, as its people go through it."""
 
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from hashlib import sha256
 
 import pytest
@@ -15,6 +15,7 @@ from portal.models import (
     OutgoingMail,
 )
 from tests.factories.base import days
+from tests.factories.members import today
 from tests.support.statements import recorded_statements
 
 
@@ -82,7 +83,7 @@ def test_a_complete_draft_is_sent_frozen_and_confirmed_by_mail(
 
     browser.fill("programmes.send", {"confirm": "y"}, id=complete.id)
 
-    year = datetime.now(UTC).year
+    year = today().year
     assert complete.state is ApplicationState.SUBMITTED
     assert complete.reference == f"APP-{year}-0001"
     revision = session.scalar(select(ApplicationRevision))

@@ -24,6 +24,7 @@ from portal.programmes import jobs
 from portal.programmes.presentation.funder_reports import explain_number
 from portal.programmes.rules.funder_reports import ReportNumber
 from tests.factories import days
+from tests.factories.members import today
 from tests.feature.programmes.report_data import YEAR, at, made, make_year
 
 
@@ -61,7 +62,7 @@ def test_every_number_is_that_of_the_records(app, browser, session, programme, y
     report = made(app, browser, session, programme)
     assert report.state is ReportState.DRAFT
     made_at = browser.get("programmes.funder_reports", id=programme.id).select_one(".rows .when")
-    assert str(report.made_at.year) in made_at.text  # which tells two drafts apart
+    assert str(today().year) in made_at.text  # which tells two drafts apart
     assert numbers(report) == {
         "selection.sent": 4, "selection.accepted": 4, "selection.placed_otherwise": 0,
         "selection.turned_down": 0,

@@ -72,7 +72,8 @@ def test_what_is_frozen_stays_whatever_changes_later(browser, session, ready):
     assert json.dumps(session.scalars(select(AssessmentPack)).one().content) == before
 
 
-def test_results_by_year_count_what_has_happened(make, session, app):
+def test_results_by_year_count_what_has_happened(make, session, app, at):
+    at(datetime(2026, 6, 10, 12, tzinfo=UTC))  # the days before are of the same year
     make.Event(starts_at=days(-2), ends_at=days(-1))
     make.Event(starts_at=days(2), ends_at=days(3))
     late = make.Membership()  # in its days of grace

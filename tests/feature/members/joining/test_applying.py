@@ -17,6 +17,7 @@ from portal.models import (
     SizeClass,
     VatCode,
 )
+from tests.factories.members import today
 from tests.feature.members.conftest import FACTS
 from tests.support.browser import filled_in
 
@@ -45,7 +46,7 @@ def test_a_founder_applies_from_the_page_with_prices(
     assert "NOK 12,000 a year, excluding VAT (25 % VAT)" in page.main.text
     browser.fill("members.send_joining", {"accepts": ""}, id=row.id, expect=422)
     browser.fill("members.send_joining", {"accepts": "y"}, id=row.id)
-    row, year = only(session), clock.now().year
+    row, year = only(session), today().year
     assert (row.state, row.reference) == (JoiningState.SUBMITTED, f"JOIN-{year}-0001")
     assert (row.size, row.price_ore, row.vat_code) == (
         SizeClass.MICRO, 1_200_000, VatCode.STANDARD
