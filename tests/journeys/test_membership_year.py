@@ -5,7 +5,6 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy import select
 
-from portal.core import clock
 from portal.models import Membership, MembershipPeriod, MembershipTier
 from portal.platform import jobs
 from tests.factories.members import today as today_in_oslo
@@ -16,7 +15,7 @@ STAFF, SECOND, OWN = "tone@cluster.example", "per@cluster.example", "ida@kystfil
 @pytest.fixture
 def year():
     """The year that runs, as its first day and the first after it."""
-    this = clock.now().year
+    this = today_in_oslo().year
     return date(this, 1, 1), date(this + 1, 1, 1)
 
 
@@ -114,7 +113,9 @@ def renew_all(tone, worker, year):
     tone.go("/admin")
     tone.follow("Renewals")
     tone.follow("Begin a run")
-    tone.fill("The period ends on this day or later", f"{year[1] - timedelta(days=1):%Y-%m-%d}")
+    last_day = f"{year[1] - timedelta(days=1):%Y-%m-%d}"
+    tone.fill("The period ends on this day or later", last_day)
+    tone.fill("The period ends on this day or earlier", last_day)
     tone.press("Look them up")
     worker()
     tone.go(tone.page.url.removeprefix(tone.address))
