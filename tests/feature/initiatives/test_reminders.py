@@ -82,8 +82,9 @@ def test_who_looks_after_an_initiative_hears_once_that_a_contract_ends(written, 
     partner = make.InitiativePartner(
         initiative=lead.initiative, organisation=None, name="Berlin Cluster"
     )
-    contract = make.InitiativeContract(partner=partner, ends_on=date(2026, 7, 1))
-    make.InitiativeContract(partner=partner, ends_on=date(2026, 6, 1), accepted=True)
+    begun = {"partner": partner, "starts_on": date(2026, 1, 1)}
+    contract = make.InitiativeContract(**begun, ends_on=date(2026, 7, 1))
+    make.InitiativeContract(**begun, ends_on=date(2026, 6, 1), accepted=True)
     assert written() == []
     subject = "The contract with Berlin Cluster ends on 1 July 2026"
     assert written(date(2026, 5, 2)) == [(lead.person.email, subject)]

@@ -1,6 +1,6 @@
 """What staff do with people, memberships and enquiries."""
 
-from datetime import date, timedelta
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 from sqlalchemy import select
@@ -222,7 +222,8 @@ def gold(make):
     return make.MembershipTier(code="gold", name_en="Gold", name_nb="Gull")
 
 
-def test_staff_start_renew_suspend_and_end_a_membership(browser, session, make, gold):
+def test_staff_start_renew_suspend_and_end_a_membership(browser, session, make, gold, at):
+    at(datetime(2026, 6, 10, 12, tzinfo=UTC))
     organisation = make.Organisation()
     where = {"slug": organisation.slug}
     browser.sign_in(make.staff("membership"))

@@ -1,5 +1,7 @@
 """Hours and desks draw on what a place brings, and what was not used is taken back."""
 
+from datetime import timedelta
+
 import pytest
 from sqlalchemy import select
 
@@ -52,8 +54,10 @@ def ledger_lines(session):
 
 
 def leave_after_a_quarter(session, place):
-    place.cohort.starts_on, place.cohort.ends_on = days(-25).date(), days(75).date()
-    place.joined_on, place.left_on = days(-25).date(), days(0).date()
+    today = days(0).date()
+    begun = today - timedelta(days=25)
+    place.cohort.starts_on, place.cohort.ends_on = begun, today + timedelta(days=75)
+    place.joined_on, place.left_on = begun, today
     place.state = ParticipationState.LEFT_EARLY
     session.commit()
 

@@ -1,6 +1,6 @@
 """The list of the kinds of membership: how many members each has, and what it costs."""
 
-from datetime import date
+from datetime import UTC, date, datetime
 from uuid import UUID
 
 from portal.models import PriceBand
@@ -16,8 +16,9 @@ def told(page):
 
 
 def test_each_kind_tells_its_members_of_today_and_its_prices(
-    browser, make, member, gold, silver, session
+    browser, make, member, gold, silver, session, at
 ):
+    at(datetime(2026, 6, 10, 12, tzinfo=UTC))
     for spans in ((YEAR,), (YEAR,), (("2024-01-01", "2025-01-01"),)):
         member(*spans, tier=gold)
     for band, price in (("any", 4_000_000), ("small", 1_250_000)):
