@@ -9,6 +9,7 @@ from uuid import UUID
 from sqlalchemy import update
 from uuid_utils.compat import uuid7
 
+from portal.core import clock
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
@@ -279,9 +280,9 @@ def ask_to_verify(*, after: str = "", key: UUID | None = None, actor: Actor, now
     audit.record(MemberAction.VERIFY_ASKED, person, actor=actor, now=now)
 
 
-def ask_for_reset(email: str, *, after: str = "", key: UUID | None = None, now: datetime) -> None:
+def ask_for_reset(email: str, *, after: str = "", key: UUID | None = None) -> None:
     """Have a letter sent if the address is known: later, so that nobody can tell by the time."""
-    if is_repeat(key, email, now=now):
+    if is_repeat(key, email, now=clock.now()):
         return
     jobs.enqueue(SEND_RESET, {"email": email, "after": after, "key": str(uuid7())}, urgent=True)
 

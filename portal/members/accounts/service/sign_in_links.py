@@ -9,6 +9,7 @@ from sqlalchemy.dialects import postgresql, sqlite
 from uuid_utils.compat import uuid7
 
 from portal.config import Issuer
+from portal.core import clock
 from portal.core.errors import Refused
 from portal.core.wording import Sentence
 from portal.extensions import db
@@ -27,12 +28,10 @@ from portal.platform.repeats import is_repeat
 SEND_LINK = "members.send_sign_in_link"
 
 
-def ask_for_link(
-    email: str, *, browser: str, after: str, key: UUID | None = None, now: datetime
-) -> None:
+def ask_for_link(email: str, *, browser: str, after: str, key: UUID | None = None) -> None:
     """Have a link sent if the address is known: later, so that nobody can tell by the time."""
     arguments = {"email": email, "browser": tokens.digest(browser), "after": after}
-    if is_repeat(key, arguments, now=now):
+    if is_repeat(key, arguments, now=clock.now()):
         return
     jobs.enqueue(SEND_LINK, arguments | {"key": str(uuid7())}, urgent=True)
 

@@ -113,7 +113,7 @@ def ask_for_another_link(address: str, form: AnotherLinkForm) -> ResponseReturnV
     if not address:
         flash(_("We no longer know where this link was sent. Write your address."), "warning")
         return redirect(url_with_next(".forgotten"))
-    accounts.ask_for_reset(address, after=next_path(), key=form.key.data, now=request_time())
+    accounts.ask_for_reset(address, after=next_path(), key=form.key.data)
     return redirect(url_with_next(".forgotten_sent"))
 
 
@@ -167,8 +167,7 @@ def confirm_address(form: VerifyAgainForm) -> ResponseReturnValue:
 def forgotten_password(form: ForgottenForm) -> ResponseReturnValue:
     """Send a letter that lets its reader choose a password, if the address is known."""
     if form.accepted:
-        key, now = form.key.data, request_time()
-        accounts.ask_for_reset(form.email.data, after=next_path(), key=key, now=now)
+        accounts.ask_for_reset(form.email.data, after=next_path(), key=form.key.data)
         return redirect(url_with_next(".forgotten_sent"))
     return form.page("members/forgotten.html", after=next_path())
 

@@ -50,8 +50,8 @@ def ask_for_link(form: LinkForm) -> ResponseReturnValue:
     browser, after = mark_browser(), next_path()  # on opening: a double click loses one answer
     if not form.accepted:
         return form.page("members/sign_in/ask_for_link.html", after=after)
-    email, key, now = form.email.data, form.key.data, request_time()
-    sign_in_links_service.ask_for_link(email, browser=browser, after=after, key=key, now=now)
+    email, key = form.email.data, form.key.data
+    sign_in_links_service.ask_for_link(email, browser=browser, after=after, key=key)
     return redirect(url_with_next(".link_sent"))
 
 
