@@ -37,6 +37,11 @@ def update_result(application_id: UUID, stage_id: UUID) -> None:
     result.score = standing.mean if result.agreed is None else result.agreed
 
 
+def why_no_score(application: Application) -> Sentence | None:
+    """Say that an application is in no stage that could score it, if so."""
+    return None if application.stage_id else NO_STAGE
+
+
 def agree_on_score(
     application: Application, score: int | None, reason: str, *, actor: Actor, now: datetime
 ) -> None:

@@ -86,7 +86,7 @@ def take_review_away(review: Review) -> ResponseReturnValue:
 def agree_on_score(application: Application, form: AgreedForm) -> ResponseReturnValue:
     """Write down the score on which a panel agreed."""
     if not form.accepted:
-        closed = None if application.stage_id else results.NO_STAGE
+        closed = results.why_no_score(application)
         return form.page("programmes/stages/agree.html", application=application, closed=closed)
     score, reason = form.agreed.data, form.reason.data or ""
     results.agree_on_score(application, score, reason, actor=current_actor(), now=request_time())

@@ -4,7 +4,6 @@ from flask import flash, make_response, redirect, render_template, request, url_
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 from flask_babel import ngettext
-from uuid_utils.compat import uuid7
 
 from portal.core.errors import Refused
 from portal.members.accounts import policy
@@ -42,7 +41,7 @@ from portal.web.access import (
     sees,
     signed_in,
 )
-from portal.web.forms.form import Form
+from portal.web.forms.form import Form, KeyedButton
 
 
 @bp.route("/sign-up", methods=["GET", "POST"])
@@ -97,7 +96,7 @@ def reset_link(token: str, *, actor: Actor | None) -> Person:
 def offer_another_link(_ended: accounts.ResetLinkEnded) -> ResponseReturnValue:
     """Let whoever comes with an old link have a new one sent, and tell nobody whose it was."""
     token = (request.view_args or {})["token"]
-    key = uuid7()
+    key = KeyedButton().key.data
     return render_template("members/old_link.html", token=token, after=next_path(), key=key), 409
 
 
