@@ -199,10 +199,11 @@ def test_a_meeting_that_is_called(make, refusal):
     assert "It is “Called”." in refusal("governance.call_meeting", id=make.BodyMeeting().id)
 
 
-def test_a_meeting_whose_minutes_are_approved(make, refusal):
+def test_a_meeting_whose_minutes_are_approved(browser, make, refusal):
     meeting = make.BodyMeeting(state=BodyMeetingState.APPROVED, starts_at=days(-1))
     for endpoint in ("governance.meeting_attendance", "governance.cancel_meeting"):
         assert "This cannot be done now." in refusal(endpoint, id=meeting.id)
+    assert browser.get("governance.cancel_meeting", id=meeting.id).h1.text == "Cancel the meeting"
     assert "is over" in refusal("governance.edit_meeting", id=meeting.id)
 
 
