@@ -2,12 +2,12 @@
 
 from collections.abc import Iterable
 from datetime import datetime, time
-from typing import Any
 from zoneinfo import ZoneInfo
 
 from portal.aid import policy
 from portal.aid.queries import accounts
 from portal.aid.service.ledger import SOON
+from portal.core.hooks import hook_into
 from portal.core.wording import N_, Sentence
 from portal.models import Actor, Organisation
 from portal.platform import language
@@ -71,16 +71,9 @@ def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
         )  # fmt: skip
 
 
-PLACES: tuple[tuple[list[Any], object], ...] = (
-    (panels.DESK, task_lines),
-    (panels.ADMINISTRATION, ENTRY),
-    (panels.ORGANISATION, of_organisation),
-    (panels.OWN_ORGANISATION, of_organisation),
-)
-
-
 def init_app() -> None:
     """Put aid on the pages of others."""
-    for where, what in PLACES:
-        if what not in where:
-            where.append(what)
+    hook_into(panels.DESK, task_lines)
+    hook_into(panels.ADMINISTRATION, ENTRY)
+    hook_into(panels.ORGANISATION, of_organisation)
+    hook_into(panels.OWN_ORGANISATION, of_organisation)

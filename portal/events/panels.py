@@ -7,6 +7,7 @@ from typing import Any
 
 from flask import url_for
 
+from portal.core.hooks import hook_into
 from portal.core.wording import N_, Bilingual, InZone, Sentence
 from portal.events import policy, rules
 from portal.events.queries import desk
@@ -59,9 +60,12 @@ def init_app() -> None:
     """Put the events in the menu and on the pages of others."""
     navigation.add(Item(key="events", label=N_("Events"), endpoint="events.index", rank=25))
     files.OWNERS[PICTURE_OWNER] = queries.sees_picture
-    for where, what in PLACES:
-        if what not in where:
-            where.append(what)
+    hook_into(panels.DESK, desk_lines)
+    hook_into(panels.DESK_PANELS, beside_desk)
+    hook_into(panels.HOME, on_home)
+    hook_into(panels.ORGANISATION, of_organisation)
+    hook_into(panels.SITEMAP, addresses)
+    hook_into(panels.ADMINISTRATION, ENTRY)
 
 
 def on_home(*, now: datetime) -> Panel:
@@ -189,13 +193,3 @@ def staff_line(words: tuple[str, str], row: Any, *, number: int, state: Delegate
         endpoint="events.delegates",
         values={"slug": row.slug, "state": state.value},
     )
-
-
-PLACES: tuple[tuple[list[Any], object], ...] = (
-    (panels.DESK, desk_lines),
-    (panels.DESK_PANELS, beside_desk),
-    (panels.HOME, on_home),
-    (panels.ORGANISATION, of_organisation),
-    (panels.SITEMAP, addresses),
-    (panels.ADMINISTRATION, ENTRY),
-)

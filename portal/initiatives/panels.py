@@ -7,6 +7,7 @@ from zoneinfo import ZoneInfo
 
 from flask import url_for
 
+from portal.core.hooks import hook_into
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.initiatives import policy
 from portal.initiatives.queries import initiatives as queries
@@ -96,9 +97,10 @@ def init_app() -> None:
     item = Item(key="initiatives", label=N_("Get help"), endpoint="initiatives.index", rank=27)
     navigation.add(item)
     files.OWNERS[CONTRACTS] = queries.may_see_contract
-    for where, what in PLACES:
-        if what not in where:
-            where.append(what)
+    hook_into(panels.DESK, task_lines)
+    hook_into(panels.ORGANISATION, of_organisation)
+    hook_into(panels.SITEMAP, addresses)
+    hook_into(panels.ADMINISTRATION, ENTRY)
 
 
 def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
@@ -183,11 +185,3 @@ def addresses(*, now: datetime) -> Iterator[str]:
     yield url_for("initiatives.index")
     for slug in queries.addresses():
         yield url_for("initiatives.initiative", slug=slug)
-
-
-PLACES: tuple[tuple[list[Any], object], ...] = (
-    (panels.DESK, task_lines),
-    (panels.ORGANISATION, of_organisation),
-    (panels.SITEMAP, addresses),
-    (panels.ADMINISTRATION, ENTRY),
-)

@@ -1,10 +1,10 @@
 """Members: accounts, organisations, memberships, imports, merges, privacy."""
 
-from typing import TypeVar
 from uuid import UUID
 
 from flask import Flask
 
+from portal.core.hooks import hook_into
 from portal.core.wording import N_
 from portal.extensions import db
 from portal.members import (
@@ -25,8 +25,6 @@ from portal.web import files, navigation
 from portal.web import panels as pages
 from portal.web.navigation import Item
 
-T = TypeVar("T")
-
 
 def init_app(app: Flask) -> None:
     """Register the blueprint and all that the members package adds to the app."""
@@ -41,19 +39,11 @@ def init_app(app: Flask) -> None:
     files.OWNERS["organisation"] = sees_organisation
     navigation.add(Item(key="members", label=N_("Members"), endpoint="members.directory", rank=30))
     navigation.add(memberships.ITEM)
-    register(pages.DESK, panels.task_lines)
-    register(pages.DESK, accounts.panels.task_lines)
-    register(pages.HOME, panels.on_home)
-    register(pages.SITEMAP, panels.in_sitemap)
+    hook_into(pages.DESK, panels.task_lines, accounts.panels.task_lines)
+    hook_into(pages.HOME, panels.on_home)
+    hook_into(pages.SITEMAP, panels.in_sitemap)
     for subject in (accounts, organisations, memberships, imports, merges, privacy):
-        for entry in subject.ENTRIES:
-            register(pages.ADMINISTRATION, entry)
-
-
-def register(where: list[T], what: T) -> None:
-    """Put something in a list once, however often an app is made."""
-    if what not in where:
-        where.append(what)
+        hook_into(pages.ADMINISTRATION, *subject.ENTRIES)
 
 
 def sees_organisation(id: UUID, *, actor: Actor | None) -> bool:

@@ -2,12 +2,12 @@
 
 from collections.abc import Iterable, Iterator
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
 from flask import url_for
 from sqlalchemy import Row
 
+from portal.core.hooks import hook_into
 from portal.core.wording import N_, Sentence
 from portal.models import Actor, ArticleRevision, ArticleState, Organisation
 from portal.news import policy
@@ -30,9 +30,11 @@ def init_app() -> None:
     """Put the news where others show it."""
     navigation.add(Item(key="news", label=N_("News"), endpoint="news.index", rank=40))
     files.OWNERS[ArticleRevision.__tablename__] = may_see_picture
-    for where, what in PLACES:
-        if what not in where:
-            where.append(what)
+    hook_into(panels.DESK, task_lines)
+    hook_into(panels.HOME, on_home)
+    hook_into(panels.ORGANISATION, of_organisation)
+    hook_into(panels.SITEMAP, in_sitemap)
+    hook_into(panels.ADMINISTRATION, ENTRY)
 
 
 def may_see_picture(id: UUID, *, actor: Actor | None) -> bool:
@@ -98,12 +100,3 @@ def in_sitemap(*, now: datetime) -> Iterable[str]:
     yield home
     for slug in stories.addresses(now=now):
         yield f"{home}/{slug}"  # url_for is too slow for so many
-
-
-PLACES: tuple[tuple[list[Any], object], ...] = (
-    (panels.DESK, task_lines),
-    (panels.HOME, on_home),
-    (panels.ORGANISATION, of_organisation),
-    (panels.SITEMAP, in_sitemap),
-    (panels.ADMINISTRATION, ENTRY),
-)

@@ -7,13 +7,11 @@ which they were connected, which locks and letters need, in the same transaction
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
-from typing import Protocol, TypeVar
+from typing import Protocol
 from uuid import UUID
 
 from portal.core.wording import Bilingual
 from portal.models import Actor, BodySeat, Person
-
-T = TypeVar("T")
 
 
 class PersonReceiver(Protocol):
@@ -69,7 +67,7 @@ class GivenHelp:
 class HelpReceiver(Protocol):
     """What a room does when an organisation was given something."""
 
-    def __call__(self, delivery: GivenHelp, *, actor: Actor, now: datetime) -> None:
+    def __call__(self, given: GivenHelp, /, *, actor: Actor, now: datetime) -> None:
         """Do it, in the transaction of the sender."""
 
 
@@ -98,12 +96,6 @@ AFFILIATION_ENDED: list[AffiliationReceiver] = []
 ACCOUNT_ENDED: list[PersonReceiver] = []
 #: An organisation became a part of another, and all that moves there has moved.
 ORGANISATION_MERGED: list[OrganisationReceiver] = []
-
-
-def connect(signal: list[T], receiver: T) -> None:
-    """Call the receiver whenever the signal is sent: once, however often an app is made."""
-    if receiver not in signal:
-        signal.append(receiver)
 
 
 def send(signal: Sequence[Callable[..., None]], *about: object, **context: object) -> None:

@@ -7,6 +7,7 @@ from uuid import UUID
 
 from flask_babel import gettext as _
 
+from portal.core.hooks import hook_into
 from portal.models import MentorSession, SessionState
 from portal.platform import calendar
 from portal.platform.calendar import CalendarEntry, uid
@@ -17,8 +18,7 @@ from portal.programmes.queries import mentor_sessions as queries
 
 def init_app() -> None:
     """Put hours with mentors, and sessions of cohorts, into the calendars that people follow."""
-    if own_entries not in calendar.OWN:
-        calendar.OWN.extend((own_entries, entries_of_cohorts))
+    hook_into(calendar.OWN, own_entries, entries_of_cohorts)
 
 
 def own_entries(person_id: UUID, *, base: str, now: datetime) -> Iterable[CalendarEntry]:

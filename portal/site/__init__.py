@@ -2,6 +2,7 @@
 
 from flask import Flask
 
+from portal.core.hooks import hook_into
 from portal.core.wording import N_
 from portal.platform import audit
 from portal.platform.exchange_rates import write_rate
@@ -81,9 +82,5 @@ def init_app(app: Flask) -> None:
     OWNERS["cluster"] = lambda _id, *, actor: True
     navigation.add(DESK)
     navigation.add(ADMINISTRATION)
-    for lines in (failures, site_lines):
-        if lines not in panels.DESK:
-            panels.DESK.append(lines)
-    for entry in ENTRIES:
-        if entry not in panels.ADMINISTRATION:
-            panels.ADMINISTRATION.append(entry)
+    hook_into(panels.DESK, failures, site_lines)
+    hook_into(panels.ADMINISTRATION, *ENTRIES)

@@ -6,6 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from portal.core.errors import Missing
+from portal.core.hooks import hook_into
 from portal.core.wording import N_, Sentence
 from portal.excellence.assessments import policy, rules
 from portal.excellence.assessments.queries import assessments as queries
@@ -80,9 +81,10 @@ def init_app() -> None:
     files.OWNERS[AssessmentPack.__tablename__] = packs.may_see_archive
     files.OWNERS[Assessment.__tablename__] = may_see_certificate
     authentication.FOR_EXPERTS[:] = FOR_EXPERTS
-    for where, what in PLACES:
-        if what not in where:
-            where.append(what)
+    hook_into(panels.ADMINISTRATION, ENTRY)
+    hook_into(panels.DESK, task_lines)
+    hook_into(panels.HOME, on_home)
+    hook_into(panels.PLAIN_PAGE, on_page)
 
 
 def may_see_document(id: UUID, *, actor: Actor | None) -> bool:
@@ -142,11 +144,3 @@ def certificate_panel(assessment: Assessment | None) -> Panel | None:
         return None
     template = "excellence/assessments/certificate_panel.html"
     return Panel(template=template, rank=90, context={"assessment": assessment})
-
-
-PLACES: tuple[tuple[list[Any], object], ...] = (
-    (panels.ADMINISTRATION, ENTRY),
-    (panels.DESK, task_lines),
-    (panels.HOME, on_home),
-    (panels.PLAIN_PAGE, on_page),
-)

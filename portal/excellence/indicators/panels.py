@@ -3,6 +3,7 @@
 from uuid import UUID
 
 from portal.core.errors import Missing
+from portal.core.hooks import hook_into
 from portal.core.wording import N_
 from portal.excellence.indicators import policy
 from portal.excellence.indicators.queries import records
@@ -22,8 +23,7 @@ ENTRY = AdminEntry(
 def init_app() -> None:
     """Put indicators where others show them."""
     files.OWNERS[EvidenceDocument.__tablename__] = may_see_document
-    if ENTRY not in panels.ADMINISTRATION:
-        panels.ADMINISTRATION.append(ENTRY)
+    hook_into(panels.ADMINISTRATION, ENTRY)
 
 
 def may_see_document(id: UUID, *, actor: Actor | None) -> bool:

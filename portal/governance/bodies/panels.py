@@ -2,10 +2,11 @@
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime
-from typing import Any, Protocol
+from typing import Protocol
 
 from flask import url_for
 
+from portal.core.hooks import hook_into
 from portal.core.wording import N_
 from portal.governance import desk_query
 from portal.governance.bodies import desk_lines
@@ -50,18 +51,11 @@ def in_sitemap(*, now: datetime) -> Iterable[str]:
         yield url_for("governance.body", slug=body.slug)
 
 
-PLACES: tuple[tuple[list[Any], object], ...] = (
-    (panels.DESK, desk_query.lines),
-    (panels.ORGANISATION, of_organisation),
-    (panels.SITEMAP, in_sitemap),
-)
-
-
 def init_app() -> None:
     """Register the panels and sitemap entries of bodies."""
     item = Item(key="governance", label=N_("Boards"), endpoint="governance.bodies", rank=35)
     navigation.add(item)
     desk_query.add(*desk_lines.PARTS)
-    for where, what in PLACES:
-        if what not in where:
-            where.append(what)
+    hook_into(panels.DESK, desk_query.lines)
+    hook_into(panels.ORGANISATION, of_organisation)
+    hook_into(panels.SITEMAP, in_sitemap)

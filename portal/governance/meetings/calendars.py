@@ -6,6 +6,7 @@ from uuid import UUID
 
 from flask_babel import gettext as _
 
+from portal.core.hooks import hook_into
 from portal.governance.meetings.queries.calendars import meetings_in_calendar
 from portal.models import BodyMeeting, BodyMeetingState
 from portal.platform import calendar
@@ -15,8 +16,7 @@ from portal.platform.language import localized_text
 
 def init_app() -> None:
     """Put meetings into the calendars that people follow."""
-    if own_entries not in calendar.OWN:
-        calendar.OWN.append(own_entries)
+    hook_into(calendar.OWN, own_entries)
 
 
 def own_entries(person_id: UUID, *, base: str, now: datetime) -> Iterable[CalendarEntry]:

@@ -2,6 +2,7 @@
 
 from datetime import datetime
 
+from portal.core.hooks import hook_into
 from portal.governance.bodies.panels import OF_BODY
 from portal.governance.meetings import policy
 from portal.governance.meetings.queries import meetings, resolutions, written
@@ -12,8 +13,7 @@ from portal.web.panels import Panel
 
 def init_app() -> None:
     """Put meetings and resolutions on the pages of bodies, and let papers be read."""
-    if of_body not in OF_BODY:
-        OF_BODY.append(of_body)
+    hook_into(OF_BODY, of_body)
     files.OWNERS[AgendaItem.__tablename__] = meetings.may_see_papers
     files.OWNERS[WrittenProcedure.__tablename__] = written.may_see_papers
 

@@ -7,6 +7,7 @@ from zoneinfo import ZoneInfo
 from flask import url_for
 from sqlalchemy import String, case, cast, exists, func, literal, select
 
+from portal.core.hooks import hook_into
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.governance import desk_query
 from portal.governance.bodies.queries.seats import has_left
@@ -201,5 +202,4 @@ def in_sitemap(*, now: datetime) -> Iterable[str]:
 def init_app() -> None:
     """Register the desk lines and sitemap entries of the strategy."""
     desk_query.add(*PARTS)
-    if in_sitemap not in panels.SITEMAP:
-        panels.SITEMAP.append(in_sitemap)
+    hook_into(panels.SITEMAP, in_sitemap)

@@ -2,6 +2,7 @@
 
 from datetime import datetime
 
+from portal.core.hooks import hook_into
 from portal.governance import desk_query
 from portal.governance.bodies.panels import OF_BODY
 from portal.governance.votes import desk_lines
@@ -26,5 +27,4 @@ def of_assembly(body: Body, *, actor: Actor | None, now: datetime) -> Panel | No
 def init_app() -> None:
     """Put votes on desks and on the page of the assembly."""
     desk_query.add(*desk_lines.PARTS)
-    if of_assembly not in OF_BODY:
-        OF_BODY.append(of_assembly)
+    hook_into(OF_BODY, of_assembly)

@@ -2,6 +2,7 @@
 
 from flask import Flask
 
+from portal.core.hooks import hook_into
 from portal.core.wording import N_
 from portal.members.accounts import jobs, panels
 from portal.members.accounts.audit_actions import AddressAction, SecondFactorAction, SignInAction
@@ -78,5 +79,5 @@ def init_app(app: Flask) -> None:
     app.add_template_global(known_issuers, "known_issuers")
     app.add_template_global(passkeys_elsewhere, "passkeys_elsewhere")
     app.register_error_handler(Stale, fresh_proof.ask_for_proof)
-    signals.connect(signals.MAIL_REFUSED, record_refusal)
-    signals.connect(first_links.MAKERS, link_to_first_password)
+    hook_into(signals.MAIL_REFUSED, record_refusal)
+    hook_into(first_links.MAKERS, link_to_first_password)

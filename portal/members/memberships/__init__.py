@@ -2,6 +2,7 @@
 
 from flask import Flask
 
+from portal.core.hooks import hook_into
 from portal.core.wording import N_
 from portal.members.accounts.policy import administrator, membership_staff
 from portal.members.memberships import indicators, jobs, panels
@@ -135,6 +136,5 @@ def init_app(app: Flask) -> None:
     indicators.init_app()
     app.add_template_filter(money.amount, "amount")
     app.add_template_filter(money.vat, "vat")
-    if panels.own_benefits not in pages.DESK_PANELS:
-        pages.DESK_PANELS.append(panels.own_benefits)
-        OF_MEMBER.append(panels.organisation_benefits)
+    hook_into(pages.DESK_PANELS, panels.own_benefits)
+    hook_into(OF_MEMBER, panels.organisation_benefits)

@@ -1,5 +1,6 @@
 """Organisations: profiles, people, invitations, domains, visibility, the directory."""
 
+from portal.core.hooks import hook_into
 from portal.core.wording import N_
 from portal.members.accounts.policy import membership_staff
 from portal.members.accounts.service import addresses, staff_roles
@@ -18,7 +19,7 @@ from portal.members.organisations.views import (
     staff_organisations,
 )
 from portal.members.organisations.views import successions as succession_views
-from portal.platform import audit, signals
+from portal.platform import audit
 from portal.web.panels import AdminEntry
 
 __all__ = [
@@ -73,6 +74,6 @@ def init_app() -> None:
     """Register audit actions, and the search for successors of people who are blocked."""
     audit.learn(DomainAction)
     audit.learn(ContactAction)
-    signals.connect(staff_roles.PERSON_BLOCKED, successions.on_blocked)
-    signals.connect(staff_roles.PERSON_UNBLOCKED, successions.on_unblocked)
-    signals.connect(addresses.PERSON_REACHABLE, successions.on_reachable)
+    hook_into(staff_roles.PERSON_BLOCKED, successions.on_blocked)
+    hook_into(staff_roles.PERSON_UNBLOCKED, successions.on_unblocked)
+    hook_into(addresses.PERSON_REACHABLE, successions.on_reachable)

@@ -5,6 +5,7 @@ from datetime import datetime, time
 from typing import Any
 from zoneinfo import ZoneInfo
 
+from portal.core.hooks import hook_into
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.models import Actor
 from portal.platform import language
@@ -45,8 +46,7 @@ ATTENDANCE = (
 
 def init_app() -> None:
     """Put the lines on the desk."""
-    if task_lines not in panels.DESK:
-        panels.DESK.append(task_lines)
+    hook_into(panels.DESK, task_lines)
 
 
 def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:

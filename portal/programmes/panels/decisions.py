@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 
 from babel.dates import format_date
 
+from portal.core.hooks import hook_into
 from portal.core.wording import N_, Bilingual, InZone, Sentence
 from portal.models import Actor, CallState, CohortState
 from portal.platform import language
@@ -55,9 +56,8 @@ MONTHS = 6
 
 def init_app() -> None:
     """Put the lines and the panel on the desk."""
-    if task_lines not in panels.DESK:
-        panels.DESK.append(task_lines)
-        panels.DESK_PANELS.append(running_cohorts)
+    hook_into(panels.DESK, task_lines)
+    hook_into(panels.DESK_PANELS, running_cohorts)
 
 
 def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:

@@ -3,6 +3,7 @@
 from datetime import datetime
 from typing import Any
 
+from portal.core.hooks import hook_into
 from portal.core.wording import N_, Sentence, list_names
 from portal.models import Actor
 from portal.programmes import policy
@@ -45,9 +46,8 @@ ENTRY = AdminEntry(
 
 def init_app() -> None:
     """Put the week of mentors beside their desk, and the pool into the administration."""
-    if own_week not in panels.DESK_PANELS:
-        panels.DESK_PANELS.append(own_week)
-        panels.ADMINISTRATION.append(ENTRY)
+    hook_into(panels.DESK_PANELS, own_week)
+    hook_into(panels.ADMINISTRATION, ENTRY)
 
 
 def session_line(row: Any, *, actor: Actor, now: datetime) -> Line:

@@ -4,6 +4,7 @@ from datetime import datetime, time
 from typing import Any
 from zoneinfo import ZoneInfo
 
+from portal.core.hooks import hook_into
 from portal.core.wording import N_, Sentence
 from portal.models import Actor, MilestoneState
 from portal.platform import language
@@ -24,8 +25,7 @@ REACH = (N_("Milestone: %(title)s"), N_("For %(company)s. Hand it in by %(due)s,
 
 def init_app() -> None:
     """Put the panel beside the desk."""
-    if own_place not in panels.DESK_PANELS:
-        panels.DESK_PANELS.append(own_place)
+    hook_into(panels.DESK_PANELS, own_place)
 
 
 def milestone_line(row: Any, *, actor: Actor, now: datetime) -> Line:

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterable
 from datetime import datetime
-from typing import Any
 
 from flask import url_for
 
+from portal.core.hooks import hook_into
 from portal.core.wording import N_
 from portal.models import Actor, Organisation
 from portal.programmes import policy
@@ -22,9 +22,10 @@ def init_app() -> None:
     navigation.add(
         Item(key="programmes", label=N_("Programmes"), endpoint="programmes.index", rank=20)
     )
-    for where, what in PLACES:
-        if what not in where:
-            where.append(what)
+    hook_into(panels.HOME, open_calls)
+    hook_into(panels.SITEMAP, addresses)
+    hook_into(panels.ORGANISATION, cohorts_of_organisation)
+    hook_into(panels.ADMINISTRATION, ENTRY)
 
 
 ENTRY = AdminEntry(
@@ -61,11 +62,3 @@ def cohorts_of_organisation(
     return Panel(
         template="programmes/panels/taken_part.html", rank=40, context={"cohorts": cohorts}
     )
-
-
-PLACES: tuple[tuple[list[Any], object], ...] = (
-    (panels.HOME, open_calls),
-    (panels.SITEMAP, addresses),
-    (panels.ORGANISATION, cohorts_of_organisation),
-    (panels.ADMINISTRATION, ENTRY),
-)

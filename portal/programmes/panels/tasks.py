@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable, Mapping
 from datetime import datetime
 from typing import Any
 
+from portal.core.hooks import hook_into
 from portal.models import Actor
 from portal.platform.unions import read_together
 from portal.programmes.panels.applications import application_line
@@ -81,8 +82,7 @@ SUBJECTS: Mapping[str, tuple[Callable[..., Any], Callable[..., Line | None]]] = 
 
 def init_app() -> None:
     """Put the lines on the desk."""
-    if task_lines not in panels.DESK:
-        panels.DESK.append(task_lines)
+    hook_into(panels.DESK, task_lines)
 
 
 def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
