@@ -133,8 +133,14 @@ def timeline(
     `mark` is where to go on, as in every list. `with_organisation` adds what happened to anything
     that belongs to the subject, an organisation.
     """
-    more: dict[str, Any] = {"most": most, "with_organisation": with_organisation}
-    return timeline_of(type(subject), subject.id, mark, internal=internal, **more)
+    return timeline_of(
+        type(subject),
+        subject.id,
+        mark,
+        internal=internal,
+        most=most,
+        with_organisation=with_organisation,
+    )
 
 
 def timeline_of(

@@ -166,8 +166,9 @@ def allows(
         return permit(on(*address.values(), actor=require_actor(even_barred=even_barred)))
 
     again = permit if once else None
-    proof: dict[str, Any] = {"fresh": fresh, "even_barred": even_barred}
-    return lambda view: wrap_view(view, enter, guard=may, form=form, again=again, **proof)
+    return lambda view: wrap_view(
+        view, enter, guard=may, form=form, again=again, fresh=fresh, even_barred=even_barred
+    )
 
 
 def guard_of(view: Callable[..., object]) -> object:

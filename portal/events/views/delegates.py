@@ -250,8 +250,9 @@ def reinstate(delegate: Delegate, form: ReinstateForm) -> ResponseReturnValue:
     """Register somebody again whose registration ended: in the order of today."""
     if not form.accepted:
         return about(form, delegate, "reinstate", fits=delegate.state not in ACTIVE_STATES)
-    arguments: dict[str, Any] = {"actor": current_actor(), "now": request_time()}
-    registration_id = service.reinstate(delegate, purchase_reference=form.reference, **arguments)
+    registration_id = service.reinstate(
+        delegate, purchase_reference=form.reference, actor=current_actor(), now=request_time()
+    )
     flash(_("Registered again, behind those who wait."), "good")
     return redirect(url_for(".registration", id=registration_id))
 

@@ -1,7 +1,6 @@
 """Pages of events: for everybody, and those on which staff make, publish, move and cancel them."""
 
 from collections.abc import Mapping
-from typing import Any
 
 from flask import current_app, flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
@@ -113,12 +112,12 @@ def make_event(form: NewEventForm) -> ResponseReturnValue:
         return form.page("events/manage/make.html")
     if existing := queries.find_event(form.key.data, actor=current_actor()):
         return to_event(existing)
-    by: Any = {"actor": current_actor(), "now": request_time()}
-    picture, key = form.chosen_picture(), form.key.data
-    new_event = service.make_event(form.terms(), picture=picture, key=key, **by)
-    add_first_places(new_event, form.places.data, free_for=form.free_for.data, **by)
+    actor, now = current_actor(), request_time()
+    picture, key, places = form.chosen_picture(), form.key.data, form.places.data
+    new_event = service.make_event(form.terms(), picture=picture, key=key, actor=actor, now=now)
+    add_first_places(new_event, places, free_for=form.free_for.data, actor=actor, now=now)
     if form.publish.data:
-        service.publish_at_once(new_event, **by)
+        service.publish_at_once(new_event, actor=actor, now=now)
         flash(_("The event is public."), "good")
     elif form.free_for.data:
         flash(_("The draft is made. Publish it when it is ready."), "good")

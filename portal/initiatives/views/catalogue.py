@@ -1,6 +1,5 @@
 """What members can ask for: the list, each thing's page, and asking for it."""
 
-from typing import Any
 from uuid import UUID
 
 from flask import Response, flash, redirect, render_template, request, url_for
@@ -132,6 +131,11 @@ def edit_item(item: CatalogueItem, form: EditItemForm) -> ResponseReturnValue:
     """Change the terms of something, or take it from the list."""
     if not form.accepted:
         return form.page("initiatives/edit_item.html", item=item, initiative=item.initiative)
-    arguments: dict[str, Any] = {"actor": current_actor(), "now": request_time()}
-    service.edit_item(item, form.terms(), version=form.edited_version.data, **arguments)
+    service.edit_item(
+        item,
+        form.terms(),
+        version=form.edited_version.data,
+        actor=current_actor(),
+        now=request_time(),
+    )
     return show_saved(item)

@@ -1,7 +1,5 @@
 """The public page of an initiative, and the pages of those who look after it."""
 
-from typing import Any
-
 from flask import Response, flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
@@ -103,8 +101,13 @@ def edit(initiative: Initiative, form: EditInitiativeForm) -> ResponseReturnValu
     """Change what an initiative says of itself."""
     if not form.accepted:
         return form.page("initiatives/edit.html", initiative=initiative)
-    arguments: dict[str, Any] = {"actor": current_actor(), "now": request_time()}
-    service.edit_initiative(initiative, form.words(), version=form.edited_version.data, **arguments)
+    service.edit_initiative(
+        initiative,
+        form.words(),
+        version=form.edited_version.data,
+        actor=current_actor(),
+        now=request_time(),
+    )
     flash(_("Saved."))
     return back_to(initiative)
 
@@ -167,8 +170,13 @@ def edit_contract(contract: InitiativeContract, form: EditContractForm) -> Respo
     """Change a contract, or note that it may end."""
     if not form.accepted:
         return form.page("initiatives/contract.html", partner=contract.partner, contract=contract)
-    arguments: dict[str, Any] = {"actor": current_actor(), "now": request_time()}
-    service.edit_contract(contract, form.terms(), version=form.edited_version.data, **arguments)
+    service.edit_contract(
+        contract,
+        form.terms(),
+        version=form.edited_version.data,
+        actor=current_actor(),
+        now=request_time(),
+    )
     flash(_("Saved."))
     return back_to(contract.partner.initiative)
 
@@ -202,11 +210,13 @@ def stories(initiative: Initiative, form: EditStoriesForm) -> ResponseReturnValu
     """Choose which news and events stand on the page of an initiative."""
     if not form.accepted:
         return form.page("initiatives/stories.html", initiative=initiative)
-    selection: dict[str, Any] = {
-        "articles": form.articles.data or (),
-        "events": form.events.data or (),
-        "version": form.edited_version.data,
-    }
-    service.choose_stories(initiative, **selection, actor=current_actor(), now=request_time())
+    service.choose_stories(
+        initiative,
+        articles=form.articles.data or (),
+        events=form.events.data or (),
+        version=form.edited_version.data,
+        actor=current_actor(),
+        now=request_time(),
+    )
     flash(_("Saved."))
     return back_to(initiative)

@@ -139,21 +139,22 @@ def end_participation(
     participation: Participation, plan: ClosingPlan, *, actor: Actor, now: datetime
 ) -> None:
     """End a participation as the plan says: graduate, finish, leave or terminate."""
-    by: dict[str, Any] = {"reason": plan.reason, "actor": actor, "now": now}
-    texts = plan.by_language
+    reason, texts = plan.reason, plan.by_language
     if participation.id in {*plan.graduates, *plan.finishers}:
-        milestones.drop_open(participation, by_language=texts, **by)
+        milestones.drop_open(participation, reason=reason, by_language=texts, actor=actor, now=now)
         if participation.id in plan.graduates:
             cohorts.move(participation, "graduate", actor=actor, now=now)
         else:
-            cohorts.move(participation, "finish", by_language=texts, **by)
+            cohorts.move(
+                participation, "finish", reason=reason, by_language=texts, actor=actor, now=now
+            )
             people = company_to_notify(participation, now=now)
-            why = Quotation(texts.en, texts.nb) if texts else plan.reason
+            why = Quotation(texts.en, texts.nb) if texts else reason
             mail.queue(*letters.company_finished(participation, people, reason=why))
     elif participation.id in plan.leavers:
-        cohorts.leave(participation, by_language=texts, **by)
+        cohorts.leave(participation, reason=reason, by_language=texts, actor=actor, now=now)
     else:
-        cohorts.terminate(participation, by_language=texts, **by)
+        cohorts.terminate(participation, reason=reason, by_language=texts, actor=actor, now=now)
 
 
 def end_places_of_duplicate(organisation_id: UUID, *, now: datetime) -> None:

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import select, update
@@ -249,10 +248,11 @@ def finish(
     by_language: Bilingual | None = None,
 ) -> None:
     """Let a company that does not graduate stay to its end, without what is open, and say why."""
-    why: dict[str, Any] = {"reason": reason, "by_language": by_language}
     lock(participation)
-    milestones.drop_open(participation, **why, actor=actor, now=now)
-    move(participation, "finish", **why, actor=actor, now=now)
+    milestones.drop_open(
+        participation, reason=reason, by_language=by_language, actor=actor, now=now
+    )
+    move(participation, "finish", reason=reason, by_language=by_language, actor=actor, now=now)
     notify_company(participation, now=now)
 
 

@@ -1,7 +1,5 @@
 """Pages on which staff write a call, publish it and bring it to its end."""
 
-from typing import Any
-
 from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
@@ -214,11 +212,13 @@ def cancel_call(call: Call, form: CancelCallForm) -> ResponseReturnValue:
     if not form.accepted:
         closed = CALL.why_closed("cancel", call, actor=current_actor())
         return form.page("programmes/calls/cancel.html", call=call, closed=closed)
-    arguments: dict[str, Any] = {
-        "reason": form.reason.data or "",
-        "by_language": form.reason_by_language(),
-    }
-    service.cancel_call(call, **arguments, actor=current_actor(), now=request_time())
+    service.cancel_call(
+        call,
+        reason=form.reason.data or "",
+        by_language=form.reason_by_language(),
+        actor=current_actor(),
+        now=request_time(),
+    )
     flash(_("The call is cancelled, and everybody who had begun is told."), "good")
     return redirect(url_for(".manage_call", id=call.id))
 

@@ -1,14 +1,13 @@
 """Pages of cohorts: their companies, who waits for a place, and each company's own page."""
 
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
 from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
-from portal.models import Actor, Cohort, Participation, ParticipationState
+from portal.models import Actor, Cohort, Organisation, Participation, ParticipationState
 from portal.platform import audit
 from portal.programmes import policy
 from portal.programmes.forms.cohorts import (
@@ -94,15 +93,22 @@ def admit(cohort: Cohort, form: AdmitForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("programmes/cohorts/admit.html", cohort=cohort, closed=cohort_over(cohort))
     company = organisation(form.found_id)
-    arguments: dict[str, Any] = {
-        "reason": form.reason.data or "",
-        "by_language": form.reason_by_language(),
-        "joined_on": form.joined_on.data if "joined_on" in form else None,
-    }
     participation = service.admit(
-        cohort, company, **arguments, actor=current_actor(), now=request_time()
+        cohort,
+        company,
+        reason=form.reason.data or "",
+        by_language=form.reason_by_language(),
+        joined_on=form.joined_on.data if "joined_on" in form else None,
+        actor=current_actor(),
+        now=request_time(),
     )
     flash(_("%(company)s is in the cohort.", company=company.display_name))
+    warn_of_unconfirmed(company, participation)
+    return redirect_to_cohort(participation.id)
+
+
+def warn_of_unconfirmed(company: Organisation, participation: Participation) -> None:
+    """Say what nobody has confirmed of a new company: who it is, and its earlier aid."""
     if company.confirmed_at is None:
         flash(_("Nobody has confirmed this organisation yet. Look who they are."), "warning")
     for each in support_queries.lacks_history(participation):
@@ -110,7 +116,6 @@ def admit(cohort: Cohort, form: AdmitForm) -> ResponseReturnValue:
             _("Nobody has confirmed what %(company)s was given before. %(signs)s signs once you"
               " have.", company=each.display_name, signs=company.display_name), "warning",
         )  # fmt: skip
-    return redirect_to_cohort(participation.id)
 
 
 def redirect_to_cohort(id: UUID) -> ResponseReturnValue:
@@ -196,11 +201,13 @@ def finish_participation(
     """Let a company finish without graduating."""
     if not form.accepted:
         return departure_page(form, participation, "finish")
-    arguments: dict[str, Any] = {
-        "reason": form.reason.data or "",
-        "by_language": form.reason_by_language(),
-    }
-    service.finish(participation, **arguments, actor=current_actor(), now=request_time())
+    service.finish(
+        participation,
+        reason=form.reason.data or "",
+        by_language=form.reason_by_language(),
+        actor=current_actor(),
+        now=request_time(),
+    )
     flash(_("The company has finished without graduating, and it is told."))
     return redirect_to_cohort(participation.id)
 
@@ -223,21 +230,19 @@ def end_participation(participation: Participation, form: EndForm) -> ResponseRe
     """End a company's participation."""
     if not form.accepted:
         return departure_page(form, participation, "terminate")
-    arguments: dict[str, Any] = {
-        "reason": form.reason.data or "",
-        "by_language": form.reason_by_language(),
-        "actor": current_actor(),
-        "now": request_time(),
-    }
+    reason, texts = form.reason.data or "", form.reason_by_language()
+    actor, now = current_actor(), request_time()
     if form.by_mistake and form.by_mistake.data:
-        service.take_out(participation, **arguments)
+        service.take_out(participation, reason=reason, by_language=texts, actor=actor, now=now)
         flash(_("The company is out of the cohort again, and it is told. Its place is free."))
         return redirect(url_for(".cohort", id=participation.cohort_id))
     if form.waits_again and form.waits_again.data:
-        service.return_to_waiting_list(participation, **arguments)
+        service.return_to_waiting_list(
+            participation, reason=reason, by_language=texts, actor=actor, now=now
+        )
         flash(_("The company is on the waiting list again, and it is told. Its place is free."))
     else:
-        service.terminate(participation, **arguments)
+        service.terminate(participation, reason=reason, by_language=texts, actor=actor, now=now)
         flash(_("The participation has ended. Its place is free."))
     return redirect_to_cohort(participation.id)
 

@@ -1,7 +1,5 @@
 """Pages about what was sent and changed since."""
 
-from typing import Any
-
 from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
@@ -55,15 +53,17 @@ def versions(sent: SentApplication) -> ResponseReturnValue:
 @allows(policy.assesses, on=application_with_call, form=ReopenForm)
 def reopen(application: Application, form: ReopenForm) -> ResponseReturnValue:
     """Have an applicant correct some pages of what was sent."""
-    if form.accepted:
-        arguments: dict[str, Any] = {
-            "request": form.request.data or "",
-            "by_language": form.reason_by_language(),
-            "until": form.until.data,
-            "key": form.key.data,
-        }
-        actor, now = current_actor(), request_time()
-        reopenings.reopen(application, form.sections.data, **arguments, actor=actor, now=now)
+    if form.accepted and form.until.data:
+        reopenings.reopen(
+            application,
+            form.sections.data,
+            request=form.request.data or "",
+            by_language=form.reason_by_language(),
+            until=form.until.data,
+            key=form.key.data,
+            actor=current_actor(),
+            now=request_time(),
+        )
         flash(_("These pages are open again, and we wrote to the applicant."), "good")
         return redirect(url_for(".assess", id=application.id))
     closed = not_reopenable(application, decided=False, now=request_time())

@@ -1,7 +1,5 @@
 """Pages on which staff read an application, check it, decide on it and publish decisions."""
 
-from typing import Any
-
 from flask import flash, redirect, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
@@ -105,11 +103,13 @@ def take_in(application: Application, form: TakeInForm) -> ResponseReturnValue:
 def assess_again(application: Application, form: AssessAgainForm) -> ResponseReturnValue:
     """Assess once more what was decided by mistake."""
     if form.accepted:
-        arguments: dict[str, Any] = {
-            "reason": form.reason.data or "",
-            "by_language": form.reason_by_language(),
-        }
-        service.assess_again(application, **arguments, actor=current_actor(), now=request_time())
+        service.assess_again(
+            application,
+            reason=form.reason.data or "",
+            by_language=form.reason_by_language(),
+            actor=current_actor(),
+            now=request_time(),
+        )
         flash(_("The application is in assessment again, and the applicant is told."))
         return redirect_to_decision(application)
     may = APPLICATION.offers("assess_again", application, actor=current_actor())

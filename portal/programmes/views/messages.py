@@ -50,9 +50,13 @@ def messages(application: Application, form: MessageForm) -> ResponseReturnValue
     """Show all that was written about an application, and write to the other side."""
     actor = current_actor()
     if form.accepted:
-        arguments: dict[str, Any] = {"seen": form.last_seen, "needs_answer": not form.is_final.data}
         service.write(
-            application, form.text.data or "", **arguments, actor=actor, now=request_time()
+            application,
+            form.text.data or "",
+            seen=form.last_seen,
+            needs_answer=not form.is_final.data,
+            actor=actor,
+            now=request_time(),
         )
         flash(_("Your message is on its way."))
         return redirect_to_conversation(application)

@@ -1,7 +1,5 @@
 """Pages of milestones: planned, worked on and handed in by companies, judged by staff."""
 
-from typing import Any
-
 from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
@@ -120,14 +118,14 @@ def judge_milestone(milestone: Milestone, form: JudgeForm) -> ResponseReturnValu
     """Say whether a milestone counts as achieved."""
     if form.accepted:
         achieved, note = form.verdict.data == "achieved", form.note.data or ""
-        arguments: dict[str, Any] = {
-            "achieved": achieved,
-            "note": note,
-            "by_language": form.reason_by_language(),
-            "actor": current_actor(),
-            "now": request_time(),
-        }
-        service.judge(milestone, **arguments)
+        service.judge(
+            milestone,
+            achieved=achieved,
+            note=note,
+            by_language=form.reason_by_language(),
+            actor=current_actor(),
+            now=request_time(),
+        )
         flash(_("Saved, and the company is told."))
         return redirect_to_milestone(milestone)
     may = MILESTONE.offers("achieve", milestone, actor=current_actor())

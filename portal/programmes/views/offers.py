@@ -1,7 +1,5 @@
 """Pages of offers: read, accepted and declined by applicants; made and taken back by staff."""
 
-from typing import Any
-
 from flask import flash, redirect, render_template, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
@@ -83,11 +81,13 @@ def decline_offer(offer: Offer, form: DeclineForm) -> ResponseReturnValue:
 def take_back_offer(offer: Offer, form: TakeBackForm) -> ResponseReturnValue:
     """Take back an offer that was made by mistake."""
     if form.accepted:
-        arguments: dict[str, Any] = {
-            "reason": form.reason.data or "",
-            "by_language": form.reason_by_language(),
-        }
-        service.take_back(offer, **arguments, actor=current_actor(), now=request_time())
+        service.take_back(
+            offer,
+            reason=form.reason.data or "",
+            by_language=form.reason_by_language(),
+            actor=current_actor(),
+            now=request_time(),
+        )
         flash(_("The offer is taken back, and the applicant is told."))
         return redirect(url_for(".assess", id=offer.application_id))
     may = not is_closed(offer, "revoke")
@@ -127,11 +127,13 @@ def promote(application: Application, form: PromoteForm) -> ResponseReturnValue:
 def release(application: Application, form: ReleaseForm) -> ResponseReturnValue:
     """Take an applicant off the waiting list for good."""
     if form.accepted:
-        arguments: dict[str, Any] = {
-            "message": form.message.data or "",
-            "by_language": form.reason_by_language(),
-        }
-        service.release(application, **arguments, actor=current_actor(), now=request_time())
+        service.release(
+            application,
+            message=form.message.data or "",
+            by_language=form.reason_by_language(),
+            actor=current_actor(),
+            now=request_time(),
+        )
         flash(_("The applicant is off the waiting list, and is told why."))
         return redirect(url_for(".cohort", id=application.call.cohort_id))
     return form.page("programmes/offers/release.html", application=application)

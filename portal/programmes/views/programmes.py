@@ -1,7 +1,5 @@
 """Pages on which staff run programmes and plan cohorts."""
 
-from typing import Any
-
 from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
@@ -173,11 +171,14 @@ def write_agreement(cohort: Cohort, form: AgreementForm) -> ResponseReturnValue:
     """Write the next version of what companies sign."""
     if not form.accepted:
         return form.page("programmes/programmes/agreement.html", cohort=cohort)
-    texts: dict[str, Any] = {
-        "text_en": form.text_en.data or "",
-        "text_nb": form.text_nb.data or "",
-    }
     seen, actor = form.edited_version.data, current_actor()
-    agreement = service.write_agreement(cohort, **texts, seen=seen, actor=actor, now=request_time())
+    agreement = service.write_agreement(
+        cohort,
+        text_en=form.text_en.data or "",
+        text_nb=form.text_nb.data or "",
+        seen=seen,
+        actor=actor,
+        now=request_time(),
+    )
     flash(_("Version %(number)s is in force for new offers.", number=agreement.number), "good")
     return redirect(url_for(".manage_cohort", id=cohort.id))

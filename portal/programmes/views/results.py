@@ -1,7 +1,5 @@
 """The ranking of a stage, and the effect of a cut."""
 
-from typing import Any
-
 from flask import render_template, request, url_for
 from flask.typing import ResponseReturnValue
 
@@ -63,7 +61,10 @@ def pager_context(
     """Return the pages before and after, of the same list."""
 
     def to(mark: str | None) -> str | None:
-        args: dict[str, Any] = {"show": selection or None, "places": places, "mark": mark}
-        return url_for(".stage", id=stage.id, **args) if mark else None
+        return (
+            url_for(".stage", id=stage.id, show=selection or None, places=places, mark=mark)
+            if mark
+            else None
+        )
 
     return {"previous_url": to(page.previous), "next_url": to(page.next), "total_text": ""}

@@ -2,7 +2,6 @@
 
 from collections.abc import Collection
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import select
@@ -133,8 +132,9 @@ def accept(request: SeatRequest, *, actor: Actor, now: datetime) -> BodySeat:
     answer(request, "accept", actor=actor, now=now)
     accepted = db.session.get(PageRevision, request.rules_id) if request.rules_id else None
     terms = terms_of_member(request.body, request.organisation_id, now=now)
-    arguments: dict[str, Any] = {"accepted": accepted, "actor": actor, "now": now}
-    seat = seats.give_seat(request.body, request.person, terms, **arguments)
+    seat = seats.give_seat(
+        request.body, request.person, terms, accepted=accepted, actor=actor, now=now
+    )
     seats.announce(seat, now=now)
     record(BodyAction.ACCEPTED, request, actor=actor, now=now)
     return seat

@@ -1,7 +1,6 @@
 """What the chair writes to a whole body."""
 
 from datetime import datetime, timedelta
-from typing import Any
 from uuid import uuid5
 
 from sqlalchemy import select
@@ -41,8 +40,11 @@ def write_to_all(body: Body, subject: str, text: str, *, actor: Actor, now: date
     if sent.sent_at is None or sent.sent_at < now - SENT_AGAIN:
         sent.sent_at = now
         db.session.add(sent)
-        words: dict[str, Any] = {"subject": subject, "text": text, "writer": actor}
-        mail.queue(*(mails.letter_from_chair(body, each, **words) for each in people))
+        letters = [
+            mails.letter_from_chair(body, each, subject=subject, text=text, writer=actor)
+            for each in people
+        ]
+        mail.queue(*letters)
         about = About(note=subject, internal=True, details={"people": len(people)})
         audit.record(BodyAction.WRITTEN_TO, body, actor=actor, now=now, about=about)
     return len(people)

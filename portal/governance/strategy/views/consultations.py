@@ -97,8 +97,14 @@ def edit_consultation(
     if not form.accepted:
         page, closed = "governance/consultations/edit.html", service.why_not_editable(consultation)
         return form.page(page, consultation=consultation, closed=closed)
-    who = {"version": form.edited_version.data, "actor": current_actor(), "now": request_time()}
-    service.edit_consultation(consultation, form.terms(), form.chosen_bodies(), **who)
+    service.edit_consultation(
+        consultation,
+        form.terms(),
+        form.chosen_bodies(),
+        version=form.edited_version.data,
+        actor=current_actor(),
+        now=request_time(),
+    )
     flash(_("Saved."), "good")
     return back_to(consultation)
 
