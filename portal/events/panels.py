@@ -13,7 +13,7 @@ from portal.events import policy, rules
 from portal.events.queries import desk
 from portal.events.queries import events as queries
 from portal.events.service.events import PICTURE_OWNER
-from portal.models import Actor, Delegate, DelegateState, Organisation
+from portal.models import Actor, Delegate, DelegateState, Organisation, ResultRow
 from portal.web import files, navigation, panels
 from portal.web.navigation import Item
 from portal.web.panels import AdminEntry, Line, Panel
@@ -165,7 +165,7 @@ def lines_to_decide(row: Any, *, now: datetime) -> Iterator[Line]:
         )
 
 
-def lines_of_ends(row: Any, *, now: datetime) -> Iterator[Line]:
+def lines_of_ends(row: ResultRow, *, now: datetime) -> Iterator[Line]:
     """Return the lines about what ends soon by itself: offers, and the time to register."""
     if row.next_end:
         offers = staff_line(EXPIRE, row, number=row.offered, state=DelegateState.OFFERED)
@@ -183,7 +183,9 @@ def lines_of_ends(row: Any, *, now: datetime) -> Iterator[Line]:
         )
 
 
-def staff_line(words: tuple[str, str], row: Any, *, number: int, state: DelegateState) -> Line:
+def staff_line(
+    words: tuple[str, str], row: ResultRow, *, number: int, state: DelegateState
+) -> Line:
     """Return a line that leads to the delegates of an event in one state."""
     several = f"{desk.MANY}+" if number > desk.MANY else str(number)
     values = event_values(row, number=several)

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Iterator
 from datetime import date, datetime, time
-from typing import Any
 from zoneinfo import ZoneInfo
 
 from flask import url_for
@@ -13,7 +12,7 @@ from portal.initiatives import policy
 from portal.initiatives.queries import initiatives as queries
 from portal.initiatives.queries import requests as request_queries
 from portal.initiatives.service.initiatives import CONTRACTS
-from portal.models import Actor, HelpState, Organisation
+from portal.models import Actor, HelpState, Organisation, ResultRow
 from portal.platform import language
 from portal.platform.moments import today
 from portal.web import files, navigation, panels
@@ -114,7 +113,7 @@ def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
                 yield request_line(row, actor=actor, today=day)
 
 
-def request_line(row: Any, *, actor: Actor, today: date) -> Line:
+def request_line(row: ResultRow, *, actor: Actor, today: date) -> Line:
     """Return the line about a request, for the company or for those who answer."""
     ours = row.whose == request_queries.ASKED_BY_US
     title, why = (OF_COMPANY if ours else OF_TEAM)[row.state]
@@ -136,7 +135,7 @@ def request_line(row: Any, *, actor: Actor, today: date) -> Line:
     )
 
 
-def contract_line(row: Any, *, today: date) -> Line:
+def contract_line(row: ResultRow, *, today: date) -> Line:
     """Return the line about a contract that ends soon, or has ended."""
     title, why = ENDED if row.due_on < today else ENDS
     return Line(
@@ -148,7 +147,7 @@ def contract_line(row: Any, *, today: date) -> Line:
     )
 
 
-def values_of(row: Any) -> dict[str, object]:
+def values_of(row: ResultRow) -> dict[str, object]:
     """Return the placeholder values of a line."""
     return {
         "what": Bilingual.of(row, "name"),

@@ -7,7 +7,9 @@ from portal.models.actor import (
     Standing as Standing,
 )
 from portal.models.base import (
+    AnySelect as AnySelect,
     Base as Base,
+    ResultRow as ResultRow,
     Row as Row,
 )
 from portal.models.aid import (

@@ -119,7 +119,7 @@ class AidEntry(Row):
         return select(cls).where(own)
 
 
-never_changed(AidEntry.__table__)  # type: ignore[arg-type]  # typed as FromClause
+never_changed(AidEntry.__table__)
 
 
 class AidHold(Row):

@@ -15,12 +15,14 @@ from sqlalchemy import (
     Dialect,
     Enum,
     MetaData,
+    Select,
     SQLColumnExpression,
     String,
     Table,
     bindparam,
     event,
 )
+from sqlalchemy.engine import Row as EngineRow
 from sqlalchemy.orm import DeclarativeBase, Mapped, declared_attr, mapped_column
 from sqlalchemy.types import TypeDecorator
 from uuid_utils.compat import uuid7
@@ -28,6 +30,10 @@ from uuid_utils.compat import uuid7
 from portal.core import clock
 from portal.core.vocabulary import Word
 from portal.core.wording import NAMELESS, Bilingual, Quotation
+
+#: A statement whose columns are too many to list in its type, and a row that it returns.
+AnySelect = Select[*tuple[Any, ...]]
+ResultRow = EngineRow[*tuple[Any, ...]]
 
 
 class Moment(TypeDecorator[datetime]):
@@ -81,6 +87,8 @@ BY_LETTER = String().with_variant(String(collation="C"), "postgresql")
 
 class Base(DeclarativeBase):
     """Every table of the portal, with constraint names that are the same on both databases."""
+
+    __table__: ClassVar[Table]
 
     metadata = MetaData(
         naming_convention={

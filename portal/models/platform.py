@@ -93,7 +93,7 @@ class AuditEvent(Base):
 
 
 append_only_but_emptied(
-    AuditEvent.__table__,  # type: ignore[arg-type]  # typed as FromClause
+    AuditEvent.__table__,
     "actor_name",
     "note",
     where="EXISTS (SELECT 1 FROM audit_redaction WHERE audit_redaction.seq = OLD.seq)",
@@ -354,4 +354,4 @@ class PageRevision(Row):
         return everything if actor.works_on(StaffRole.EDITOR) else everything.where(false())
 
 
-append_only(PageRevision.__table__)  # type: ignore[arg-type]  # typed as FromClause
+append_only(PageRevision.__table__)

@@ -20,6 +20,7 @@ from portal.models import (
     AffiliationRole,
     AuditEvent,
     Organisation,
+    ResultRow,
     Row,
     StaffRole,
 )
@@ -180,7 +181,7 @@ def timeline_of(
     return replace(history, rows=[timeline_entry(id, row) for row in history.rows])
 
 
-def timeline_entry(page_id: UUID, row: Any) -> TimelineEntry:
+def timeline_entry(page_id: UUID, row: ResultRow) -> TimelineEntry:
     """Put a row of the audit into words, for the page of its subject or of another."""
     title = "" if row.subject_id == page_id else in_own_language(row.details, "title")
     return TimelineEntry(
@@ -198,7 +199,7 @@ def in_own_language(details: Mapping[str, Any], name: str) -> str:
     return details.get(f"{name}_{current()}") or details.get(name) or ""
 
 
-def role_of(row: Any) -> str:
+def role_of(row: ResultRow) -> str:
     """Return which role a deed is about, if it is about one."""
     role = row.details.get("role")
     kind = StaffRole if row.action.startswith("staff_grant.") else AffiliationRole

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
 from hashlib import sha256
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from flask import Flask
 from sqlalchemy import (
@@ -12,6 +12,7 @@ from sqlalchemy import (
     Connection,
     CursorResult,
     Executable,
+    Update,
     event,
     func,
     literal,
@@ -134,6 +135,11 @@ def read_columns(
     """
     db.session.flush()
     return db.session.connection().execute(statement, values)
+
+
+def update_rows(statement: Update) -> int:
+    """Run an update, and return how many rows it matched."""
+    return cast("CursorResult[()]", db.session.execute(statement)).rowcount
 
 
 def allow_seconds(seconds: int) -> None:

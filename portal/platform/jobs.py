@@ -23,7 +23,7 @@ from portal.core import clock
 from portal.extensions import db
 from portal.models import Heartbeat, Job
 from portal.platform import cluster, outages
-from portal.platform.database import insert, transaction
+from portal.platform.database import insert, transaction, update_rows
 
 LEASE = timedelta(seconds=60)
 #: Five tries over about an hour and a half, or more with more PATIENCE, the later ones an hour
@@ -199,8 +199,7 @@ def retry(job: Job, *, now: datetime) -> None:
 def retry_all(*, now: datetime) -> int:
     """Give every failed job its tries again. Return how many there were."""
     again = {"failed_at": None, "tries": 0, "error": "", "run_at": now, "wanted_at": now}
-    failed = update(Job).where(Job.failed_at.is_not(None)).values(again)
-    return int(db.session.execute(failed).rowcount)  # type: ignore[attr-defined]  # typed as Result
+    return update_rows(update(Job).where(Job.failed_at.is_not(None)).values(again))
 
 
 def hasten(name: str, *, now: datetime, most: int | None = None) -> None:

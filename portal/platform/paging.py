@@ -23,6 +23,7 @@ from sqlalchemy import (
 
 from portal.core.legible import without_controls
 from portal.extensions import db
+from portal.models import AnySelect
 
 SIZE = 25
 #: No name that a list is sorted by makes a mark as long as this.
@@ -67,7 +68,7 @@ class PageOfRows:
 
 
 def page(
-    rows: Select[*tuple[Any, ...]],
+    rows: AnySelect,
     order: Order,
     mark: str | None,
     *,
@@ -98,7 +99,7 @@ def page(
     )
 
 
-def fetch(rows: Select[*tuple[Any, ...]]) -> list[Any]:
+def fetch(rows: AnySelect) -> list[Any]:
     """Return the objects of the model that a statement selects, or its rows of columns."""
     selected = rows.column_descriptions
     if len(selected) == 1 and selected[0]["expr"] is selected[0]["entity"]:
@@ -106,7 +107,7 @@ def fetch(rows: Select[*tuple[Any, ...]]) -> list[Any]:
     return list(db.session.execute(rows).all())
 
 
-def select_count(rows: Select[*tuple[Any, ...]], *, up_to: int) -> Select[int]:
+def select_count(rows: AnySelect, *, up_to: int) -> Select[int]:
     """Select how many rows there are, up to a number: a long list costs no more than a short one.
 
     No column is read, so that an index answers without its table.

@@ -7,7 +7,6 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from json import dumps
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import (
@@ -29,7 +28,7 @@ from sqlalchemy import (
 from portal.core.vocabulary import Word
 from portal.core.wording import N_
 from portal.extensions import db
-from portal.models import Base, NameWord
+from portal.models import AnySelect, Base, NameWord
 from portal.models.names import Named
 
 #: The domain of the addresses that stand in for erased ones. Nobody can ever have one there.
@@ -76,7 +75,7 @@ class DataSubject:
 
 
 Condition = Callable[[DataSubject], ColumnElement[bool]]
-Joins = Callable[[Select[*tuple[Any, ...]]], Select[*tuple[Any, ...]]]
+Joins = Callable[[AnySelect], AnySelect]
 
 
 @dataclass(frozen=True, kw_only=True)

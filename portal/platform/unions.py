@@ -1,14 +1,14 @@
 """Rows of several selects, read in one statement: a desk shows much and asks little."""
 
 from collections.abc import Mapping, Sequence
-from typing import Any
 
-from sqlalchemy import Row, Select, cast, literal, null, select, union_all
+from sqlalchemy import cast, literal, null, select, union_all
 
 from portal.extensions import db
+from portal.models import AnySelect, ResultRow
 
 
-def read_together(parts: Mapping[str, Select[*tuple[Any, ...]]]) -> Sequence[Row[Any]]:
+def read_together(parts: Mapping[str, AnySelect]) -> Sequence[ResultRow]:
     """Read the rows of several selects; `part` is the name of the one that a row comes from.
 
     Each keeps its own order and limit. Columns of one name are of one type everywhere; those that

@@ -23,7 +23,7 @@ from sqlalchemy.dialects.postgresql import TSQUERY, TSVECTOR
 from portal.core.alphabet import search_words
 from portal.core.legible import legible
 from portal.extensions import db
-from portal.models import Actor, SearchDocument
+from portal.models import Actor, AnySelect, ResultRow, SearchDocument
 from portal.models.search import POSTGRESQL_TERMS
 from portal.search.highlight import excerpt
 from portal.search.sources import OF_STAFF, SOURCES, Source, in_order
@@ -96,7 +96,7 @@ def search(
     actor: Actor | None,
 ) -> list[Group]:
     """Return what a visitor finds, by kind; the best of each kind first."""
-    wanted: dict[str, Select[*tuple[Any, ...]]] = {}
+    wanted: dict[str, AnySelect] = {}
     of_staff = (OF_STAFF,) if actor and actor.is_staff_of_any else ()
     for source in in_order():
         languages = (*source.languages, *of_staff)
@@ -114,7 +114,7 @@ def search(
     return groups
 
 
-def read_best(wanted: Sequence[Select[*tuple[Any, ...]]]) -> Mapping[str, Sequence[Any]]:
+def read_best(wanted: Sequence[AnySelect]) -> Mapping[str, Sequence[Any]]:
     """Return the best documents of each kind.
 
     What has a word in its title comes first, then the newest.
@@ -127,9 +127,7 @@ def read_best(wanted: Sequence[Select[*tuple[Any, ...]]]) -> Mapping[str, Sequen
     return by_kind
 
 
-def best_documents(
-    source: Source, stems: Stems, visible: Select[*tuple[Any, ...]], *, most: int
-) -> Select[*tuple[Any, ...]]:
+def best_documents(source: Source, stems: Stems, visible: AnySelect, *, most: int) -> AnySelect:
     """Select the best documents of one kind that match, if their page opens to the visitor."""
     few = most * len(source.languages)
     parts = [
@@ -144,7 +142,7 @@ def best_documents(
 
 
 def newest(
-    source: Source, stems: Stems, visible: Select[*tuple[Any, ...]], *, in_title: bool, most: int
+    source: Source, stems: Stems, visible: AnySelect, *, in_title: bool, most: int
 ) -> Select[int, int]:
     """Select the newest documents of one kind that match, if their page opens to the visitor.
 
@@ -222,7 +220,7 @@ class Syntax(NamedTuple):
         return f"({self.either.join(parts)})"
 
 
-def once_each(rows: Sequence[Any], *, language: str) -> Sequence[Any]:
+def once_each(rows: Sequence[ResultRow], *, language: str) -> Sequence[ResultRow]:
     """Return each row once, in the order of the best, and rather in the reader's language."""
     by_subject: dict[UUID, Any] = {}
     for row in rows:
@@ -231,7 +229,7 @@ def once_each(rows: Sequence[Any], *, language: str) -> Sequence[Any]:
     return list(by_subject.values())
 
 
-def result(row: Any, source: Source, question: Question, *, actor: Actor | None) -> Result:
+def result(row: ResultRow, source: Source, question: Question, *, actor: Actor | None) -> Result:
     """Return one row as a visitor is shown it."""
     return Result(
         language=row.language,

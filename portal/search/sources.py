@@ -5,9 +5,7 @@ from dataclasses import dataclass, field
 from typing import Any, Protocol
 from uuid import UUID
 
-from sqlalchemy import Select
-
-from portal.models import Actor, Row
+from portal.models import Actor, AnySelect, Row
 
 #: The language of names, which have no stems.
 OF_NAMES = ""
@@ -61,7 +59,7 @@ class Source:
     rank: int
     model: type[Row]
     documents: Callable[[Sequence[UUID]], Iterable[Document]]
-    visible: Callable[[Actor | None], Select[*tuple[Any, ...]] | None]
+    visible: Callable[[Actor | None], AnySelect | None]
     follows: Mapping[type, Any] = field(default_factory=dict)
     languages: tuple[str, ...] = ("en", "nb")
     named: bool = False

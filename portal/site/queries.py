@@ -2,10 +2,9 @@
 
 from collections.abc import Sequence
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Row, ScalarSelect, Select, func, literal, select, true
+from sqlalchemy import ScalarSelect, Select, func, literal, select, true
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
@@ -19,6 +18,7 @@ from portal.models import (
     Page,
     PageRevision,
     Person,
+    ResultRow,
 )
 from portal.platform import mail, paging
 from portal.platform.paging import Order, PageOfRows
@@ -46,7 +46,7 @@ def page(key: str, *, actor: Actor) -> Page:
     return present(db.session.scalar(pages.options(joinedload(Page.revision))))
 
 
-def pages() -> Sequence[Row[*tuple[Any, ...]]]:
+def pages() -> Sequence[ResultRow]:
     """List the pages that can be edited, with who last changed them."""
     rows = (
         select(

@@ -25,6 +25,7 @@ from portal.platform import audit, files, jobs, mail, signals, tokens
 from portal.platform.audit import About
 from portal.platform.auth.who import actor_of
 from portal.platform.cluster import forget
+from portal.platform.database import update_rows
 from portal.platform.versions import require_version
 from portal.site import first_pages, rules
 from portal.site.audit_actions import SiteAction
@@ -104,7 +105,7 @@ def use_code(code: str, *, now: datetime) -> None:
         OneTimeToken.used_at.is_(None),
         OneTimeToken.expires_at > now,
     )
-    if db.session.execute(fresh.values(used_at=now)).rowcount != 1:  # type: ignore[attr-defined]  # typed as Result
+    if update_rows(fresh.values(used_at=now)) != 1:
         raise Mistake("code", WRONG_CODE)
 
 

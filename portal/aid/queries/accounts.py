@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import cached_property
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import (
@@ -51,6 +50,7 @@ from portal.models import (
     Organisation,
     Outcome,
     Participation,
+    ResultRow,
     StaffRole,
 )
 from portal.platform.exchange_rates import has_rate
@@ -209,7 +209,7 @@ def places_without_worth(*, today: date) -> Select[UUID]:
     return query.where(signed, has_no_aid())
 
 
-def places_to_value(*, today: date) -> Sequence[Row[*tuple[Any, ...]]]:
+def places_to_value(*, today: date) -> Sequence[ResultRow]:
     """Return the places that staff are to enter the worth of, those of the latest cohorts first."""
     query = places_without_worth(today=today).add_columns(
         Participation.joined_on, Cohort.name_en, Cohort.name_nb, Organisation.slug,
@@ -261,7 +261,7 @@ def awaits_signature() -> ColumnElement[bool]:
     )
 
 
-def links(organisation: Organisation) -> Sequence[Row[*tuple[Any, ...]]]:
+def links(organisation: Organisation) -> Sequence[ResultRow]:
     """Return what staff know of who controls an organisation, or whom it controls, by its name."""
     ends = ControlLink.parent_id, ControlLink.child_id
     query = (
@@ -312,7 +312,7 @@ def waits_for_judgement() -> ColumnElement[bool]:
     return or_(ControlLink.state == LinkState.PROPOSED, groups.may_have_ended())
 
 
-def links_to_judge() -> Sequence[Row[*tuple[Any, ...]]]:
+def links_to_judge() -> Sequence[ResultRow]:
     """Return the links that wait for staff, new ones and those that may have ended."""
     query = (
         select(

@@ -33,11 +33,13 @@ from portal.models import (
     AidKind,
     AidNotice,
     AidScheme,
+    AnySelect,
     ControlLink,
     LinkState,
     Organisation,
     Person,
     Reminder,
+    ResultRow,
     Row,
     StaffGrant,
     StaffRole,
@@ -180,14 +182,14 @@ def links_and_merges() -> tuple[Sequence[DatedLink], dict[UUID, UUID]]:
     merges = select(Organisation.merged_into_id, Organisation.id, null(), null()).where(
         Organisation.merged_into_id.is_not(None)
     )
-    rows: Sequence[Any] = db.session.execute(union_all(links, merges)).all()
+    rows: Sequence[ResultRow] = db.session.execute(union_all(links, merges)).all()
     merged = {row[1]: row[0] for row in rows if row[2] is None}
     return [(row[0], row[1], row[2], row[3]) for row in rows if row[2]], merged
 
 
 def counted_sums(
     organisation_ids: Collection[UUID], *, since: date, but: Row | None
-) -> Sequence[Any]:
+) -> Sequence[ResultRow]:
     """Return what organisations got since a day, with that day; open offers have none."""
     counts = AidEntry.organisation_id.in_(organisation_ids), AidEntry.granted_on >= since
     grants = select(
@@ -203,7 +205,7 @@ def counted_sums(
     return db.session.execute(union_all(grants, offers)).all()
 
 
-def join_organisation(lines: Select[*tuple[Any, ...]]) -> Select[*tuple[Any, ...]]:
+def join_organisation(lines: AnySelect) -> AnySelect:
     """Join ledger entries to their organisation, or to the one it was merged into."""
     is_survivor = Organisation.id == func.coalesce(Recipient.merged_into_id, Recipient.id)
     return lines.join(Recipient, Recipient.id == AidEntry.organisation_id).join(

@@ -3,7 +3,6 @@
 import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Select, and_, exists, func, select
@@ -27,6 +26,7 @@ from portal.models import (
     Person,
     PersonState,
     Registration,
+    ResultRow,
     TicketType,
     UnconfirmedRegistration,
 )
@@ -255,7 +255,9 @@ def count_delegates(query: Select[Delegate]) -> int:
     return db.session.scalar(select_count(query, up_to=MOST_COUNTED + 1)) or 0
 
 
-def delegates_for_file(event: Event, filters: DelegateFilter, *, actor: Actor) -> Sequence[Any]:
+def delegates_for_file(
+    event: Event, filters: DelegateFilter, *, actor: Actor
+) -> Sequence[ResultRow]:
     """Return what a file tells of the delegates in a list, one more than fit in it at most."""
     order = [
         column.desc() if filters.order.descending else column for column in filters.order.columns

@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from datetime import datetime
-from typing import Any
 
 from sqlalchemy import ScalarSelect, and_, case, false, func, or_, select
 from sqlalchemy.orm import contains_eager
@@ -17,6 +16,7 @@ from portal.models import (
     EventState,
     Membership,
     MembershipPeriod,
+    ResultRow,
     event_tier,
 )
 from portal.models.members.membership import counts_now, is_latest
@@ -52,7 +52,7 @@ def own_places(*, actor: Actor, now: datetime) -> Sequence[Delegate]:
     return db.session.scalars(query).all()
 
 
-def events_to_decide(*, now: datetime) -> Sequence[Any]:
+def events_to_decide(*, now: datetime) -> Sequence[ResultRow]:
     """Return the next events with how many await approval, wait and are offered a place."""
     next_end = (
         select(Delegate.offer_expires_at)

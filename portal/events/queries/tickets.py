@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import ScalarSelect, select
@@ -18,6 +17,7 @@ from portal.models import (
     DelegateState,
     Event,
     Quota,
+    ResultRow,
     TicketType,
     ticket_quota,
 )
@@ -99,7 +99,7 @@ def availability(ticket: TicketType, waiting: Mapping[TicketType, int]) -> Avail
     )
 
 
-def quota_numbers(event_id: UUID) -> Sequence[Any]:
+def quota_numbers(event_id: UUID) -> Sequence[ResultRow]:
     """Return how each quota of an event stands: held, waiting, asked for, and offered."""
     query = (
         select(

@@ -35,7 +35,7 @@ from portal.events.service import messages, waiting_list
 from portal.events.views.blueprint import bp
 from portal.events.views.registrations import warn_if_for_members
 from portal.events.workflow import DELEGATE
-from portal.models import ACTIVE_STATES, PORTAL, Delegate, DelegateState, Event
+from portal.models import ACTIVE_STATES, PORTAL, Delegate, DelegateState, Event, ResultRow
 from portal.platform import audit as audit_trail
 from portal.platform.language import says
 from portal.platform.paging import PageOfRows
@@ -329,7 +329,7 @@ def export_delegates(event: Event) -> ResponseReturnValue:
     return download(kind, f"{name}-{event.slug}", file_rows(event, rows))
 
 
-def file_rows(event: Event, rows: Sequence[Any]) -> Iterator[Sequence[object]]:
+def file_rows(event: Event, rows: Sequence[ResultRow]) -> Iterator[Sequence[object]]:
     """Write the headings and one row for each delegate."""
     yield [
         _("Name"), _("E-mail"), _("Phone"), _("Job title"), _("Organisation"), _("Ticket"),

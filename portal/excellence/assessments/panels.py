@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
-from typing import Any
 from uuid import UUID
 
 from portal.core.errors import Missing
@@ -12,7 +11,7 @@ from portal.excellence.assessments import policy, rules
 from portal.excellence.assessments.queries import assessments as queries
 from portal.excellence.assessments.queries import certificates, packs
 from portal.excellence.assessments.queries.desk import waiting_for
-from portal.models import Actor, Assessment, AssessmentDocument, AssessmentPack
+from portal.models import Actor, Assessment, AssessmentDocument, AssessmentPack, ResultRow
 from portal.platform.auth.who import request_time
 from portal.web import authentication, files, panels
 from portal.web.panels import AdminEntry, Line, Panel
@@ -107,7 +106,7 @@ def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
     return [line_of(row) for row in waiting_for(actor, now=now)]
 
 
-def line_of(row: Any) -> Line:
+def line_of(row: ResultRow) -> Line:
     """Say what waits, and by when."""
     title, why, endpoint = LINES[row.kind]
     values = {"title": row.title, "day": row.day, "at": row.at and rules.own_day(row.at)}

@@ -3,11 +3,9 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Any
 
 from sqlalchemy import (
     Integer,
-    Select,
     SQLColumnExpression,
     case,
     cast,
@@ -20,7 +18,7 @@ from sqlalchemy import (
 from sqlalchemy.orm import InstrumentedAttribute
 
 from portal.extensions import db
-from portal.models import CatalogueItem, HelpRequest, HelpUnit, Initiative
+from portal.models import AnySelect, CatalogueItem, HelpRequest, HelpUnit, Initiative
 
 #: So many years are in the file, and so many on a page.
 YEARS, ON_PAGE = 30, 5
@@ -80,7 +78,7 @@ def by_year(
     day: InstrumentedAttribute[date | None],
     *columns: SQLColumnExpression[object],
     since: date | None,
-) -> Select[*tuple[Any, ...]]:
+) -> AnySelect:
     """Select some columns for each year that a day of its requests lies in."""
     year = cast(extract("year", day), Integer)
     return (

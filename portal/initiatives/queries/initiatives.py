@@ -2,16 +2,16 @@
 
 from collections.abc import Sequence
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Row, Select, and_, case, select
+from sqlalchemy import and_, case, select
 from sqlalchemy.orm import joinedload, selectinload
 
 from portal.core.errors import present
 from portal.extensions import db
 from portal.models import (
     Actor,
+    AnySelect,
     Article,
     ArticleRevision,
     Event,
@@ -24,6 +24,7 @@ from portal.models import (
     Organisation,
     Person,
     PersonState,
+    ResultRow,
     initiative_article,
     initiative_event,
 )
@@ -63,7 +64,7 @@ def initiative_to_export(slug: str, _kind: str, *, actor: Actor) -> Initiative:
     return initiative(slug, actor=actor)
 
 
-def partners(initiative: Initiative, *, now: datetime) -> Sequence[Row[*tuple[Any, ...]]]:
+def partners(initiative: Initiative, *, now: datetime) -> Sequence[ResultRow]:
     """Return the partners of an initiative, each with the address of its public page, if any."""
     at = moments(now=now)
     public_slug = case((and_(*shown_to_all(at.today, at.grace_since)), Organisation.slug))
@@ -133,7 +134,7 @@ def may_see_contract(id: UUID, *, actor: Actor | None) -> bool:
     return db.session.scalar(query.with_only_columns(InitiativeContract.id)) is not None
 
 
-def articles(*, actor: Actor | None, now: datetime) -> Select[*tuple[Any, ...]]:
+def articles(*, actor: Actor | None, now: datetime) -> AnySelect:
     """Select the news that a visitor may read, the newest first."""
     out = Article.visible_to(actor, moments(now=now)).where(Article.is_out(now=now))
     return (
@@ -145,7 +146,7 @@ def articles(*, actor: Actor | None, now: datetime) -> Select[*tuple[Any, ...]]:
     )
 
 
-def events(*, actor: Actor | None) -> Select[*tuple[Any, ...]]:
+def events(*, actor: Actor | None) -> AnySelect:
     """Select the events that everybody may see, the latest first."""
     return (
         Event.visible_to(actor)
@@ -158,7 +159,9 @@ def events(*, actor: Actor | None) -> Select[*tuple[Any, ...]]:
     )  # fmt: skip
 
 
-def newest_articles(initiative: Initiative, *, actor: Actor | None, now: datetime) -> Sequence[Any]:
+def newest_articles(
+    initiative: Initiative, *, actor: Actor | None, now: datetime
+) -> Sequence[ResultRow]:
     """Return the newest news about an initiative."""
     link = initiative_article.c
     about = select(link.article_id).where(link.initiative_id == initiative.id)
@@ -166,7 +169,7 @@ def newest_articles(initiative: Initiative, *, actor: Actor | None, now: datetim
     return db.session.execute(query.limit(MOST_SHOWN)).all()
 
 
-def latest_events(initiative: Initiative, *, actor: Actor | None) -> Sequence[Any]:
+def latest_events(initiative: Initiative, *, actor: Actor | None) -> Sequence[ResultRow]:
     """Return the latest events of an initiative."""
     link = initiative_event.c
     about = select(link.event_id).where(link.initiative_id == initiative.id)

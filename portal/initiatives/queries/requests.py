@@ -3,7 +3,6 @@
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import (
@@ -40,6 +39,7 @@ from portal.models import (
     Actor,
     Affiliation,
     AidHistory,
+    AnySelect,
     AuditEvent,
     CatalogueItem,
     HelpMessage,
@@ -53,6 +53,7 @@ from portal.models import (
     InitiativeState,
     Organisation,
     Person,
+    ResultRow,
 )
 from portal.models.members.people import is_notified
 from portal.platform.organisations import people_to_notify, people_who_bind
@@ -322,7 +323,7 @@ def contracts_to_renew(*, today: date) -> Select[InitiativeContract]:
     return query.order_by(InitiativeContract.id)
 
 
-def desk_rows(*, actor: Actor, today: date, now: datetime) -> Sequence[Row[*tuple[Any, ...]]]:
+def desk_rows(*, actor: Actor, today: date, now: datetime) -> Sequence[ResultRow]:
     """Return what waits for a person, and what they wait for: one statement for all of it.
 
     What was agreed and is still to be delivered comes last, whatever there is no room for.
@@ -338,7 +339,7 @@ def desk_rows(*, actor: Actor, today: date, now: datetime) -> Sequence[Row[*tupl
 
 def request_lines(
     whose: str, unknown: ColumnElement[str] | None = None, *, actor: Actor
-) -> Select[*tuple[Any, ...]]:
+) -> AnySelect:
     """Select requests as a desk tells them, and whose earlier aid is `unknown`, if that matters."""
     return (
         HelpRequest.visible_to(actor)
@@ -356,7 +357,7 @@ def request_lines(
     )  # fmt: skip
 
 
-def asked_of(actor: Actor, *, today: date, now: datetime) -> Select[*tuple[Any, ...]]:
+def asked_of(actor: Actor, *, today: date, now: datetime) -> AnySelect:
     """Select what waits for an answer or for its delivery by this person, or for a silent company.
 
     The office finds its own there, that of initiatives without people who may answer, what others
@@ -417,7 +418,7 @@ def is_aid() -> ColumnElement[bool]:
     return CatalogueItem.worth_ore > func.coalesce(HelpRequest.price_ore, 0)
 
 
-def asked_by(actor: Actor, *, today: date) -> Select[*tuple[Any, ...]]:
+def asked_by(actor: Actor, *, today: date) -> AnySelect:
     """Select what this person's companies asked for and is not over for them."""
     unrated = and_(
         HelpRequest.state == HelpState.DELIVERED,
@@ -430,7 +431,7 @@ def asked_by(actor: Actor, *, today: date) -> Select[*tuple[Any, ...]]:
     )
 
 
-def ending_contracts(actor: Actor, *, today: date) -> Select[*tuple[Any, ...]]:
+def ending_contracts(actor: Actor, *, today: date) -> AnySelect:
     """Select the contracts that end soon and of which nobody said that they may."""
     name = func.coalesce(Organisation.display_name, InitiativePartner.name)
     return (

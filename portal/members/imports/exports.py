@@ -2,9 +2,8 @@
 
 from collections import Counter
 from collections.abc import Iterator
-from typing import Any
 
-from sqlalchemy import Select, func, select
+from sqlalchemy import func, select
 
 from portal.core.vocabulary import Word
 from portal.extensions import db
@@ -16,6 +15,7 @@ from portal.members.imports.reader.layout import fill_down
 from portal.models import (
     Actor,
     Affiliation,
+    AnySelect,
     MemberImport,
     Membership,
     MembershipPeriod,
@@ -47,7 +47,7 @@ def export_rows(*, actor: Actor) -> Iterator[list[object]]:
         yield [cell_text(values.get(field.key)) for field in EVERY_FIELD]
 
 
-def select_export(*, actor: Actor) -> Select[*tuple[Any, ...]]:
+def select_export(*, actor: Actor) -> AnySelect:
     """Select organisations with their people, and the last period of a membership that goes on."""
     last = (
         select(func.max(MembershipPeriod.from_on))

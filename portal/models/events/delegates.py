@@ -275,7 +275,7 @@ class DelegateHistory(Base):
     offer_expires_at: Mapped[datetime | None]
 
 
-append_only(DelegateHistory.__table__)  # type: ignore[arg-type]  # typed as FromClause
+append_only(DelegateHistory.__table__)
 
 
 class FormerDelegate(Base):
@@ -295,7 +295,7 @@ class FormerDelegate(Base):
     sequence: Mapped[int]
 
 
-append_only(FormerDelegate.__table__)  # type: ignore[arg-type]  # typed as FromClause
+append_only(FormerDelegate.__table__)
 
 
 class CalendarFeed(Row):

@@ -104,7 +104,7 @@ class AssessmentPack(Row):
     assessment: Mapped[Assessment] = relationship()
 
 
-never_changed(AssessmentPack.__table__)  # type: ignore[arg-type]  # typed as FromClause
+never_changed(AssessmentPack.__table__)
 
 
 class AssessmentScore(Row):

@@ -185,7 +185,7 @@ class BallotVote(Base):
     weight: Mapped[int]
 
 
-never_changed(BallotVote.__table__)  # type: ignore[arg-type]  # typed as FromClause
+never_changed(BallotVote.__table__)
 
 
 class BallotDeputy(Row):

@@ -257,7 +257,7 @@ class MeetingMinutes(Row):
     meeting: Mapped[BodyMeeting] = relationship()
 
 
-never_changed(MeetingMinutes.__table__)  # type: ignore[arg-type]  # typed as FromClause
+never_changed(MeetingMinutes.__table__)
 
 
 class Resolution(Row):
@@ -345,7 +345,7 @@ class Resolution(Row):
         return select(cls).where(or_(*allowed, and_(inside, ~stepped_out, ~left)))
 
 
-never_changed(Resolution.__table__)  # type: ignore[arg-type]  # typed as FromClause
+never_changed(Resolution.__table__)
 
 
 class FollowUp(Row):

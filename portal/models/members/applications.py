@@ -249,7 +249,7 @@ class JoiningMessage(Row):
 
 
 append_only_but_emptied(
-    JoiningMessage.__table__,  # type: ignore[arg-type]  # typed as FromClause
+    JoiningMessage.__table__,
     "text",
     where="EXISTS (SELECT 1 FROM membership_application"
     " WHERE membership_application.id = OLD.application_id"

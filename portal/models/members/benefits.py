@@ -92,4 +92,4 @@ class BenefitUse(Base):
         return select(cls).where(cls.membership_id.in_(own))
 
 
-append_only(BenefitUse.__table__)  # type: ignore[arg-type]  # typed as FromClause
+append_only(BenefitUse.__table__)

@@ -118,7 +118,7 @@ class FormerSuspension(Base):
     to_on: Mapped[date]
 
 
-append_only(FormerSuspension.__table__)  # type: ignore[arg-type]  # typed as FromClause
+append_only(FormerSuspension.__table__)
 
 
 def was_suspended(today: ColumnElement[date] | date) -> ColumnElement[bool]:
@@ -145,7 +145,7 @@ class MembershipNotice(Base):
     told_at: Mapped[datetime]
 
 
-append_only(MembershipNotice.__table__)  # type: ignore[arg-type]  # typed as FromClause
+append_only(MembershipNotice.__table__)
 
 
 class Exclusion(WithReason, Row):

@@ -202,4 +202,4 @@ class ConsentEvent(Row):
     at: Mapped[datetime]
 
 
-append_only(ConsentEvent.__table__)  # type: ignore[arg-type]  # typed as FromClause
+append_only(ConsentEvent.__table__)

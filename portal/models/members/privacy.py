@@ -217,7 +217,7 @@ class MaterialChange(Row):
     announced_by_id: Mapped[UUID] = mapped_column(ForeignKey("person.id"))
 
 
-append_only(MaterialChange.__table__)  # type: ignore[arg-type]  # typed as FromClause
+append_only(MaterialChange.__table__)
 
 
 class AuditRedaction(Base):
@@ -235,4 +235,4 @@ class AuditRedaction(Base):
     at: Mapped[datetime]
 
 
-append_only(AuditRedaction.__table__)  # type: ignore[arg-type]  # typed as FromClause
+append_only(AuditRedaction.__table__)

@@ -197,7 +197,7 @@ class ArticleRevision(Row):
         return select(cls).join(Article).where(mine, Article.id.in_(seen))
 
 
-append_only(ArticleRevision.__table__)  # type: ignore[arg-type]  # typed as FromClause
+append_only(ArticleRevision.__table__)
 
 
 class ArticleSlug(Row):

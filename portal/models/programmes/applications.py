@@ -256,7 +256,7 @@ class ApplicationRevision(Row):
 
 
 append_only_but_emptied(
-    ApplicationRevision.__table__,  # type: ignore[arg-type]  # typed as FromClause
+    ApplicationRevision.__table__,
     "answers",
     "checksum",
     where="EXISTS (SELECT 1 FROM application WHERE application.id = OLD.application_id"

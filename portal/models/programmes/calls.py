@@ -111,7 +111,7 @@ class Agreement(Row):
     written_by_id: Mapped[UUID] = mapped_column(ForeignKey("person.id"))
 
 
-append_only(Agreement.__table__)  # type: ignore[arg-type]  # typed as FromClause
+append_only(Agreement.__table__)
 
 
 class Call(Row):

@@ -167,7 +167,7 @@ class SubmittedReview(Row):
 
 
 append_only_but_emptied(
-    SubmittedReview.__table__,  # type: ignore[arg-type]  # typed as FromClause
+    SubmittedReview.__table__,
     "scores",
     where="EXISTS (SELECT 1 FROM review JOIN application ON application.id = review.application_id"
     " WHERE review.id = OLD.review_id AND application.cleared_at IS NOT NULL)",

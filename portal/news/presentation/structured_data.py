@@ -7,7 +7,7 @@ from uuid import UUID
 from flask import current_app, url_for
 from sqlalchemy import Row
 
-from portal.models import Actor, Audience, Organisation
+from portal.models import Actor, Audience, Organisation, ResultRow
 from portal.news.presentation.feeds import Feed, FeedEntry, absolute, stamp
 from portal.news.queries import stories as queries
 from portal.news.queries.stories import ALL, Subject
@@ -27,12 +27,12 @@ def publisher() -> tuple[str, str]:
     return (profile.name, profile.language) if profile else ("", "en")
 
 
-def picture_of(row: Any) -> str | None:
+def picture_of(row: ResultRow) -> str | None:
     """Return the whole address of a story's picture, if it has one."""
     return absolute_url("files.show", id=row.picture_id) if row.picture_id else None
 
 
-def entry(row: Any, tags: Sequence[str]) -> FeedEntry:
+def entry(row: ResultRow, tags: Sequence[str]) -> FeedEntry:
     """Return a story as a feed entry."""
     return FeedEntry(
         id=row.id,
@@ -70,7 +70,7 @@ def feed(subject: Subject, home: str, url: str, *, actor: Actor | None) -> Feed:
 
 
 def as_schema(
-    story: Row[*tuple[Any, ...]],
+    story: ResultRow,
     tags: Sequence[Row[UUID, str, str, str]],
     related: Sequence[Organisation],
 ) -> Mapping[str, object]:

@@ -3,7 +3,6 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Row, Select, func, select
@@ -19,6 +18,7 @@ from portal.models import (
     Audience,
     FormerTag,
     Organisation,
+    ResultRow,
     StoredFile,
     Tag,
     article_organisation,
@@ -107,23 +107,21 @@ def stories(
 
 def newest_stories(
     subject: Subject, most: int, *, actor: Actor | None, now: datetime
-) -> Sequence[Row[*tuple[Any, ...]]]:
+) -> Sequence[ResultRow]:
     """Return the newest of what somebody may read."""
     rows = readable(subject, actor=actor, now=now).with_only_columns(*IN_LISTS)
     newest = rows.order_by(Article.published_at.desc(), Article.id.desc()).limit(most)
     return db.session.execute(newest).all()
 
 
-def stories_of_feed(
-    subject: Subject, *, actor: Actor | None, now: datetime
-) -> Sequence[Row[*tuple[Any, ...]]]:
+def stories_of_feed(subject: Subject, *, actor: Actor | None, now: datetime) -> Sequence[ResultRow]:
     """Return the stories of a feed, with their full text."""
     rows = readable(subject, actor=actor, now=now).with_only_columns(*IN_STORIES)
     newest = rows.order_by(Article.published_at.desc(), Article.id.desc()).limit(IN_FEED)
     return db.session.execute(newest).all()
 
 
-def story(slug: str, *, actor: Actor | None) -> Row[*tuple[Any, ...]] | Teaser | MovedStory:
+def story(slug: str, *, actor: Actor | None) -> ResultRow | Teaser | MovedStory:
     """Return a story by its address, to others than its readers its teaser, or where it went.
 
     Raises Missing for one that is not out.

@@ -14,7 +14,6 @@ from sqlalchemy import (
     BindParameter,
     ColumnElement,
     CompoundSelect,
-    Row,
     SQLColumnExpression,
     bindparam,
     exists,
@@ -40,6 +39,7 @@ from portal.models import (
     Membership,
     Mentor,
     Organisation,
+    ResultRow,
     Reviewer,
     ReviewerState,
     SeatHeld,
@@ -202,7 +202,7 @@ def read_roles(person_id: UUID, *, now: datetime) -> Roles:
     )
 
 
-def standing(row: Row[*tuple[Any, ...]]) -> Standing:
+def standing(row: ResultRow) -> Standing:
     """Say what somebody is in one organisation."""
     return Standing(
         organisation_id=row.id,

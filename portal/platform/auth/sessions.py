@@ -12,6 +12,7 @@ from portal.extensions import db
 from portal.models import FactorKind, LoginSession, Person, PersonState, SignInWay
 from portal.platform import tokens
 from portal.platform.auth.who import SessionToken, forget_rights, rights
+from portal.platform.database import update_rows
 
 #: A session ends in any case after this long.
 ABSOLUTE = timedelta(days=14)
@@ -119,5 +120,4 @@ def end_sessions(person_id: UUID, *, now: datetime, reason: str, but: UUID | Non
     )
     if but:
         live = live.where(LoginSession.id != but)
-    result = db.session.execute(live.values(ended_at=now, end_reason=reason))
-    return int(result.rowcount)  # type: ignore[attr-defined]  # a CursorResult, typed as Result
+    return update_rows(live.values(ended_at=now, end_reason=reason))

@@ -8,11 +8,11 @@ from uuid import UUID
 
 from flask import Flask, abort, g
 from flask_login import UserMixin, current_user
-from sqlalchemy import Row, bindparam, select, update
+from sqlalchemy import bindparam, select, update
 
 from portal.core import clock
 from portal.extensions import login
-from portal.models import Actor, LoginSession, Person, PersonState, StaffRole, Standing
+from portal.models import Actor, LoginSession, Person, PersonState, ResultRow, StaffRole, Standing
 from portal.platform import cluster, tokens
 from portal.platform.auth.roles import Roles, read_roles
 from portal.platform.database import read_columns, separate_transaction
@@ -99,9 +99,7 @@ def actor_of(person: Person, *, now: datetime) -> Actor:
     return make_actor(person, now=now)
 
 
-def make_actor(
-    person: Person | Row[*tuple[Any, ...]], *, now: datetime, **of_session: Any
-) -> Actor:
+def make_actor(person: Person | ResultRow, *, now: datetime, **of_session: Any) -> Actor:
     """Return somebody with those of their roles that count at this moment.
 
     None does before their address is proven: whoever opened the account may be another than the

@@ -9,7 +9,7 @@ from flask_babel import lazy_gettext as _
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired
 
-from portal.models import Call, Criterion, EligibilityCheck
+from portal.models import Call, Criterion, EligibilityCheck, ResultRow
 from portal.programmes.queries import calls as call_queries
 from portal.programmes.queries import intake as queries
 from portal.programmes.service.intake import CheckedApplication
@@ -45,7 +45,7 @@ class TakeInTogetherForm(Form):
     )
     met = TickField(_("Terms that are met"), coerce=read_term, validate_choice=False)
     criteria: Sequence[Criterion] = ()
-    rows: Sequence[Any] = ()
+    rows: Sequence[ResultRow] = ()
     correctable: Sequence[Any] = ()
     everything: bool = False
     more: bool = False

@@ -1,11 +1,10 @@
 """What applicants find on their desk: drafts to finish, offers to answer, answers to wait for."""
 
 from datetime import datetime, time
-from typing import Any
 from zoneinfo import ZoneInfo
 
 from portal.core.wording import N_, Bilingual, InZone, Sentence
-from portal.models import Actor, Application
+from portal.models import Actor, Application, ResultRow
 from portal.models import ApplicationState as S
 from portal.programmes.queries import applications as queries
 from portal.programmes.queries.answers import CORRECTION, has_unsent_correction
@@ -39,7 +38,7 @@ def init_app() -> None:
     files.OWNERS[CORRECTION] = queries.is_own
 
 
-def application_line(row: Any, *, actor: Actor, now: datetime) -> Line | None:
+def application_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line | None:
     """Return the line about one application, if it is one to speak of."""
     state = row.application_state
     if state is S.OFFERED:
@@ -64,7 +63,7 @@ def application_line(row: Any, *, actor: Actor, now: datetime) -> Line | None:
     )
 
 
-def correction_line(row: Any, *, begun: bool) -> Line:
+def correction_line(row: ResultRow, *, begun: bool) -> Line:
     """Return the line about a correction: changed answers to send, or what staff ask for."""
     until = row.correct_by if begun else row.asked_until
     values = sentence_values(row) | {"until": InZone(until, row.zone)}
@@ -77,7 +76,7 @@ def correction_line(row: Any, *, begun: bool) -> Line:
     )
 
 
-def own_offer_line(row: Any, *, mine: bool) -> Line:
+def own_offer_line(row: ResultRow, *, mine: bool) -> Line:
     """Return the line about an offered place; it waits for those who may answer."""
     values = sentence_values(row)
     return Line(
@@ -90,12 +89,12 @@ def own_offer_line(row: Any, *, mine: bool) -> Line:
     )
 
 
-def decision_deadline(row: Any) -> datetime:
+def decision_deadline(row: ResultRow) -> datetime:
     """Return the end of the promised day, where the call is."""
     return datetime.combine(row.decision_on, time(23, 59), ZoneInfo(row.zone))
 
 
-def sentence_values(row: Any) -> dict[str, object]:
+def sentence_values(row: ResultRow) -> dict[str, object]:
     """Return the placeholder values of the lines."""
     return {
         "call": Bilingual.of(row, "title"),

@@ -2,12 +2,11 @@
 
 from collections.abc import Iterable
 from datetime import datetime, time
-from typing import Any
 from zoneinfo import ZoneInfo
 
 from portal.core.hooks import hook_into
 from portal.core.wording import N_, Bilingual, Sentence
-from portal.models import Actor
+from portal.models import Actor, ResultRow
 from portal.platform import language
 from portal.programmes import policy
 from portal.programmes.queries.cohort_companies import Cause, causes_of_manager
@@ -69,7 +68,7 @@ def cause_line(cause: Cause) -> Line:
     )
 
 
-def attendance_line(row: Any, *, actor: Actor, now: datetime) -> Line:
+def attendance_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about a session that was held and of which nobody has said who came."""
     values = {"title": row.title, "cohort": Bilingual.of(row, "name")}
     return Line(

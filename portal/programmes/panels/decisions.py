@@ -3,14 +3,13 @@
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
-from typing import Any
 from zoneinfo import ZoneInfo
 
 from babel.dates import format_date
 
 from portal.core.hooks import hook_into
 from portal.core.wording import N_, Bilingual, InZone, Sentence
-from portal.models import Actor, CallState, CohortState
+from portal.models import Actor, CallState, CohortState, ResultRow
 from portal.platform import language
 from portal.programmes import policy
 from portal.programmes.queries import desk as queries
@@ -67,7 +66,7 @@ def task_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
     return [line for row in queries.calls_with_tasks(actor) for line in call_lines(row, now=now)]
 
 
-def call_lines(row: Any, *, now: datetime) -> Iterator[Line]:
+def call_lines(row: ResultRow, *, now: datetime) -> Iterator[Line]:
     """Return what one call wants of the team."""
     closed = row.closes_at <= now
     for number, words, endpoint, args in (
@@ -94,7 +93,7 @@ def call_lines(row: Any, *, now: datetime) -> Iterator[Line]:
 
 
 def call_line(
-    row: Any,
+    row: ResultRow,
     words: tuple[str, str, str],
     number: int,
     *,
@@ -113,7 +112,7 @@ def call_line(
     )
 
 
-def offer_line(row: Any, *, actor: Actor, now: datetime) -> Line:
+def offer_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about an offer that ends soon; it waits for the applicant, not for us."""
     values = {
         "applicant": row.applicant_name,
@@ -130,7 +129,7 @@ def offer_line(row: Any, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def agreement_line(row: Any, *, actor: Actor, now: datetime) -> Line:
+def agreement_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about an agreement that a company signs before it can begin."""
     values = {"company": row.display_name, "cohort": Bilingual.of(row, "name")}
     return Line(
@@ -141,7 +140,7 @@ def agreement_line(row: Any, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def history_line(row: Any, *, actor: Actor, now: datetime) -> Line:
+def history_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about a company that signs once staff know what it was given before."""
     values = {"company": row.display_name, "cohort": Bilingual.of(row, "name")}
     return Line(
@@ -153,7 +152,7 @@ def history_line(row: Any, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def unused_line(row: Any, *, actor: Actor, now: datetime) -> Line:
+def unused_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about a company that left early with aid for all of its cohort."""
     values = {"company": row.display_name, "cohort": Bilingual.of(row, "name")}
     why = N_("It left “%(cohort)s” early. What it did not use is taken back. Nothing is an answer.")
@@ -166,7 +165,7 @@ def unused_line(row: Any, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def cohort_line(row: Any, *, actor: Actor, now: datetime) -> Line:
+def cohort_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about a cohort that nobody has started, or completed, though its day came."""
     title, why = COMPLETE if row.has_ended else START
     values = {"cohort": Bilingual.of(row, "name"), "day": row.passed_on}
@@ -179,7 +178,7 @@ def cohort_line(row: Any, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def orphan_line(row: Any, *, actor: Actor, now: datetime) -> Line:
+def orphan_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about a cohort whose manager has left the team."""
     values = {"person": row.name, "cohort": Bilingual.of(row, "name")}
     why = N_("%(person)s runs no programmes any more. What its companies need is on nobody’s desk.")
@@ -191,7 +190,7 @@ def orphan_line(row: Any, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def contact_line(row: Any, *, actor: Actor, now: datetime) -> Line:
+def contact_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about a call whose contact has left the team."""
     values = {"person": row.name, "call": Bilingual.of(row, "title")}
     why = N_("%(person)s runs no programmes any more. Applicants read no name to ask.")
@@ -208,7 +207,7 @@ def many(number: int) -> object:
     return number if number <= queries.MANY else f"{queries.MANY}+"
 
 
-def sentence_values(row: Any) -> dict[str, object]:
+def sentence_values(row: ResultRow) -> dict[str, object]:
     """Return the placeholder values of the lines about a call."""
     return {"call": Bilingual.of(row, "title"), "promised": row.decision_on}
 

@@ -5,7 +5,7 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from portal.core.wording import N_, Bilingual, Sentence
-from portal.models import Actor, FigureMoment
+from portal.models import Actor, FigureMoment, ResultRow
 from portal.platform import language
 from portal.programmes.queries.figure_requests import link_token
 from portal.web.panels import Line
@@ -22,7 +22,7 @@ READ = (
 )
 
 
-def answers_line(row: Any, *, actor: Actor, now: datetime) -> Line:
+def answers_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about figures that companies of a cohort told and nobody has read."""
     values = {
         "company": row.display_name, "number": row.number, "cohort": Bilingual.of(row, "name"),

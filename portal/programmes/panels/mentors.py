@@ -1,11 +1,10 @@
 """What mentors and companies find on their desks of their hours together, and staff of the pool."""
 
 from datetime import datetime
-from typing import Any
 
 from portal.core.hooks import hook_into
 from portal.core.wording import N_, Sentence, list_names
-from portal.models import Actor
+from portal.models import Actor, ResultRow
 from portal.programmes import policy
 from portal.programmes.queries.mentors import find_own_mentor
 from portal.web import panels
@@ -50,7 +49,7 @@ def init_app() -> None:
     hook_into(panels.ADMINISTRATION, ENTRY)
 
 
-def session_line(row: Any, *, actor: Actor, now: datetime) -> Line:
+def session_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about an hour with a mentor: to be confirmed, or to come."""
     values = {"other": row.display_name if row.is_mentor else row.name, "topic": row.topic}
     over = row.starts_at <= now
@@ -66,7 +65,7 @@ def session_line(row: Any, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def unconfirmed_line(row: Any, *, actor: Actor, now: datetime) -> Line:
+def unconfirmed_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about hours of a mentor of which a side has not said what became of them."""
     values = {"mentor": row.name, "number": row.number}
     return Line(
@@ -78,7 +77,7 @@ def unconfirmed_line(row: Any, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def disputed_line(row: Any, *, actor: Actor, now: datetime) -> Line:
+def disputed_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about an hour of which the two sides say different things."""
     values = {"mentor": row.name, "company": row.display_name}
     return Line(
@@ -90,7 +89,7 @@ def disputed_line(row: Any, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def full_line(row: Any, *, actor: Actor, now: datetime) -> Line:
+def full_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about a mentor without time; it waits only where too much was agreed."""
     values = {"mentor": row.name, "agreed": round(row.agreed), "offered": row.hours_a_month}
     return Line(
@@ -102,7 +101,7 @@ def full_line(row: Any, *, actor: Actor, now: datetime) -> Line:
     )
 
 
-def absent_line(row: Any, *, actor: Actor, now: datetime) -> Line:
+def absent_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about a mentor who is away for a while, or who stopped."""
     values = {
         "mentor": row.name, "away_from": row.away_from, "away_until": row.away_until,

@@ -1,10 +1,9 @@
 """What waits for an answer about an application, on the desk of whoever owes it."""
 
 from datetime import datetime
-from typing import Any
 
 from portal.core.wording import N_, Bilingual, Sentence
-from portal.models import Actor
+from portal.models import Actor, ResultRow
 from portal.web.panels import Line
 
 BY_TEAM = (N_("Answer %(applicant)s"), N_("They wrote about their application to “%(call)s”."))
@@ -14,7 +13,7 @@ BY_APPLICANT = (
 )
 
 
-def message_line(row: Any, *, actor: Actor, now: datetime) -> Line:
+def message_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about an application about which an answer is owed."""
     ours = actor.belongs_to(row.organisation_id)
     title, why = BY_APPLICANT if ours else BY_TEAM

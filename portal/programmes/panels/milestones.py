@@ -1,12 +1,11 @@
 """What companies find on their desk of milestones, and staff of those that they are to read."""
 
 from datetime import datetime, time
-from typing import Any
 from zoneinfo import ZoneInfo
 
 from portal.core.hooks import hook_into
 from portal.core.wording import N_, Sentence
-from portal.models import Actor, MilestoneState
+from portal.models import Actor, MilestoneState, ResultRow
 from portal.platform import language
 from portal.platform.cluster import today
 from portal.programmes import policy
@@ -28,7 +27,7 @@ def init_app() -> None:
     hook_into(panels.DESK_PANELS, own_place)
 
 
-def milestone_line(row: Any, *, actor: Actor, now: datetime) -> Line:
+def milestone_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about one milestone: to be read by staff, or reached by its company."""
     values = {"company": row.display_name, "title": row.title, "due": row.due_on}
     submitted = row.milestone_state is MilestoneState.SUBMITTED

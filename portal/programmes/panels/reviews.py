@@ -1,10 +1,9 @@
 """What reviewers find on their desk: invitations to answer, and applications to read."""
 
 from datetime import datetime
-from typing import Any
 
 from portal.core.wording import N_, Bilingual, Sentence
-from portal.models import Actor
+from portal.models import Actor, ResultRow
 from portal.web.panels import Line
 
 ASKED = (N_("Would you read applications?"), N_("“%(call)s”. Say how many, or that you cannot."))
@@ -13,7 +12,7 @@ READ_ONE = N_("Read one application")
 READ = (N_("Read %(number)s applications"), N_("“%(call)s”. They wait for your review."))
 
 
-def review_line(row: Any, *, actor: Actor, now: datetime) -> Line:
+def review_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about a stage in which somebody owes an answer or reviews, or gave them."""
     values = {"call": Bilingual.of(row, "title"), "number": row.unread}
     if row.changeable and not row.unread:

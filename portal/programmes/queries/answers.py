@@ -23,6 +23,7 @@ from portal.models import (
     Person,
     Question,
     QuestionKind,
+    ResultRow,
     Section,
     StoredFile,
 )
@@ -235,7 +236,7 @@ def questionnaire(id: UUID, *, actor: Actor) -> Questionnaire:
     return questionnaire_of(application_with_call(id, actor=actor))
 
 
-def has_unsent_correction(row: Any, *, actor: Actor, now: datetime) -> bool:
+def has_unsent_correction(row: ResultRow, *, actor: Actor, now: datetime) -> bool:
     """Tell whether an application in a list is changed since it was sent, and can be sent again.
 
     Answers are compared only where one was edited since: most lists cost nothing more.

@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Sequence
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Select, and_, case, func, or_, select
@@ -16,6 +15,7 @@ from portal.models import (
     Actor,
     Affiliation,
     Answer,
+    AnySelect,
     Application,
     ApplicationDecision,
     ApplicationRevision,
@@ -90,7 +90,7 @@ def own_applications(actor: Actor, *, mark: str | None) -> PageOfRows:
     return page(rows, Order(Application.id, Application.id, descending=True), mark)
 
 
-def select_live_applications(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]] | None:
+def select_live_applications(actor: Actor, *, now: datetime) -> AnySelect | None:
     """Select the applications of one's own organisations that are not settled, for the desk."""
     if not actor.standings:
         return None

@@ -13,6 +13,7 @@ from portal.core.alphabet import organisation_key
 from portal.extensions import db
 from portal.models import (
     Affiliation,
+    AnySelect,
     Application,
     ApplicationRevision,
     ApplicationState,
@@ -215,7 +216,7 @@ def detect_ties(stage: CallStage) -> Sequence[DetectedTie]:
     ]
 
 
-def select_unknown_ties(stage: CallStage) -> Select[*tuple[Any, ...]]:
+def select_unknown_ties(stage: CallStage) -> AnySelect:
     """Select the companies that readers of a stage named and we did not find: of no application."""
     return (
         select(null(), Reviewer.id, Reviewer.person_id, ReviewerTie.name)

@@ -5,10 +5,9 @@ What was sent is listed; drafts, and what was not sent in time, only when asked 
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, Select, and_, func, select
+from sqlalchemy import ColumnElement, Select, and_, func, select
 from sqlalchemy.orm import aliased, joinedload, raiseload
 
 from portal.core.alphabet import LAST
@@ -26,6 +25,7 @@ from portal.models import (
     FormVersion,
     Organisation,
     Question,
+    ResultRow,
     Section,
 )
 from portal.platform.names import are_called
@@ -166,7 +166,7 @@ def count(statement: Select[Application]) -> int:
 
 def applications_for_file(
     call: Call, filters: ApplicationFilter, *, most: int, actor: Actor
-) -> Sequence[Row[*tuple[Any, ...]]]:
+) -> Sequence[ResultRow]:
     """Return all that pass a filter with the answers as they were sent, in the list's order."""
     newest = (
         select(func.max(ApplicationRevision.number))

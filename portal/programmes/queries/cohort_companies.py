@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
-from typing import Any, Self
+from typing import Self
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, RowMapping, Select, case, exists, func, or_, select
@@ -15,6 +15,7 @@ from portal.extensions import db
 from portal.models import (
     Actor,
     Affiliation,
+    AnySelect,
     Cohort,
     CohortState,
     Milestone,
@@ -24,6 +25,7 @@ from portal.models import (
     ParticipationState,
     Person,
     Programme,
+    ResultRow,
 )
 from portal.models.members.people import is_notified
 from portal.platform.cluster import today
@@ -185,7 +187,7 @@ def causes_of_manager(needs: Collection[Need], *, actor: Actor, now: datetime) -
     ]
 
 
-def causes(row: Any, needs: Collection[Need]) -> Iterator[Cause]:
+def causes(row: ResultRow, needs: Collection[Need]) -> Iterator[Cause]:
     """Yield what companies of one cohort need: three columns of a row are about each need."""
     for place, need in enumerate(needs):
         number, company, since = row[3 * place + 3 : 3 * place + 6]
@@ -208,7 +210,7 @@ def followed_companies(
     return [followed_company(rows[id], cohort, milestones[id]) for id in ids if id in rows]
 
 
-def select_companies(cohort: Cohort, *, actor: Actor) -> Select[*tuple[Any, ...]]:
+def select_companies(cohort: Cohort, *, actor: Actor) -> AnySelect:
     """Select companies with what their latest signs are, what they owe and their mentor hours."""
     newcomers = exists().where(
         Newcomer.cohort_id == cohort.id, Newcomer.state == ParticipationState.ONBOARDING

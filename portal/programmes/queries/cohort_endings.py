@@ -4,10 +4,10 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from hashlib import sha256
-from typing import Any, TypeVar
+from typing import TypeVar
 from uuid import UUID
 
-from sqlalchemy import Row, Select, and_, exists, or_, select
+from sqlalchemy import Select, and_, exists, or_, select
 
 from portal.extensions import db
 from portal.models import (
@@ -30,6 +30,7 @@ from portal.models import (
     OfferState,
     Organisation,
     Participation,
+    ResultRow,
     SessionState,
 )
 from portal.models import Row as Model
@@ -63,9 +64,9 @@ class OpenParts:
     Then the sessions to come, and those of which nobody has said who came.
     """
 
-    companies: Sequence[Row[*tuple[Any, ...]]]
-    promised: Sequence[Row[*tuple[Any, ...]]]
-    calls: Sequence[Row[*tuple[Any, ...]]]
+    companies: Sequence[ResultRow]
+    promised: Sequence[ResultRow]
+    calls: Sequence[ResultRow]
     sessions: Sequence[CohortSession]
     unticked: Sequence[CohortSession]
 
@@ -120,7 +121,7 @@ def open_parts(cohort: Cohort) -> OpenParts:
     )
 
 
-def companies(cohort: Cohort) -> Sequence[Row[*tuple[Any, ...]]]:
+def companies(cohort: Cohort) -> Sequence[ResultRow]:
     """Return the companies that take part, and what is open with each.
 
     That is milestones to reach or to be read, figures that it owes or that nobody has read, and
@@ -154,7 +155,7 @@ def companies(cohort: Cohort) -> Sequence[Row[*tuple[Any, ...]]]:
     return db.session.execute(statement).all()
 
 
-def promised_applications(cohort: Cohort) -> Sequence[Row[*tuple[Any, ...]]]:
+def promised_applications(cohort: Cohort) -> Sequence[ResultRow]:
     """Return who has an open offer and who waits for one, the next first."""
     statement = (
         select(
@@ -168,7 +169,7 @@ def promised_applications(cohort: Cohort) -> Sequence[Row[*tuple[Any, ...]]]:
     return db.session.execute(statement).all()
 
 
-def open_calls(cohort: Cohort) -> Sequence[Row[*tuple[Any, ...]]]:
+def open_calls(cohort: Cohort) -> Sequence[ResultRow]:
     """Return the calls that are not over, and whether applications to each have no answer."""
     undecided = exists().where(Application.call_id == Call.id, Application.state.in_(UNDECIDED))
     statement = (

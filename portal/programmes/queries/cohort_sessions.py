@@ -2,16 +2,16 @@
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Date, Select, exists, func, or_, select
+from sqlalchemy import Date, exists, func, or_, select
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
 from portal.extensions import db
 from portal.models import (
     Actor,
+    AnySelect,
     Attendance,
     Cohort,
     CohortSession,
@@ -111,7 +111,7 @@ def held_sessions(cohort: Cohort, *, now: datetime) -> Sequence[CohortSession]:
     return db.session.scalars(latest.limit(5)).all()
 
 
-def select_unticked_sessions(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]] | None:
+def select_unticked_sessions(actor: Actor, *, now: datetime) -> AnySelect | None:
     """Select the sessions of this person's cohorts of which nobody has said who came."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None

@@ -3,7 +3,6 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Row, and_, exists, func, or_, select
@@ -34,6 +33,7 @@ from portal.models import (
     Participation,
     ParticipationState,
     Person,
+    ResultRow,
     StartCheck,
 )
 from portal.platform.paging import Order, PageOfRows, page
@@ -97,7 +97,7 @@ def milestones_of(ids: Sequence[UUID], *, actor: Actor) -> Mapping[UUID, Sequenc
     return by_company
 
 
-def waiting_applications(cohort: Cohort, *, actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
+def waiting_applications(cohort: Cohort, *, actor: Actor) -> Sequence[ResultRow]:
     """Return who was offered a place and who waits for one, the next first: one statement."""
     states = (ApplicationState.OFFERED, ApplicationState.WAITLISTED)
     is_open = and_(Offer.application_id == Application.id, Offer.state == OfferState.OPEN)

@@ -3,15 +3,15 @@
 from collections import defaultdict
 from collections.abc import Sequence
 from datetime import datetime, timedelta
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Row, ScalarSelect, Select, and_, case, exists, func, or_, select
+from sqlalchemy import ScalarSelect, Select, and_, case, exists, func, or_, select
 
 from portal.extensions import db
 from portal.models import (
     PENDING_DECISIONS,
     Actor,
+    AnySelect,
     Application,
     ApplicationDecision,
     ApplicationState,
@@ -28,6 +28,7 @@ from portal.models import (
     Participation,
     ParticipationState,
     Person,
+    ResultRow,
     StaffRole,
     StartRequirement,
 )
@@ -42,7 +43,7 @@ MANY = 99
 MOST_PLACES, MOST_COHORTS = 4, 6
 
 
-def calls_with_tasks(actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
+def calls_with_tasks(actor: Actor) -> Sequence[ResultRow]:
     """Return the calls with applications that wait for the team: one statement.
 
     Of each: how many are not checked yet, not decided, prepared by others, approved; how many
@@ -110,7 +111,7 @@ def count(statement: Select[UUID]) -> ScalarSelect[int]:
     return select_count(statement.correlate(Call), up_to=MANY + 1).scalar_subquery()
 
 
-def select_ending_offers(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]] | None:
+def select_ending_offers(actor: Actor, *, now: datetime) -> AnySelect | None:
     """Select the offers that end next, for those who made them."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None
@@ -129,7 +130,7 @@ def select_ending_offers(actor: Actor, *, now: datetime) -> Select[*tuple[Any, .
     )  # fmt: skip
 
 
-def select_cohorts_to_move(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]] | None:
+def select_cohorts_to_move(actor: Actor, *, now: datetime) -> AnySelect | None:
     """Select the cohorts of this person that have companies and should have begun, or ended."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None
@@ -181,7 +182,7 @@ def select_calls_of_nobody(actor: Actor, *, now: datetime) -> Select[UUID, str, 
 
 def running_cohorts(
     actor: Actor, *, since: datetime
-) -> Sequence[tuple[Row[*tuple[Any, ...]], Sequence[datetime]]]:
+) -> Sequence[tuple[ResultRow, Sequence[datetime]]]:
     """Return the running cohorts that this person runs, else the newest: one statement.
 
     Behind each stands when its milestones were achieved, from a moment on.
@@ -195,7 +196,7 @@ def running_cohorts(
         .order_by(running.c.is_of_others, running.c.starts_on.desc(), running.c.id)
         .limit(2000 * MOST_COHORTS)
     )
-    by_cohort: dict[UUID, list[Row[*tuple[Any, ...]]]] = defaultdict(list)
+    by_cohort: dict[UUID, list[ResultRow]] = defaultdict(list)
     for row in db.session.execute(with_milestones):
         by_cohort[row.id].append(row)
     cohorts = [
@@ -205,7 +206,7 @@ def running_cohorts(
     return [each for each in cohorts if not each[0].is_of_others] or cohorts[:1]
 
 
-def select_running_cohorts(actor: Actor) -> Select[*tuple[Any, ...]]:
+def select_running_cohorts(actor: Actor) -> AnySelect:
     """Select running cohorts with how full they are, first those that this person runs."""
     open_offers = select(func.count()).where(
         Offer.cohort_id == Cohort.id, Offer.state == OfferState.OPEN
@@ -224,7 +225,7 @@ def select_running_cohorts(actor: Actor) -> Select[*tuple[Any, ...]]:
     )  # fmt: skip
 
 
-def own_participations(actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
+def own_participations(actor: Actor) -> Sequence[ResultRow]:
     """Return how far one's own companies are in running cohorts, that for which they act first.
 
     `to_settle` says that one has not begun, and that its programme asks for something first.

@@ -5,10 +5,9 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, Select, and_, case, exists, func, or_, select
+from sqlalchemy import ColumnElement, and_, case, exists, func, or_, select
 from sqlalchemy.orm import InstrumentedAttribute, aliased, contains_eager, joinedload
 from sqlalchemy.orm.interfaces import ORMOption
 
@@ -18,6 +17,7 @@ from portal.extensions import db
 from portal.models import (
     SOLE_PROPRIETOR,
     Actor,
+    AnySelect,
     Application,
     AuditEvent,
     Call,
@@ -37,6 +37,7 @@ from portal.models import (
     PersonState,
     PlannedFigure,
     Reminder,
+    ResultRow,
     StaffRole,
     requested_figure,
 )
@@ -196,7 +197,7 @@ def was_of_colleague(token: str, request: FigureRequest) -> bool:
     return any(tokens.is_signed(token, purpose=f"figures:{each.id}") for each in people)
 
 
-def earlier_requests(place: Participation | Application) -> Sequence[Row[*tuple[Any, ...]]]:
+def earlier_requests(place: Participation | Application) -> Sequence[ResultRow]:
     """Return when a company was asked before, in order of time, and what had become of it."""
     key = (
         FigureRequest.participation_id
@@ -264,7 +265,7 @@ def participations_to_ask(*, now: datetime) -> Sequence[UUID]:
     return find_due(rows, FigureRequest.participation_id, today=today)
 
 
-def times_of(row: Any) -> Iterator[FigureTime]:
+def times_of(row: ResultRow) -> Iterator[FigureTime]:
     """Return when a company in a cohort can be asked."""
     entered_on = cluster.today(now=row.created_at)
     stay = Stay(row.joined_on, row.left_on, row.starts_on, row.ends_on, entered_on)
@@ -417,7 +418,7 @@ def requests_to_look_up(*, now: datetime) -> Sequence[UUID]:
     return db.session.scalars(statement.order_by(FigureRequest.id).limit(4 * AT_ONCE)).all()
 
 
-def select_unread_figures(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]] | None:
+def select_unread_figures(actor: Actor, *, now: datetime) -> AnySelect | None:
     """Select the cohorts of this person with answers that nobody has accepted or asked about."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None
@@ -440,7 +441,7 @@ def select_unread_figures(actor: Actor, *, now: datetime) -> Select[*tuple[Any, 
     )  # fmt: skip
 
 
-def select_own_requests(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]] | None:
+def select_own_requests(actor: Actor, *, now: datetime) -> AnySelect | None:
     """Select what this person's companies are asked for now, the newest first."""
     if not actor.organisation_ids:
         return None

@@ -6,7 +6,7 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Row, select
+from sqlalchemy import select
 
 from portal.extensions import db
 from portal.models import (
@@ -18,6 +18,7 @@ from portal.models import (
     FigureTotal,
     FigureValue,
     Participation,
+    ResultRow,
 )
 from portal.programmes.queries.company_needs import first_day_in_cohort
 from portal.programmes.queries.figure_requests import figure_request, request_by_link
@@ -26,7 +27,7 @@ from portal.programmes.rules.figure_times import ANSWER_WITHIN, is_same_time
 from portal.programmes.rules.register_figures import RegisterFigure, closing
 
 #: A value with the request that it answered, and the name of the cohort.
-ReportedValue = Row[*tuple[Any, ...]]
+ReportedValue = ResultRow
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -3,10 +3,9 @@
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from datetime import date
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Row, func, select, union_all
+from sqlalchemy import func, select, union_all
 from sqlalchemy.orm import joinedload, load_only
 
 from portal.core.errors import present
@@ -19,6 +18,7 @@ from portal.models import (
     FunderReport,
     Programme,
     ReportState,
+    ResultRow,
     StaffRole,
 )
 from portal.models.programmes.conflicts import kept_from
@@ -95,7 +95,7 @@ def closed_records(*, actor: Actor) -> Collection[str]:
     return {str(id) for id in db.session.scalars(union_all(kept_from(actor), own))}
 
 
-def budget(programme: Programme) -> Sequence[Row[*tuple[Any, ...]]]:
+def budget(programme: Programme) -> Sequence[ResultRow]:
     """Return the lines of a programme's budget, each with what was spent, the last year first."""
     spent = (
         select(func.coalesce(func.sum(Expense.amount), 0))

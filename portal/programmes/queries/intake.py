@@ -1,10 +1,9 @@
 """What staff look up to take many applications into assessment at once."""
 
 from collections.abc import Collection, Mapping, Sequence
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Row, func, select
+from sqlalchemy import func, select
 
 from portal.extensions import db
 from portal.models import (
@@ -14,6 +13,7 @@ from portal.models import (
     ApplicationState,
     Call,
     EligibilityCheck,
+    ResultRow,
 )
 from portal.programmes.queries.applications import call_and_organisation, correction_ends
 from portal.programmes.queries.call_applications import count
@@ -32,7 +32,7 @@ def count_received(call: Call, *, actor: Actor) -> int:
     return count(waiting)
 
 
-def received_applications(call: Call, *, actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
+def received_applications(call: Call, *, actor: Actor) -> Sequence[ResultRow]:
     """Return the applications that wait for their checklist, by name, with the newest revision.
 
     One more than `MOST` says that there are others.

@@ -3,7 +3,6 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Select, and_, func, or_, select
@@ -15,6 +14,7 @@ from portal.extensions import db
 from portal.models import (
     Actor,
     Affiliation,
+    AnySelect,
     Cohort,
     Mentor,
     Mentoring,
@@ -245,7 +245,7 @@ def own_participations(actor: Actor) -> Sequence[Participation]:
     return db.session.scalars(statement.limit(20)).all()
 
 
-def select_sessions_on_desk(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]]:
+def select_sessions_on_desk(actor: Actor, *, now: datetime) -> AnySelect:
     """Select the times with mentors that somebody has to confirm, and those that come next."""
     is_mentor = Mentor.person_id == actor.id
     is_company = Participation.organisation_id.in_(actor.organisation_ids)

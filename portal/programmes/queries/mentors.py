@@ -5,7 +5,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from fractions import Fraction
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Row, Select, SQLColumnExpression, and_, func, or_, select
@@ -17,6 +16,7 @@ from portal.extensions import db
 from portal.models import (
     Actor,
     Affiliation,
+    AnySelect,
     Application,
     Cohort,
     CohortState,
@@ -31,6 +31,7 @@ from portal.models import (
     Participation,
     Person,
     PersonState,
+    ResultRow,
     Service,
     ServiceSide,
     SessionState,
@@ -165,7 +166,7 @@ def monthly_load(mentor: Mentor, *, but: Mentoring | None = None) -> Fraction:
     )
 
 
-def in_running_cohorts(*columns: SQLColumnExpression[object]) -> Select[*tuple[Any, ...]]:
+def in_running_cohorts(*columns: SQLColumnExpression[object]) -> AnySelect:
     """Select something of the companies that take part in a cohort now, from cohort to company."""
     running = select(Cohort.id).where(Cohort.state.in_((CohortState.PLANNED, CohortState.RUNNING)))
     return (
@@ -209,7 +210,7 @@ def trades_not_covered() -> Sequence[Row[UUID, str, str, int]]:
     return db.session.execute(statement.limit(20)).all()
 
 
-def companies_without_mentor() -> Sequence[Row[*tuple[Any, ...]]]:
+def companies_without_mentor() -> Sequence[ResultRow]:
     """Return the companies in cohorts that nobody follows, those that wait longest first."""
     followed = select(Mentoring.id).where(
         Mentoring.participation_id == Participation.id, Mentoring.ended_on.is_(None)

@@ -1,7 +1,6 @@
 """Which mentors the desks of staff name: unconfirmed hours, no time left, away or gone."""
 
 from datetime import datetime, timedelta
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import (
@@ -21,6 +20,7 @@ from sqlalchemy.orm import aliased
 
 from portal.models import (
     Actor,
+    AnySelect,
     Cohort,
     Mentor,
     Mentoring,
@@ -46,7 +46,7 @@ FEW = 5
 A_DAY = 24 * 60 * 60
 
 
-def select_unconfirmed_hours(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]] | None:
+def select_unconfirmed_hours(actor: Actor, *, now: datetime) -> AnySelect | None:
     """Select the mentors with hours in cohorts of this person that a side has not confirmed."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None
@@ -95,7 +95,7 @@ def select_disputed_hours(
     )  # fmt: skip
 
 
-def select_full_mentors(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]] | None:
+def select_full_mentors(actor: Actor, *, now: datetime) -> AnySelect | None:
     """Select the mentors of this person's cohorts who have agreed on all the hours they give."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None
@@ -115,7 +115,7 @@ def select_full_mentors(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ..
     )
 
 
-def select_absent_mentors(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]] | None:
+def select_absent_mentors(actor: Actor, *, now: datetime) -> AnySelect | None:
     """Select who is away or stopped lately, with the companies that they follow for this person."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None

@@ -3,21 +3,22 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Select, and_, false, func, or_, select
+from sqlalchemy import and_, false, func, or_, select
 from sqlalchemy.orm import joinedload
 
 from portal.extensions import db
 from portal.models import (
     Actor,
     Affiliation,
+    AnySelect,
     Application,
     ApplicationMessage,
     ApplicationState,
     Call,
     Person,
+    ResultRow,
 )
 from portal.platform.paging import Order, PageOfRows, page
 from portal.programmes import policy
@@ -38,7 +39,7 @@ class Conversation:
     page: PageOfRows
 
     @property
-    def messages(self) -> Sequence[Any]:
+    def messages(self) -> Sequence[ResultRow]:
         """One page of it, the newest last."""
         return self.page.rows[::-1]
 
@@ -127,7 +128,7 @@ def staff_to_notify(application: Application, *, now: datetime) -> Sequence[Pers
     return []
 
 
-def select_waiting_messages(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]] | None:
+def select_waiting_messages(actor: Actor, *, now: datetime) -> AnySelect | None:
     """Select the applications about which this person, or their side, owes an answer."""
     if not (actor.standings or policy.runs_programmes(actor)):
         return None

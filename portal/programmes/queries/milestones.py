@@ -3,10 +3,9 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, and_, or_, select, union_all
+from sqlalchemy import ColumnElement, and_, or_, select, union_all
 from sqlalchemy.orm import joinedload
 from sqlalchemy.orm.interfaces import ORMOption
 
@@ -14,6 +13,7 @@ from portal.core.errors import present
 from portal.extensions import db
 from portal.models import (
     Actor,
+    AnySelect,
     Cohort,
     Milestone,
     MilestoneState,
@@ -134,7 +134,7 @@ def milestones_to_remind(*, now: datetime) -> Sequence[UUID]:
     ).all()
 
 
-def select_milestones_on_desk(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]] | None:
+def select_milestones_on_desk(actor: Actor, *, now: datetime) -> AnySelect | None:
     """Select the milestones that wait for this person.
 
     Those to be read wait for staff; those whose day comes, and behind them those that were missed,
@@ -157,7 +157,7 @@ def select_milestones_on_desk(actor: Actor, *, now: datetime) -> Select[*tuple[A
     return select(waiting).order_by(was_missed, waiting.c.due_on, waiting.c.id).limit(15)
 
 
-def select_waiting(*conditions: ColumnElement[bool]) -> Select[*tuple[Any, ...]]:
+def select_waiting(*conditions: ColumnElement[bool]) -> AnySelect:
     """Select milestones of companies that take part, as desks show them."""
     return (
         select(

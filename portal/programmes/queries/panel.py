@@ -3,10 +3,9 @@
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Row, select
+from sqlalchemy import select
 
 from portal.extensions import db
 from portal.models import (
@@ -17,6 +16,7 @@ from portal.models import (
     ConflictOfInterest,
     ConflictState,
     Person,
+    ResultRow,
     StageResult,
 )
 from portal.programmes.queries.call_applications import is_pending_decision
@@ -31,7 +31,7 @@ MOST = 200
 class AgendaItem:
     """One application on the agenda: why it is talked about, and who leaves the room for it."""
 
-    row: Row[*tuple[Any, ...]]
+    row: ResultRow
     discuss: bool
     out: Sequence[str]
 

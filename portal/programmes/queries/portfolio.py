@@ -7,13 +7,14 @@ from datetime import date
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from sqlalchemy import Select, case, exists, func, select
+from sqlalchemy import case, exists, func, select
 
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import (
     Actor,
+    AnySelect,
     Figure,
     FigureMoment,
     FigureRequest,
@@ -21,6 +22,7 @@ from portal.models import (
     FigureSource,
     FigureValue,
     Organisation,
+    ResultRow,
     requested_figure,
 )
 from portal.programmes.queries.figure_requests import UNANSWERED
@@ -127,7 +129,7 @@ def changes(
     ]
 
 
-def select_requests(*, actor: Actor) -> Select[*tuple[Any, ...]]:
+def select_requests(*, actor: Actor) -> AnySelect:
     """Select requests with the names of their companies, in order of time."""
     return (
         FigureRequest.visible_to(actor)
@@ -140,7 +142,7 @@ def select_requests(*, actor: Actor) -> Select[*tuple[Any, ...]]:
     )  # fmt: skip
 
 
-def requests_at(scope: Scope, time: Time, *, actor: Actor) -> Sequence[Any]:
+def requests_at(scope: Scope, time: Time, *, actor: Actor) -> Sequence[ResultRow]:
     """Return the requests of a time, those without an answer first, then by name.
 
     Of a company that was in several cohorts the newest counts.
@@ -168,7 +170,7 @@ def totals(requests: Sequence[Any], figures: Sequence[Figure]) -> Sequence[tuple
     return [(each, add_up(answers[each.key], each.total)) for each in figures if answers[each.key]]
 
 
-def all_requests(scope: Scope, *, actor: Actor) -> Sequence[Any]:
+def all_requests(scope: Scope, *, actor: Actor) -> Sequence[ResultRow]:
     """Return every request in order of time, for a file. Refuses more than a file takes."""
     statement = select_requests(actor=actor).add_columns(
         FigureRequest.application_id, FigureRequest.moment, FigureRequest.months,

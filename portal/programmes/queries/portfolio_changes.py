@@ -35,6 +35,7 @@ from sqlalchemy.orm import aliased
 from portal.extensions import db
 from portal.models import (
     Actor,
+    AnySelect,
     Application,
     Cohort,
     CompanyFate,
@@ -138,7 +139,7 @@ def select_comparable_requests(scope: Scope, company: FromClause, *, until: date
 
 def select_starts_and_nows(
     scope: Scope, figures: Sequence[Figure], *, today: date, until: date = date.max, actor: Actor
-) -> Select[*tuple[Any, ...]]:
+) -> AnySelect:
     """Select the first and the last answer of each company for each figure, up to a day.
 
     A row has the figure's key, `turned_down`, and the columns that `start_and_now` reads. A figure

@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Row, Select, func, or_, select
+from sqlalchemy import Row, func, or_, select
 from sqlalchemy.orm import InstrumentedAttribute, joinedload, raiseload
 
 from portal.core.errors import present
@@ -14,6 +14,7 @@ from portal.extensions import db
 from portal.models import (
     Actor,
     Agreement,
+    AnySelect,
     Application,
     Call,
     Cohort,
@@ -125,7 +126,7 @@ def last_agreement_number(cohort: Cohort) -> int:
     return db.session.scalar(highest) or 0
 
 
-def select_programme_team(*columns: Any, now: datetime) -> Select[*tuple[Any, ...]]:
+def select_programme_team(*columns: Any, now: datetime) -> AnySelect:
     """Select something of the people who run programmes at this moment."""
     roles = (StaffRole.PROGRAMMES, StaffRole.ADMINISTRATOR)
     granted = select(StaffGrant.person_id).where(

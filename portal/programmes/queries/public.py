@@ -2,10 +2,9 @@
 
 from collections.abc import Sequence
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Row, select
+from sqlalchemy import select
 from sqlalchemy.orm import selectinload
 
 from portal.core.errors import present
@@ -18,13 +17,14 @@ from portal.models import (
     Participation,
     ParticipationState,
     Programme,
+    ResultRow,
 )
 
 #: The states of calls that were published and not cancelled.
 SHOWN = (CallState.PUBLISHED, CallState.DECIDED)
 
 
-def current_calls(*, now: datetime, most: int = 50) -> Sequence[Row[*tuple[Any, ...]]]:
+def current_calls(*, now: datetime, most: int = 50) -> Sequence[ResultRow]:
     """Return the calls that are open or will open, the soonest deadline first."""
     statement = (
         select(
@@ -49,7 +49,7 @@ def other_open_calls(call: Call, *, now: datetime) -> Sequence[Call]:
     return db.session.scalars(whole.order_by(Call.closes_at, Call.id).limit(20)).all()
 
 
-def current_programmes() -> Sequence[Row[*tuple[Any, ...]]]:
+def current_programmes() -> Sequence[ResultRow]:
     """Return what the list of programmes shows of each that runs."""
     statement = (
         select(
@@ -94,7 +94,7 @@ def call_addresses() -> Sequence[str]:
     return db.session.scalars(statement.order_by(Call.closes_at.desc(), Call.id).limit(1000)).all()
 
 
-def public_participations(organisation_id: UUID) -> Sequence[Row[*tuple[Any, ...]]]:
+def public_participations(organisation_id: UUID) -> Sequence[ResultRow]:
     """Return the cohorts that an organisation is in or graduated from: nothing less is public."""
     public = (ParticipationState.ACTIVE, ParticipationState.GRADUATED)
     statement = (

@@ -9,7 +9,7 @@ from typing import Any
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import ColumnElement, Row, and_, case, func, or_, select
+from sqlalchemy import ColumnElement, and_, case, func, or_, select
 
 from portal.aid.queries.accounts import has_no_aid
 from portal.aid.queries.ledger import join_organisation
@@ -36,6 +36,7 @@ from portal.models import (
     ParticipationState,
     Person,
     Programme,
+    ResultRow,
     SessionState,
 )
 from portal.platform import language
@@ -44,7 +45,7 @@ from portal.programmes.queries.cohorts import never_began
 from portal.programmes.rules.cohorts import OPEN_MILESTONES
 from portal.programmes.rules.funder_reports import ReportNumber, ReportSection
 
-Rows = Sequence[Row[*tuple[Any, ...]]]
+Rows = Sequence[ResultRow]
 #: A sold or closed company counts as having answered, whatever the source.
 GONE = (CompanyFate.SOLD, CompanyFate.CLOSED)
 #: Numbers that are counted by state: which states belong to each part of a total.
@@ -425,7 +426,7 @@ def in_both_languages(row: Any) -> Mapping[str, str]:
     return {"en": row.name_en, "nb": row.name_nb}
 
 
-def purpose_in_both(row: Any) -> str | Mapping[str, str]:
+def purpose_in_both(row: ResultRow) -> str | Mapping[str, str]:
     """Return what aid is for, in both languages where the portal wrote it."""
     norwegian = row.purpose_nb
     return row.purpose if norwegian is None else {"en": row.purpose, "nb": norwegian}

@@ -3,10 +3,9 @@
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, Select, and_, func, or_, select
+from sqlalchemy import ColumnElement, and_, func, or_, select
 from sqlalchemy.orm import aliased, joinedload, selectinload
 from sqlalchemy.orm.interfaces import ORMOption
 
@@ -14,6 +13,7 @@ from portal.core.errors import present
 from portal.extensions import db
 from portal.models import (
     Actor,
+    AnySelect,
     Application,
     ApplicationState,
     Call,
@@ -25,6 +25,7 @@ from portal.models import (
     Person,
     PersonState,
     Question,
+    ResultRow,
     Review,
     Reviewer,
     ReviewerState,
@@ -63,7 +64,7 @@ def reviewers(stage: CallStage) -> Sequence[Reviewer]:
     return db.session.scalars(whole.order_by(Person.name_key, Reviewer.id).limit(MOST)).all()
 
 
-def earlier_reviewers(stage: CallStage) -> Sequence[Row[*tuple[Any, ...]]]:
+def earlier_reviewers(stage: CallStage) -> Sequence[ResultRow]:
     """Return who read for the same programme before, since when, and if they are asked."""
     invited = select(Reviewer.person_id).where(
         Reviewer.stage_id == stage.id,
@@ -136,7 +137,7 @@ def own_reviewers(actor: Actor) -> Sequence[Reviewer]:
     ).all()
 
 
-def own_reviews(actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
+def own_reviews(actor: Actor) -> Sequence[ResultRow]:
     """Return a reviewer's reviews in order of assignment.
 
     `open_tie` is false in a blind stage, where it would reveal the applicant. `number` is that of
@@ -412,7 +413,7 @@ def any_review(id: UUID, *, actor: Actor) -> Review:
     return present(db.session.scalar(statement.options(*whole)))
 
 
-def select_owed_reviews(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]]:
+def select_owed_reviews(actor: Actor, *, now: datetime) -> AnySelect:
     """Select the stages in which somebody was asked to read, has to, or may change reviews."""
     unread = (
         select(func.count(Review.id))

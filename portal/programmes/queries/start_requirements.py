@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, and_, exists, or_, select
@@ -22,6 +21,7 @@ from portal.models import (
     Participation,
     PlannedFigure,
     Programme,
+    ResultRow,
     StartCheck,
     StartRequirement,
     StartRule,
@@ -123,7 +123,7 @@ def figures_are_in(participation_id: UUID) -> ColumnElement[bool]:
     return and_(exists().where(is_start_request), ~exists().where(is_start_request, open_ones))
 
 
-def start_item(participation: Participation, row: Any) -> StartItem:
+def start_item(participation: Participation, row: ResultRow) -> StartItem:
     """Read one line of what a company owes."""
     requirement, check = row[0], row[1]
     rule = requirement.rule

@@ -4,7 +4,6 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from math import ceil
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Select, String, cast, exists, func, select
@@ -24,6 +23,7 @@ from portal.models import (
     AidEntry,
     AidHistory,
     AidKind,
+    AnySelect,
     Cohort,
     MentorSession,
     Offer,
@@ -117,7 +117,7 @@ def select_agreements_to_sign(actor: Actor, *, now: datetime) -> Select[UUID, st
     )
 
 
-def select_unused_aid(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]] | None:
+def select_unused_aid(actor: Actor, *, now: datetime) -> AnySelect | None:
     """Select who left a cohort of this person early with aid that nobody has looked at since."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None
@@ -140,9 +140,7 @@ def select_unused_aid(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]
     )  # fmt: skip
 
 
-def select_places_without_history(
-    actor: Actor, *, now: datetime
-) -> Select[*tuple[Any, ...]] | None:
+def select_places_without_history(actor: Actor, *, now: datetime) -> AnySelect | None:
     """Select who cannot sign for aid in a cohort of this person until earlier aid is confirmed."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from flask_babel import gettext as _
 
-from portal.models import Criterion, Question, QuestionKind
+from portal.models import Criterion, Question, QuestionKind, ResultRow
 from portal.platform.language import says
 from portal.programmes.rules.answer_values import is_day, is_phone
 from portal.web.exports import PhoneNumber
@@ -21,7 +21,7 @@ Checklist = tuple[Sequence[Criterion], Mapping[tuple[UUID, UUID], bool]]
 
 
 def table_of(
-    rows: Sequence[Any], questions: Sequence[Question], checklist: Checklist, *, base: str
+    rows: Sequence[ResultRow], questions: Sequence[Question], checklist: Checklist, *, base: str
 ) -> Iterator[Sequence[object]]:
     """Write a heading and one row for each application."""
     versions_by_key = by_key(questions)
@@ -41,7 +41,7 @@ def headings() -> Sequence[str]:
     ]  # fmt: skip
 
 
-def application_cells(row: Any) -> Sequence[object]:
+def application_cells(row: ResultRow) -> Sequence[object]:
     """Return what is known of the application itself."""
     decision = ""
     if row.decision:
@@ -87,7 +87,7 @@ def codebook(questions: Sequence[Question]) -> Iterator[Sequence[object]]:
 
 
 def table_sheets(
-    rows: Sequence[Any], questions: Sequence[Question]
+    rows: Sequence[ResultRow], questions: Sequence[Question]
 ) -> Mapping[str, Iterator[Sequence[object]]]:
     """Return a sheet for each question that is answered with a table, by its number and key."""
     numbered = enumerate(by_key(questions).items(), 1)
@@ -99,7 +99,7 @@ def table_sheets(
 
 
 def rows_of_tables(
-    rows: Sequence[Any], versions: Mapping[UUID, Question]
+    rows: Sequence[ResultRow], versions: Mapping[UUID, Question]
 ) -> Iterator[Sequence[object]]:
     """Write a heading and each row that applicants wrote in their tables, with whose it is."""
     columns: dict[str, str] = {}
@@ -126,7 +126,7 @@ def yes_or_no(met: bool | None) -> str:
     return str(_("Yes") if met else _("No"))
 
 
-def answer_cell(row: Any, versions: Mapping[UUID, Question], *, base: str) -> object:
+def answer_cell(row: ResultRow, versions: Mapping[UUID, Question], *, base: str) -> object:
     """Return one answer as people read it in a spreadsheet."""
     question = versions.get(row.form_version_id)
     if question is None or question.key not in row.answers:

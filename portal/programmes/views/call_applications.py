@@ -9,7 +9,7 @@ from flask_babel import gettext as _
 
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
-from portal.models import Application, ApplicationState, Call, DecisionState, Question
+from portal.models import Application, ApplicationState, Call, DecisionState, Question, ResultRow
 from portal.platform.paging import PageOfRows
 from portal.programmes import policy
 from portal.programmes.queries import call_applications as queries
@@ -87,7 +87,7 @@ def export_applications(call: Call) -> ResponseReturnValue:
 
 
 def rows_of_file(
-    call: Call, rows: Sequence[Any], questions: Sequence[Question]
+    call: Call, rows: Sequence[ResultRow], questions: Sequence[Question]
 ) -> Iterable[Sequence[object]]:
     """Return the rows of the file, the headings first."""
     actor, base = current_actor(), str(current_app.config["BASE_URL"])

@@ -9,7 +9,7 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.core.wording import N_
-from portal.models import Cohort, CompanyFate, Figure, FigureSource, Programme
+from portal.models import Cohort, CompanyFate, Figure, FigureSource, Programme, ResultRow
 from portal.platform import cluster
 from portal.platform.language import says
 from portal.programmes import policy
@@ -130,7 +130,7 @@ def file_rows(
         ]  # fmt: skip
 
 
-def group_of(row: Any) -> str:
+def group_of(row: ResultRow) -> str:
     """Say whether a company takes part, or is there to compare."""
     return str(_("Turned down") if row.application_id else _("Takes part, or did"))
 

@@ -2,14 +2,11 @@
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import (
     ColumnElement,
     Date,
-    Row,
-    Select,
     case,
     cast,
     exists,
@@ -26,12 +23,14 @@ from portal.excellence.assessments.queries.assessments import select_staff
 from portal.extensions import db
 from portal.models import (
     Actor,
+    AnySelect,
     Assessment,
     AssessmentExpert,
     AssessmentState,
     AssessmentTask,
     EvidenceDocument,
     ExpertQuestion,
+    ResultRow,
 )
 
 MOST = 30
@@ -40,7 +39,7 @@ AHEAD = timedelta(days=30)
 Later = aliased(Assessment)
 
 
-def waiting_for(actor: Actor, *, now: datetime) -> Sequence[Row[*tuple[Any, ...]]]:
+def waiting_for(actor: Actor, *, now: datetime) -> Sequence[ResultRow]:
     """Return tasks of somebody, and for the office what dates and experts ask of it.
 
     Where there is no room for all, the tasks and documents that are due last are left out.
@@ -64,7 +63,7 @@ def is_up_to(
     return own | owner_id.not_in(select_staff(now=now))
 
 
-def own_tasks(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]]:
+def own_tasks(actor: Actor, *, now: datetime) -> AnySelect:
     """Select what somebody was given to do."""
     query = select(
         case((AssessmentTask.owner_id == actor.id, "task"), else_="left").label("kind"),
@@ -80,10 +79,10 @@ def own_tasks(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]]:
     return of_live.where(up_to_them, AssessmentTask.done_at.is_(None))
 
 
-def own_documents(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]]:
+def own_documents(actor: Actor, *, now: datetime) -> AnySelect:
     """Select the documents of somebody that are missing, or run out soon."""
     is_there = EvidenceDocument.file_id.is_not(None) | (EvidenceDocument.url != "")
-    query: Select[*tuple[Any, ...]] = select(
+    query: AnySelect = select(
         case((is_there, "runs_out"), else_="to_find"),
         EvidenceDocument.id,
         EvidenceDocument.title,
@@ -94,7 +93,7 @@ def own_documents(actor: Actor, *, now: datetime) -> Select[*tuple[Any, ...]]:
     return query.where(is_up_to(EvidenceDocument.owner_id, actor=actor, now=now), soon)
 
 
-def office_parts(*, now: datetime) -> Iterator[Select[*tuple[Any, ...]]]:
+def office_parts(*, now: datetime) -> Iterator[AnySelect]:
     """Yield evidence to freeze, questions to answer, and certificates that run out."""
     no_day = cast(null(), Date())
     yield select(
@@ -121,7 +120,7 @@ def office_parts(*, now: datetime) -> Iterator[Select[*tuple[Any, ...]]]:
     ).where(Assessment.state == AssessmentState.FROZEN, Assessment.visit_ends_at <= now)
 
 
-def certificate_parts(*, now: datetime) -> Iterator[Select[*tuple[Any, ...]]]:
+def certificate_parts(*, now: datetime) -> Iterator[AnySelect]:
     """Yield certificates that run out or have ended, and those that are not entered yet."""
     no_day = cast(null(), Date())
     renews_nothing = (AssessmentState.GIVEN_UP, AssessmentState.FAILED)

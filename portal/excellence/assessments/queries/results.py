@@ -7,7 +7,6 @@ from uuid import UUID
 
 from sqlalchemy import (
     ColumnElement,
-    Select,
     and_,
     case,
     distinct,
@@ -24,6 +23,7 @@ from portal.core.wording import N_
 from portal.excellence.assessments.rules import midnight
 from portal.extensions import db
 from portal.models import (
+    AnySelect,
     AuditEvent,
     CatalogueItem,
     Delegate,
@@ -54,7 +54,7 @@ RESULTS = {
     "help": N_("Times that they helped a company"),
 }
 #: Rows of which each column counts for a year.
-Numbers = Select[*tuple[Any, ...]]
+Numbers = AnySelect
 #: The first day of a year and the first of the next, and the same as moments.
 Span = tuple[date, date]
 Ended = aliased(AuditEvent)

@@ -4,10 +4,9 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, Select, and_, exists, func, literal, or_, select
+from sqlalchemy import ColumnElement, Select, and_, exists, func, literal, or_, select
 from sqlalchemy.orm import joinedload
 
 from portal.extensions import db
@@ -28,6 +27,7 @@ from portal.models import (
     MemberAttendance,
     Person,
     Presence,
+    ResultRow,
 )
 from portal.platform.auth.roles import in_force
 from portal.platform.organisations import BINDING
@@ -70,7 +70,7 @@ class Approval:
 
 
 def read_approval(
-    meeting: BodyMeeting, people: Iterable[MeetingAttendance], members: Iterable[Row[Any]]
+    meeting: BodyMeeting, people: Iterable[MeetingAttendance], members: Iterable[ResultRow]
 ) -> Approval | None:
     """Read by whom minutes were approved, if they are, given the `members` that were there."""
     if meeting.state is not BodyMeetingState.APPROVED:

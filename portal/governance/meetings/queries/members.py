@@ -3,7 +3,6 @@
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Row, Select, func, select
@@ -22,6 +21,7 @@ from portal.governance.meetings.rules import Quorum
 from portal.models import (
     Actor,
     AgendaItem,
+    AnySelect,
     BodyKind,
     BodyMeeting,
     BodySeat,
@@ -29,6 +29,7 @@ from portal.models import (
     Membership,
     Organisation,
     Presence,
+    ResultRow,
 )
 from portal.platform import language
 from portal.platform.paging import Order, PageOfRows, page
@@ -204,7 +205,7 @@ def select_votes_there(meeting: BodyMeeting) -> Select[int]:
 class MembersThere:
     """The members that were at a meeting by name, or the first of them where there are `more`."""
 
-    rows: Sequence[Row[Any]]
+    rows: Sequence[ResultRow]
     more: bool
     quorum: Quorum
 
@@ -218,7 +219,7 @@ def members_there(meeting: BodyMeeting, *, most: int | None) -> MembersThere:
     return MembersThere(rows=rows[:most], more=len(rows) > (most or len(rows)), quorum=quorum)
 
 
-def select_members_there(meeting: BodyMeeting) -> Select[*tuple[Any, ...]]:
+def select_members_there(meeting: BodyMeeting) -> AnySelect:
     """Select the members that were there by name, with their votes and how many are `counted`."""
     return (
         select(
@@ -234,7 +235,7 @@ def select_members_there(meeting: BodyMeeting) -> Select[*tuple[Any, ...]]:
     )
 
 
-def select_approved_members(meeting: BodyMeeting) -> Select[*tuple[Any, ...]]:
+def select_approved_members(meeting: BodyMeeting) -> AnySelect:
     """Select the members that were there as sent minutes name them, with their votes."""
     return (
         select(

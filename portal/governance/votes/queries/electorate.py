@@ -3,7 +3,6 @@
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import RowMapping, Select, SelectBase, Subquery, cast, exists, func, null, select
@@ -16,6 +15,7 @@ from portal.governance.votes.queries.ballots import ballot as find_ballot
 from portal.governance.votes.rules.results import Turnout
 from portal.models import (
     Actor,
+    AnySelect,
     Ballot,
     BallotDeputy,
     BallotEntitlement,
@@ -90,7 +90,7 @@ def select_entitled(ballot: Ballot, among: SelectBase) -> Subquery:
     )
 
 
-def select_rights(ballot: Ballot, among: SelectBase) -> Select[*tuple[Any, ...]]:
+def select_rights(ballot: Ballot, among: SelectBase) -> AnySelect:
     """Select which of some organisations may vote, with their deputies and who voted for them."""
     entitled = select_entitled(ballot, among)
     of_ballot = (BallotDeputy.ballot_id == ballot.id) & (

@@ -1,6 +1,6 @@
 """Adding, choosing and removing addresses, and what is known of whether letters arrive."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from datetime import datetime
 from uuid import UUID
 
@@ -81,9 +81,9 @@ def claim_address(address: str, *, after: str = "", actor: Actor, now: datetime)
     audit.record(AddressAction.CLAIMED, person, actor=actor, now=now)
 
 
-def proven_addresses(rows: object) -> list[str]:
+def proven_addresses(rows: Iterable[EmailAddress]) -> list[str]:
     """Return those of somebody's addresses that are proven."""
-    return [row.address for row in rows if row.verified_at]  # type: ignore[attr-defined]  # rows
+    return [row.address for row in rows if row.verified_at]
 
 
 def confirm_claim(claim: AddressClaim, *, actor: Actor, now: datetime) -> EmailAddress:

@@ -32,7 +32,7 @@ from portal.models import (
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.auth.sessions import rotate_token
-from portal.platform.database import separate_transaction
+from portal.platform.database import separate_transaction, update_rows
 
 USED = Sentence(N_("This code was used already. Wait for the next one."))
 SPENT = Sentence(N_("This code was used already. Take another one."))
@@ -116,8 +116,7 @@ CONSUMERS: dict[FactorKind | None, Callable[..., None]] = {
 
 def updates_one_row(statement: Update) -> bool:
     """Run a conditional update and tell whether it matched its row."""
-    options = {"synchronize_session": False}
-    return bool(db.session.execute(statement, execution_options=options).rowcount)  # type: ignore[attr-defined]  # a CursorResult, typed as Result
+    return bool(update_rows(statement.execution_options(synchronize_session=False)))
 
 
 def enter_with_passkey(

@@ -12,7 +12,7 @@ from itertools import islice
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Select, select
+from sqlalchemy import select
 from sqlalchemy.orm import InstrumentedAttribute, aliased, selectinload
 
 from portal.core.alphabet import name_key, organisation_key
@@ -23,6 +23,7 @@ from portal.members.organisations.queries.organisations import today
 from portal.models import (
     Affiliation,
     AffiliationRole,
+    AnySelect,
     EmailAddress,
     Membership,
     MembershipPeriod,
@@ -220,7 +221,7 @@ def add_memberships(companies: dict[UUID, OrganisationRecord]) -> None:
 
 
 def in_parts(
-    rows: Select[*tuple[Any, ...]], column: InstrumentedAttribute[object], values: Iterable[object]
+    rows: AnySelect, column: InstrumentedAttribute[object], values: Iterable[object]
 ) -> Iterator[Any]:
     """Read the rows whose column holds one of some values, so many at once."""
     left = iter(values)

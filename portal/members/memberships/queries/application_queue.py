@@ -3,9 +3,8 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 
-from sqlalchemy import ColumnElement, Select
+from sqlalchemy import ColumnElement
 from sqlalchemy.orm import aliased
 
 from portal.extensions import db
@@ -13,11 +12,13 @@ from portal.models import (
     DECIDED_JOINING,
     QUEUED_JOINING,
     Actor,
+    AnySelect,
     JoiningState,
     MembershipApplication,
     MembershipTier,
     Organisation,
     Person,
+    ResultRow,
 )
 from portal.models.base import is_one_of
 from portal.platform.paging import Order, PageOfRows, page
@@ -56,7 +57,9 @@ def queue(
     return page(select_applications(filters, actor=actor, now=now), order_of(filters), mark)
 
 
-def every_application(filters: ApplicationFilter, *, actor: Actor, now: datetime) -> Sequence[Any]:
+def every_application(
+    filters: ApplicationFilter, *, actor: Actor, now: datetime
+) -> Sequence[ResultRow]:
     """Return the whole list, filtered like the page, for a spreadsheet."""
     order = order_of(filters)
     columns = [column.desc() if order.descending else column for column in order.columns]
@@ -71,9 +74,7 @@ def order_of(filters: ApplicationFilter) -> Order:
     return Order(MembershipApplication.promised_at, MembershipApplication.id)
 
 
-def select_applications(
-    filters: ApplicationFilter, *, actor: Actor, now: datetime
-) -> Select[*tuple[Any, ...]]:
+def select_applications(filters: ApplicationFilter, *, actor: Actor, now: datetime) -> AnySelect:
     """Select the applications that were sent and fit.
 
     Nobody handles those of organisations that they belong to.

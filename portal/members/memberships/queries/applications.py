@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Row, and_, exists, or_, select, tuple_
@@ -25,6 +24,7 @@ from portal.models import (
     Page,
     Person,
     PersonState,
+    ResultRow,
     StaffGrant,
     StaffRole,
 )
@@ -64,7 +64,7 @@ def messages(id: UUID) -> Sequence[Row[bool, str, datetime, str]]:
     return db.session.execute(rows).all()
 
 
-def situations(*, actor: Actor, now: datetime) -> Sequence[Any]:
+def situations(*, actor: Actor, now: datetime) -> Sequence[ResultRow]:
     """Return the open application or membership of each organisation somebody may bind."""
     today, grace_since = counting_days(now=now)
     applied = and_(
@@ -111,7 +111,7 @@ def queue_position(row: MembershipApplication) -> tuple[int, int]:
     return ahead + 1, everybody
 
 
-def own_applications(*, actor: Actor) -> Sequence[Any]:
+def own_applications(*, actor: Actor) -> Sequence[ResultRow]:
     """Return the applications of one's organisations, the newest first."""
     rows = (
         MembershipApplication.visible_to(actor)

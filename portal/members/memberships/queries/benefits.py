@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from datetime import date, datetime
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import (
@@ -35,6 +34,7 @@ from portal.models import (
     MembershipTier,
     Organisation,
     Person,
+    ResultRow,
 )
 from portal.models.members.membership import counts_now, is_latest
 from portal.platform import cluster
@@ -83,7 +83,7 @@ def used_by(membership: Membership, *, day: date) -> ScalarSelect[int]:
     return select_used(membership.id, day=day, year_from=year_from, year_to=year_to or FOR_GOOD)
 
 
-def promised_benefits(membership: Membership, *, today: date) -> Sequence[Any]:
+def promised_benefits(membership: Membership, *, today: date) -> Sequence[ResultRow]:
     """Return what the tier of a membership promises on a day, and how much of it was used."""
     current = periods.period_on(membership.periods, today)
     if current is None:
@@ -110,7 +110,7 @@ def is_promised(today: date) -> ColumnElement[bool]:
     return or_(Benefit.withdrawn_on.is_(None), Benefit.withdrawn_on > today)
 
 
-def member_benefits(organisation_id: UUID, *, now: datetime) -> Sequence[Any]:
+def member_benefits(organisation_id: UUID, *, now: datetime) -> Sequence[ResultRow]:
     """Return the membership of an organisation that counts, with what it brings and its use.
 
     There is a row for each benefit, or one without. It runs until the end of its last period.

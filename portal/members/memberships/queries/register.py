@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import (
@@ -27,6 +26,7 @@ from portal.extensions import db
 from portal.members.memberships.queries.role_register import MOST, end_of_day
 from portal.members.organisations.rules import memberships
 from portal.models import (
+    AnySelect,
     EndReason,
     FormerSuspension,
     Membership,
@@ -34,6 +34,7 @@ from portal.models import (
     MembershipStatus,
     MembershipTier,
     Organisation,
+    ResultRow,
     was_suspended,
 )
 from portal.models.members.membership import counts_now, is_latest
@@ -67,7 +68,7 @@ def members(day: date, show: str, code: str, *, mark: str | None) -> PageOfRows:
     return page(select_members(day, statuses(show), code), BY_NUMBER, mark)
 
 
-def members_for_export(day: date, show: str, code: str) -> Sequence[Any]:
+def members_for_export(day: date, show: str, code: str) -> Sequence[ResultRow]:
     """Return the register on a day for a spreadsheet."""
     rows = select_members(day, statuses(show), code).order_by(Membership.number)
     return db.session.execute(rows.limit(MOST)).all()
@@ -81,9 +82,7 @@ def statuses(show: str) -> tuple[str, ...]:
     return (show,) if show in known else COUNTING
 
 
-def select_members(
-    day: date, status_values: tuple[str, ...], code: str
-) -> Select[*tuple[Any, ...]]:
+def select_members(day: date, status_values: tuple[str, ...], code: str) -> AnySelect:
     """Select memberships that were there on a day: begun, or approved to begin later."""
     today, grace_since = day_literal(day), day_literal(day - cluster.grace())
     status = status_on(today, grace_since)

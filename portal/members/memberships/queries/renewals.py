@@ -2,13 +2,12 @@
 
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime, timedelta
-from typing import Any, TypeVar
+from typing import TypeVar
 from uuid import UUID
 
 from sqlalchemy import (
     ColumnElement,
     ScalarSelect,
-    Select,
     String,
     cast,
     exists,
@@ -27,6 +26,7 @@ from portal.extensions import db
 from portal.members.desk_query import TaskQuery
 from portal.models import (
     Actor,
+    AnySelect,
     Membership,
     MembershipPeriod,
     MembershipTier,
@@ -36,6 +36,7 @@ from portal.models import (
     RenewalOutcome,
     RenewalRun,
     RenewalVerdict,
+    ResultRow,
     TierPrice,
     VatCode,
 )
@@ -52,7 +53,7 @@ DUE = "renewals due"
 
 def memberships_to_renew(
     run: RenewalRun, *, most: int, today: date, grace: timedelta
-) -> Sequence[Any]:
+) -> Sequence[ResultRow]:
     """Return the next members whose last period ends in the window of a run, by number.
 
     With them comes what decides whether they are renewed. Who resigned long ago or has lapsed is
@@ -168,7 +169,7 @@ def price_of_line(
     return func.coalesce(stored, own, price_in(literal(PriceBand.ANY.value), part))
 
 
-def select_lines(run: RenewalRun, show: str) -> Select[*tuple[Any, ...]]:
+def select_lines(run: RenewalRun, show: str) -> AnySelect:
     """Select the lines of a run, perhaps those of one verdict or outcome alone."""
     rows = (
         select(
@@ -205,7 +206,7 @@ def lines(run: RenewalRun, show: str, mark: str | None) -> PageOfRows:
     return page(select_lines(run, show), BY_NUMBER, mark)
 
 
-def lines_for_export(run: RenewalRun, show: str) -> Sequence[Any]:
+def lines_for_export(run: RenewalRun, show: str) -> Sequence[ResultRow]:
     """Return all lines of a run for a file."""
     return db.session.execute(select_lines(run, show).order_by(RenewalLine.number)).all()
 

@@ -2,14 +2,22 @@
 
 from collections.abc import Sequence
 from datetime import date, datetime, time, timedelta
-from typing import Any
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import Row, Select, or_, select
 
 from portal.extensions import db
-from portal.models import Affiliation, AffiliationRole, Organisation, Person, StaffGrant, StaffRole
+from portal.models import (
+    Affiliation,
+    AffiliationRole,
+    AnySelect,
+    Organisation,
+    Person,
+    ResultRow,
+    StaffGrant,
+    StaffRole,
+)
 from portal.platform import language
 from portal.platform.paging import Order, PageOfRows, page
 
@@ -24,7 +32,7 @@ def end_of_day(day: date) -> datetime:
     return datetime.combine(day + timedelta(days=1), time(), ZoneInfo(language.zone()))
 
 
-def select_roles(day: date, role: AffiliationRole | None) -> Select[*tuple[Any, ...]]:
+def select_roles(day: date, role: AffiliationRole | None) -> AnySelect:
     """Select who had a role in an organisation when a day was over."""
     over_at = end_of_day(day)
     rows = (
@@ -52,7 +60,7 @@ def roles(day: date, role: AffiliationRole | None, mark: str | None) -> PageOfRo
     return page(select_roles(day, role), NEWEST_ROLE, mark)
 
 
-def roles_for_export(day: date, role: AffiliationRole | None) -> Sequence[Any]:
+def roles_for_export(day: date, role: AffiliationRole | None) -> Sequence[ResultRow]:
     """Return who had a role on a day for a spreadsheet."""
     rows = select_roles(day, role).order_by(Organisation.name_key, Person.name_key)
     return db.session.execute(rows.limit(MOST)).all()

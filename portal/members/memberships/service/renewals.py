@@ -27,6 +27,7 @@ from portal.models import (
     RenewalRun,
     RenewalState,
     RenewalVerdict,
+    ResultRow,
 )
 from portal.platform import audit, cluster, jobs
 from portal.platform.audit import About
@@ -104,7 +105,7 @@ def gather(run_id: UUID, *, now: datetime) -> bool:
     return True
 
 
-def plan_line(each: Any, *, today: date) -> dict[str, Any]:
+def plan_line(each: ResultRow, *, today: date) -> dict[str, Any]:
     """Return the line of a member: the period it would get, and whether it does."""
     from_on, to_on = memberships.next_span(each.to_on, each.year)
     return {
@@ -119,7 +120,7 @@ def plan_line(each: Any, *, today: date) -> dict[str, Any]:
     }
 
 
-def outlasts_grace(each: Any) -> bool:
+def outlasts_grace(each: ResultRow) -> bool:
     """Tell whether a membership has a last day, and would lapse before it without a renewal."""
     return each.ends_on is not None and each.ends_on > each.to_on + cluster.grace()
 

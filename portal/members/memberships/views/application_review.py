@@ -1,7 +1,5 @@
 """The pages of staff: the queue, one application with everything, and what can be done with it."""
 
-from typing import Any
-
 from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
@@ -26,7 +24,7 @@ from portal.members.memberships.rules.applications import first_period
 from portal.members.memberships.service import application_review
 from portal.members.memberships.workflow import JOINING
 from portal.members.organisations.queries.organisations import today
-from portal.models import JoiningState, MembershipApplication
+from portal.models import JoiningState, MembershipApplication, ResultRow
 from portal.platform import audit
 from portal.platform.language import says
 from portal.web import exports
@@ -84,7 +82,7 @@ def headings() -> list[str]:
     ]
 
 
-def cells(row: Any) -> list[object]:
+def cells(row: ResultRow) -> list[object]:
     """Put a row into the reader's language."""
     return [
         row.reference,

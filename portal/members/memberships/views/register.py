@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from datetime import date
-from typing import Any
 
 from flask import render_template, request
 from flask.typing import ResponseReturnValue
@@ -15,7 +14,7 @@ from portal.members.accounts.rules import display
 from portal.members.blueprint import bp
 from portal.members.memberships.queries import register, role_register
 from portal.members.organisations.queries import organisations
-from portal.models import AffiliationRole, MembershipStatus
+from portal.models import AffiliationRole, MembershipStatus, ResultRow
 from portal.platform.language import says
 from portal.web import exports
 from portal.web.access import request_time, signed_in
@@ -69,7 +68,7 @@ def export_register() -> ResponseReturnValue:
     return exports.download(kind, name, member_rows(rows), more_sheets=beside)
 
 
-def member_rows(rows: Sequence[Any]) -> Iterator[list[object]]:
+def member_rows(rows: Sequence[ResultRow]) -> Iterator[list[object]]:
     """Put the register into the reader's language, below its headings."""
     yield [
         *(_("Number"), _("Member organisation"), _("Kind")),
@@ -81,7 +80,7 @@ def member_rows(rows: Sequence[Any]) -> Iterator[list[object]]:
         yield [*first_cells, _(status.label), row.from_on, last]
 
 
-def count_rows(rows: Sequence[Any]) -> Iterator[list[object]]:
+def count_rows(rows: Sequence[ResultRow]) -> Iterator[list[object]]:
     """Count the rows of a register by tier and status."""
     yield [_("Kind"), _("Status"), _("Members")]
     counts = Counter((says(row, "name"), row.status) for row in rows)

@@ -1,7 +1,5 @@
 """Runs of renewals: begun, seen through, started, watched, stopped."""
 
-from typing import Any
-
 from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
@@ -20,6 +18,7 @@ from portal.models import (
     RenewalRun,
     RenewalState,
     RenewalVerdict,
+    ResultRow,
 )
 from portal.platform.language import says
 from portal.web import exports
@@ -104,7 +103,7 @@ def line_headings() -> list[str]:
     ]
 
 
-def line_cells(row: Any) -> list[object]:
+def line_cells(row: ResultRow) -> list[object]:
     """Put a line into the reader's language. Who is not renewed has no price."""
     renewed = row.verdict is RenewalVerdict.RENEW and row.outcome is not RenewalOutcome.SKIPPED
     costs = renewed and row.price_ore is not None

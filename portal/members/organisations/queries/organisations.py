@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from datetime import date, datetime
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Select, case, func, select
@@ -26,6 +25,7 @@ from portal.models import (
     Person,
     PersonVisibility,
     RequestState,
+    ResultRow,
     Tag,
     organisation_tag,
 )
@@ -77,7 +77,7 @@ def tags() -> Sequence[Tag]:
     return db.session.scalars(select(Tag).order_by(Tag.label_en)).all()
 
 
-def active_people(organisation_id: UUID, *, actor: Actor) -> Sequence[Any]:
+def active_people(organisation_id: UUID, *, actor: Actor) -> Sequence[ResultRow]:
     """Return who belongs to an organisation now, with their roles and what they let be seen."""
     viewer = counted_as(organisation_id, actor=actor, member=False)
     mine = Person.id == actor.id
