@@ -96,12 +96,16 @@ def write_rate_of(entry: Any) -> str:
 
 def facts(entry: AidEntry) -> list[tuple[str, str]]:
     """Return what a grant is, line by line."""
-    worth = amount(entry.cents, "EUR")
-    return [
+    lines = [
         (N_("For what"), translated_text(entry, "purpose")),
         (N_("Legal basis"), localized_text(entry.scheme, "name")),
         (N_("Granted on"), language.day(entry.granted_on)),
-        (N_("Worth (gross grant equivalent)"), worth),
+        (N_("Worth (gross grant equivalent)"), amount(entry.cents, "EUR")),
+    ]
+    if entry.currency == "EUR":  # valued one to one, at no rate in kroner
+        return lines
+    return [
+        *lines,
         (N_("Value in its own currency"), amount(entry.amount, entry.currency)),
         (N_("What one euro cost"), write_rate_of(entry)),
     ]

@@ -267,6 +267,13 @@ def test_a_grant_is_not_registered_before_its_day(browser, session, make, compan
     assert "Choose that day or a later one." in page.text
 
 
+def test_the_notice_of_a_grant_in_euro_names_no_rate(app, make, company):
+    entry = make.AidEntry(organisation=company, kind=AidKind.GRANTED, rate_millionths=1_000_000)
+    with app.test_request_context():
+        labels = [label for label, _text in contents(entry)["facts"]]
+    assert labels == ["For what", "Legal basis", "Granted on", "Worth (gross grant equivalent)"]
+
+
 def test_the_company_is_told_what_is_taken_back_and_its_notice_says_so(
     browser, app, session, make, company, founder, staff
 ):
