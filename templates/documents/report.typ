@@ -17,8 +17,10 @@
 #for part in content.parts [
   == #part.heading
   #if part.numbers.len() > 0 {
+    // A long value, such as all who were elected, would leave no room for the names.
+    let long = part.numbers.any(number => number.value.clusters().len() > 65)
     table(
-      columns: (1fr, auto),
+      columns: (1fr, if long { 1fr } else { auto }),
       table.header(..content.columns.map(strong)),
       ..part.numbers.map(number => (
         [#number.name#beside(number.at("means", default: ""))],
@@ -28,7 +30,7 @@
   }
   #if "columns" in part {
     let columns = part.columns
-    set text(8pt, hyphenate: false)
+    set text(8pt)
     set table(inset: (x: 3pt, y: 5pt))
     // A list of many columns reaches into the margins.
     pad(x: if columns.len() > 6 { -12mm } else { 0mm }, table(
