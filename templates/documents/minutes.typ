@@ -1,5 +1,5 @@
 // Minutes of a meeting: when, who was there, then item by item what was said and resolved.
-#import "page.typ": content, page-of-ours
+#import "page.typ": content, page-of-ours, prose
 #show: page-of-ours
 
 #text(weight: "bold", content.sender)
@@ -17,12 +17,7 @@
 ]
 #for (index, item) in content.items.enumerate() [
   == #(index + 1). #item.title
-  #for paragraph in item.paragraphs [
-    #pad(left: paragraph.level * 1em)[#if paragraph.mark != "" [#paragraph.mark ]#for each in paragraph.words {
-      if each.strong { strong(each.text) } else { each.text }
-    }]
-
-  ]
+  #prose(item.paragraphs)
   #if item.stepped_out != "" [
     #emph(item.stepped_out)
 

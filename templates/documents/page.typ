@@ -26,3 +26,13 @@
   show heading: set block(above: 1.4em, below: 0.8em)
   body
 }
+
+// What somebody wrote with a few marks: lists, quotations, headings and bold words.
+#let prose(paragraphs) = for paragraph in paragraphs {
+  block(inset: (left: paragraph.level * 1em), sticky: paragraph.heading, par({
+    if paragraph.mark != "" [#paragraph.mark ]
+    for each in paragraph.words {
+      if each.strong or paragraph.heading { strong(each.text) } else { each.text }
+    }
+  }))
+}

@@ -97,15 +97,17 @@ def item_contents(item: MinutedItem) -> Mapping[str, object]:
 
 
 def paragraphs(text: str) -> Iterator[Mapping[str, object]]:
-    """Yield the paragraphs of a marked text; those of lists with their level and their mark."""
-    level, mark = 0, ""
+    """Yield the paragraphs of a marked text; lists and quotations with their level and mark."""
+    level, mark, in_heading = 0, "", False
     for token in reader().parse(as_markdown(text)):
-        if token.type.startswith(("bullet_list", "ordered_list")):
+        if token.type.startswith(("bullet_list", "ordered_list", "blockquote")):
             level += token.nesting
+        elif token.type.startswith("heading"):
+            in_heading = token.nesting > 0
         elif token.type == "list_item_open":
             mark = f"{token.info}." if token.info else "–"
-        elif token.content:
-            yield {"level": level, "mark": mark, "words": list(words(token))}
+        elif token.content or (mark and token.type == "list_item_close"):
+            yield {"level": level, "mark": mark, "heading": in_heading, "words": list(words(token))}
             mark = ""
 
 

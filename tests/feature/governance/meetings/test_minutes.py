@@ -383,3 +383,10 @@ def test_a_quorum_that_was_entered_wrongly_is_corrected_until_minutes_are_sent(b
     assert "it takes 2 to" in browser.get("governance.meeting", id=sent.id).aside.text
     set_quorum(browser, make, "100", corrects_quorum="y")
     assert "it takes 3 to" in browser.get("governance.meeting", id=sent.id).aside.text
+
+
+def test_their_document_keeps_headings_and_quotations_and_an_empty_item_its_mark():
+    told = documents.paragraphs("## Money\n\n> We pay.\n\n- soon\n-\n\nAgreed.")
+    assert [(each["heading"], each["level"], each["mark"]) for each in told] == [
+        (True, 0, ""), (False, 1, ""), (False, 1, "–"), (False, 1, "–"), (False, 0, ""),
+    ]  # fmt: skip
