@@ -1,5 +1,5 @@
 // A report: what it is about, a comment, then each part with its numbers and perhaps a list.
-#import "page.typ": content, page-of-ours
+#import "page.typ": content, page-of-ours, prose
 #show: page-of-ours
 #set page(header: align(right, text(9pt, content.draft)))
 #let beside(words) = if words != "" [\ #text(8pt, luma(70), words)]
@@ -10,6 +10,7 @@
 #content.period
 #if content.draft != "" [\ #strong(content.draft)]
 
+#prose(content.at("text", default: ()))
 #for paragraph in content.comment [
   #paragraph
 

@@ -5,6 +5,7 @@ from datetime import datetime
 
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
+from portal.governance.meetings.documents import paragraphs
 from portal.governance.votes.presentation import name_option
 from portal.governance.votes.queries import electorate
 from portal.governance.votes.queries.results import Result, read_result
@@ -16,6 +17,7 @@ from portal.platform.documents import write_pdf
 from portal.platform.language import localized_text, say, translate
 
 NOT_COUNTED = Sentence(N_("There is a protocol once the vote is closed and counted."))
+TOO_FEW = N_("Too few votes were cast. Nothing is decided, and it can be put to the vote again.")
 #: A document of more organisations would take long to write: they stand on the page.
 MOST_NAMED = 3_000
 
@@ -32,7 +34,8 @@ def write_protocol(ballot: Ballot, *, now: datetime) -> bytes:
         "sender": profile.name if profile else "",
         "draft": "",
         "period": f"{language.moment(ballot.opens_at)} – {language.moment(ballot.closes_at)}",
-        "comment": [*localized_text(ballot, "text").split("\n"), *ballot.notes.split("\n")],
+        "text": list(paragraphs(localized_text(ballot, "text"))),
+        "comment": ballot.notes.splitlines(),
         "parts": [result_part(ballot, result, turnout), *voters_part(ballot)],
         "columns": [translate(N_("What")), translate(N_("Value"))],
         "method": translate(N_("Certified by")),
@@ -60,6 +63,10 @@ def result_part(ballot: Ballot, result: Result, turnout: Turnout) -> Mapping[str
     else:
         names = [name_option(option) for option in result.votes if result.has_seat(option)]
         numbers.append([translate(N_("Elected")), "; ".join(names) or translate(N_("Nobody"))])
+        if tied := "; ".join(map(name_option, result.elected.tied)):
+            numbers.append([translate(N_("Lots decide")), tied])
+    if not turnout.is_quorate:
+        numbers.append([translate(N_("Quorum")), translate(TOO_FEW)])
     entries = [{"name": name, "value": value} for name, value in numbers]
     return {"heading": translate(N_("Result")), "numbers": entries}
 

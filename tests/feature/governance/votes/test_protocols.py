@@ -3,6 +3,7 @@
 import pytest
 
 from portal.governance.votes import protocols
+from portal.models import BallotAnswer, BallotKind, BallotState
 from tests.factories.base import days
 
 
@@ -55,3 +56,31 @@ def test_that_of_a_secret_vote_has_its_counts_and_names_no_voter(browser, make, 
     numbers = {row["name"]: row["value"] for row in result["numbers"]}
     assert (numbers["In favour"], numbers["Against"], numbers["Votes cast"]) == ("2", "1", "3")
     assert "Cai counted." in protocol["comment"]
+
+
+def test_it_sets_the_marks_of_the_proposal_and_says_that_too_few_voted(make, certified_protocol):
+    make.voting_member()
+    ballot = make.ballot(text_en="**No** fee.", quorum_percent=50, record_on=days(0).date())
+    ballot.opens_at, ballot.closes_at = days(-8), days(-1)
+    protocol = certified_protocol(ballot)
+    assert protocol["text"][0]["words"][0] == {"text": "No", "strong": True}
+    assert protocol["parts"][0]["numbers"][-1]["value"] == protocols.TOO_FEW
+
+
+def test_it_says_between_whom_lots_decide(browser, make, monkeypatch):
+    ballot = make.Ballot(
+        kind=BallotKind.ELECTION, seats_body=make.Body(), state=BallotState.SCHEDULED
+    )
+    candidates = [
+        make.BallotOption(ballot=ballot, answer=BallotAnswer.CANDIDATE, person=person)
+        for person in (make.Person(name="Ada"), make.Person(name="Bo"))
+    ]
+    for option, member in [(option, make.voting_member()) for option in candidates]:
+        browser.sign_in(make.colleague(member))
+        browser.fill("governance.cast_vote", {"chosen": option.id}, id=ballot.id, slug=member.slug)
+    ballot.opens_at, ballot.closes_at = days(-8), days(-1)
+    printed = []
+    monkeypatch.setattr(protocols, "write_pdf", lambda *given, at: printed.append(given[2]) or b"")
+    browser.sign_in(make.staff("membership"))
+    browser.get("governance.protocol_document", id=ballot.id)
+    assert printed[0]["parts"][0]["numbers"][-1] == {"name": "Lots decide", "value": "Ada; Bo"}
