@@ -207,7 +207,9 @@ def send(mail: str, *, secret: bool = False, urgent: bool = False) -> None:
         return
     refusal = refusal_of(attempt)
     with transaction():
-        row, now = db.session.get_one(OutgoingMail, UUID(mail)), clock.now()
+        row, now = db.session.get(OutgoingMail, UUID(mail), with_for_update=True), clock.now()
+        if row is None:  # its reader was erased meanwhile
+            return
         if refusal:
             mark_refused(row, refusal, now=now)
             signals.send(signals.MAIL_REFUSED, row.recipient, refusal, now=now)
@@ -220,10 +222,10 @@ def send(mail: str, *, secret: bool = False, urgent: bool = False) -> None:
 
 
 def begin_attempt(id: UUID, *, urgent: bool) -> Attempt | None:
-    """Take up a letter, unless it was sent or is held back. Raises Postponed during an outage."""
+    """Take up a letter, unless it is sent, held back or gone. Raises Postponed in an outage."""
     with transaction():
-        row, now = db.session.get_one(OutgoingMail, id, with_for_update=True), clock.now()
-        if row.state is MailState.SENT or row.refused_at:
+        row, now = db.session.get(OutgoingMail, id, with_for_update=True), clock.now()
+        if row is None or row.state is MailState.SENT or row.refused_at:
             return None
         if is_unreachable(row.recipient):
             mark_refused(row, HELD_BACK, now=now)
