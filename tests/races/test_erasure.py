@@ -1,5 +1,6 @@
-"""Somebody is erased while others act on their account or their organisation."""
+"""Somebody is erased while they, or others, act on their account or their organisation."""
 
+from contextlib import ExitStack
 from functools import partial
 
 import pytest
@@ -7,21 +8,27 @@ from sqlalchemy import select
 
 from portal.core import clock
 from portal.core.errors import Refused
+from portal.core.wording import Sentence
 from portal.extensions import db
 from portal.members.accounts.service import staff_roles
 from portal.members.organisations.service import affiliations
+from portal.members.organisations.views import identity_proposals as identity_views
 from portal.members.privacy import erasure, service
 from portal.models import (
     Affiliation,
     AffiliationRole,
+    AuditEvent,
     Organisation,
+    OutgoingMail,
     Person,
     PrivacyKind,
     PrivacyRequest,
     StaffRole,
 )
+from portal.platform import jobs, mail
 from portal.platform.database import transaction
 from tests.races.concurrency import load_actor
+from tests.support.browser import data_to_submit
 from tests.support.overlaps import meanwhile
 
 pytestmark = pytest.mark.on_postgresql
@@ -44,22 +51,33 @@ def staff(make):
 
 
 @pytest.fixture
-def erase_while(app, session, administrators, staff):
+def erase(app, session, administrators, staff):
+    """Return what erases somebody, whose request is checked."""
+    session.commit()
+    with app.app_context(), transaction():
+        asks, now = load_actor(administrators[0]), clock.now()
+        row = service.request_privacy(PrivacyKind.ERASE, "", actor=asks, now=now)
+        service.check(row, "Called.", actor=load_actor(staff[0]), now=now)
+
+    @transaction()
+    def finish():
+        row = db.session.scalar(select(PrivacyRequest))
+        erasure.erase(row, "", actor=load_actor(staff[1]), now=clock.now())
+
+    return finish
+
+
+@pytest.fixture
+def erase_while(app, session, erase):
     """Return what erases somebody, and does something else once it has found no reason against."""
 
-    def erase(other):
+    def overlap(other):
         session.commit()
-        with app.app_context():
-            with transaction():
-                asks, now = load_actor(administrators[0]), clock.now()
-                row = service.request_privacy(PrivacyKind.ERASE, "", actor=asks, now=now)
-                service.check(row, "Called.", actor=load_actor(staff[0]), now=now)
-            checked = (erasure, "reason_against_erasure")
-            with meanwhile(app, transaction()(other), after=checked), transaction():
-                row = db.session.scalar(select(PrivacyRequest))
-                erasure.erase(row, "", actor=load_actor(staff[1]), now=now)
+        checked = (erasure, "reason_against_erasure")
+        with app.app_context(), meanwhile(app, transaction()(other), after=checked):
+            erase()
 
-    return erase
+    return overlap
 
 
 def give_role(person, organisation, *, by):
@@ -93,3 +111,45 @@ def test_the_other_administrator_cannot_leave(erase_while, administrators):
 
     with pytest.raises(Refused, match="administrator"):
         erase_while(leave)
+
+
+@pytest.mark.parametrize("is_first", [True, False])
+def test_what_they_send_at_that_moment_leaves_no_name(
+    app, session, browser, erase, firm, administrators, is_first
+):
+    """A proposal locks the organisation, as the erasure does: neither may wait for the other."""
+    person, page = session.get(Person, administrators[0]), "members.identity"
+    name, slug, answers = person.name, session.get(Organisation, firm).slug, []
+    browser.sign_in(person)
+    form = browser.get(page, slug=slug).select_one("main form[method=post]")
+    address, typed = browser.address(page, slug=slug), data_to_submit(form) | {"legal_name": "Ny"}
+
+    def send():
+        answers.append(browser.client.post(address, data=typed))
+
+    if is_first:
+        with meanwhile(app, erase, after=(identity_views, "current_actor")):
+            send()
+    else:
+        with app.app_context(), meanwhile(app, send, after=(erasure, "reason_against_erasure")):
+            erase()
+    assert name not in session.scalars(select(AuditEvent.actor_name)).all()
+    assert answers[0].status_code == (302 if is_first else 401)
+
+
+@pytest.mark.parametrize("step", [(jobs, "claim"), (mail, "deliver"), (db.session, "get")])
+def test_a_letter_that_is_on_its_way_to_them_is_no_error(
+    app, session, erase, administrators, caplog, monkeypatch, step
+):
+    with app.test_request_context(), ExitStack() as stack:
+        with transaction():
+            reader = mail.to(db.session.get_one(Person, administrators[0]))
+            mail.queue(mail.Letter(**reader, subject=Sentence("Hi"), paragraphs=(), urgent=True))
+        erasing = meanwhile(app, erase, after=step)
+        if step[0] is db.session:  # when the letter has left, and its row is read again
+            monkeypatch.setattr(mail, "deliver", lambda _message: stack.enter_context(erasing))
+        else:
+            stack.enter_context(erasing)
+        jobs.run_one()
+    assert [each.message for each in caplog.records if each.levelname == "ERROR"] == []
+    assert "Hi" not in session.scalars(select(OutgoingMail.subject)).all()
