@@ -8,6 +8,8 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, Row, Select, func, or_, select
 
 from portal.core.alphabet import organisation_key
+from portal.core.errors import Refused
+from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import Affiliation, AffiliationRole, Organisation, Person, PersonState
 from portal.models.members.people import is_notified
@@ -21,6 +23,15 @@ BINDING = (AffiliationRole.REPRESENTATIVE, AffiliationRole.ADMINISTRATOR)
 LONGEST = 100
 #: A Norwegian number as invoices have it: NO 923 609 016 MVA.
 ON_INVOICES = re.compile(r"(?:NO)?([0-9]{9})(?:MVA)?", re.IGNORECASE)
+
+MERGED = Sentence(N_("This organisation has become a part of another."))
+
+
+def require_unmerged(organisation_id: UUID) -> None:
+    """Refuse an organisation that was merged, now or meanwhile; a later merge has to wait."""
+    into = select(Organisation.merged_into_id).where(Organisation.id == organisation_id)
+    if db.session.scalar(into.with_for_update(read=True, key_share=True)):
+        raise Refused(MERGED)
 
 
 def find_organisation(text: str) -> Organisation | None:

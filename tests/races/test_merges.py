@@ -2,18 +2,32 @@
 
 from multiprocessing.synchronize import Barrier
 from time import sleep
-from uuid import UUID
+from uuid import UUID, uuid4
 
 import pytest
 from sqlalchemy import select
 
+from portal.aid.service import ledger
 from portal.core import clock
 from portal.core.errors import Refused
+from portal.events.service import registrations
 from portal.extensions import db
+from portal.initiatives.service import requests
 from portal.members.merges import service
 from portal.members.organisations.service import affiliations
-from portal.models import Affiliation, AffiliationRole, MergeRecord, Organisation, Person
+from portal.models import (
+    Affiliation,
+    AffiliationRole,
+    AidScheme,
+    Call,
+    CatalogueItem,
+    Event,
+    MergeRecord,
+    Organisation,
+    Person,
+)
 from portal.platform.database import begin, separate_transaction, transaction
+from portal.programmes.service import applications
 from tests.races.concurrency import Race, load_actor, no_patch
 from tests.support.overlaps import meanwhile
 
@@ -132,3 +146,94 @@ def test_no_role_is_given_in_an_organisation_that_is_merged_meanwhile(app, sessi
     with pytest.raises(Refused, match="part of another"), app.app_context(), giving:
         approve(second)
     assert in_force(session) == set()
+
+
+@pytest.fixture
+def firms(make):
+    """The organisation that is kept, and the one that goes."""
+    return make.Organisation(), make.Organisation()
+
+
+@pytest.fixture
+def merge_while(app, session, make, firms):
+    """Return what merges the two, while somebody of the one that goes does a deed for it."""
+    kept, lost = (each.id for each in firms)
+    who = make.colleague(firms[1], "administrator").id
+    first, second = (make.staff("membership").id for _each in range(2))
+    pair = {"kept_organisation_id": kept, "lost_organisation_id": lost}
+    session.add(MergeRecord(**pair, counted={}, moved={}, reason="So.", proposed_by_id=first))
+
+    def merge(deed):
+        @transaction()
+        def act():
+            deed(db.session.get_one(Organisation, lost), actor=load_actor(who), now=clock.now())
+
+        session.commit()
+        with app.app_context(), meanwhile(app, act, after=(service, "lock_rows")):
+            approve(second)
+
+    return merge
+
+
+@pytest.mark.on_postgresql
+def test_nor_does_it_begin_an_application(make, merge_while):
+    call = make.Call().id
+    with pytest.raises(Refused, match="part of another"):
+        merge_while(lambda firm, **by: applications.begin(db.session.get(Call, call), firm, **by))
+
+
+@pytest.mark.on_postgresql
+def test_nor_does_it_ask_for_help(make, merge_while):
+    item, wish = (
+        make.CatalogueItem(audience="everybody").id,
+        requests.RequestedHelp(quantity=1, text="So."),
+    )
+
+    def ask(firm, **by):
+        requests.ask(db.session.get(CatalogueItem, item), firm, wish, key=uuid4(), **by)
+
+    with pytest.raises(Refused, match="part of another"):
+        merge_while(ask)
+
+
+@pytest.mark.on_postgresql
+@pytest.mark.parametrize("is_there", [False, True])
+def test_nor_does_it_register_for_an_event(make, firms, merge_while, is_there):
+    """A merge locks the events where it is already: neither may wait for the other."""
+    ticket = make.ticket(make.Event())
+    make.MembershipPeriod(membership__organisation=firms[1])
+    if is_there:
+        make.delegate(ticket, organisation=firms[1])
+    event = ticket.event.id
+    people = (registrations.Attendee(name="Kari", email="kari@example.org", ticket_id=ticket.id),)
+
+    def register(firm, **by):
+        booking = registrations.Booking(organisation_id=firm.id, client_token="a", people=people)
+        registrations.register(db.session.get(Event, event), booking, **by)
+
+    with pytest.raises(Refused, match="part of another"):
+        merge_while(register)
+
+
+@pytest.mark.on_postgresql
+@pytest.mark.parametrize("is_offer", [False, True])
+def test_its_aid_counts_with_that_of_the_other_once_they_are_one(
+    make, firms, merge_while, is_offer
+):
+    full = make.AidScheme()
+    make.AidEntry(organisation=firms[0], scheme=full, cents=full.ceiling)
+    for each in firms:
+        make.AidHistory(organisation_id=each.id)
+    id = full.id
+
+    def give_aid(firm, *, actor, now):
+        scheme, value = db.session.get(AidScheme, id), ledger.AidValue.of(1, "EUR", on=now.date())
+        affiliations.lock(firm.id)  # the merge ends between reading the company and counting
+        if is_offer:
+            ledger.hold(firm, scheme, value, about=firm, now=now)
+        else:
+            words = ledger.AidWords(scheme=scheme, purpose="A desk")
+            ledger.grant(firm, value, words, about=firm, actor=actor, now=now)
+
+    with pytest.raises(Refused, match="has room for"):
+        merge_while(give_aid)

@@ -40,6 +40,7 @@ from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
 from portal.platform.exchange_rates import rate_on
+from portal.platform.locks import lock
 from portal.platform.organisations import people_who_bind
 
 EURO = "EUR"
@@ -162,6 +163,7 @@ def hold(
 
     With `needs_history`, earlier aid must be confirmed now; otherwise when it is granted.
     """
+    lock(organisation, shared=True)  # it may have been merged since it was read
     lock_scheme(scheme)
     require_room(organisation, scheme, value, about=about, needs_history=needs_history, now=now)
     reservation = AidHold(
@@ -194,6 +196,7 @@ def grant(
 
     The line keeps who counted together with the company on that day.
     """
+    lock(organisation, shared=True)  # it may have been merged since it was read
     lock_scheme(words.scheme)
     if here := written_under(words.key):
         return here

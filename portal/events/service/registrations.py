@@ -36,6 +36,7 @@ from portal.models import (
 )
 from portal.platform import audit, mail
 from portal.platform.audit import About
+from portal.platform.organisations import require_unmerged
 
 #: As many people as one form takes.
 MOST = 100
@@ -104,6 +105,8 @@ def register(event: Event, wanted: Booking, *, actor: Actor, now: datetime) -> U
     Staff register on behalf of an organisation, also outside the window; never past a quota, a
     maximum or somebody who waits. Sent again, it changes nothing. Returns the registration's id.
     """
+    if wanted.organisation_id and wanted.deed is not DelegateAction.REINSTATED:
+        require_unmerged(wanted.organisation_id)  # before the event, as a merge locks them
     event = capacity.lock_event(event.id)
     registered_by = None if actor is PORTAL else db.session.get_one(Person, actor.id)
     sent = select(Registration).where(Registration.client_token == wanted.client_token)

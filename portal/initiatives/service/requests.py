@@ -31,7 +31,7 @@ from portal.models import (
 from portal.platform import audit, mail, signals
 from portal.platform.locks import lock
 from portal.platform.moments import today
-from portal.platform.organisations import people_who_bind
+from portal.platform.organisations import people_who_bind, require_unmerged
 from portal.platform.signals import GivenHelp
 
 ANSWERED = Sentence(N_("This request waits for no answer now."))
@@ -61,6 +61,7 @@ def ask(
         raise NotAllowed
     company_row = select(Organisation.id).where(Organisation.id == organisation.id)
     db.session.execute(company_row.with_for_update(key_share=True))
+    require_unmerged(organisation.id)
     here = db.session.get(HelpRequest, key)
     if here := here or queries.same_request(item, organisation, requested, actor=actor, now=now):
         return here

@@ -17,6 +17,7 @@ from portal.models import (
 )
 from portal.platform import audit, counters, mail
 from portal.platform.audit import About
+from portal.platform.organisations import require_unmerged
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.mails import applications as letters
@@ -68,6 +69,7 @@ def begin(call: Call, organisation: Organisation, *, actor: Actor, now: datetime
     if reason := call_rules.not_open(call, now=now, closes_at=closes_at):
         raise Refused(reason)
     lock_organisation(organisation.id)
+    require_unmerged(organisation.id)
     if queries.live_application(call, organisation.id):
         raise Refused(ALREADY)
     earlier = extension_queries.earlier_application(call, organisation.id)

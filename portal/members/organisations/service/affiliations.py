@@ -34,7 +34,7 @@ from portal.platform import audit, mail, signals
 from portal.platform.audit import About
 from portal.platform.auth.who import actor_of
 from portal.platform.newcomers import BLOCKED
-from portal.platform.organisations import people_to_notify
+from portal.platform.organisations import people_to_notify, require_unmerged
 
 LAST = Sentence(
     N_("This is the last administrator. Make somebody else administrator first, so that the"
@@ -42,7 +42,6 @@ LAST = Sentence(
 )  # fmt: skip
 ENDED = Sentence(N_("This role has ended already."))
 MERGED = Sentence(N_("This account became a part of another one of the same person."))
-ORGANISATION_MERGED = Sentence(N_("This organisation has become a part of another."))
 SAME = Sentence(N_("This person has that role already."))
 
 
@@ -61,13 +60,6 @@ def require_not_merged(person_id: UUID) -> None:
         raise Refused(MERGED)
     if person.pseudonymised_at:
         raise Refused(BLOCKED)
-
-
-def lock_unmerged(organisation_id: UUID) -> None:
-    """Lock an organisation; refuse one that became a part of another, now or meanwhile."""
-    into = select(Organisation.merged_into_id).where(Organisation.id == organisation_id)
-    if db.session.scalar(into.with_for_update()):
-        raise Refused(ORGANISATION_MERGED)
 
 
 def live_affiliation(person_id: UUID, organisation_id: UUID) -> Affiliation | None:
@@ -91,7 +83,8 @@ def grant(
     now: datetime,
 ) -> Affiliation:
     """Give somebody a role, replacing one they may have. The caller checks rights."""
-    lock_unmerged(organisation.id)
+    lock(organisation.id)
+    require_unmerged(organisation.id)
     require_not_merged(person.id)
     before = live_affiliation(person.id, organisation.id)
     if before:
