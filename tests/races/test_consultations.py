@@ -1,5 +1,6 @@
-"""Colleagues who answer for one organisation at the same moment: it has one voice."""
+"""Answers at the same moment: of colleagues, who have one voice, and as outcomes are published."""
 
+from functools import partial
 from multiprocessing.synchronize import Barrier
 from time import sleep
 from uuid import UUID
@@ -8,12 +9,15 @@ import pytest
 from sqlalchemy import func, select
 
 from portal.core import clock
+from portal.core.errors import Refused
 from portal.extensions import db
-from portal.governance.strategy.service import responses
+from portal.governance.strategy.service import consultations, responses
 from portal.governance.strategy.service.responses import ResponseData
 from portal.models import Consultation, ConsultationAnswer, ConsultationResponse
 from portal.platform.database import transaction
+from tests.factories.base import days
 from tests.races.concurrency import Race, load_actor, no_patch
+from tests.support.overlaps import meanwhile
 
 pytestmark = pytest.mark.both_databases
 
@@ -95,3 +99,25 @@ def test_whoever_asks_at_once_gives_each_organisation_one_voice(session, make, r
     asked = make.Consultation()
     assert race([(ask, asked.id)] * MANY, no_patch) == ["done"] * MANY
     assert session.scalars(select(ConsultationResponse.organisation_id)).all() == [member.id]
+
+
+@pytest.mark.on_postgresql
+@pytest.mark.parametrize("is_first", [True, False])
+def test_outcomes_are_not_published_past_a_thought_of_the_last_second(
+    app, session, make, voice, actions, is_first
+):
+    (deed, *given), id, office = actions[0], voice.consultation_id, make.staff("administrator").id
+    session.commit()
+
+    @transaction()
+    def publish():
+        closed = db.session.get_one(Consultation, id)
+        consultations.publish_answers(closed, actor=load_actor(office), now=days(16))
+
+    if is_first:
+        first, step, second = partial(deed, *given), (responses, "require_open"), publish
+    else:
+        first, step, second = publish, (consultations, "store_tallies"), partial(deed, *given)
+    refused = pytest.raises(Refused, match="wait for an answer" if is_first else "not open")
+    with refused, app.app_context(), meanwhile(app, second, after=step):
+        first()

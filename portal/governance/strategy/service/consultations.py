@@ -271,6 +271,7 @@ def store_tallies(consultation: Consultation) -> None:
 
 def publish_answers(consultation: Consultation, *, actor: Actor, now: datetime) -> None:
     """Let everybody read what became of each thought; their givers are told by mail, once."""
+    lock(consultation)
     if queries.unanswered_thought(consultation):
         raise Refused(UNANSWERED)
     step = CONSULTATION.make("answer", consultation, actor=actor, now=now)

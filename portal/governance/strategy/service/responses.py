@@ -27,6 +27,7 @@ from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.auth.who import actor_of
 from portal.platform.database import insert
+from portal.platform.locks import lock
 from portal.platform.organisations import BINDING, people_to_notify
 from portal.platform.versions import require_version
 
@@ -83,6 +84,7 @@ def answer(
 
     What was sent can be changed until the last day is over, and counts as it then stands.
     """
+    lock(response.consultation, shared=True)  # nobody counts or publishes past this answer
     lock_response(response)
     require_version(response, version, theirs=saved_answers(response))
     require_open(response, now=now)
