@@ -16,6 +16,7 @@ from portal.models import (
     AidEntry,
     AidHold,
     AidKind,
+    AidNotice,
     AidScheme,
     Application,
     ExchangeRate,
@@ -26,6 +27,7 @@ from portal.models import (
 from portal.platform.database import begin, transaction
 from portal.programmes.service import offers as offer_service
 from portal.programmes.service import support
+from tests.factories.base import days
 from tests.races.concurrency import Race, load_actor
 from tests.support.overlaps import meanwhile
 
@@ -209,3 +211,25 @@ def test_one_signs_while_the_next_is_offered_a_place(app, session, make):
     with app.app_context(), meanwhile(app, promote, after=(support, "lock_room")):
         assert sign(Offer, offer_id, signer_id) == "signed"
     assert (first.state, second.state) == ("accepted", "offered")
+
+
+@pytest.mark.on_postgresql
+def test_a_correction_that_comes_while_people_are_reminded_gets_its_own_reminder(
+    app, session, make
+):
+    now, staff = clock.now(), make.staff("programmes").id
+    session.add(AidNotice(entry=make.AidEntry(kind=AidKind.GRANTED), register_due_on=now.date()))
+    session.commit()
+
+    @transaction()
+    def register_and_take_back() -> None:
+        notice, by = db.session.scalar(select(AidNotice)), {"actor": load_actor(staff), "now": now}
+        ledger.note_registered(notice, now.date(), reference="", **by)
+        ledger.take_back(notice.entry, 1, reason="Less.", **by)
+
+    with app.app_context():
+        listed = (queries, "notices_to_remind")
+        with meanwhile(app, register_and_take_back, after=listed), transaction():
+            ledger.remind(now=now)
+        with transaction():
+            assert len(queries.notices_to_remind(days(60).date())) == 1

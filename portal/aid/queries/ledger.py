@@ -377,7 +377,7 @@ def is_to_register() -> ColumnElement[bool]:
 def notices_to_remind(until: date) -> Sequence[AidNotice]:
     """Return what has to be in the public register by a day, or corrected there.
 
-    What people were reminded of is left out.
+    What people were reminded of is left out. They are locked: a correction asks for a new reminder.
     """
     reminded = select(Reminder.subject_id).where(
         Reminder.subject_id == AidNotice.id, Reminder.rule == REGISTER
@@ -386,6 +386,7 @@ def notices_to_remind(until: date) -> Sequence[AidNotice]:
         select(AidNotice)
         .join(AidNotice.entry)
         .where(is_to_register(), AidNotice.register_due_on <= until, ~reminded.exists())
+        .with_for_update(of=AidNotice)
     )
     return db.session.scalars(query.order_by(AidNotice.register_due_on).limit(500)).all()
 
