@@ -137,7 +137,6 @@ def ask_each(
             continue
         with transaction():
             now = clock.now()
-            if company_figures.schedule_lookup(
-                organisation_id, due_at, at=now + company_figures.FRESH
-            ):
-                store(organisation_id, answer, now=now)
+            row, later = company_records.with_number(number), now + company_figures.FRESH
+            if row and company_figures.schedule_lookup(row.id, due_at, at=later):
+                store(row.id, answer, now=now)

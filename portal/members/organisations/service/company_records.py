@@ -50,13 +50,14 @@ def known_numbers() -> Select[str | None]:
 
 
 def with_number(number: str) -> Organisation | None:
-    """Return the organisation that has a Norwegian number."""
+    """Return the organisation that has a Norwegian number, locked: it keeps it meanwhile."""
     rows = select(Organisation).where(
         Organisation.country == "NO",
         Organisation.number == number,
         Organisation.number_kind == NumberKind.NORWEGIAN,
+        Organisation.merged_into_id.is_(None),
     )
-    return db.session.scalar(rows)
+    return db.session.scalar(rows.with_for_update(key_share=True))
 
 
 def note_changes(numbers: Collection[str], *, now: datetime) -> None:
@@ -79,7 +80,7 @@ def store_record(
     Where the register no longer has the company, the record is emptied.
     """
     record = db.session.scalar(
-        select(CompanyRecord).where(CompanyRecord.organisation_id == organisation.id)
+        select(CompanyRecord).filter_by(organisation_id=organisation.id).with_for_update()
     ) or CompanyRecord(organisation_id=organisation.id, created_at=now)
     before = (record.name, record.ended if record.id else False)
     if company and not record.name:
