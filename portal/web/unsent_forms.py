@@ -131,7 +131,7 @@ def save_form(*, now: datetime) -> bool:
         writer = select(Person.id).where(
             Person.id == UUID(reader), Person.state == PersonState.ACTIVE
         )
-        person_id = connection.scalar(writer)
+        person_id = connection.scalar(writer.with_for_update(read=True, key_share=True))
         if person_id is None:
             return False
         make_room(connection, person_id, sent)

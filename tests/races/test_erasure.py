@@ -4,7 +4,7 @@ from contextlib import ExitStack
 from functools import partial
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import select, update
 
 from portal.core import clock
 from portal.core.errors import Refused
@@ -18,12 +18,14 @@ from portal.models import (
     Affiliation,
     AffiliationRole,
     AuditEvent,
+    LoginSession,
     Organisation,
     OutgoingMail,
     Person,
     PrivacyKind,
     PrivacyRequest,
     StaffRole,
+    UnsentForm,
 )
 from portal.platform import jobs, mail
 from portal.platform.database import transaction
@@ -135,6 +137,21 @@ def test_what_they_send_at_that_moment_leaves_no_name(
             erase()
     assert name not in session.scalars(select(AuditEvent.actor_name)).all()
     assert answers[0].status_code == (302 if is_first else 401)
+
+
+def test_what_they_send_after_their_session_has_ended_is_not_kept(
+    app, session, browser, erase, firm, administrators
+):
+    page, slug = "members.identity", session.get(Organisation, firm).slug
+    browser.sign_in(session.get(Person, administrators[0]))
+    form = browser.get(page, slug=slug).select_one("main form[method=post]")
+    address, typed = browser.address(page, slug=slug), data_to_submit(form) | {"legal_name": "Ny"}
+    session.execute(update(LoginSession).values(expires_at=clock.now()))
+    session.commit()
+    send = partial(browser.client.post, address, data=typed)
+    with app.app_context(), meanwhile(app, send, after=(erasure, "reason_against_erasure")):
+        erase()
+    assert session.scalars(select(UnsentForm)).all() == []
 
 
 @pytest.mark.parametrize("step", [(jobs, "claim"), (mail, "deliver"), (db.session, "get")])
