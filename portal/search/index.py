@@ -6,6 +6,7 @@ trace.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
+from typing import Any
 from uuid import UUID
 
 from sqlalchemy import delete, event, exists, select
@@ -13,7 +14,7 @@ from sqlalchemy.orm import Session, SessionTransaction
 
 from portal.core.alphabet import search_words
 from portal.extensions import db
-from portal.models import ResultRow, SearchDocument
+from portal.models import SearchDocument
 from portal.platform.database import transaction
 from portal.search.sources import OF_STAFF, SOURCES, Document, Source, in_order
 from portal.search.stems import LONGEST, fold, stems, tidy, words
@@ -43,7 +44,7 @@ def note_changes(session: Session, _context: object) -> None:
                 changed.setdefault((source.kind, type(row)), set()).add(followed_id(source, row))
 
 
-def followed_id(source: Source, row: ResultRow) -> UUID:
+def followed_id(source: Source, row: Any) -> UUID:
     """Return the id by which the documents are found that hang on a row."""
     followed = source.follows.get(type(row))
     id: UUID = getattr(row, followed) if isinstance(followed, str) else row.id

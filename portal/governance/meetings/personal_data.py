@@ -1,6 +1,9 @@
 """What meetings keep about people."""
 
+from uuid import UUID
+
 from sqlalchemy import ColumnElement, exists, func, select
+from sqlalchemy.orm import InstrumentedAttribute
 
 from portal.core.wording import N_
 from portal.models import (
@@ -29,7 +32,7 @@ HISTORY = N_(
 )
 
 
-def by_seat(column: ColumnElement[object]) -> Condition:
+def by_seat(column: InstrumentedAttribute[UUID]) -> Condition:
     """Return what finds the rows about a seat that somebody holds or held."""
 
     def condition(subject: DataSubject) -> ColumnElement[bool]:
@@ -48,7 +51,7 @@ HOLDINGS = (
         key="body_meetings",
         label=N_("Meetings of bodies that they were called to"),
         model=MeetingAttendance,
-        belongs_to=by_seat(MeetingAttendance.seat_id),  # type: ignore[arg-type]  # a column
+        belongs_to=by_seat(MeetingAttendance.seat_id),
         exported=(
             BodyMeeting.title, BodyMeeting.starts_at, MeetingAttendance.presence,
             MeetingAttendance.note, MeetingAttendance.correction,
@@ -76,7 +79,7 @@ HOLDINGS = (
         key="written_answers",
         label=N_("How they voted in a body: in writing, or as the minutes of a meeting say"),
         model=WrittenAnswer,
-        belongs_to=by_seat(WrittenAnswer.seat_id),  # type: ignore[arg-type]  # a column
+        belongs_to=by_seat(WrittenAnswer.seat_id),
         exported=(
             func.coalesce(WrittenProcedure.title, Resolution.title).label("title"),
             WrittenAnswer.choice, WrittenAnswer.comment, WrittenAnswer.answered_at,

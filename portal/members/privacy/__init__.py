@@ -1,5 +1,6 @@
 """People's own data: copies of it, what they ask of us, erasure, and how long rows are kept."""
 
+from portal.core.hooks import hook_into
 from portal.core.wording import N_
 from portal.members.accounts.policy import administrator, membership_staff
 from portal.members.accounts.views import sign_in
@@ -37,5 +38,4 @@ def init_app() -> None:
     audit.learn(PrivacyAction)
     registry.init_app()
     files.OWNERS["personal_export"] = owns_copy
-    if own.what_is_new not in sign_in.DETOURS:
-        sign_in.DETOURS.append(own.what_is_new)
+    hook_into(sign_in.DETOURS, own.what_is_new)

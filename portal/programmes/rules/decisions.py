@@ -45,7 +45,7 @@ def not_checkable(application: Application) -> Sentence | None:
     return Sentence(N_("The checklist is closed. The application is “%(state)s”."), state)
 
 
-def without_feedback(outcome: Outcome, feedback: str) -> Sentence | None:
+def without_feedback(outcome: Outcome | None, feedback: str) -> Sentence | None:
     """Say that an applicant who is turned down is owed a reason, if there is none."""
     if outcome in OWED and not feedback.strip():
         return Sentence(N_("Write what the applicant should know, and can use next time."))

@@ -28,7 +28,7 @@ from portal.models import (
     Participation,
 )
 from portal.platform.cluster import today
-from portal.platform.database import insert
+from portal.platform.database import insert, update_rows
 from portal.registers.accounts import AnnualAccounts
 from portal.registers.groups import GroupLink
 
@@ -78,8 +78,7 @@ def schedule_lookup(
     It is not where the company was merged away or got another number meanwhile.
     """
     record = update(CompanyRecord).where(CompanyRecord.organisation_id == organisation_id)
-    result = db.session.execute(record.values({due_at: at}))
-    return bool(result.rowcount)  # type: ignore[attr-defined]  # a CursorResult, typed as Result
+    return bool(update_rows(record.values({due_at: at})))
 
 
 def store_accounts(

@@ -1,7 +1,6 @@
 """What the pages about people's own data find."""
 
 from collections.abc import Sequence
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import exists, select
@@ -27,6 +26,7 @@ from portal.models import (
     PrivacyKind,
     PrivacyRequest,
     PrivacyState,
+    ResultRow,
     RetentionRun,
 )
 from portal.models.base import is_one_of
@@ -54,7 +54,7 @@ def owns_copy(id: UUID, *, actor: Actor | None) -> bool:
     return db.session.scalar(mine.with_only_columns(PersonalExport.id)) is not None
 
 
-def data_exports_of(*, actor: Actor) -> Sequence[Any]:
+def data_exports_of(*, actor: Actor) -> Sequence[ResultRow]:
     """Return the copies that somebody asked for, the newest first."""
     rows = PersonalExport.visible_to(actor).with_only_columns(
         PersonalExport.id, PersonalExport.state, PersonalExport.asked_at, PersonalExport.handled,
@@ -63,7 +63,7 @@ def data_exports_of(*, actor: Actor) -> Sequence[Any]:
     return db.session.execute(rows.order_by(PersonalExport.asked_at.desc()).limit(5)).all()
 
 
-def own_requests(*, actor: Actor) -> Sequence[Any]:
+def own_requests(*, actor: Actor) -> Sequence[ResultRow]:
     """Return what somebody asked about their own data, the newest first."""
     rows = (
         select(PrivacyRequest)
@@ -85,7 +85,7 @@ def own_request(id: UUID, *, actor: Actor) -> PrivacyRequest:
     return present(db.session.scalar(rows))
 
 
-def consents(*, actor: Actor) -> Sequence[Any]:
+def consents(*, actor: Actor) -> Sequence[ResultRow]:
     """Return which texts somebody accepted, in which version, when."""
     rows = (
         select(
@@ -106,7 +106,7 @@ def accepted_text(id: UUID, *, actor: Actor) -> PageRevision:
     return present(db.session.scalar(select(PageRevision).where(PageRevision.id == id, accepted)))
 
 
-def texts_to_read(person_id: UUID) -> Sequence[Any]:
+def texts_to_read(person_id: UUID) -> Sequence[ResultRow]:
     """Return the changes of texts that somebody has not accepted yet, in that version or later."""
     newer = aliased(PageRevision)
     accepted = (
@@ -132,7 +132,7 @@ def texts_to_read(person_id: UUID) -> Sequence[Any]:
     return db.session.execute(rows).all()
 
 
-def announceable_texts() -> Sequence[Any]:
+def announceable_texts() -> Sequence[ResultRow]:
     """Return the texts as they stand, and whether everybody was asked to read them."""
     rows = (
         select(

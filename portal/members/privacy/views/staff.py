@@ -1,5 +1,7 @@
 """Pages on which staff answer requests about people's data, and clear what is old."""
 
+from uuid import UUID
+
 from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
@@ -72,9 +74,9 @@ def erasure_preview(row: PrivacyRequest) -> list[tuple[personal_data.DataCategor
     return sorted(there, key=lambda each: order.index(each[0].on_erasure))
 
 
-def request_at(id: str, _move: str, *, actor: Actor) -> PrivacyRequest:
+def request_at(id: UUID, _move: str, *, actor: Actor) -> PrivacyRequest:
     """Find the request that a step is about."""
-    return requests.request(id, actor=actor)  # type: ignore[arg-type]  # the address has a UUID
+    return requests.request(id, actor=actor)
 
 
 @bp.route(
