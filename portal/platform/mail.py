@@ -124,7 +124,7 @@ def render_letter(letter: Letter, sender: cluster.Profile | None) -> OutgoingMai
     context = {
         "paragraphs": [say_paragraph(each) for each in letter.paragraphs],
         "button": letter.button and (say(letter.button[0]), letter.button[1]),
-        "prose": letter.prose,
+        "prose": letter.prose.replace("](/", f"]({link('/')}"),  # in a letter, a path leads nowhere
         "why": letter.why and say(letter.why),
         "cluster_name": sender.name if sender else "",
         "language": letter.language,

@@ -2,7 +2,9 @@
 
 import pytest
 
+from portal.core.wording import Sentence
 from portal.models import ApplicationState
+from portal.platform import mail
 
 EMAIL = "frode@sval.example"
 FURNITURE = "header .menu, footer form, footer a, main .buttons, .skip"
@@ -105,3 +107,20 @@ def test_an_application_can_be_enlarged_to_twice_its_size(sent, visitor):
     visitor.sees("Received")
     visitor.menu()
     visitor.check_page()
+
+
+def test_a_letter_with_a_long_link_fits_a_phone(app, chrome):
+    link = f"https://meet.example/{'0' * 120}"
+    letter = mail.Letter(
+        address=EMAIL, language="en", subject=Sentence(link), paragraphs=(Sentence(link),),
+        prose=f"```\n{'pasted words ' * 9}\n```", why=Sentence(link),
+        button=(Sentence("Open"), link),
+    )  # fmt: skip
+    with app.test_request_context():
+        html = mail.render_letter(letter, None).html
+    with chrome.new_context(viewport={"width": 360, "height": 800}) as context:
+        page = context.new_page()
+        page.set_content(html)
+        assert page.evaluate("document.documentElement.scrollWidth") == 360
+        words = page.locator(".address").evaluate("each => getComputedStyle(each).wordBreak")
+        assert words != "break-all", "words that fit a line stay whole"

@@ -98,6 +98,12 @@ def test_what_somebody_wrote_is_shown_as_on_pages_and_answered_to_them(app, sess
     assert "Bring **your pass**" in message.get_body(["plain"]).get_content()
 
 
+def test_a_written_link_to_a_page_of_ours_leads_there_from_a_letter(inside):
+    row = mail.render_letter(letter(prose="See [the news](/news)."), None)
+    assert 'href="http://127.0.0.1:8000/news"' in row.html
+    assert "(http://127.0.0.1:8000/news)" in row.text
+
+
 def test_a_letter_brings_a_time_that_the_readers_calendar_follows(inside, postbox):
     starts = datetime(2026, 12, 1, 9, tzinfo=UTC)
     entry = CalendarEntry(
