@@ -5,7 +5,8 @@ from datetime import datetime
 
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.governance.letters import would_replace
-from portal.governance.votes.queries.electorate import VotingRight
+from portal.governance.votes.protocols import TOO_FEW
+from portal.governance.votes.queries.electorate import VotingRight, turnout
 from portal.models import Ballot, BallotDeputy, BallotEntitlement, GovernanceAudience, Person
 from portal.platform import mail, newcomers
 from portal.platform.mail import Letter
@@ -78,11 +79,12 @@ def result_letters(ballot: Ballot, people: Iterable[Person]) -> list[Letter]:
     if ballot.resolution:
         values["outcome"] = ballot.resolution.outcome
         text = N_("What became of the proposal: %(outcome)s.")
+    missed = () if turnout(ballot).is_quorate else (Sentence(TOO_FEW),)
     return letters(
         ballot,
         people,
         subject=Sentence(N_("The result of the vote on “%(title)s”"), values),
-        paragraphs=(Sentence(text, values),),
+        paragraphs=(Sentence(text, values), *missed),
         why=WAS_CONCERNED,
     )
 

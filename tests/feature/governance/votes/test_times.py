@@ -6,11 +6,12 @@ from sqlalchemy import func, select
 from portal.core import clock
 from portal.extensions import db
 from portal.governance import letters
-from portal.governance.votes import jobs
+from portal.governance.votes import jobs, mails
 from portal.governance.votes.queries import letters as letter_queries
 from portal.governance.votes.service.ballots import lock, note_times
 from portal.governance.votes.service.letters import write_to_some
 from portal.models import Ballot, BallotEntitlement, BallotState, Job, Membership, OutgoingMail
+from portal.platform import mail
 from portal.platform.database import transaction
 from tests.factories.base import days
 from tests.support.statements import recorded_statements
@@ -126,6 +127,15 @@ def test_candidates_hear_that_they_stand_and_everybody_how_it_ended(app, browser
         jobs.announce_result(**arguments)
     told = [to for to, subject in subjects(session) if "The result of the vote" in subject]
     assert told == ["ada@example.org", "voter@example.org"]
+
+
+@pytest.mark.parametrize(("used", "too_few"), [(4, True), (5, False)])
+def test_the_letter_of_a_result_says_when_the_quorum_was_missed(app, make, used, too_few):
+    ballot, voter = make.Ballot(kind="election", seats_body=make.Body()), make.Person()
+    ballot.quorum_percent, ballot.total_votes, ballot.used_votes = 50, 10, used
+    with app.test_request_context():
+        [letter] = mails.result_letters(ballot, [voter])
+        assert ("Too few votes were cast" in mail.render_letter(letter, None).text) is too_few
 
 
 @pytest.mark.parametrize("state", ["scheduled", "open"])
