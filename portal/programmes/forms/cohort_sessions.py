@@ -35,7 +35,11 @@ class SessionFields(Form):
             NumberRange(5, 1440, message=_("Write a number from 5 to 1440.")),
         ],
     )
-    place = Trimmed(_("Where?"), description=_("A room, or a link to join."), validators=[LINE])
+    place = Trimmed(
+        _("Where?"),
+        description=_("A room, or a link to join."),
+        validators=[Length(max=300, message=_("Write at most 300 characters."))],
+    )
     text = MarkedText(
         _("More about it"),
         description=_("Stands in the letter, too. **Bold**, - lists and [links](https://…) work."),

@@ -55,14 +55,15 @@ def letters(session: CohortSession, people: Iterable[Person], words: Words) -> S
 
 def calendar_entry(session: CohortSession) -> CalendarEntry:
     """Return a session as calendars read it; its version says how often it was changed."""
+    url = mail.link(f"/programmes/sessions/{session.id}")
     return CalendarEntry(
         uid=uid("cohort-session", session.id),
         title=session.title,
         starts_at=session.starts_at,
         ends_at=session.starts_at + timedelta(minutes=session.minutes),
         place=session.place,
-        text=session.text,
-        url=mail.link(f"/programmes/sessions/{session.id}"),
+        text=f"{session.text}\n\n{url}".strip(),
+        url=url,
         sequence=session.version,
         changed_at=session.changed_at,
         cancelled=session.cancelled_at is not None,

@@ -71,6 +71,17 @@ def test_companies_hear_of_a_session_and_of_every_change(
     assert "Selling abroad" not in browser.get("programmes.cohort", id=cohort.id).text
 
 
+def test_the_calendar_has_a_long_link_to_join_and_the_way_to_the_page(
+    browser, session, team, cohort, place
+):
+    link = f"https://meet.example/{'0' * 250}"
+    browser.sign_in(team)
+    browser.fill("programmes.plan_cohort_session", ANSWERS | {"place": link}, id=cohort.id)
+    letter = session.scalars(select(OutgoingMail)).one()
+    [event] = Calendar.from_ical(letter.calendar).walk("VEVENT")
+    assert (event["LOCATION"], event["DESCRIPTION"]) == (link, event["URL"])
+
+
 def test_nobody_is_said_to_be_told_or_ticked_where_no_company_is(
     browser, session, make, team, cohort
 ):
