@@ -117,7 +117,7 @@ def get_ready(office, folder):
     office.press("Add a document")
     statutes = folder / "statutes.pdf"
     statutes.write_bytes(b"%PDF-1.4 statutes")
-    office.fill("What is it?", "Statutes")
+    office.fill("What is it?", "Statutes" + "_final" * 20)
     office.page.set_input_files("input[type=file]", statutes)
     office.press("Add")
     for number in (1, 2, 3):
@@ -195,6 +195,7 @@ def every_link_works(chrome, folder: Path, variant: Variant):
     page.goto((folder / "index.html").as_uri())
     assert page.locator("table").first.locator("tr").count() > 3
     assert page.evaluate("document.documentElement.scrollWidth") <= variant.width
+    assert page.locator(".scroll").last.evaluate("list => list.scrollWidth <= list.clientWidth")
     links = page.eval_on_selector_all("a[href]", "all => all.map(each => each.href)")
     assert len(links) == 5  # three questions, a document, and the page in Norwegian
     for link in links:
