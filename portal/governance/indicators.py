@@ -351,7 +351,7 @@ CALCULATIONS = (
         todo=N_("Ask the members what they think, and say what became of it."),
         endpoint="governance.strategy",
         work_out=strategy_process,
-        details=N_("Closed on"),
+        details=N_("Last day"),
         numbers=N_("Answers"),
     ),
     Calculation(

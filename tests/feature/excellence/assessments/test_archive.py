@@ -8,6 +8,7 @@ import pytest
 from bs4 import BeautifulSoup
 from sqlalchemy import select
 
+from portal.excellence.indicators.service import readings
 from portal.models import Assessment, AuditEvent
 from portal.platform import jobs
 from tests.factories.base import days
@@ -63,3 +64,17 @@ def test_the_index_opens_a_value_with_its_formula_and_its_list(archive):
     assert "100 %" in page.replace("\N{NO-BREAK SPACE}", " ")
     assert "a part in a project: 1 of 1" in page
     assert "Nordlys" in archive(link["href"]).select_one("details[open]").text
+
+
+@pytest.fixture
+def many_members(make, monkeypatch):
+    monkeypatch.setattr(readings, "MOST_LISTED", 2)
+    centre = make.Initiative()
+    for _number in range(2):
+        member = make.voting_member()
+        make.InitiativePartner(initiative=centre, organisation=member, created_at=days(-9))
+
+
+def test_a_list_that_is_cut_says_so(many_members, archive):
+    page = archive(archive("index.html").select_one("a[href^='1-1-']")["href"])
+    assert "The first 2 of 3." in page.select_one("details").text

@@ -4,6 +4,7 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
+from portal.excellence.indicators.presentation import write_table
 from portal.models import BallotState, BodyKind, BodyMeetingState, OrganisationKind
 from tests.feature.excellence.indicators.conftest import NOW
 
@@ -122,6 +123,12 @@ def test_a_review_is_of_this_year_or_the_last(read, make, strategy):
     assert read("strategy_review") == (1, ["2025"])
     strategy.resolution = make.Resolution(decided_on=date(2023, 5, 11))
     assert read("strategy_review") == (0, ["2025"])
+
+
+def test_a_consultation_that_is_open_is_not_listed_as_closed(app):
+    listed = {"counted": [["How are we?", "", "", "2040-01-04", 3]]}
+    with app.test_request_context():
+        assert write_table(listed, "strategy_process")[0] == ("What", "Last day", "Answers")
 
 
 def test_members_were_heard_and_said_how_satisfied_they_are(read, make, at):
