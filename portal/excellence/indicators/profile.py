@@ -41,7 +41,7 @@ class ProfilePart:
     """A heading of the profile, with its rows: what, and how many."""
 
     heading: str
-    rows: Sequence[tuple[str, str]]
+    rows: Sequence[tuple[str, int | None]]
 
 
 def parts_of(readings: Mapping[str, IndicatorReading]) -> Sequence[ProfilePart]:
@@ -51,7 +51,9 @@ def parts_of(readings: Mapping[str, IndicatorReading]) -> Sequence[ProfilePart]:
             heading=translate(heading),
             rows=[
                 (f"{name}, {detail}" if detail and key != TEAM else name, count)
-                for name, detail, count in write_rows(readings[key].listed)
+                for (name, detail, _written), (*_stored, count) in zip(
+                    write_rows(readings[key].listed), readings[key].listed["counted"], strict=True
+                )
             ],
         )
         for heading, key in PARTS
@@ -73,7 +75,7 @@ def lacks(readings: Mapping[str, IndicatorReading]) -> Iterator[Sentence]:
         yield Sentence(FEW_POSTS, {"number": posts})
 
 
-def as_rows(parts: Sequence[ProfilePart]) -> Iterator[Sequence[str]]:
+def as_rows(parts: Sequence[ProfilePart]) -> Iterator[Sequence[object]]:
     """Yield the profile for a file, the headings first."""
     yield translate(N_("About")), translate(N_("What")), translate(N_("How many"))
     for part in parts:

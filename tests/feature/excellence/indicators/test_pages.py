@@ -1,8 +1,10 @@
 """Staff see how the cluster stands, and the worker keeps each value with its day."""
 
 from datetime import date, timedelta
+from io import BytesIO
 
 import pytest
+from openpyxl import load_workbook
 from sqlalchemy import select
 
 from portal.core import clock
@@ -155,6 +157,8 @@ def test_a_profile_for_platforms_says_what_is_missing(app, session, office, make
         "Services;Advice, Other help;",
         "Services;Hours with an expert, Time with an expert;",
     ]
+    office.get("label.export_profile", kind="xlsx")
+    assert load_workbook(BytesIO(office.response.data)).active["C2"].value == 14
     office.get("label.export_profile", kind="csv", language="nb")
     assert "Medlemmer etter kategori;Oppstartsbedrift;14" in office.response.text
     assert "Oppstartsbedrift" in office.get("label.platforms", language="nb").text
