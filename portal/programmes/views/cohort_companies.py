@@ -36,7 +36,7 @@ def company_rows(lines: Sequence[CompanyLine]) -> Iterator[Sequence[object]]:
     """Yield the headings, and a row for each company."""
     yield [
         _("Company"), _("State"), _("Why it needs somebody"), _("Figures owed since"),
-        _("Hours with mentors"), _("Hours agreed"), _("Last heard from"), _("By"),
+        _("Hours with mentors"), _("Hours agreed"), _("Last heard from"), _("How"),
         _("Responsible person"), _("Goes on in"),
     ]  # fmt: skip
     for line in lines:

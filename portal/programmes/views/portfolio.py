@@ -9,7 +9,15 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.core.wording import N_
-from portal.models import Cohort, CompanyFate, Figure, FigureSource, Programme, ResultRow
+from portal.models import (
+    Cohort,
+    CompanyFate,
+    Figure,
+    FigureSource,
+    FigureUnit,
+    Programme,
+    ResultRow,
+)
 from portal.platform import cluster
 from portal.platform.language import says
 from portal.programmes import policy
@@ -112,9 +120,14 @@ def file_rows(
 ) -> Iterator[Sequence[object]]:
     """Write a heading and one row for each time at which a company was asked."""
     names = [str(says(figure, "name")) for figure in figures]
+    units = {FigureUnit.MONEY: _("NOK"), FigureUnit.PERCENT: "%"}
+    headings = [
+        f"{name} ({units[figure.unit]})" if figure.unit in units else name
+        for name, figure in zip(names, figures, strict=True)
+    ]
     yield [
-        _("Company"), _("Organisation number"), _("Group"), _("Asked"), _("As of"), _("Answer"),
-        _("How the company is"), *names, _("From public registers"),
+        _("Company"), _("Organisation number"), _("Participation"), _("Asked"), _("As of"),
+        _("Answer"), _("How the company is"), *headings, _("From public registers"),
     ]  # fmt: skip
     for row in requests:
         answers = [values.get((row.id, figure.key)) for figure in figures]

@@ -144,6 +144,7 @@ def test_the_list_comes_as_a_file(browser, tmp_path, team, cohort, join):
     text = browser.response.data.decode("utf-8-sig")
     assert "'=SUM(A1)" in text
     assert "Nothing heard since" in text
+    assert ";Last heard from;How;" in text
     browser.get("programmes.export_companies", id=cohort.id, kind="xlsx")
     file = tmp_path / "companies.xlsx"
     file.write_bytes(browser.response.data)

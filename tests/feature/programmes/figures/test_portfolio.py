@@ -275,6 +275,17 @@ def test_the_file_keeps_numbers_and_empty_cells(browser, tell, team, cohort):
     assert [sheet.cell(row, 8).value for row in (1, 2, 3)] == ["Employees", 2, None]
 
 
+def test_the_file_names_its_columns_in_norwegian_and_says_the_unit(
+    browser, make, team, cohort, turnover
+):
+    make.FigureRequest(participation=make.Participation(cohort=cohort), figures=[turnover])
+    browser.language, turnover.name_nb = "nb", "Omsetning"
+    browser.sign_in(team)
+    browser.get("programmes.export_cohort_figures", kind="csv", id=cohort.id)
+    headings = browser.response.text.splitlines()[0].split(";")
+    assert (headings[2], headings[7]) == ("Deltakelse", "Omsetning (kr)")
+
+
 def test_a_company_sees_its_curve_and_where_five_others_are(
     browser, tell, company, founder, cohort
 ):
