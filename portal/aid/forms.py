@@ -42,7 +42,7 @@ from portal.platform.language import day, say, says
 from portal.web.forms.fields import DayField, Label, NewKey, Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.organisations import OrganisationField
-from portal.web.money import Kroner
+from portal.web.money import KronerField
 
 EURO = "EUR"
 ROOM = N_("%(scheme)s: room for %(left)s")
@@ -59,7 +59,7 @@ REASON = [
 ]
 
 
-class Sum(Kroner):
+class Sum(KronerField):
     """An amount of aid or of a budget, in kroner."""
 
     most = 10_000_000_000

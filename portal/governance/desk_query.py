@@ -55,7 +55,7 @@ class DeskRow(Protocol):
     at: datetime
 
 
-class Rows(Protocol):
+class DeskRowsQuery(Protocol):
     """A query for the rows of one kind of desk line."""
 
     def __call__(self, *, actor: Actor, now: datetime) -> DeskQuery | None:
@@ -63,18 +63,18 @@ class Rows(Protocol):
 
 
 @dataclass(frozen=True, kw_only=True)
-class Part:
+class DeskLineKind:
     """One kind of line: its rows, and how a row reads."""
 
     key: str
-    rows: Rows
+    rows: DeskRowsQuery
     line: Callable[[DeskRow], Line]
 
 
-PARTS: dict[str, Part] = {}
+PARTS: dict[str, DeskLineKind] = {}
 
 
-def add(*parts: Part) -> None:
+def add(*parts: DeskLineKind) -> None:
     """Add kinds of lines: once, however often an app is made."""
     PARTS.update({part.key: part for part in parts})
 

@@ -173,7 +173,7 @@ def of_organisation(
     """Show its own people and the programme team what an organisation was given."""
     if actor is None or not (policy.office(actor) or actor.belongs_to(organisation.id)):
         return None
-    requests = request_queries.given_help(organisation.id)
+    requests = request_queries.latest_help(organisation.id)
     if not requests:
         return None
     return Panel(template="initiatives/given.html", rank=58, context={"requests": requests})

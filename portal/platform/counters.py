@@ -5,7 +5,7 @@ from portal.models import Counter
 from portal.platform.database import insert
 
 
-def following(series: str) -> int:
+def take_next_number(series: str) -> int:
     """Return the next number of a series, the first being 1.
 
     Whoever takes a number keeps others from taking the one after it until the transaction ends; one

@@ -114,7 +114,7 @@ class ClaimedJob:
     wanted_at: datetime
 
 
-def waiting(*, now: datetime) -> Select[Job]:
+def select_due_jobs(*, now: datetime) -> Select[Job]:
     """Select the jobs that may be taken now: the urgent ones, then those that waited longest."""
     free = or_(Job.leased_until.is_(None), Job.leased_until <= now)
     unfinished = (Job.done_at.is_(None), Job.failed_at.is_(None))
@@ -129,7 +129,7 @@ def claim(*among: ColumnElement[bool]) -> ClaimedJob | None:
     """Take the job whose turn it is, if any: only one worker gets it."""
     with transaction():
         now = clock.now()
-        next_job = waiting(now=now).where(*among).limit(1).with_for_update(skip_locked=True)
+        next_job = select_due_jobs(now=now).where(*among).limit(1).with_for_update(skip_locked=True)
         row = db.session.scalar(next_job)
         if row is None:
             return None

@@ -12,7 +12,7 @@ from portal.core.vocabulary import Word
 from portal.core.wording import N_
 
 
-class Per(Word):
+class LimitScope(Word):
     """Whose tries are counted together."""
 
     ACCOUNT = "account", N_("Account")
@@ -31,35 +31,35 @@ class Limit:
     """
 
     counts: str
-    per: Per
+    per: LimitScope
     allowed: tuple[str, ...]
     closed: bool = True
 
 
-SIGN_IN = Limit(counts="sign-in", per=Per.ACCOUNT, allowed=("10 per 5 minutes",))
-SIGN_IN_KNOWN = Limit(counts="sign-in-known", per=Per.BROWSER, allowed=("10 per 5 minutes",))
-SIGN_IN_FROM = Limit(counts="sign-in-from", per=Per.NETWORK, allowed=("100 per 5 minutes",))
-SIGN_INS = Limit(counts="sign-ins", per=Per.EVERYBODY, allowed=("1000 per 5 minutes",))
+SIGN_IN = Limit(counts="sign-in", per=LimitScope.ACCOUNT, allowed=("10 per 5 minutes",))
+SIGN_IN_KNOWN = Limit(counts="sign-in-known", per=LimitScope.BROWSER, allowed=("10 per 5 minutes",))
+SIGN_IN_FROM = Limit(counts="sign-in-from", per=LimitScope.NETWORK, allowed=("100 per 5 minutes",))
+SIGN_INS = Limit(counts="sign-ins", per=LimitScope.EVERYBODY, allowed=("1000 per 5 minutes",))
 FACTOR = Limit(
     counts="factor",
-    per=Per.ACCOUNT,
+    per=LimitScope.ACCOUNT,
     allowed=("5 per 5 minutes", "20 per 1 hour", "50 per 1 day"),
 )
-FACTOR_KNOWN = Limit(counts="factor-known", per=Per.BROWSER, allowed=FACTOR.allowed)
+FACTOR_KNOWN = Limit(counts="factor-known", per=LimitScope.BROWSER, allowed=FACTOR.allowed)
 FACTOR_SET_UP = Limit(
-    counts="factor-set-up", per=Per.ACCOUNT, allowed=("10 per 5 minutes", "40 per 1 hour")
+    counts="factor-set-up", per=LimitScope.ACCOUNT, allowed=("10 per 5 minutes", "40 per 1 hour")
 )
-PASSKEY_FROM = Limit(counts="passkey-from", per=Per.NETWORK, allowed=("30 per 5 minutes",))
-PASSKEYS = Limit(counts="passkeys", per=Per.EVERYBODY, allowed=("1000 per 5 minutes",))
-CHALLENGE = Limit(counts="challenge", per=Per.BROWSER, allowed=("1 per 10 minutes",))
-ADD_ADDRESS = Limit(counts="add-address-by", per=Per.ACCOUNT, allowed=("10 per 1 hour",))
-ISSUER_FROM = Limit(counts="issuer-from", per=Per.NETWORK, allowed=("30 per 5 minutes",))
-ASKING = Limit(counts="asking", per=Per.ACCOUNT, allowed=("20 per 1 hour",))
-LETTERS_TO_FROM = Limit(counts="…-to-from", per=Per.PAIR, allowed=("5 per 1 hour",))
-LETTERS_TO = Limit(counts="…-to", per=Per.ADDRESS, allowed=("20 per 1 hour",))
-LETTERS_KNOWN = Limit(counts="…-known", per=Per.BROWSER, allowed=("5 per 1 hour",))
-LETTERS_FROM = Limit(counts="…-from", per=Per.NETWORK, allowed=("100 per 1 hour",))
-LETTERS = Limit(counts="…", per=Per.EVERYBODY, allowed=("1000 per 5 minutes",))
+PASSKEY_FROM = Limit(counts="passkey-from", per=LimitScope.NETWORK, allowed=("30 per 5 minutes",))
+PASSKEYS = Limit(counts="passkeys", per=LimitScope.EVERYBODY, allowed=("1000 per 5 minutes",))
+CHALLENGE = Limit(counts="challenge", per=LimitScope.BROWSER, allowed=("1 per 10 minutes",))
+ADD_ADDRESS = Limit(counts="add-address-by", per=LimitScope.ACCOUNT, allowed=("10 per 1 hour",))
+ISSUER_FROM = Limit(counts="issuer-from", per=LimitScope.NETWORK, allowed=("30 per 5 minutes",))
+ASKING = Limit(counts="asking", per=LimitScope.ACCOUNT, allowed=("20 per 1 hour",))
+LETTERS_TO_FROM = Limit(counts="…-to-from", per=LimitScope.PAIR, allowed=("5 per 1 hour",))
+LETTERS_TO = Limit(counts="…-to", per=LimitScope.ADDRESS, allowed=("20 per 1 hour",))
+LETTERS_KNOWN = Limit(counts="…-known", per=LimitScope.BROWSER, allowed=("5 per 1 hour",))
+LETTERS_FROM = Limit(counts="…-from", per=LimitScope.NETWORK, allowed=("100 per 1 hour",))
+LETTERS = Limit(counts="…", per=LimitScope.EVERYBODY, allowed=("1000 per 5 minutes",))
 
 #: Every limit. The letters that strangers have us send are counted by deed, each for itself.
 LIMITS = (

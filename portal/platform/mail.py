@@ -28,7 +28,7 @@ from portal.platform.calendar import CalendarEntry, method_of, write_invitation
 from portal.platform.database import transaction
 from portal.platform.language import in_language, in_reader_zone, say
 from portal.platform.personal_data import ERASED, MERGED
-from portal.platform.smtp import Returned, Undelivered
+from portal.platform.smtp import AddressRefused, Undelivered
 
 SEND = "mail.send"
 #: How long letters are tried before an administrator has to say that they are sent after all.
@@ -250,7 +250,7 @@ def refusal_of(attempt: Attempt) -> str:
     """
     try:
         deliver(attempt.message)
-    except Returned as returned:
+    except AddressRefused as returned:
         return str(returned)
     except Undelivered as error:
         if error.fault:

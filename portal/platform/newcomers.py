@@ -18,7 +18,7 @@ BLOCKED = Sentence(N_("This person’s account is blocked or closed."))
 
 
 @dataclass(frozen=True, kw_only=True)
-class Invited:
+class InvitedPerson:
     """Whom to ask: somebody whom we know by the address, or a newcomer with a name."""
 
     email: str
@@ -26,7 +26,7 @@ class Invited:
     language: str = "en"
 
 
-def find_or_make(invited: Invited, *, now: datetime) -> Person:
+def find_or_make(invited: InvitedPerson, *, now: datetime) -> Person:
     """Return whose address it is; a newcomer gets an account without a password."""
     owner = select(Person).join(EmailAddress).where(EmailAddress.address == invited.email)
     person = db.session.scalar(owner)
@@ -51,14 +51,14 @@ def link_for(person: Person, page: str, *, now: datetime) -> str:
     return mail.link(page)
 
 
-class Lead(TypedDict):
+class LetterButton(TypedDict):
     """A letter's button, and whether whoever reads the letter could sign in by it."""
 
     button: mail.Link
     secret: bool
 
 
-def lead_to(person: Person, page: str, label: Sentence, *, now: datetime) -> Lead:
+def lead_to(person: Person, page: str, label: Sentence, *, now: datetime) -> LetterButton:
     """Return the part of a letter that leads to a page of ours, also a newcomer."""
     link = link_for(person, page, now=now)
     return {"button": (label, link), "secret": link != mail.link(page)}

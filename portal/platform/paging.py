@@ -50,7 +50,7 @@ class Order:
 
 
 @dataclass(frozen=True)
-class Place:
+class PageCursor:
     """Where a page begins: after the row with this value and key, or before it."""
 
     value: object
@@ -117,7 +117,7 @@ def select_count(rows: AnySelect, *, up_to: int) -> Select[int]:
     return select(func.count()).select_from(some.subquery())
 
 
-def is_beyond(place: Place, order: Order, *, descending: bool) -> ColumnElement[bool]:
+def is_beyond(place: PageCursor, order: Order, *, descending: bool) -> ColumnElement[bool]:
     """Return what is true of the rows after a place in the list.
 
     The two are compared as a pair: an index then goes straight to the place, where an OR of the
@@ -144,7 +144,7 @@ def make_mark(row: object, order: Order, *, back: bool) -> str:
     return base64.urlsafe_b64encode(text.encode()).decode().rstrip("=")
 
 
-def read_mark(mark: str | None, order: Order) -> Place | None:
+def read_mark(mark: str | None, order: Order) -> PageCursor | None:
     """Read a place in a list; what we never wrote, or for another list, leads to the beginning."""
     if not mark or len(mark) > LONGEST_MARK:
         return None
@@ -158,7 +158,7 @@ def read_mark(mark: str | None, order: Order) -> Place | None:
         }
         read = readers[kind](value) if kind in readers else value
         key = UUID(key) if isinstance(key, str) else key
-        place = Place(read, key, back=bool(back))
+        place = PageCursor(read, key, back=bool(back))
     except (ValueError, TypeError, AttributeError, RecursionError, OverflowError, binascii.Error):
         return None
     return place if belongs(read, order.column) and belongs(key, order.key) else None

@@ -27,7 +27,7 @@ LOOPBACK = frozenset({"localhost", "127.0.0.1", "::1"})
 
 
 @dataclass(frozen=True)
-class Patience:
+class Timeouts:
     """How many seconds to wait for a mail server: until it is ready, and until it took a letter.
 
     It may look long at a text before it answers, and has taken it all the same: whoever does not
@@ -39,7 +39,7 @@ class Patience:
     goodbye: float = 5
 
 
-PATIENCE = Patience()
+PATIENCE = Timeouts()
 
 
 class Unencrypted(Exception):
@@ -50,7 +50,7 @@ class SignInRefused(Exception):
     """A mail server does not take the name and password that it is told."""
 
 
-class Returned(Exception):
+class AddressRefused(Exception):
     """A mail server turned an address down for good."""
 
 
@@ -65,7 +65,7 @@ class Undelivered(Exception):
         self.fault = fault
 
 
-def send(message: EmailMessage, address: str, patience: Patience = PATIENCE) -> None:
+def send(message: EmailMessage, address: str, patience: Timeouts = PATIENCE) -> None:
     """Speak SMTP: smtp:// with STARTTLS when the server offers it, smtps:// encrypted at once.
 
     Raises Returned when there is no such mailbox, and never will be, else Undelivered.
@@ -81,11 +81,11 @@ def send(message: EmailMessage, address: str, patience: Patience = PATIENCE) -> 
     except (OSError, SMTPException, SignInRefused, Unencrypted) as error:
         answer = answer_of(error)
         if GONE.match(answer) and has_recipient(error):
-            raise Returned(answer) from error
+            raise AddressRefused(answer) from error
         raise Undelivered(fault_of(error, answer), without_addresses(answer)) from error
 
 
-def connect(server: SplitResult, patience: Patience) -> "SMTP":
+def connect(server: SplitResult, patience: Timeouts) -> "SMTP":
     """Open a line to a mail server and sign in.
 
     Whoever encrypts has to be who they say, by a certificate that this machine trusts; a password
@@ -131,7 +131,7 @@ def sign_in(connection: "SMTP", name: str, password: str) -> None:
         raise SignInRefused(answer_of(error)) from error
 
 
-def hand_over(connection: "SMTP", message: EmailMessage, patience: Patience) -> None:
+def hand_over(connection: "SMTP", message: EmailMessage, patience: Timeouts) -> None:
     """Send a message, and wait until the server says that it took it."""
     from smtplib import SMTPDataError  # noqa: PLC0415 - as above
 
@@ -144,7 +144,7 @@ def hand_over(connection: "SMTP", message: EmailMessage, patience: Patience) -> 
             raise
 
 
-def leave(connection: "SMTP", patience: Patience) -> None:
+def leave(connection: "SMTP", patience: Timeouts) -> None:
     """Close the line, politely where that works: nothing that happens now counts any more."""
     from smtplib import SMTPException  # noqa: PLC0415 - as above
 

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from portal.registers.client import NotRegistered, Register, Withdrawn
+from portal.registers.client import NotRegistered, RecordWithdrawn, Register
 
 #: No company of this world has a larger figure; what is larger is a mistake.
 LARGEST = 10**15
@@ -39,7 +39,7 @@ def latest_accounts(register: Register, number: str) -> list[AnnualAccounts]:
     """Return the accounts that are told of a company, the oldest first. May raise Withdrawn."""
     try:
         accounts = register.read(f"regnskap/{number}", lambda years: [*map(read_accounts, years)])
-    except Withdrawn:
+    except RecordWithdrawn:
         raise
     except NotRegistered:
         return []

@@ -52,7 +52,7 @@ class NotRegistered(Exception):
     """A register does not know a number."""
 
 
-class Withdrawn(NotRegistered):
+class RecordWithdrawn(NotRegistered):
     """A register does not tell any more what it told of a number; nor do we."""
 
 
@@ -147,7 +147,7 @@ def check_status(answer: "Response") -> None:
     """Raise what a status means that brings no answer."""
     status = answer.status_code
     if status == 410:
-        raise Withdrawn
+        raise RecordWithdrawn
     if status in (400, 404):
         raise NotRegistered
     if status in (429, 502, 503, 504):

@@ -8,7 +8,7 @@ from typing import Any
 
 from portal.core.alphabet import name_key, organisation_key
 from portal.models import SOLE_PROPRIETOR, SizeClass
-from portal.registers.client import NotRegistered, Register, RegisterUnavailable, Withdrawn
+from portal.registers.client import NotRegistered, RecordWithdrawn, Register, RegisterUnavailable
 
 #: So many hits are asked for, and so many shown: words are joined by “or” in the register.
 ASKED, SHOWN = 50, 8
@@ -111,7 +111,7 @@ def known_by_number(
     for number in sorted(set(numbers) - {each.number for each in found}):
         try:
             found.append(register.read(f"enheter/{number}", read_company))
-        except Withdrawn:
+        except RecordWithdrawn:
             withdrawn.add(number)
         except NotRegistered:
             pass

@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from portal.registers.client import NotRegistered, Register, Withdrawn
+from portal.registers.client import NotRegistered, RecordWithdrawn, Register
 from portal.registers.companies import day, readable_name, text
 
 SHARE = re.compile(r"([0-9]{1,3}(?:[.,][0-9]+)?) *%")
@@ -42,7 +42,7 @@ def group_links(register: Register, number: str) -> list[GroupLink]:
     """Return all links of the group that a company is in, if any. May raise Withdrawn."""
     try:
         return register.read(f"konsernstruktur/{number}", lambda top: [*read_links(top)])
-    except Withdrawn:
+    except RecordWithdrawn:
         raise
     except NotRegistered:
         return []

@@ -34,11 +34,11 @@ class NotSetUp(Refused):
     """The portal is empty: there is no cluster yet."""
 
 
-class Stale(Refused):
+class FreshProofRequired(Refused):
     """It is too long ago that this person proved who they are, for this page."""
 
 
-class Barred(NotAllowed):
+class SecondFactorRequired(NotAllowed):
     """Somebody must set up a second factor before anything else."""
 
 
@@ -51,7 +51,7 @@ def require_actor(*, even_barred: bool) -> Actor:
     require_cluster()
     actor = current_actor()
     if actor.barred and not even_barred:
-        raise Barred(BARRED)
+        raise SecondFactorRequired(BARRED)
     if actor.expert and not (even_barred or is_for_experts()):
         raise OnlyEvidence(ONLY_EVIDENCE)
     return actor
@@ -65,7 +65,7 @@ def is_for_experts() -> bool:
 def require_fresh_proof(actor: Actor) -> None:
     """Turn away whoever proved too long ago that it is them. They prove it again and go on."""
     if actor.proved_at is None or request_time() - actor.proved_at > FRESH:
-        raise Stale(STALE)
+        raise FreshProofRequired(STALE)
 
 
 def require_cluster() -> None:

@@ -42,7 +42,7 @@ def init_app(app: Flask) -> None:
         short=language.short,
         number=language.number,
         in_threes=in_threes,
-        breaking=breaking,
+        breakable_address=breakable_address,
         ago=ago,
         left=time_left,
         soon=is_soon,
@@ -128,7 +128,7 @@ def is_soon(value: datetime) -> bool:
     return timedelta(0) < value - request_time() < SOON
 
 
-def breaking(address: str) -> Markup:
+def breakable_address(address: str) -> Markup:
     """Let the line of an e-mail address that is too long break behind its @, not anywhere."""
     whole = str(escape(address))
     return Markup(whole.replace("@", "@<wbr>"))  # noqa: S704 - escaped above

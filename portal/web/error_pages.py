@@ -27,7 +27,7 @@ from portal.platform.auth.sessions import half_session
 from portal.platform.auth.who import find_actor, request_time
 from portal.platform.language import current, translate_sentence
 from portal.web import unsent_forms
-from portal.web.authentication import FOR_EXPERTS, Barred, NotSetUp, OnlyEvidence
+from portal.web.authentication import FOR_EXPERTS, NotSetUp, OnlyEvidence, SecondFactorRequired
 from portal.web.context import THEME, THEMES
 from portal.web.referrer import came_from
 from portal.web.view_wrapper import SAFE
@@ -101,7 +101,7 @@ def init_app(app: Flask) -> None:
     app.before_request(refuse_what_no_address_holds)
     app.register_error_handler(Missing, lambda error: explain(NOTHING, 404))
     app.register_error_handler(NotAllowed, lambda error: explain(error.reason, 403))
-    app.register_error_handler(Barred, lead_to_factors)
+    app.register_error_handler(SecondFactorRequired, lead_to_factors)
     app.register_error_handler(OnlyEvidence, lead_to_evidence)
     app.register_error_handler(TooOften, explain_throttle)
     app.register_error_handler(Mistake, lambda error: explain(error.reason, 422))
@@ -239,7 +239,7 @@ def lead_to_sign_in() -> Response:
     return make_response(redirect(url_for(page, next=wanted)))
 
 
-def lead_to_factors(error: Barred) -> ResponseReturnValue:
+def lead_to_factors(error: SecondFactorRequired) -> ResponseReturnValue:
     """Send somebody who needs a second factor to where it is set up; a deed is refused."""
     if request.method in SAFE and not wants_json():
         return redirect(url_for("members.security"))

@@ -15,7 +15,7 @@ from portal.web.forms.fields import DisplayValue, Trimmed
 MOST_ORE = 100_000_000
 
 
-class Kroner(DisplayValue, Trimmed):
+class KronerField(DisplayValue, Trimmed):
     """An amount in kroner, kept in øre; 0 is an amount too."""
 
     data: Any

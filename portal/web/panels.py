@@ -49,7 +49,7 @@ class Panel:
     context: Mapping[str, object]
 
 
-class Lines(Protocol):
+class DeskLines(Protocol):
     """What a room puts on a desk."""
 
     def __call__(self, *, actor: Actor, now: datetime) -> Iterable[Line]:
@@ -96,7 +96,7 @@ class InSitemap(Protocol):
 #: What is due within this time goes before what merely waits.
 SOON = timedelta(days=14)
 
-DESK: list[Lines] = []
+DESK: list[DeskLines] = []
 DESK_PANELS: list[BesideDesk] = []
 ORGANISATION: list[AboutOrganisation] = []
 #: On the page that only an organisation's own people and staff open.

@@ -21,7 +21,7 @@ PLAIN = set(vars(logging.makeLogRecord({}))) | {"message", "asctime", "taskName"
 GIVEN_ID = re.compile(r"[A-Za-z0-9_-]{8,64}\Z")
 
 
-class Lines(logging.Formatter):
+class JsonFormatter(logging.Formatter):
     """Writes a record as one line of JSON."""
 
     def format(self, record: logging.LogRecord) -> str:
@@ -40,7 +40,7 @@ class Lines(logging.Formatter):
 def set_up(level: str) -> None:
     """Send everything the portal says to standard error, a line each."""
     handler = logging.StreamHandler(sys.stderr)
-    handler.setFormatter(Lines())
+    handler.setFormatter(JsonFormatter())
     root = logging.getLogger("portal")
     root.handlers = [handler]
     root.setLevel(level.upper())

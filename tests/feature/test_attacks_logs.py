@@ -9,7 +9,7 @@ from sqlalchemy import text
 from portal.extensions import db
 from portal.platform import jobs
 from portal.platform.database import transaction
-from portal.web.requestlog import Lines
+from portal.web.requestlog import JsonFormatter
 
 SECRETS = ("kari@firma.example", "tall spruce over slow water")
 
@@ -19,7 +19,7 @@ def told(monkeypatch):
     """Everything that the portal says meanwhile."""
     said = io.StringIO()
     handler = logging.StreamHandler(said)
-    handler.setFormatter(Lines())
+    handler.setFormatter(JsonFormatter())
     logger = logging.getLogger("portal")
     monkeypatch.setattr(logger, "handlers", [handler])
     level = logger.level

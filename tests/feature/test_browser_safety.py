@@ -14,7 +14,7 @@ from portal import create_app
 from portal.extensions import db
 from portal.platform import passwords
 from portal.web import requestlog
-from portal.web.requestlog import Lines
+from portal.web.requestlog import JsonFormatter
 from tests.support.databases import settings
 
 PAGES = ["/", "/sign-in", "/desk", "/members", "/nowhere", "/healthz"]
@@ -174,7 +174,7 @@ def log(monkeypatch: pytest.MonkeyPatch) -> Iterator[io.StringIO]:
     """What the log of requests says meanwhile."""
     said = io.StringIO()
     handler = logging.StreamHandler(said)
-    handler.setFormatter(Lines())
+    handler.setFormatter(JsonFormatter())
     before = requestlog.log.level
     monkeypatch.setattr(requestlog.log, "handlers", [handler])
     monkeypatch.setattr(requestlog.log, "propagate", False)

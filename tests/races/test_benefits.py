@@ -31,7 +31,7 @@ def use_one(membership_id: UUID, benefit_id: UUID, staff_id: UUID) -> None:
         benefits_service.use_benefit(
             db.session.get_one(Membership, membership_id),
             db.session.get_one(Benefit, benefit_id),
-            benefits_service.Use(used_on=clock.now().date(), quantity=1),
+            benefits_service.UseDetails(used_on=clock.now().date(), quantity=1),
             actor=load_actor(staff_id),
             now=clock.now(),
         )

@@ -231,11 +231,13 @@ def not_entered(grants: Iterable[PastedGrant], scheme: AidScheme) -> Sequence[Pa
         key = (each.organisation.id, each.granted_on, each.amount, each.currency, each.purpose,
                each.grantor)  # fmt: skip
         new.setdefault(key, each)
-    existing = given_before(scheme, {each.organisation.id for each in new.values()})
+    existing = earlier_grant_keys(scheme, {each.organisation.id for each in new.values()})
     return [each for key, each in new.items() if key not in existing]
 
 
-def given_before(scheme: AidScheme, organisation_ids: Collection[UUID]) -> Collection[GrantKey]:
+def earlier_grant_keys(
+    scheme: AidScheme, organisation_ids: Collection[UUID]
+) -> Collection[GrantKey]:
     """Return the keys of the grants that organisations got on a legal basis.
 
     What was taken back in full is as if it had not been given.

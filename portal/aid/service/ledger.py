@@ -371,7 +371,7 @@ def require_new(
     """Refuse a duplicate of an entry that is in the ledger."""
     purpose = text_columns("purpose", words.purpose)["purpose"]
     line = organisation.id, granted_on, value.amount, value.currency, purpose, words.grantor
-    if words.key and line in queries.given_before(words.scheme, {organisation.id}):
+    if words.key and line in queries.earlier_grant_keys(words.scheme, {organisation.id}):
         raise Mistake("purpose", SAME)
 
 

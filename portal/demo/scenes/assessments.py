@@ -24,7 +24,7 @@ from portal.models import (
     IndicatorReading,
 )
 from portal.platform.files import Upload
-from portal.platform.newcomers import Invited
+from portal.platform.newcomers import InvitedPerson
 
 
 def schedule(demo: Demo, *, locked_hash: str) -> None:
@@ -82,7 +82,7 @@ def freeze_evidence(demo: Demo, script: Entry, locked_hash: str, *, now: datetim
     """Hand the evidence to two experts."""
     assessment, actor = current_assessment(), demo.actor(OFFICE, now=now)
     for entry in script["expert"]:
-        invitee = Invited(email=entry["email"], name=entry["name"], language="nb")
+        invitee = InvitedPerson(email=entry["email"], name=entry["name"], language="nb")
         expert = experts.invite(assessment, invitee, actor=actor, now=now)
         expert.person.password_hash = locked_hash
         demo.people[entry["name"]] = expert.person.id

@@ -17,7 +17,7 @@ from portal.models import (
     Organisation,
     SeatRole,
 )
-from portal.platform.newcomers import Invited
+from portal.platform.newcomers import InvitedPerson
 
 WORDS = {"kind": BodyKind, "audience": GovernanceAudience, "joining": BodyJoining}
 #: What an entry says beside the terms of its body.
@@ -57,9 +57,9 @@ def appoint_to_seat(demo: Demo, entry: Entry, seat: list[str], *, now: datetime)
         role=SeatRole.of(role),
         votes=role != "secretary",
         organisation_id=employer.id if employer else None,
-        days=rules.Days(last=last),
+        days=rules.SeatPeriod(last=last),
     )
-    invitee = Invited(email=demo.person(name).email)
+    invitee = InvitedPerson(email=demo.person(name).email)
     seats.appoint(body, invitee, terms, actor=demo.actor(OFFICE, now=now), now=now)
 
 

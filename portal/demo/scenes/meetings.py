@@ -139,7 +139,7 @@ def send_minutes(demo: Demo, entry: Entry, *, now: datetime) -> None:
 def approve_minutes(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Let those who were there approve the minutes: all of them, or those who are named."""
     meeting, names = meeting_of(entry), {id: name for name, id in demo.people.items()}
-    waiting = minutes.waiting(meeting, attendances(meeting), now=now)
+    waiting = minutes.pending_approvers(meeting, attendances(meeting), now=now)
     person_ids = [row.seat.person_id for row in waiting]
     for id in person_ids:
         if names[id] in entry.get("approved_by", names.values()):

@@ -76,7 +76,7 @@ def schedule_membership(demo: Demo, entry: Entry, script: Entry) -> None:
 def add_benefit(demo: Demo, entry: Entry, details: tuple[str, int, int], *, now: datetime) -> None:
     """Add a benefit to a tier, with its quantity and rank."""
     code, quantity, rank = details
-    terms = benefits.Promise(
+    terms = benefits.BenefitTerms(
         **texts(entry, "label", "unit"),
         quantity=quantity,
         year=BenefitYear.of(entry.get("year", "calendar")),
@@ -90,7 +90,7 @@ def use_benefit(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Note that a member used some of a benefit."""
     row = membership(demo, entry["organisation"])
     actor = demo.actor(OFFICE, now=now)
-    usage = benefits.Use(
+    usage = benefits.UseDetails(
         used_on=now.date(),
         quantity=entry["quantity"],
         reference=entry["reference"],

@@ -11,7 +11,7 @@ from portal.demo.staff import PROGRAMME_LEAD
 from portal.demo.steps import Demo, one
 from portal.extensions import db
 from portal.models import Mentor, Mentoring, MentorSession, Service, SessionSide, SessionState
-from portal.platform.newcomers import Invited
+from portal.platform.newcomers import InvitedPerson
 from portal.programmes.rules.mentor_sessions import OfficeHours
 from portal.programmes.service import mentor_reports, mentor_sessions, mentorings, mentors
 
@@ -42,7 +42,7 @@ def invite_mentor(demo: Demo, entry: Entry, password_hash: str, *, now: datetime
     """Ask somebody, who may come from outside, to be a mentor."""
     if "email" in entry:
         open_account(demo, entry, password_hash, now=now)
-    invitee = Invited(email=demo.person(entry["name"]).email)
+    invitee = InvitedPerson(email=demo.person(entry["name"]).email)
     mentors.invite(invitee, actor=demo.actor(PROGRAMME_LEAD, now=now), now=now)
 
 

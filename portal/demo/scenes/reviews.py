@@ -9,7 +9,7 @@ from portal.demo.staff import PROGRAMME_MANAGER
 from portal.demo.steps import Demo, one
 from portal.extensions import db
 from portal.models import CallStage, CommentRule, Review, Reviewer, StageKind
-from portal.platform.newcomers import Invited
+from portal.platform.newcomers import InvitedPerson
 from portal.programmes.queries import assignment as pools
 from portal.programmes.queries.stages import stages
 from portal.programmes.rules.assignment import propose
@@ -61,7 +61,7 @@ def first_stage(demo: Demo, script: Entry) -> CallStage:
 def invite_reviewer(demo: Demo, script: Entry, entry: Entry, *, now: datetime) -> None:
     """Invite somebody as a reviewer."""
     person, actor = demo.person(entry["name"]), demo.actor(PROGRAMME_MANAGER, now=now)
-    invitee = Invited(email=person.email)
+    invitee = InvitedPerson(email=person.email)
     reviewers.invite(first_stage(demo, script), invitee, actor=actor, now=now)
 
 

@@ -266,25 +266,25 @@ def wanted_rows(first: int) -> int:
     return max(1, min(there + ("add" in request.form), MOST_ROWS))
 
 
-class Alone(Enum):
+class NoOrganisation(Enum):
     """Marks a person who registers without an organisation."""
 
     MYSELF = "myself"
 
 
-def origin_key(origin: Standing | Alone) -> str:
+def origin_key(origin: Standing | NoOrganisation) -> str:
     """Return what stands in an address or a form for where somebody comes from."""
-    return origin.value if isinstance(origin, Alone) else str(origin.organisation_id)
+    return origin.value if isinstance(origin, NoOrganisation) else str(origin.organisation_id)
 
 
-def chosen_origin(event: Event, *, actor: Actor) -> Standing | Alone | None:
+def chosen_origin(event: Event, *, actor: Actor) -> Standing | NoOrganisation | None:
     """Return for whom somebody registers: as they chose, or as there is no other answer.
 
     Whatever else stands in the address asks them to choose.
     """
-    origins: list[Standing | Alone] = list(actor.standings)
+    origins: list[Standing | NoOrganisation] = list(actor.standings)
     if event.open_to_all and actor.verified:
-        origins.append(Alone.MYSELF)
+        origins.append(NoOrganisation.MYSELF)
     key = request.form.get("acting_for") or request.args.get("for")
     if key:
         return next((origin for origin in origins if origin_key(origin) == key), None)
@@ -298,7 +298,7 @@ class RegisterForm(PeopleForm):
     """
 
     acting_for = HiddenField()
-    chosen: Standing | Alone | None = None
+    chosen: Standing | NoOrganisation | None = None
 
     @classmethod
     def about(cls, event: Event) -> Self:
@@ -313,7 +313,7 @@ class RegisterForm(PeopleForm):
         form.remember(origin)
         return form
 
-    def remember(self, origin: Standing | Alone | None) -> None:
+    def remember(self, origin: Standing | NoOrganisation | None) -> None:
         """Remember for whom the form was opened."""
         self.chosen = origin
         self.acting_for.data = origin_key(origin) if origin else ""
@@ -350,9 +350,9 @@ class OneselfForm(RegisterForm):
         """Count nothing: nobody else is named."""
 
     @classmethod
-    def alone(cls, event: Event, origin: Standing | Alone | None, *, actor: Actor) -> Self:
+    def alone(cls, event: Event, origin: Standing | NoOrganisation | None, *, actor: Actor) -> Self:
         """Ask for a ticket alone: who it is, we know."""
-        every, alone = policy.event_staff(actor), isinstance(origin, Alone)
+        every, alone = policy.event_staff(actor), isinstance(origin, NoOrganisation)
         id = origin.organisation_id if isinstance(origin, Standing) else None
         form = cls.of(event, (), number=1, every=every, free_alone=alone, organisation_id=id)
         form.remember(origin)

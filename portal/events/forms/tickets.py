@@ -19,7 +19,7 @@ from portal.platform import language
 from portal.web.forms.fields import NewKey, OneLanguage, Prose, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
-from portal.web.money import Kroner
+from portal.web.money import KronerField
 
 LINE = Length(max=120, message=_("Write at most 120 characters."))
 NAME = OneLanguage(_("Write a name, in English or in Norwegian."))
@@ -79,7 +79,7 @@ class TicketForm(Form):
         _("What it gives, in Norwegian"),
         validators=[Length(max=400, message=_("Write at most 400 characters."))],
     )
-    price_ore = Kroner(
+    price_ore = KronerField(
         _("Price for one person, excluding VAT"),
         description=_("Left empty, the ticket is free."),
         render_kw={"inputmode": "decimal"},
@@ -112,7 +112,7 @@ class TicketForm(Form):
         ),
     )
     on_sale = BooleanField(_("On offer now"), default=True)
-    aid_ore = Kroner(
+    aid_ore = KronerField(
         _("What of a place is aid"),
         description=_("What it is worth to a company beyond its price, such as a joint stand. The"
                       " company gets its place only while this fits under its ceiling. Left"

@@ -9,7 +9,7 @@ from portal.events.mails.letters import (
     OPEN,
     OPEN_EVENT,
     WHY,
-    Words,
+    LetterTemplate,
     about,
     entry_for,
     name_contact,
@@ -28,11 +28,11 @@ ASK = N_("Ask %(contact)s whatever you want to know.")
 SAID = "%(said)s"
 
 OF_OTHERS = {
-    DelegateState.CONFIRMED: Words(
+    DelegateState.CONFIRMED: LetterTemplate(
         N_("%(name)s has a place at “%(event)s”"),
         (N_("%(name)s has a place at “%(event)s”, with the ticket “%(ticket)s”."),),
     ),
-    DelegateState.WAITLISTED: Words(
+    DelegateState.WAITLISTED: LetterTemplate(
         N_("%(name)s is on the waiting list for “%(event)s”"),
         (N_("%(name)s is approved. Every place is held, or others wait for it; so %(name)s is on"
             " the waiting list, in the order of today."),),
@@ -52,11 +52,11 @@ def acceptance_letters(delegate: Delegate) -> list[Letter]:
 
 def rejection_letters(delegate: Delegate) -> list[Letter]:
     """Tell that somebody cannot come, and why."""
-    own = Words(
+    own = LetterTemplate(
         N_("We cannot give you a place at “%(event)s”"),
         (N_("You asked to come to “%(event)s”. We cannot approve it this time."), WHY, ASK),
     )
-    other = Words(
+    other = LetterTemplate(
         N_("%(name)s cannot come to “%(event)s”"),
         (N_("We could not approve the registration of %(name)s for “%(event)s”."), WHY, ASK),
     )
@@ -65,7 +65,7 @@ def rejection_letters(delegate: Delegate) -> list[Letter]:
 
 def offer_letters(delegate: Delegate) -> list[Letter]:
     """Tell that it is somebody's turn, and until when."""
-    own = Words(
+    own = LetterTemplate(
         N_("It is your turn: a place at “%(event)s”"),
         (
             N_("A place at “%(event)s” is free, and it is yours until %(until)s. Accept it before"
@@ -74,7 +74,7 @@ def offer_letters(delegate: Delegate) -> list[Letter]:
             WHERE,
         ),
     )  # fmt: skip
-    other = Words(
+    other = LetterTemplate(
         N_("It is the turn of %(name)s: a place at “%(event)s”"),
         (
             N_("A place at “%(event)s” is free for %(name)s, until %(until)s. You or %(name)s can"
@@ -86,12 +86,12 @@ def offer_letters(delegate: Delegate) -> list[Letter]:
 
 def offer_ends(delegate: Delegate) -> list[Letter]:
     """Remind of an offer before it ends."""
-    own = Words(
+    own = LetterTemplate(
         N_("Answer by %(until)s: your place at “%(event)s”"),
         (N_("You have not answered yet. The place is yours until %(until)s; after that, it goes"
             " to the next."),),
     )  # fmt: skip
-    other = Words(
+    other = LetterTemplate(
         N_("Answer by %(until)s: the place of %(name)s at “%(event)s”"),
         (N_("The place that is offered to %(name)s goes to the next after %(until)s. You can accept"
             " or decline it for them."),),
@@ -101,19 +101,19 @@ def offer_ends(delegate: Delegate) -> list[Letter]:
 
 def starts_soon(delegate: Delegate) -> list[Letter]:
     """Remind somebody with a place of when and where the event is."""
-    words = Words(N_("On %(starts)s: “%(event)s”"), (WHERE, OTHERWISE, ASK))
+    words = LetterTemplate(N_("On %(starts)s: “%(event)s”"), (WHERE, OTHERWISE, ASK))
     values = about(delegate, contact=name_contact(delegate.event))
     return to_holder(delegate, words, values=values)
 
 
 def without_place(delegate: Delegate) -> list[Letter]:
     """Tell somebody who waited that there is no place, before they travel."""
-    own = Words(
+    own = LetterTemplate(
         N_("We have no place for you at “%(event)s”"),
         (N_("“%(event)s” begins on %(starts)s, and no place became free for you. If one does after"
             " all, we write to you."), ASK),
     )  # fmt: skip
-    other = Words(
+    other = LetterTemplate(
         N_("We have no place for %(name)s at “%(event)s”"),
         (N_("“%(event)s” begins on %(starts)s, and no place became free for %(name)s. If one does"
             " after all, we write to you."),),
@@ -123,12 +123,12 @@ def without_place(delegate: Delegate) -> list[Letter]:
 
 def expiry_letters(delegate: Delegate) -> list[Letter]:
     """Tell that an offer has ended without an answer."""
-    own = Words(
+    own = LetterTemplate(
         N_("The offer of a place at “%(event)s” has ended"),
         (N_("You did not answer in time, so the place goes to the next. You can register again; you"
             " then wait behind those who wait now."),),
     )  # fmt: skip
-    other = Words(
+    other = LetterTemplate(
         N_("The offer of a place to %(name)s at “%(event)s” has ended"),
         (N_("Nobody answered in time, so the place goes to the next."),),
     )
@@ -137,12 +137,12 @@ def expiry_letters(delegate: Delegate) -> list[Letter]:
 
 def withdrawal_letters(delegate: Delegate) -> list[Letter]:
     """Confirm that somebody does not come."""
-    own = Words(
+    own = LetterTemplate(
         N_("You are not registered for “%(event)s” any more"),
         (N_("Your registration for “%(event)s” is withdrawn."),),
         with_entry=True,
     )
-    other = Words(
+    other = LetterTemplate(
         N_("%(name)s does not come to “%(event)s”"),
         (N_("The registration of %(name)s for “%(event)s” is withdrawn."),),
     )
@@ -151,12 +151,12 @@ def withdrawal_letters(delegate: Delegate) -> list[Letter]:
 
 def cancellation_letters(delegate: Delegate) -> list[Letter]:
     """Tell that staff took a registration away, and why."""
-    own = Words(
+    own = LetterTemplate(
         N_("Your registration for “%(event)s” is cancelled"),
         (N_("We had to cancel your registration for “%(event)s”."), WHY, ASK),
         with_entry=True,
     )
-    other = Words(
+    other = LetterTemplate(
         N_("The registration of %(name)s for “%(event)s” is cancelled"),
         (N_("We had to cancel the registration of %(name)s for “%(event)s”."), WHY, ASK),
     )
@@ -165,7 +165,7 @@ def cancellation_letters(delegate: Delegate) -> list[Letter]:
 
 def replacement_letters(delegate: Delegate) -> list[Letter]:
     """Tell the former holder that a colleague comes instead. Call it before the row changes."""
-    words = Words(
+    words = LetterTemplate(
         N_("A colleague comes to “%(event)s” in your place"),
         (N_("Your place at “%(event)s” was given to a colleague. You need do nothing."),),
     )
@@ -211,11 +211,11 @@ def vacancy_letter(delegate: Delegate, person: Person) -> Letter:
 
 def ticket_changed(delegate: Delegate) -> list[Letter]:
     """Tell that the ticket is another one now."""
-    own = Words(
+    own = LetterTemplate(
         N_("Your ticket for “%(event)s” has changed"),
         (N_("Your ticket for “%(event)s” is now “%(ticket)s”."),),
     )
-    other = Words(
+    other = LetterTemplate(
         N_("The ticket of %(name)s for “%(event)s” has changed"),
         (N_("The ticket of %(name)s for “%(event)s” is now “%(ticket)s”."),),
     )
@@ -231,7 +231,7 @@ def event_moved(delegate: Delegate) -> list[Letter]:
     if before.at == event.starts_at:
         moved = N_("“%(event)s” now begins on %(starts)s, ends on %(ends)s, and takes place in"
                    " %(place)s.")  # fmt: skip
-    words = Words(
+    words = LetterTemplate(
         N_("“%(event)s” has moved"),
         (
             moved,
@@ -249,7 +249,7 @@ def event_moved(delegate: Delegate) -> list[Letter]:
 
 def event_cancelled(delegate: Delegate) -> list[Letter]:
     """Tell that an event does not take place, and why."""
-    words = Words(
+    words = LetterTemplate(
         N_("“%(event)s” is cancelled"),
         (
             N_("“%(event)s”, which was to begin on %(starts)s in %(place)s, does not take place."
@@ -265,7 +265,7 @@ def event_cancelled(delegate: Delegate) -> list[Letter]:
 
 def message(delegate: Delegate, *, subject: str, text: str, writer: Actor) -> Letter:
     """Pass on what staff write to delegates."""
-    letter = to_delegate(delegate, Words("", ()), values=about(delegate))
+    letter = to_delegate(delegate, LetterTemplate("", ()), values=about(delegate))
     return replace(
         letter, subject=Sentence(SAID, {"said": subject}), prose=text, written_by_id=writer.id
     )

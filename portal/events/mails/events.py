@@ -2,7 +2,7 @@
 
 from portal.core.wording import N_, Sentence
 from portal.events import rules
-from portal.events.mails.letters import COORDINATES, OPEN_EVENT, WHY, Words, about_event
+from portal.events.mails.letters import COORDINATES, OPEN_EVENT, WHY, LetterTemplate, about_event
 from portal.models import Event, Person
 from portal.platform import mail
 from portal.platform.mail import Letter
@@ -25,7 +25,7 @@ def until_later(event: Event) -> bool:
     return rules.offers_end(event) > event.registration_closes_at
 
 
-def to_coordinator(event: Event, person: Person, words: Words, **more: object) -> Letter:
+def to_coordinator(event: Event, person: Person, words: LetterTemplate, **more: object) -> Letter:
     """Write to somebody who registered people for an event."""
     values = about_event(event) | more
     return Letter(
@@ -39,7 +39,7 @@ def to_coordinator(event: Event, person: Person, words: Words, **more: object) -
 
 def move_letter(event: Event, person: Person) -> Letter:
     """Tell a coordinator that an event has moved."""
-    words = Words(
+    words = LetterTemplate(
         N_("“%(event)s” has moved"),
         (
             N_("“%(event)s” now begins on %(starts)s, ends on %(ends)s, and takes place in"
@@ -53,7 +53,7 @@ def move_letter(event: Event, person: Person) -> Letter:
 
 def cancellation_letter(event: Event, person: Person) -> Letter:
     """Tell a coordinator that an event is cancelled."""
-    words = Words(
+    words = LetterTemplate(
         N_("“%(event)s” is cancelled"),
         (
             N_("“%(event)s” does not take place. The people you registered are told, and their"
@@ -66,7 +66,7 @@ def cancellation_letter(event: Event, person: Person) -> Letter:
 
 def closes_soon(event: Event, person: Person) -> Letter:
     """Remind a coordinator that registration is about to close."""
-    words = Words(
+    words = LetterTemplate(
         N_("Registration for “%(event)s” closes on %(closes)s"),
         (
             N_("Until then you can register more colleagues, change tickets or withdraw."),

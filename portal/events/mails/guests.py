@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from portal.core.wording import N_, InZone, Sentence
 from portal.events.mails.letters import (
-    Words,
+    LetterTemplate,
     about,
     about_event,
     name_contact,
@@ -50,7 +50,7 @@ def to_confirm(pending: UnconfirmedRegistration) -> Letter:
 
 def registered_already(delegate: Delegate) -> Letter:
     """Lead somebody who registers once more to the registration that there is."""
-    words = Words(
+    words = LetterTemplate(
         N_("You are registered for “%(event)s” already"),
         (
             N_(

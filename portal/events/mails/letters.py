@@ -31,7 +31,7 @@ COORDINATES = Sentence(N_("You get this because you registered people for this e
 
 
 @dataclass(frozen=True)
-class Words:
+class LetterTemplate:
     """The subject and the paragraphs of a letter, not yet filled in.
 
     `with_entry` brings the place along for the reader's calendar.
@@ -123,7 +123,9 @@ def entry_for(delegate: Delegate) -> CalendarEntry:
         return delegate_entry(delegate, base=mail.link(""), with_name=False)
 
 
-def to_delegate(delegate: Delegate, words: Words, *, values: Mapping[str, object]) -> Letter:
+def to_delegate(
+    delegate: Delegate, words: LetterTemplate, *, values: Mapping[str, object]
+) -> Letter:
     """Write to the delegate.
 
     To whom a place is offered, the button leads to where it is answered, without signing in. Who
@@ -144,7 +146,9 @@ def to_delegate(delegate: Delegate, words: Words, *, values: Mapping[str, object
     )
 
 
-def to_holder(delegate: Delegate, words: Words, *, values: Mapping[str, object]) -> list[Letter]:
+def to_holder(
+    delegate: Delegate, words: LetterTemplate, *, values: Mapping[str, object]
+) -> list[Letter]:
     """Write to the delegate, unless they have left the organisation whose place it is.
 
     That it has ended they hear all the same: the letter strikes it from their calendar. A blocked
@@ -158,7 +162,7 @@ def to_holder(delegate: Delegate, words: Words, *, values: Mapping[str, object])
 
 
 def to_coordinator(
-    delegate: Delegate, words: Words, *, values: Mapping[str, object]
+    delegate: Delegate, words: LetterTemplate, *, values: Mapping[str, object]
 ) -> list[Letter]:
     """Write to whoever registered the delegate, unless they are the same or have left."""
     coordinator = delegate.registration.registered_by
@@ -176,7 +180,9 @@ def to_coordinator(
     return [letter]
 
 
-def to_both(delegate: Delegate, own: Words, other: Words, **more: object) -> list[Letter]:
+def to_both(
+    delegate: Delegate, own: LetterTemplate, other: LetterTemplate, **more: object
+) -> list[Letter]:
     """Write to the delegate, and of the delegate to whoever registered them."""
     values = about(delegate, **more)
     return [

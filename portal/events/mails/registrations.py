@@ -6,7 +6,7 @@ from portal.core.wording import N_, Bilingual, Money, Sentence
 from portal.events.mails.letters import (
     COORDINATES,
     OPEN,
-    Words,
+    LetterTemplate,
     about,
     about_event,
     to_delegate,
@@ -33,13 +33,13 @@ UNCONFIRMED = N_(
 )
 
 OWN = {
-    DelegateState.CONFIRMED: Words(
+    DelegateState.CONFIRMED: LetterTemplate(
         N_("You have a place at “%(event)s”"), (WHERE, FOLLOWS, OTHERWISE), with_entry=True
     ),
-    DelegateState.WAITLISTED: Words(
+    DelegateState.WAITLISTED: LetterTemplate(
         N_("You are on the waiting list for “%(event)s”"), (WAITS, WHERE)
     ),
-    DelegateState.REQUESTED: Words(
+    DelegateState.REQUESTED: LetterTemplate(
         N_("We received your registration for “%(event)s”"), (APPROVAL, WHERE)
     ),
 }
@@ -90,7 +90,7 @@ def first(delegate: Delegate) -> Letter:
     return to_delegate(delegate, words, values=about(delegate))
 
 
-def how_one_stands(delegate: Delegate) -> Sentence:
+def describe_registration(delegate: Delegate) -> Sentence:
     """Say how somebody stands, with which ticket, and what it costs."""
     values = {
         "name": delegate.name, "state": delegate.state,
@@ -109,7 +109,7 @@ def summary(registration: Registration, coordinator: Person) -> Letter:
         "organisation": organisation.display_name if organisation else ""
     }
     delegates = registration.delegates
-    lines = [how_one_stands(each) for each in delegates]
+    lines = [describe_registration(each) for each in delegates]
     if registration.purchase_reference:
         lines.append(Sentence(REFERENCE, {"reference": registration.purchase_reference}))
     if any(each.state is DelegateState.WAITLISTED for each in delegates):

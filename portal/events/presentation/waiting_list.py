@@ -40,7 +40,7 @@ def delegate_status(state: DelegateState, event: Event) -> Word:
     return DelegateOutcome.NO_PLACE if missed else state
 
 
-def standing(delegate: Delegate, *, ahead: int, now: datetime) -> str:
+def describe_state(delegate: Delegate, *, ahead: int, now: datetime) -> str:
     """Say what somebody's state means; of a waiter, the position and what has to happen first.
 
     `ahead` is how many wait before them.

@@ -194,7 +194,7 @@ def edit_event(
         fill_places(event, now=now)
 
 
-def what_lacks(event: Event, *, now: datetime) -> Sequence[Sentence]:
+def publication_obstacles(event: Event, *, now: datetime) -> Sequence[Sentence]:
     """Return everything that keeps an event from being published, in the order to mend it."""
     return rules.lacks(event, now=now)
 

@@ -25,7 +25,7 @@ from portal.events.forms.delegates import (
     ReinstateForm,
     SubstituteForm,
 )
-from portal.events.presentation.waiting_list import delegate_status, full_quotas, standing
+from portal.events.presentation.waiting_list import delegate_status, describe_state, full_quotas
 from portal.events.queries import delegates as queries
 from portal.events.queries import events, tickets
 from portal.events.queries.delegates import DelegateFilter
@@ -77,7 +77,7 @@ def where_it_stands(delegate: Delegate, *, now: datetime) -> dict[str, object]:
     waits = delegate.state is DelegateState.WAITLISTED
     ahead = ahead_of(delegate) if waits else 0
     return {
-        "why": standing(delegate, ahead=ahead, now=now),
+        "why": describe_state(delegate, ahead=ahead, now=now),
         "may_offer": waits and not ahead and not full_quotas(delegate),
     }
 

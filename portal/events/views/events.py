@@ -136,7 +136,9 @@ def to_event(event: Event) -> ResponseReturnValue:
 def manage_event(event: Event) -> ResponseReturnValue:
     """Show staff one event: its terms, quotas and tickets, and what happened to it."""
     actor, now = current_actor(), request_time()
-    lacking = service.what_lacks(event, now=now) if event.state is EventState.DRAFT else ()
+    lacking = (
+        service.publication_obstacles(event, now=now) if event.state is EventState.DRAFT else ()
+    )
     moves = {move.name for move in EVENT.open_to(event, actor=actor)}
     return render_template(
         "events/manage/event.html",

@@ -6,7 +6,7 @@ from flask.typing import ResponseReturnValue
 from portal.events import rules
 from portal.events.forms.guests import GuestForm
 from portal.events.mails.letters import link_token, offer_token
-from portal.events.presentation.waiting_list import standing
+from portal.events.presentation.waiting_list import describe_state
 from portal.events.queries import delegates as queries
 from portal.events.queries import events
 from portal.events.queries.tickets import tickets_of
@@ -76,7 +76,7 @@ def registration_by_link(
         event=row.event,
         contact=events.contact_of(row.event, now=now),
         token=link_token(row),
-        why=standing(row, ahead=ahead_of(row), now=now),
+        why=describe_state(row, ahead=ahead_of(row), now=now),
         active=row.state in ACTIVE_STATES and not rules.too_late(row, now=now),
         answer=url_for(".answer_offer", token=offer_token(row)),
     )

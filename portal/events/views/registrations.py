@@ -9,7 +9,7 @@ from flask_babel import gettext as _
 
 from portal.events import policy, rules
 from portal.events.forms.registrations import OneselfForm, RegisterForForm, RegisterForm
-from portal.events.presentation.waiting_list import standing
+from portal.events.presentation.waiting_list import describe_state
 from portal.events.queries import events
 from portal.events.queries import registrations as queries
 from portal.events.queries.delegates import vacant_among
@@ -76,7 +76,7 @@ def registration(registration: Registration) -> ResponseReturnValue:
     """Tell how each of those who were registered in one go stands, and why."""
     event, now = registration.event, request_time()
     people = {
-        delegate: standing(delegate, ahead=ahead, now=now)
+        delegate: describe_state(delegate, ahead=ahead, now=now)
         for delegate, ahead in queries.people(registration)
     }
     page = "events/registrations/registration.html"

@@ -100,7 +100,7 @@ def evidence_ready(expert: AssessmentExpert, link: str) -> Letter:
     )  # fmt: skip
 
 
-def given_up(expert: AssessmentExpert) -> Letter:
+def assessment_abandoned(expert: AssessmentExpert) -> Letter:
     """Tell an expert that there is nothing to assess."""
     served = cluster.profile()
     values = {"name": expert.person.name, "cluster": served.name if served else ""}

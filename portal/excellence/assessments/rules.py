@@ -121,7 +121,7 @@ def not_over(assessment: Assessment, *, now: datetime) -> Sentence | None:
     return None if is_over else NOT_OVER
 
 
-def given_up(assessment: Assessment) -> Sentence | None:
+def abandonment_reason(assessment: Assessment) -> Sentence | None:
     """Say that an assessment was given up, if it was."""
     return GIVEN_UP if assessment.state is AssessmentState.GIVEN_UP else None
 

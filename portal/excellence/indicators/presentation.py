@@ -8,7 +8,7 @@ from itertools import groupby
 from typing import Any
 
 from portal.core.wording import N_
-from portal.excellence.indicators.rules import Standing, standing
+from portal.excellence.indicators.rules import IndicatorStatus, indicator_status
 from portal.models import Indicator, IndicatorReading, IndicatorUnit
 from portal.platform import language
 from portal.platform.indicators import CALCULATIONS, DETAILS, HOW_MANY
@@ -36,9 +36,11 @@ class IndicatorLine:
     documented: bool = False
 
     @property
-    def standing(self) -> Standing:
+    def standing(self) -> IndicatorStatus:
         """How it stands."""
-        return standing(self.indicator, self.value, lacks=self.lacks, documented=self.documented)
+        return indicator_status(
+            self.indicator, self.value, lacks=self.lacks, documented=self.documented
+        )
 
 
 @dataclass(frozen=True, kw_only=True)

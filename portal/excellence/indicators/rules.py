@@ -5,7 +5,7 @@ from portal.core.wording import N_
 from portal.models import Indicator, IndicatorUnit
 
 
-class Standing(Word):
+class IndicatorStatus(Word):
     """How an indicator stands by its value."""
 
     MISSED = "missed", N_("Misses the official minimum"), "bad"
@@ -29,20 +29,20 @@ def awaits_minimum(indicator: Indicator) -> bool:
     return bool(indicator.unread) and indicator.minimum is None
 
 
-def standing(
+def indicator_status(
     indicator: Indicator, value: int | None, *, lacks: str | None = "", documented: bool = False
-) -> Standing:
+) -> IndicatorStatus:
     """Tell how an indicator stands with a value, or without one with a document.
 
     Our own aim may ask for more than the value tells: what `lacks` of that leaves it below.
     """
     if misses_minimum(indicator, value):
-        return Standing.MISSED
+        return IndicatorStatus.MISSED
     if awaits_minimum(indicator):
-        return Standing.UNREAD
+        return IndicatorStatus.UNREAD
     if value is None or not (value or indicator.at_most):
-        return Standing.DOCUMENTED if documented else Standing.LACKING
+        return IndicatorStatus.DOCUMENTED if documented else IndicatorStatus.LACKING
     if indicator.minimum is None and indicator.aim is not None:
-        return Standing.BELOW if value < indicator.aim or lacks else Standing.REACHED
+        return IndicatorStatus.BELOW if value < indicator.aim or lacks else IndicatorStatus.REACHED
     passes = indicator.minimum is not None or indicator.unit is IndicatorUnit.PRESENT
-    return Standing.REACHED if passes else Standing.KNOWN
+    return IndicatorStatus.REACHED if passes else IndicatorStatus.KNOWN

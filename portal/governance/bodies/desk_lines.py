@@ -11,7 +11,7 @@ from portal.governance.bodies import policy
 from portal.governance.bodies.queries.electorate import was_member
 from portal.governance.bodies.queries.seats import not_over
 from portal.governance.bodies.rules import SINGLE
-from portal.governance.desk_query import DeskQuery, DeskRow, Part, columns
+from portal.governance.desk_query import DeskLineKind, DeskQuery, DeskRow, columns
 from portal.models import (
     Actor,
     Body,
@@ -314,14 +314,14 @@ def unread_rule(row: DeskRow) -> Line:
 
 
 PARTS = (
-    Part(key="ending_term", rows=ending_terms, line=ending_term),
-    Part(key="ended_term", rows=ended_terms, line=ended_term),
-    Part(key="former_member", rows=former_members, line=former_member),
-    Part(key="inactive_seat", rows=inactive_seats, line=inactive_seat),
-    Part(key="without_chair", rows=bodies_without_chair, line=body_without_chair),
-    Part(key="own_ending_term", rows=own_ending_terms, line=own_ending_term),
-    Part(key="left_seat", rows=left_seats, line=left_seat),
-    Part(key="empty_seats", rows=empty_seats, line=empty_seat),
-    Part(key="seat_request", rows=seat_requests, line=seat_request),
-    Part(key="unread_rules", rows=unread_rules, line=unread_rule),
+    DeskLineKind(key="ending_term", rows=ending_terms, line=ending_term),
+    DeskLineKind(key="ended_term", rows=ended_terms, line=ended_term),
+    DeskLineKind(key="former_member", rows=former_members, line=former_member),
+    DeskLineKind(key="inactive_seat", rows=inactive_seats, line=inactive_seat),
+    DeskLineKind(key="without_chair", rows=bodies_without_chair, line=body_without_chair),
+    DeskLineKind(key="own_ending_term", rows=own_ending_terms, line=own_ending_term),
+    DeskLineKind(key="left_seat", rows=left_seats, line=left_seat),
+    DeskLineKind(key="empty_seats", rows=empty_seats, line=empty_seat),
+    DeskLineKind(key="seat_request", rows=seat_requests, line=seat_request),
+    DeskLineKind(key="unread_rules", rows=unread_rules, line=unread_rule),
 )

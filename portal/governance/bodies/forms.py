@@ -12,7 +12,7 @@ from wtforms.validators import DataRequired, InputRequired, Length, NumberRange,
 from portal.core.addresses import email_address
 from portal.governance.bodies import policy
 from portal.governance.bodies.queries import seats as queries
-from portal.governance.bodies.rules import OF_ASSEMBLY, Days, last_day_of_term
+from portal.governance.bodies.rules import OF_ASSEMBLY, SeatPeriod, last_day_of_term
 from portal.governance.bodies.service.bodies import BodyTerms
 from portal.governance.bodies.service.competition import standing_rules
 from portal.governance.bodies.service.seats import SeatTerms
@@ -27,7 +27,7 @@ from portal.models import (
 )
 from portal.platform import cluster, language
 from portal.platform.auth.who import current_actor, request_time
-from portal.platform.newcomers import Invited
+from portal.platform.newcomers import InvitedPerson
 from portal.web.forms.fields import (
     DayField,
     DisplayValue,
@@ -177,9 +177,9 @@ class SuccessorForm(InvitationFields):
             del form.organisation
         return form
 
-    def days(self) -> Days:
+    def days(self) -> SeatPeriod:
         """Return the first and the last day."""
-        return Days(self.starts_on.data, self.ends_on.data)
+        return SeatPeriod(self.starts_on.data, self.ends_on.data)
 
 
 def today() -> date:
@@ -207,9 +207,9 @@ class NextTermForm(SuccessorForm):
         form.seat = subjects[0]
         return form
 
-    def invitee(self) -> Invited:
+    def invitee(self) -> InvitedPerson:
         """Return who gets the seat."""
-        return super().invitee() if self.email.data else Invited(email=self.seat.person.email)
+        return super().invitee() if self.email.data else InvitedPerson(email=self.seat.person.email)
 
 
 class AppointForm(SuccessorForm):

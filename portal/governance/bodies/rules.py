@@ -25,7 +25,7 @@ COMPUTED = Sentence(
 
 
 @dataclass(frozen=True)
-class Days:
+class SeatPeriod:
     """The first and the last day of a seat, as people say it: both count, and none is open."""
 
     first: date | None = None
@@ -50,7 +50,7 @@ def first_moment(day: date, *, zone: str) -> datetime:
     return datetime.combine(day, time(), ZoneInfo(zone))
 
 
-def term_between(days: Days, *, zone: str, now: datetime) -> Term:
+def term_between(days: SeatPeriod, *, zone: str, now: datetime) -> Term:
     """Return the time that these days are where the cluster is; today begins now."""
     today = now.astimezone(ZoneInfo(zone)).date()
     later = days.first is not None and days.first != today

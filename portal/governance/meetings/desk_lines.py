@@ -10,7 +10,7 @@ from portal.core.wording import N_, Bilingual, Sentence
 from portal.governance import desk_query
 from portal.governance.bodies.queries.seats import has_left
 from portal.governance.bodies.rules import DAY, first_moment
-from portal.governance.desk_query import DeskQuery, DeskRow, Part, columns
+from portal.governance.desk_query import DeskLineKind, DeskQuery, DeskRow, columns
 from portal.governance.meetings import policy
 from portal.governance.meetings.queries.approval import IS_DISPUTED
 from portal.governance.meetings.queries.calendars import is_called
@@ -52,32 +52,32 @@ OF_MEETING = {"id": BodyMeeting.id, "text": BodyMeeting.title, "at": BodyMeeting
 def init_app() -> None:
     """Add the lines to the desks of the room."""
     desk_query.add(
-        Part(key="follow_up", rows=follow_ups, line=follow_up),
-        Part(key="left_follow_up", rows=left_follow_ups, line=left_follow_up),
-        Part(key="meeting", rows=meetings_to_come, line=meeting_to_come),
-        Part(key="meeting_now", rows=meetings_under_way, line=line(
+        DeskLineKind(key="follow_up", rows=follow_ups, line=follow_up),
+        DeskLineKind(key="left_follow_up", rows=left_follow_ups, line=left_follow_up),
+        DeskLineKind(key="meeting", rows=meetings_to_come, line=meeting_to_come),
+        DeskLineKind(key="meeting_now", rows=meetings_under_way, line=line(
             N_("Under way: %(title)s"), N_("Here are the agenda, the papers and the link."),
             "governance.meeting", over=True, waits=False,
         )),
-        Part(key="minutes", rows=minutes_to_approve, line=minutes_that_wait),
-        Part(key="written", rows=proposals_to_answer, line=line(
+        DeskLineKind(key="minutes", rows=minutes_to_approve, line=minutes_that_wait),
+        DeskLineKind(key="written", rows=proposals_to_answer, line=line(
             N_("Answer in writing: %(title)s"), N_("Your vote is asked for."),
             "governance.procedure",
         )),
-        Part(key="uncounted", rows=proposals_to_count, line=line(
+        DeskLineKind(key="uncounted", rows=proposals_to_count, line=line(
             N_("Count the answers: %(title)s"),
             N_("Another resolution took the place of the one that it was to replace."),
             "governance.procedure", over=True,
         )),
-        Part(key="unwritten", rows=meetings_without_minutes, line=line(
+        DeskLineKind(key="unwritten", rows=meetings_without_minutes, line=line(
             N_("Write the minutes: %(title)s"), N_("Say who came, and what was said."),
             "governance.meeting", over=True,
         )),
-        Part(key="correction", rows=minutes_to_correct, line=line(
+        DeskLineKind(key="correction", rows=minutes_to_correct, line=line(
             N_("Correct the minutes: %(title)s"), N_("Somebody who was there asks for it."),
             "governance.minutes", over=True,
         )),
-        Part(key="silence", rows=minutes_to_finalise, line=line(
+        DeskLineKind(key="silence", rows=minutes_to_finalise, line=line(
             N_("Close the approval: %(title)s"),
             N_("Everybody had a week to read the minutes. Silence is consent."),
             "governance.minutes", over=True,

@@ -33,7 +33,7 @@ def contents(meeting: BodyMeeting, read: ReadableMinutes) -> Mapping[str, object
         "sender": profile.name if profile else "",
         "when": language.moment(meeting.starts_at),
         "where": meeting.place or meeting.link,
-        "called": how_called(meeting),
+        "called": describe_notice(meeting),
         "stands": translate(N_("Approved") if approved else N_("Not approved yet")),
         "number": translate(N_("Version %(number)s"), number=number) if number > 1 else "",
         "people": [
@@ -46,12 +46,12 @@ def contents(meeting: BodyMeeting, read: ReadableMinutes) -> Mapping[str, object
             )
         ]
         + members_there(read)
-        + how_approved(read),
+        + describe_approval(read),
         "items": [item_contents(item) for item in read.items],
     }
 
 
-def how_called(meeting: BodyMeeting) -> str:
+def describe_notice(meeting: BodyMeeting) -> str:
     """Say how people were called to a meeting, where the portal did not call them."""
     how = meeting.called_elsewhere
     return translate(N_("Called elsewhere: %(how)s"), how=how) if how else ""
@@ -70,7 +70,7 @@ def members_there(read: ReadableMinutes) -> list[Mapping[str, str]]:
     ]
 
 
-def how_approved(read: ReadableMinutes) -> list[Mapping[str, str]]:
+def describe_approval(read: ReadableMinutes) -> list[Mapping[str, str]]:
     """Return when minutes were approved, by whom, and who was silent, if they are."""
     if read.approval is None:
         return []

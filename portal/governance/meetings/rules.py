@@ -139,7 +139,7 @@ def count_quorum(
     return Quorum(there=len(there & votes), of=len(votes), needed=votes_needed(len(votes), percent))
 
 
-class Place(Protocol):
+class MeetingSeat(Protocol):
     """A seat at a meeting."""
 
     @property
@@ -152,7 +152,7 @@ class Place(Protocol):
 
 
 def quorum_of(
-    meeting: BodyMeeting, places: Sequence[Place], *, without: Collection[UUID] = ()
+    meeting: BodyMeeting, places: Sequence[MeetingSeat], *, without: Collection[UUID] = ()
 ) -> Quorum:
     """Count the votes at a meeting, perhaps without those who stepped out of an item."""
     return count_quorum(
@@ -177,7 +177,7 @@ def final_quorum(meeting: BodyMeeting) -> Quorum | None:
 
 
 def seats_with_vote(
-    places: Sequence[Place], *, without: Collection[UUID] = ()
+    places: Sequence[MeetingSeat], *, without: Collection[UUID] = ()
 ) -> Sequence[BodySeat]:
     """Return who was there with a vote: a deputy only in place of their member.
 

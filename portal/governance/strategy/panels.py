@@ -11,7 +11,7 @@ from portal.core.hooks import hook_into
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.governance import desk_query
 from portal.governance.bodies.queries.seats import has_left
-from portal.governance.desk_query import DeskQuery, DeskRow, Part, columns
+from portal.governance.desk_query import DeskLineKind, DeskQuery, DeskRow, columns
 from portal.governance.strategy import policy, rules
 from portal.governance.strategy.queries import strategies as queries
 from portal.models import (
@@ -184,11 +184,11 @@ def silent_action(row: DeskRow) -> Line:
 
 
 PARTS = (
-    Part(key="consultation_voice", rows=unsent_responses, line=unsent_response),
-    Part(key="consultation_closed", rows=closed_consultations, line=closed_consultation),
-    Part(key="left_action", rows=left_actions, line=left_action),
-    Part(key="missing_review", rows=missing_reviews, line=missing_review),
-    Part(key="strategy_action", rows=silent_actions, line=silent_action),
+    DeskLineKind(key="consultation_voice", rows=unsent_responses, line=unsent_response),
+    DeskLineKind(key="consultation_closed", rows=closed_consultations, line=closed_consultation),
+    DeskLineKind(key="left_action", rows=left_actions, line=left_action),
+    DeskLineKind(key="missing_review", rows=missing_reviews, line=missing_review),
+    DeskLineKind(key="strategy_action", rows=silent_actions, line=silent_action),
 )
 
 

@@ -5,7 +5,7 @@ from datetime import datetime
 from sqlalchemy import exists, or_, select
 
 from portal.core.wording import N_, Bilingual, Sentence
-from portal.governance.desk_query import DeskQuery, DeskRow, Part, columns
+from portal.governance.desk_query import DeskLineKind, DeskQuery, DeskRow, columns
 from portal.governance.votes import policy
 from portal.governance.votes.queries.ballots import select_unseated
 from portal.models import (
@@ -109,7 +109,7 @@ def elected_person(row: DeskRow) -> Line:
 
 
 PARTS = (
-    Part(key="vote_to_cast", rows=votes_to_cast, line=vote_to_cast),
-    Part(key="vote_to_certify", rows=votes_to_certify, line=vote_to_certify),
-    Part(key="elected_without_seat", rows=elected_without_seat, line=elected_person),
+    DeskLineKind(key="vote_to_cast", rows=votes_to_cast, line=vote_to_cast),
+    DeskLineKind(key="vote_to_certify", rows=votes_to_certify, line=vote_to_certify),
+    DeskLineKind(key="elected_without_seat", rows=elected_without_seat, line=elected_person),
 )

@@ -28,7 +28,7 @@ def opening_letters(
         subject=Sentence(N_("Vote until %(closes)s: “%(title)s”"), values),
         paragraphs=(
             Sentence(N_("The members vote on “%(title)s”. It is open until %(closes)s."), values),
-            *what_it_replaces(ballot),
+            *describe_replacement(ballot),
             Sentence(ONE_ENOUGH, values),
         ),
     )
@@ -49,7 +49,7 @@ def reminder(
                    " voted."),
                 values,
             ),
-            *what_it_replaces(ballot),
+            *describe_replacement(ballot),
             Sentence(N_("If none of you has the time, name a deputy on the page of the vote.")),
         ),
     )  # fmt: skip
@@ -118,7 +118,7 @@ def named_deputy(right: VotingRight, person: Person) -> Letter:
             Sentence(
                 N_("%(organisation)s names you its deputy in the vote on “%(title)s”."), values
             ),
-            *what_it_replaces(right.ballot),
+            *describe_replacement(right.ballot),
             Sentence(when, values),
         ),
     )[0]
@@ -152,7 +152,7 @@ def deputy_left(deputy: BallotDeputy, reader: Person) -> Letter:
     )[0]
 
 
-def what_it_replaces(ballot: Ballot) -> Sequence[Sentence]:
+def describe_replacement(ballot: Ballot) -> Sequence[Sentence]:
     """Say which earlier resolution a vote would replace; its title, where all who vote read it."""
     earlier = ballot.replaces
     reads = earlier is not None and earlier.audience is not GovernanceAudience.BODY

@@ -17,7 +17,7 @@ from portal.platform.language import says
 from portal.web.forms.fields import MarkedText, NewKey, OneLanguage, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
-from portal.web.money import Kroner
+from portal.web.money import KronerField
 
 TEXT = Length(max=3000, message=_("Write at most 3,000 characters."))
 
@@ -56,7 +56,7 @@ class ItemForm(Form):
         ],
         default=5,
     )
-    price_ore = Kroner(
+    price_ore = KronerField(
         _("What a company pays for one, excluding VAT"), description=_("Left empty, it is free.")
     )
     vat_code = SelectField(
@@ -66,7 +66,7 @@ class ItemForm(Form):
         _("Legal basis of the aid"),
         description=_("What one is worth beyond its price is aid to the company."),
     )
-    worth_ore = Kroner(_("What one is worth"))
+    worth_ore = KronerField(_("What one is worth"))
     benefit_key = SelectField(
         _("Counts as this benefit"),
         description=_("Where the membership of a company brings it, as far as the benefit goes."),

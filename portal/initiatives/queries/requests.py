@@ -223,7 +223,7 @@ def last_answer(request: HelpRequest) -> AuditEvent | None:
     return db.session.scalar(query.order_by(AuditEvent.seq.desc()).limit(1))
 
 
-def given_help(organisation_id: UUID) -> Sequence[HelpRequest]:
+def latest_help(organisation_id: UUID) -> Sequence[HelpRequest]:
     """Return the last that an organisation was promised or given."""
     query = select(HelpRequest).where(
         HelpRequest.organisation_id == organisation_id,
@@ -328,9 +328,12 @@ def desk_rows(*, actor: Actor, today: date, now: datetime) -> Sequence[ResultRow
 
     What was agreed and is still to be delivered comes last, whatever there is no room for.
     """
-    parts = [asked_of(actor, today=today, now=now), ending_contracts(actor, today=today)]
+    parts = [
+        select_requests_to_handle(actor, today=today, now=now),
+        ending_contracts(actor, today=today),
+    ]
     if actor.organisation_ids:
-        parts.append(asked_by(actor, today=today))
+        parts.append(select_own_open_requests(actor, today=today))
     lines = union_all(*parts).subquery()
     agreed_last = case((lines.c.state == HelpState.AGREED, 1), else_=0)
     query = select(lines).order_by(agreed_last, lines.c.due_on, lines.c.id)
@@ -357,7 +360,7 @@ def request_lines(
     )  # fmt: skip
 
 
-def asked_of(actor: Actor, *, today: date, now: datetime) -> AnySelect:
+def select_requests_to_handle(actor: Actor, *, today: date, now: datetime) -> AnySelect:
     """Select what waits for an answer or for its delivery by this person, or for a silent company.
 
     The office finds its own there, that of initiatives without people who may answer, what others
@@ -418,7 +421,7 @@ def is_aid() -> ColumnElement[bool]:
     return CatalogueItem.worth_ore > func.coalesce(HelpRequest.price_ore, 0)
 
 
-def asked_by(actor: Actor, *, today: date) -> AnySelect:
+def select_own_open_requests(actor: Actor, *, today: date) -> AnySelect:
     """Select what this person's companies asked for and is not over for them."""
     unrated = and_(
         HelpRequest.state == HelpState.DELIVERED,

@@ -83,14 +83,14 @@ def render_request(help_request: HelpRequest, form: Form) -> tuple[str, int]:
 
 def show_answered(help_request: HelpRequest, form: AnswerForm) -> ResponseReturnValue:
     """Show a request that was answered meanwhile, with the text that was not sent."""
-    flash(what_happened(help_request), "info")
+    flash(describe_closure(help_request), "info")
     if not form.is_submitted():
         return back_to(help_request)
     page, _status = render_request(help_request, form)
     return page, 409
 
 
-def what_happened(help_request: HelpRequest) -> str:
+def describe_closure(help_request: HelpRequest) -> str:
     """Say why a request waits for no answer: who has answered it, or that it was withdrawn."""
     last = queries.last_answer(help_request)
     if last is None:

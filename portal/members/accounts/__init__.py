@@ -25,7 +25,7 @@ from portal.members.accounts.views import (
     unsent_forms,
 )
 from portal.platform import audit, first_links, signals
-from portal.web.authentication import Stale
+from portal.web.authentication import FreshProofRequired
 from portal.web.panels import AdminEntry
 
 __all__ = [
@@ -78,6 +78,6 @@ def init_app(app: Flask) -> None:
     app.add_template_filter(day_before)
     app.add_template_global(known_issuers, "known_issuers")
     app.add_template_global(passkeys_elsewhere, "passkeys_elsewhere")
-    app.register_error_handler(Stale, fresh_proof.ask_for_proof)
+    app.register_error_handler(FreshProofRequired, fresh_proof.ask_for_proof)
     hook_into(signals.MAIL_REFUSED, record_refusal)
     hook_into(first_links.MAKERS, link_to_first_password)

@@ -23,7 +23,7 @@ from portal.members.imports.plan.preview import store_findings, to_json
 from portal.members.imports.plan.row_plan import PersonPlan, Plan
 from portal.members.imports.plan.rows import plan_row, update_records
 from portal.members.imports.queries import organisations_above
-from portal.members.imports.reader.values import Finding, Values, number_kind, read_rows
+from portal.members.imports.reader.values import Finding, RowValues, number_kind, read_rows
 from portal.members.imports.rules import OWN, is_own_matter
 from portal.members.imports.workflow import IMPORT
 from portal.members.memberships.service import applications, memberships
@@ -101,7 +101,7 @@ def next_rows(row: MemberImport) -> Sequence[ImportRow]:
 
 def write_row(
     one: ImportRow,
-    values: Values,
+    values: RowValues,
     records: Records,
     *,
     of: MemberImport,

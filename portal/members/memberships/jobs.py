@@ -18,14 +18,14 @@ from portal.platform import jobs
 from portal.platform.database import transaction
 
 
-class Part(Protocol):
+class RunBatch(Protocol):
     """A part of some work on a run."""
 
     def __call__(self, run_id: UUID, *, now: datetime) -> bool:
         """Do it; return whether there is more."""
 
 
-def run_in_parts(run_id: str, name: str, part: Part) -> None:
+def run_in_parts(run_id: str, name: str, part: RunBatch) -> None:
     """Work on a run part by part; a new job of this name does what is left."""
     run_batches(
         lambda: part(UUID(run_id), now=clock.now()),

@@ -15,7 +15,7 @@ from portal.models import CompanyRecord, Counter
 from portal.platform import jobs
 from portal.platform.database import transaction
 from portal.registers import accounts, companies, groups, sources
-from portal.registers.client import NotRegistered, Register, RegisterUnavailable, Withdrawn
+from portal.registers.client import NotRegistered, RecordWithdrawn, Register, RegisterUnavailable
 
 #: So many seconds the worker asks before other work has its turn.
 SECONDS = 10.0
@@ -125,7 +125,7 @@ def ask_each(
             return
         try:
             answer = ask(number)
-        except Withdrawn:
+        except RecordWithdrawn:
             answer = None
         except RegisterUnavailable as error:
             if error.rest:

@@ -29,7 +29,7 @@ from portal.models.members.organisations import SOLE_PROPRIETOR, Organisation
 from portal.models.members.people import Person
 from portal.models.members.words import StaffRole
 from portal.models.programmes.calls import Agreement, Call, Cohort, Criterion
-from portal.models.programmes.conflicts import kept_from
+from portal.models.programmes.conflicts import select_conflicted_applications
 from portal.models.programmes.deadlines import DeadlineExtension, Reopening
 from portal.models.programmes.stages import CallStage
 from portal.models.programmes.words import (
@@ -211,7 +211,7 @@ class Application(WithReason, Row):
         search, export.
         """
         if actor.works_on(StaffRole.PROGRAMMES):
-            return select(cls).where(cls.id.not_in(kept_from(actor)))
+            return select(cls).where(cls.id.not_in(select_conflicted_applications(actor)))
         return select(cls).where(cls.organisation_id.in_(actor.organisation_ids))
 
 
@@ -328,7 +328,9 @@ class ApplicationDecision(WithReason, Row):
     def visible_to(cls, actor: Actor) -> Select[ApplicationDecision]:
         """Select what this person may see: programme staff all, applicants what is published."""
         if actor.works_on(StaffRole.PROGRAMMES):
-            return select(cls).where(cls.application_id.not_in(kept_from(actor)))
+            return select(cls).where(
+                cls.application_id.not_in(select_conflicted_applications(actor))
+            )
         own = Application.organisation_id.in_(actor.organisation_ids)
         published = cls.state == DecisionState.PUBLISHED
         return select(cls).join(Application).where(own, published)
@@ -376,7 +378,9 @@ class Offer(WithReason, Row):
     def visible_to(cls, actor: Actor) -> Select[Offer]:
         """Select what this person may see: programme staff all, applicants their own."""
         if actor.works_on(StaffRole.PROGRAMMES):
-            return select(cls).where(cls.application_id.not_in(kept_from(actor)))
+            return select(cls).where(
+                cls.application_id.not_in(select_conflicted_applications(actor))
+            )
         own = Application.organisation_id.in_(actor.organisation_ids)
         return select(cls).join(Application).where(or_(false(), own))
 

@@ -49,11 +49,13 @@ class ConflictOfInterest(Row):
     def visible_to(cls, actor: Actor) -> Select[ConflictOfInterest]:
         """Select what this person may see: programme staff all, reviewers their own."""
         if actor.works_on(StaffRole.PROGRAMMES):
-            return select(cls).where(cls.application_id.not_in(kept_from(actor)))
+            return select(cls).where(
+                cls.application_id.not_in(select_conflicted_applications(actor))
+            )
         return select(cls).where(cls.person_id == actor.id)
 
 
-def kept_from(actor: Actor) -> Select[UUID]:
+def select_conflicted_applications(actor: Actor) -> Select[UUID]:
     """Select the applications that are gone for somebody: their conflict of interest was upheld."""
     return select(ConflictOfInterest.application_id).where(
         ConflictOfInterest.person_id == actor.id,

@@ -12,7 +12,7 @@ from portal.models.actor import Actor
 from portal.models.base import Row
 from portal.models.members.words import StaffRole
 from portal.models.programmes.applications import Application
-from portal.models.programmes.conflicts import kept_from
+from portal.models.programmes.conflicts import select_conflicted_applications
 from portal.models.programmes.stages import CallStage
 
 
@@ -40,6 +40,8 @@ class InterviewTime(Row):
         """Select what this person may see: programme staff all, applicants their own."""
         if actor.works_on(StaffRole.PROGRAMMES):
             free = cls.application_id.is_(None)
-            return select(cls).where(free | cls.application_id.not_in(kept_from(actor)))
+            return select(cls).where(
+                free | cls.application_id.not_in(select_conflicted_applications(actor))
+            )
         own = select(Application.id).where(Application.organisation_id.in_(actor.organisation_ids))
         return select(cls).where(cls.application_id.in_(own))

@@ -23,7 +23,7 @@ from portal.models.members.organisations import Organisation, Tag
 from portal.models.members.people import Person
 from portal.models.members.words import StaffRole
 from portal.models.programmes.applications import Application, ApplicationRevision
-from portal.models.programmes.conflicts import kept_from
+from portal.models.programmes.conflicts import select_conflicted_applications
 from portal.models.programmes.review_words import ReviewerState, ReviewState
 from portal.models.programmes.stages import CallStage, RubricCriterion
 
@@ -129,7 +129,9 @@ class Review(Row):
         if actor.works_on(StaffRole.PROGRAMMES):
             rows = select(cls).join(cls.application)
             outside = actor.is_outside(Application.organisation_id)
-            return rows.where(outside, cls.application_id.not_in(kept_from(actor)))
+            return rows.where(
+                outside, cls.application_id.not_in(select_conflicted_applications(actor))
+            )
         own = cls.reviewer_id.in_(select(Reviewer.id).where(Reviewer.person_id == actor.id))
         return select(cls).where(own, cls.state != ReviewState.VOID)
 

@@ -10,7 +10,7 @@ from wtforms.validators import ValidationError
 
 from portal.core.addresses import email_address, name_beside, split_people
 from portal.models import CallStage
-from portal.platform.newcomers import Invited
+from portal.platform.newcomers import InvitedPerson
 from portal.programmes.forms.decisions import TEXT
 from portal.programmes.forms.programmes import as_id
 from portal.programmes.queries import reviews as queries
@@ -61,16 +61,17 @@ class AskReviewersForm(Form):
             message = gettext("We find no e-mail address here: %(lines)s", lines="; ".join(wrong))
             raise ValidationError(message)
 
-    def invitees(self) -> Mapping[str, Sequence[Invited]]:
+    def invitees(self) -> Mapping[str, Sequence[InvitedPerson]]:
         """Return whom to ask, by the field that names them."""
         written = [read_person(each) for each in split_people(self.people.data or "")]
         language = self.language.data or "en"
         by_address = {
-            email: Invited(email=email, name=name, language=language) for name, email in written
+            email: InvitedPerson(email=email, name=name, language=language)
+            for name, email in written
         }
         ticked = [row for row in self.former_reviewers if row.id in (self.earlier.data or ())]
         return {
-            "earlier": [Invited(email=row.email) for row in ticked],
+            "earlier": [InvitedPerson(email=row.email) for row in ticked],
             "people": list(by_address.values()),
         }
 

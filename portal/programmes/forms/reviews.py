@@ -27,7 +27,7 @@ from portal.models import (
 from portal.platform.language import say, says
 from portal.programmes.forms.programmes import as_id
 from portal.programmes.queries.reviews import ties_named, trades
-from portal.programmes.service.conflicts import Tie
+from portal.programmes.service.conflicts import ConflictDetails
 from portal.programmes.service.reviewers import Commitment
 from portal.programmes.service.reviews import Opinion, ScoreInput, find_missing
 from portal.web.forms.fields import Prose, Trimmed, WholeField
@@ -124,11 +124,11 @@ class TieForm(BlankForm):
     )
     note = Trimmed(_("More about it, for the team"), validators=[LINE])
 
-    def tie(self) -> Tie | None:
+    def tie(self) -> ConflictDetails | None:
         """Return what ties them, if anything."""
         if self.kind.data == "none":
             return None
-        return Tie(kind=ConflictKind.of(self.kind.data), note=self.note.data or "")
+        return ConflictDetails(kind=ConflictKind.of(self.kind.data), note=self.note.data or "")
 
 
 class ReviewForm(Edited, Form):

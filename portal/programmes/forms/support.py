@@ -25,7 +25,7 @@ from portal.programmes.rules.support import SupportKind, SupportLine, support_li
 from portal.web.forms.fields import NewKey, Trimmed, WholeField
 from portal.web.forms.form import EditedVersion, Form
 from portal.web.forms.words import choices
-from portal.web.money import Kroner
+from portal.web.money import KronerField
 
 #: The most lines that a package can have.
 LINES = 8
@@ -59,8 +59,8 @@ class SupportLineForm(Form):
     title_en = Trimmed(_("More about it, in English"), [TITLE])
     title_nb = Trimmed(_("More about it, in Norwegian"), [TITLE])
     quantity = WholeField(_("How many"), [require_quantity, NumberRange(min=0, max=10_000)])
-    worth = Kroner(_("What one is worth, in kroner"), [require_worth])
-    price = Kroner(_("What the company pays for one"))
+    worth = KronerField(_("What one is worth, in kroner"), [require_worth])
+    price = KronerField(_("What the company pays for one"))
     scheme = SelectField(_("Legal basis"))
 
 

@@ -61,12 +61,12 @@ def end_notice(
     to_company = (
         N_("%(mentor)s is not your mentor any more"),
         (N_("%(mentor)s does not follow %(company)s in “%(cohort)s” any more."), *booked,
-         *what_follows(mentoring), N_("Your notes stay on the page.")),
+         *describe_remaining_help(mentoring), N_("Your notes stay on the page.")),
     )  # fmt: skip
     return letters(mentoring, people, to_mentor=to_mentor, to_company=to_company)
 
 
-def what_follows(mentoring: Mentoring) -> Sequence[str | Link]:
+def describe_remaining_help(mentoring: Mentoring) -> Sequence[str | Link]:
     """Say how a company that takes part still finds help: its mentor may have stopped for good."""
     if not mentoring.participation.is_present:
         return ()

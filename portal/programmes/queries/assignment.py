@@ -35,7 +35,7 @@ from portal.models import (
     ReviewState,
     organisation_tag,
 )
-from portal.programmes.rules.assignment import Need, Reader
+from portal.programmes.rules.assignment import Reader, ReviewsNeeded
 
 #: Marks a tie that is already stored as a conflict.
 RECORDED = "told"
@@ -60,7 +60,7 @@ class Pool:
     """Those who read in a stage, the applications that lack reviews, and the ties between them."""
 
     readers: Sequence[Reader]
-    needs: Sequence[Need]
+    needs: Sequence[ReviewsNeeded]
     ties: Sequence[DetectedTie]
 
 
@@ -113,7 +113,7 @@ def readers(stage: CallStage, review_counts: Mapping[UUID, int]) -> Sequence[Rea
 
 def needs(
     stage: CallStage, reviewed: Mapping[UUID, int], barred: Mapping[UUID, set[UUID]]
-) -> Sequence[Need]:
+) -> Sequence[ReviewsNeeded]:
     """Return the applications of a stage that lack reviews, the oldest first."""
     statement = select(Application.id, Application.organisation_id).where(
         Application.stage_id == stage.id, Application.state == ApplicationState.IN_REVIEW
@@ -122,7 +122,7 @@ def needs(
     lacking = [row for row in rows if reviewed[row.id] < stage.reviews_wanted][:MOST]
     trades = trades_of({row.organisation_id for row in lacking})
     return [
-        Need(
+        ReviewsNeeded(
             id=row.id,
             wanted=stage.reviews_wanted - reviewed[row.id],
             from_trade=stage.reviews_from_trade,

@@ -43,7 +43,13 @@ from portal.programmes.queries.company_needs import (
 )
 from portal.programmes.queries.organisations import BINDING
 from portal.programmes.rules import cohort_needs as rules
-from portal.programmes.rules.cohort_needs import FollowedCompany, MilestoneGroup, Need, Reason, Sign
+from portal.programmes.rules.cohort_needs import (
+    FollowedCompany,
+    MilestoneGroup,
+    Need,
+    Reason,
+    SignOfLife,
+)
 from portal.programmes.rules.cohorts import EDITABLE, PRESENT
 
 #: More companies than any cohort has.
@@ -297,9 +303,9 @@ def followed_company(
     )
 
 
-def last_sign(row: RowMapping) -> tuple[Sign, date] | None:
+def last_sign(row: RowMapping) -> tuple[SignOfLife, date] | None:
     """Return by what a company was heard of last, and on which day."""
-    moments = [(sign, row[sign]) for sign in Sign]
+    moments = [(sign, row[sign]) for sign in SignOfLife]
     days = [(sign, today(now=at) if isinstance(at, datetime) else at) for sign, at in moments if at]
     return max(days, key=lambda sign: sign[1], default=None)
 

@@ -285,7 +285,7 @@ def takes_part_already(cohort_id: UUID, organisation_id: UUID) -> bool:
     return bool(db.session.scalar(select(statement)))
 
 
-def asked_at_the_end(cohort: Cohort) -> Sequence[Participation]:
+def companies_asked_for_final_figures(cohort: Cohort) -> Sequence[Participation]:
     """Return the companies that take part still and were asked for their figures of the end."""
     has_request = exists().where(
         FigureRequest.participation_id == Participation.id, FigureRequest.moment == FigureMoment.END

@@ -50,7 +50,7 @@ from portal.models import (
 from portal.models.base import is_one_of
 from portal.platform import cluster, language
 from portal.programmes.audit_actions import FigureAction
-from portal.programmes.rules.cohort_needs import SILENT_AFTER, Need, Sign
+from portal.programmes.rules.cohort_needs import SILENT_AFTER, Need, SignOfLife
 from portal.programmes.rules.cohorts import EDITABLE, PRESENT
 
 UNANSWERED = (FigureRequestState.OPEN, FigureRequestState.RETURNED)
@@ -133,25 +133,25 @@ def closed_since() -> ColumnElement[date]:
     )
 
 
-def signs(actor: Actor) -> Mapping[Sign, Select[Any]]:
+def signs(actor: Actor) -> Mapping[SignOfLife, Select[Any]]:
     """Select, for each kind of sign, the moments at which a company was heard of."""
     own = Participation.id
     is_held = MentorSession.state == SessionState.HELD
     talks = ContactNote.visible_to(actor).with_only_columns(ContactNote.held_on)
     return {
-        Sign.SESSION: select(CohortSession.starts_at)
+        SignOfLife.SESSION: select(CohortSession.starts_at)
         .join(Attendance, Attendance.session_id == CohortSession.id)
         .where(Attendance.participation_id == own, Attendance.came),
-        Sign.MENTOR: select(MentorSession.starts_at).where(
+        SignOfLife.MENTOR: select(MentorSession.starts_at).where(
             MentorSession.participation_id == own, is_held
         ),
-        Sign.MILESTONE: select(Milestone.submitted_at).where(
+        SignOfLife.MILESTONE: select(Milestone.submitted_at).where(
             Milestone.participation_id == own, Milestone.submitted_at.is_not(None)
         ),
-        Sign.FIGURES: select(figures_reported_at()).where(
+        SignOfLife.FIGURES: select(figures_reported_at()).where(
             FigureRequest.participation_id == own, FigureRequest.answered_at >= last_own_answer()
         ),
-        Sign.TALK: talks.where(ContactNote.organisation_id == Participation.organisation_id),
+        SignOfLife.TALK: talks.where(ContactNote.organisation_id == Participation.organisation_id),
     }
 
 
@@ -190,7 +190,7 @@ def latest(moments: Select[Any]) -> ScalarSelect[Any]:
 def silent_since(last: date, *, actor: Actor) -> ColumnElement[date]:
     """Return since when nothing is heard of a company, if that is since a day or longer."""
     by_sign = dict(signs(actor))
-    talks = by_sign.pop(Sign.TALK)  # these have a day, the others a moment
+    talks = by_sign.pop(SignOfLife.TALK)  # these have a day, the others a moment
     each_latest = [
         select(latest(moments).label("at")).correlate(Participation) for moments in by_sign.values()
     ]

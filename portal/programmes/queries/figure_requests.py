@@ -48,7 +48,7 @@ from portal.programmes.audit_actions import FigureAction
 from portal.programmes.queries.cohorts import never_began
 from portal.programmes.queries.organisations import people_of, people_who_bind
 from portal.programmes.rules import figure_times as times
-from portal.programmes.rules.figure_times import FigureTime, Stay
+from portal.programmes.rules.figure_times import FigureTime, ParticipationPeriod
 from portal.programmes.rules.register_figures import KNOWN
 
 LaterRequest = aliased(FigureRequest)
@@ -268,7 +268,7 @@ def participations_to_ask(*, now: datetime) -> Sequence[UUID]:
 def times_of(row: ResultRow) -> Iterator[FigureTime]:
     """Return when a company in a cohort can be asked."""
     entered_on = cluster.today(now=row.created_at)
-    stay = Stay(row.joined_on, row.left_on, row.starts_on, row.ends_on, entered_on)
+    stay = ParticipationPeriod(row.joined_on, row.left_on, row.starts_on, row.ends_on, entered_on)
     return times.times_of_stay(stay)
 
 

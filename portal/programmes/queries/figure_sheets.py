@@ -24,7 +24,7 @@ from portal.programmes.queries.company_needs import first_day_in_cohort
 from portal.programmes.queries.figure_requests import figure_request, request_by_link
 from portal.programmes.queries.register_figures import record_to_use, register_figures
 from portal.programmes.rules.figure_times import ANSWER_WITHIN, is_same_time
-from portal.programmes.rules.register_figures import RegisterFigure, closing
+from portal.programmes.rules.register_figures import RegisterFigure, closure_figure
 
 #: A value with the request that it answered, and the name of the cohort.
 ReportedValue = ResultRow
@@ -112,7 +112,7 @@ def make_sheet(request: FigureRequest) -> FigureSheet:
             )
             for figure in request.figures
         ],
-        closing(record),
+        closure_figure(record),
     )
 
 

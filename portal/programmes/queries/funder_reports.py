@@ -21,7 +21,7 @@ from portal.models import (
     ResultRow,
     StaffRole,
 )
-from portal.models.programmes.conflicts import kept_from
+from portal.models.programmes.conflicts import select_conflicted_applications
 from portal.programmes.rules.funder_reports import (
     ReportSection,
     Shares,
@@ -92,7 +92,9 @@ def closed_records(*, actor: Actor) -> Collection[str]:
     organisations were asked for.
     """
     own = select(FigureRequest.id).where(FigureRequest.organisation_id.in_(actor.organisation_ids))
-    return {str(id) for id in db.session.scalars(union_all(kept_from(actor), own))}
+    return {
+        str(id) for id in db.session.scalars(union_all(select_conflicted_applications(actor), own))
+    }
 
 
 def budget(programme: Programme) -> Sequence[ResultRow]:

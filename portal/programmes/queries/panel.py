@@ -52,7 +52,7 @@ def agenda(stage: CallStage, *, actor: Actor) -> Sequence[AgendaItem]:
         .limit(MOST)
     )  # fmt: skip
     rows = db.session.execute(statement).all()
-    out = who_is_out([row.id for row in rows])
+    out = recused_names([row.id for row in rows])
     items = [
         AgendaItem(
             row=row,
@@ -65,7 +65,7 @@ def agenda(stage: CallStage, *, actor: Actor) -> Sequence[AgendaItem]:
     return sorted(items, key=lambda item: not item.discuss)
 
 
-def who_is_out(ids: Sequence[UUID]) -> Mapping[UUID, Sequence[str]]:
+def recused_names(ids: Sequence[UUID]) -> Mapping[UUID, Sequence[str]]:
     """Return who may not take part in talking about each application, by name."""
     statement = (
         select(ConflictOfInterest.application_id, Person.name)

@@ -59,7 +59,7 @@ class Time(NamedTuple):
 
 
 @dataclass(frozen=True)
-class Times:
+class ReportingTimes:
     """The times at which participants were asked, in order, and how many answers are `unread`.
 
     `latest` is the last time about which somebody answered, else the first.
@@ -92,7 +92,7 @@ def requested_figures(scope: Scope) -> Sequence[Figure]:
     return db.session.scalars(statement).all()
 
 
-def request_times(scope: Scope, *, actor: Actor) -> Times:
+def request_times(scope: Scope, *, actor: Actor) -> ReportingTimes:
     """Return when the participants of a cohort or a programme were asked."""
     answered_on = case((FigureRequest.state.not_in(UNANSWERED), FigureRequest.as_of))
     unread = func.count().filter(FigureRequest.state == FigureRequestState.ANSWERED)
@@ -108,7 +108,7 @@ def request_times(scope: Scope, *, actor: Actor) -> Times:
     days = {Time(row.moment, row.months): row.day or date.min for row in rows}
     in_order = sorted(days, key=lambda time: (ORDER.index(time.moment), time.months))
     latest = max(in_order, key=lambda time: days[time], default=None)
-    return Times(in_order, latest, sum(row.unread for row in rows))
+    return ReportingTimes(in_order, latest, sum(row.unread for row in rows))
 
 
 def changes(

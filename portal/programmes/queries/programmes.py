@@ -148,7 +148,7 @@ def contact_of(call: Call, *, now: datetime) -> Person | None:
     return contact
 
 
-def who_runs(
+def responsible_staff(
     run: Cohort | Call, *, about: Application | None = None, now: datetime
 ) -> Sequence[Person]:
     """Return who runs a cohort or answers for a call; once they have left the team, all of it.

@@ -98,7 +98,7 @@ def counted_scores(application_id: UUID, stage_id: UUID) -> Sequence[float | Non
     return db.session.scalars(statement).all()
 
 
-def standing(application_id: UUID, stage_id: UUID) -> StageResult | None:
+def stage_result(application_id: UUID, stage_id: UUID) -> StageResult | None:
     """Return how an application stands in a stage, to be shown."""
     statement = select(StageResult).where(
         StageResult.application_id == application_id, StageResult.stage_id == stage_id

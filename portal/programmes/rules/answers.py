@@ -151,7 +151,7 @@ def submission_error(question: Question, value: Any) -> Sentence | None:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Lack:
+class SubmissionObstacle:
     """A question that keeps an application from being sent, and why."""
 
     question: Question
@@ -164,7 +164,7 @@ class Progress:
 
     answered: int
     total: int
-    lacks: Sequence[Lack]
+    lacks: Sequence[SubmissionObstacle]
 
     @property
     def ready(self) -> bool:
@@ -181,7 +181,11 @@ def progress(questions: Iterable[Question], values: Mapping[str, Any]) -> Progre
     return Progress(
         answered=sum(is_answered(question, values.get(question.key)) for question in applicable),
         total=len(applicable),
-        lacks=[Lack(question=question, reason=reason) for question, reason in errors if reason],
+        lacks=[
+            SubmissionObstacle(question=question, reason=reason)
+            for question, reason in errors
+            if reason
+        ],
     )
 
 

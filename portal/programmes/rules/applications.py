@@ -52,7 +52,7 @@ OVERDUE = N_("You were promised an answer by %(promised)s, and it is late. We ar
 US = Sentence(N_("us"))
 
 
-def what_next(
+def describe_next_step(
     application: Application, offer: Offer | None, *, now: datetime, has_contact: bool = True
 ) -> Sentence:
     """Say in plain words what happens next, and when."""

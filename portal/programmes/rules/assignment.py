@@ -23,7 +23,7 @@ class Reader:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Need:
+class ReviewsNeeded:
     """How many more reviews an application needs, and how many of them from its trade.
 
     `barred` are those who read it already, or may not.
@@ -57,7 +57,7 @@ class Proposal:
 class Slot:
     """One review that an application needs, from its trade or from anybody."""
 
-    need: Need
+    need: ReviewsNeeded
     from_trade: bool
 
 
@@ -147,7 +147,7 @@ class Plan:
             slot, reader = before[slot]
 
 
-def propose(readers: Sequence[Reader], needs: Sequence[Need]) -> Proposal:
+def propose(readers: Sequence[Reader], needs: Sequence[ReviewsNeeded]) -> Proposal:
     """Plan who reads what. The same readers and needs give the same plan."""
     plan = Plan(readers=readers)
     short_from_trade: dict[UUID, int] = {}
@@ -165,7 +165,7 @@ def propose(readers: Sequence[Reader], needs: Sequence[Need]) -> Proposal:
     return Proposal(pairs=sorted(pairs), short=short, short_from_trade=short_from_trade)
 
 
-def next_for(reader: Reader, needs: Sequence[Need]) -> UUID | None:
+def next_for(reader: Reader, needs: Sequence[ReviewsNeeded]) -> UUID | None:
     """Return the next application for a reviewer: the one that lacks the most reviews."""
     open_to = [each for each in needs if each.wanted > 0 and reader.id not in each.barred]
     preferred = [each for each in open_to if reader.trades & each.trades] or open_to

@@ -31,7 +31,7 @@ class Need(Word):
 PRIORITY = list(Need)
 
 
-class Sign(Word):
+class SignOfLife(Word):
     """By what a company was heard of. Signing in is none of these."""
 
     SESSION = "session", N_("session of the cohort")
@@ -72,7 +72,7 @@ class FollowedCompany:
     cohort_state: CohortState = CohortState.RUNNING
     cohort_starts_on: date
     cohort_has_newcomers: bool = False
-    last_sign: tuple[Sign, date] | None = None
+    last_sign: tuple[SignOfLife, date] | None = None
     figures_due_on: date | None = None
     closed_on: date | None = None
     hours_used: float = 0

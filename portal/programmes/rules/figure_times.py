@@ -46,7 +46,7 @@ class FigureTime:
 
 
 @dataclass(frozen=True)
-class Stay:
+class ParticipationPeriod:
     """From when to when a company is in its cohort, as far as is known, and when it was entered."""
 
     joined_on: date
@@ -75,7 +75,7 @@ class EarlierRequest(Protocol):
     fate: CompanyFate | None
 
 
-def times_of_stay(stay: Stay) -> Iterator[FigureTime]:
+def times_of_stay(stay: ParticipationPeriod) -> Iterator[FigureTime]:
     """Yield when a company in a cohort can be asked: from its first day to five years after."""
     first, last = stay.first_on, stay.last_on
     if last <= first:

@@ -89,7 +89,7 @@ def employees(record: CompanyRecord | None, *, as_of: date) -> RegisterFigure | 
     return RegisterFigure(hundredths=record.employees * 100, source=source, label=COMPANIES)
 
 
-def closing(record: CompanyRecord | None) -> RegisterFigure | None:
+def closure_figure(record: CompanyRecord | None) -> RegisterFigure | None:
     """Return that a company is bankrupt or gone, if the register says so."""
     if record is None or record.asked_at is None:
         return None

@@ -17,7 +17,7 @@ WIDE_SPREAD = 30
 
 
 @dataclass(frozen=True, kw_only=True)
-class Standing:
+class ScoreSummary:
     """How an application stands: the mean of its reviews, their number, how far they lie apart."""
 
     mean: float | None
@@ -47,13 +47,13 @@ def review_score(weights: Mapping[UUID, int], values: Mapping[UUID, int | None])
     return round(100 * gained / (weight * (HIGHEST_SCORE - LOWEST_SCORE)), 2)
 
 
-def standing(scores: Iterable[float | None]) -> Standing:
+def summarise_scores(scores: Iterable[float | None]) -> ScoreSummary:
     """Return the mean, number and spread of the scores."""
     values = [score for score in scores if score is not None]
     if not values:
-        return Standing(mean=None, reviews=0, spread=None)
+        return ScoreSummary(mean=None, reviews=0, spread=None)
     spread = round(max(values) - min(values), 2)
-    return Standing(mean=round(fmean(values), 2), reviews=len(values), spread=spread)
+    return ScoreSummary(mean=round(fmean(values), 2), reviews=len(values), spread=spread)
 
 
 def cut_after(ranked: Sequence[tuple[UUID, float]], places: int) -> Cut:
@@ -81,7 +81,7 @@ def reviewer_influence(
     for id, scores in reviews.items():
         for reviewer in scores:
             others = (score for who, score in scores.items() if who != reviewer)
-            rescored[reviewer][id] = standing(others).mean
+            rescored[reviewer][id] = summarise_scores(others).mean
     return {
         reviewer: above ^ cut_after(best_of(ranked, instead, places), places).above
         for reviewer, instead in rescored.items()

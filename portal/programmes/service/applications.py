@@ -26,7 +26,7 @@ from portal.programmes.queries import applications as queries
 from portal.programmes.queries import extensions as extension_queries
 from portal.programmes.queries.answers import Questionnaire
 from portal.programmes.queries.organisations import lock_organisation
-from portal.programmes.queries.programmes import who_runs
+from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.queries.reminders import was_reminded
 from portal.programmes.rules import answers as answer_rules
 from portal.programmes.rules import applications as rules
@@ -141,7 +141,7 @@ def make_revision(
 def next_reference(call: Call, *, now: datetime) -> str:
     """Return the next reference of the year that it is where the call is."""
     year = now.astimezone(ZoneInfo(call.zone)).year
-    return answer_rules.reference(year, counters.following(f"application-{year}"))
+    return answer_rules.reference(year, counters.take_next_number(f"application-{year}"))
 
 
 def withdraw(application: Application, *, reason: str = "", actor: Actor, now: datetime) -> None:
@@ -155,7 +155,7 @@ def withdraw(application: Application, *, reason: str = "", actor: Actor, now: d
     about = About(organisation_id=application.organisation_id, step=step, note=reason)
     audit.record(ApplicationAction.WITHDRAWN, application, actor=actor, now=now, about=about)
     if sent:
-        team = who_runs(application.call, about=application, now=now)
+        team = responsible_staff(application.call, about=application, now=now)
         mail.queue(
             *letters.withdrawal_receipt(
                 application, queries.applicants_to_notify(application, now=now)

@@ -36,7 +36,7 @@ from portal.programmes.queries.applications import applicants_to_notify, live_ap
 from portal.programmes.queries.cohort_companies import chosen_companies
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.organisations import lock_organisation, people_of
-from portal.programmes.queries.programmes import who_runs
+from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.queries.start_requirements import start_items
 from portal.programmes.rules import cohorts as rules
 from portal.programmes.service import mentorings, milestones, support
@@ -269,7 +269,9 @@ def leave(
     participation.save_reason(by_language)
     if not policy.guides(actor, participation):
         mail.queue(
-            *letters.departure_notice(participation, who_runs(participation.cohort, now=now))
+            *letters.departure_notice(
+                participation, responsible_staff(participation.cohort, now=now)
+            )
         )
     else:
         notify_company(participation, now=now)

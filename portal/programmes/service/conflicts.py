@@ -31,14 +31,14 @@ TIED = "conflict"
 
 
 @dataclass(frozen=True, kw_only=True)
-class Tie:
+class ConflictDetails:
     """What ties somebody to an applicant."""
 
     kind: ConflictKind
     note: str = ""
 
 
-def answer(review: Review, tie: Tie | None, *, actor: Actor, now: datetime) -> None:
+def answer(review: Review, tie: ConflictDetails | None, *, actor: Actor, now: datetime) -> None:
     """Say whether anything ties one to the applicant: before reading, or once one sees it.
 
     What the portal knows of counts, too. Whoever is tied reads on once staff have judged it.
@@ -57,7 +57,7 @@ def answer(review: Review, tie: Tie | None, *, actor: Actor, now: datetime) -> N
 def declare_conflict(
     application: Application,
     person_id: UUID,
-    tie: Tie,
+    tie: ConflictDetails,
     *,
     source: ConflictSource,
     actor: Actor,

@@ -34,12 +34,12 @@ from portal.programmes.audit_actions import FigureAction
 from portal.programmes.mails import figures as letters
 from portal.programmes.queries import figure_requests as queries
 from portal.programmes.queries.organisations import people_to_notify, people_who_bind
-from portal.programmes.queries.programmes import who_runs
+from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.queries.register_figures import record_to_use, register_figures
 from portal.programmes.queries.reminders import was_reminded
 from portal.programmes.rules import figure_times as times
-from portal.programmes.rules.figure_times import FigureTime, Stay
-from portal.programmes.rules.register_figures import closing, may_be_looked_up
+from portal.programmes.rules.figure_times import FigureTime, ParticipationPeriod
+from portal.programmes.rules.register_figures import closure_figure, may_be_looked_up
 from portal.programmes.service.deadlines import forget_reminder
 from portal.programmes.service.locks import lock
 from portal.programmes.workflow import FIGURES
@@ -57,7 +57,7 @@ def ask_participant(participation: Participation, *, now: datetime) -> FigureReq
     lock(participation)
     cohort = participation.cohort
     days = participation.joined_on, participation.left_on, cohort.starts_on, cohort.ends_on
-    when = times.times_of_stay(Stay(*days, today(now=participation.created_at)))
+    when = times.times_of_stay(ParticipationPeriod(*days, today(now=participation.created_at)))
     return ask(participation, when, cohort.programme_id, now=now)
 
 
@@ -179,7 +179,7 @@ def ask_for_call(request: FigureRequest, *, now: datetime) -> None:
         return
     if not was_reminded(request.id, queries.CALL):
         db.session.add(Reminder(subject_id=request.id, rule=queries.CALL, sent_at=now))
-        people = who_runs(place.cohort, now=now)
+        people = responsible_staff(place.cohort, now=now)
         mail.queue(*(letters.call_letter(request, place.cohort, person) for person in people))
 
 
@@ -197,7 +197,7 @@ def look_up(request: FigureRequest, *, now: datetime) -> None:
     if not is_unreachable and not times.is_silent(request, today=today(now=now)):
         return
     company_record = record_to_use(request.organisation)
-    if closure := closing(company_record):
+    if closure := closure_figure(company_record):
         if request.state in queries.UNANSWERED:
             waive(request, reason=closure.source, actor=PORTAL, now=now)
         request.fate = CompanyFate.CLOSED

@@ -15,7 +15,7 @@ from portal.programmes.audit_actions import ApplicationAction, ProgrammeAction
 from portal.programmes.mails import interviews as letters
 from portal.programmes.queries import interviews as queries
 from portal.programmes.queries.applications import applicants_to_notify
-from portal.programmes.queries.programmes import who_runs
+from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.service.locks import lock
 from portal.programmes.service.permissions import require
 
@@ -92,5 +92,5 @@ def take_time(application: Application, id: UUID, *, actor: Actor, now: datetime
     about = About(organisation_id=application.organisation_id)
     audit.record(ApplicationAction.TIME_TAKEN, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
-    team = who_runs(application.call, about=application, now=now)
+    team = responsible_staff(application.call, about=application, now=now)
     mail.queue(*letters.time_taken(application, time, people, team=team))

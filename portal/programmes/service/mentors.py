@@ -23,7 +23,7 @@ from portal.models import (
 from portal.platform import audit, mail, newcomers
 from portal.platform.audit import About
 from portal.platform.cluster import today
-from portal.platform.newcomers import Invited, find_or_make
+from portal.platform.newcomers import InvitedPerson, find_or_make
 from portal.platform.repeats import is_repeat
 from portal.platform.versions import bump_version, require_version
 from portal.programmes import policy
@@ -60,7 +60,9 @@ class Absence:
     reason: str = ""
 
 
-def invite(invited: Invited, *, key: UUID | None = None, actor: Actor, now: datetime) -> Mentor:
+def invite(
+    invited: InvitedPerson, *, key: UUID | None = None, actor: Actor, now: datetime
+) -> Mentor:
     """Ask somebody to be a mentor, by mail; who has not answered is asked again, once a key."""
     require(policy.runs_programmes(actor))
     person = find_or_make(invited, now=now)

@@ -28,7 +28,7 @@ from portal.programmes.mails import cohorts as letters
 from portal.programmes.queries import milestones as queries
 from portal.programmes.queries.cohorts import company_to_notify
 from portal.programmes.queries.organisations import people_of
-from portal.programmes.queries.programmes import who_runs
+from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.queries.reminders import was_reminded
 from portal.programmes.rules import cohorts as cohort_rules
 from portal.programmes.service.deadlines import forget_reminder
@@ -159,7 +159,7 @@ def hand_in(milestone: Milestone, *, evidence: str, actor: Actor, now: datetime)
     step = make_move("submit", milestone, actor=actor, now=now)
     milestone.submitted_at = now
     record_move("submit", milestone, step, note=evidence, actor=actor, now=now)
-    people = who_runs(milestone.participation.cohort, now=now)
+    people = responsible_staff(milestone.participation.cohort, now=now)
     recipients = [person for person in people if person.id != actor.id]
     mail.queue(*letters.handed_in(milestone, recipients))
 

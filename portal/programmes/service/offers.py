@@ -28,7 +28,7 @@ from portal.programmes.mails import decisions as letters
 from portal.programmes.queries import cohorts as cohort_queries
 from portal.programmes.queries import offers as queries
 from portal.programmes.queries.applications import applicants_to_notify
-from portal.programmes.queries.programmes import who_runs
+from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.queries.reminders import was_reminded
 from portal.programmes.rules import offers as rules
 from portal.programmes.service import support
@@ -146,7 +146,7 @@ def accept(offer: Offer, *, name: str, actor: Actor, now: datetime) -> Participa
         *letters.acceptance_receipt(offer, participation, people),
         *(
             letters.acceptance_notice(offer, participation, each)
-            for each in who_runs(offer.cohort, now=now)
+            for each in responsible_staff(offer.cohort, now=now)
         ),
     )
     return participation
@@ -174,7 +174,7 @@ def decline(offer: Offer, *, note: str = "", actor: Actor, now: datetime) -> Non
     step = end_offer(offer, ("decline", "decline"), note=note, actor=actor, now=now)
     offer.answered_by_id = actor.id
     record_for_applicant(ApplicationAction.DECLINED, offer, step, note=note, actor=actor, now=now)
-    team = who_runs(offer.application.call, about=offer.application, now=now)
+    team = responsible_staff(offer.application.call, about=offer.application, now=now)
     mail.queue(*letters.decline_notice(offer, team))
 
 
@@ -186,7 +186,7 @@ def lapse(offer: Offer, *, actor: Actor, now: datetime) -> None:
     step = end_offer(offer, ("lapse", "lapse_offer"), note="", actor=actor, now=now)
     record_for_applicant(ApplicationAction.OFFER_LAPSED, offer, step, actor=actor, now=now)
     people = applicants_to_notify(application, now=now)
-    team = who_runs(application.call, about=application, now=now)
+    team = responsible_staff(application.call, about=application, now=now)
     mail.queue(*letters.expiry_notice(offer, people), *letters.not_answered(offer, team))
 
 

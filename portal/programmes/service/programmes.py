@@ -156,7 +156,7 @@ def edit_cohort(
     if terms.capacity != cohort.capacity:
         resize(cohort, terms.capacity)
     if terms.ends_on > cohort.ends_on:
-        for participation in cohort_queries.asked_at_the_end(cohort):
+        for participation in cohort_queries.companies_asked_for_final_figures(cohort):
             figure_requests.count_as_during(participation, actor=actor, now=now)
     has_new_manager = terms.manager_id != cohort.manager_id
     assign(cohort, terms)

@@ -32,7 +32,7 @@ def update_result(application_id: UUID, stage_id: UUID) -> None:
     if result is None:
         return
     db.session.flush()
-    standing = scores.standing(queries.counted_scores(application_id, stage_id))
+    standing = scores.summarise_scores(queries.counted_scores(application_id, stage_id))
     result.mean, result.reviews, result.spread = standing.mean, standing.reviews, standing.spread
     result.score = standing.mean if result.agreed is None else result.agreed
 

@@ -26,13 +26,13 @@ from portal.models import (
 from portal.platform import audit, mail, newcomers
 from portal.platform.audit import About
 from portal.platform.cluster import today
-from portal.platform.newcomers import Invited, find_or_make
+from portal.platform.newcomers import InvitedPerson, find_or_make
 from portal.programmes.audit_actions import ReviewAction
 from portal.programmes.mails import reviews as letters
 from portal.programmes.queries import reviews as queries
 from portal.programmes.queries.assignment import select_competitors
 from portal.programmes.queries.organisations import find_organisation
-from portal.programmes.queries.programmes import who_runs
+from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.queries.reminders import was_reminded
 from portal.programmes.rules import stages as stage_rules
 from portal.programmes.service import reviews
@@ -54,7 +54,7 @@ class Commitment:
     ties: Sequence[str] = ()
 
 
-def invite(stage: CallStage, invited: Invited, *, actor: Actor, now: datetime) -> Reviewer:
+def invite(stage: CallStage, invited: InvitedPerson, *, actor: Actor, now: datetime) -> Reviewer:
     """Ask somebody to read in a stage, by mail."""
     if reason := stage_rules.not_planned(stage.call):
         raise Refused(reason)
@@ -77,7 +77,7 @@ def invite(stage: CallStage, invited: Invited, *, actor: Actor, now: datetime) -
 
 
 def invite_together(
-    stage: CallStage, invited: Iterable[Invited], *, field: str, actor: Actor, now: datetime
+    stage: CallStage, invited: Iterable[InvitedPerson], *, field: str, actor: Actor, now: datetime
 ) -> Sequence[str]:
     """Ask several people to read in a stage; return the addresses of those who were asked before.
 
@@ -143,7 +143,7 @@ def decline(reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:
     REVIEWER.make("decline", reviewer, actor=actor, now=now)
     reviewer.answered_at = now
     leave_unread(reviewer, actor=actor, now=now)
-    mail.queue(*letters.decline_notice(reviewer, who_runs(reviewer.stage.call, now=now)))
+    mail.queue(*letters.decline_notice(reviewer, responsible_staff(reviewer.stage.call, now=now)))
     record(ReviewAction.DECLINED, reviewer, actor=actor, now=now)
 
 

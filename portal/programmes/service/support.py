@@ -32,7 +32,7 @@ from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction, CohortAction
 from portal.programmes.mails import support as letters
 from portal.programmes.queries.offers import latest_agreement
-from portal.programmes.queries.programmes import who_runs
+from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.queries.reminders import was_reminded
 from portal.programmes.queries.support import PlaceUse, UnusedAid
 from portal.programmes.rules.cohorts import not_in_cohort
@@ -169,7 +169,7 @@ def notify_postponement(
     if was_reminded(about.id, reason.text):
         return
     db.session.add(Reminder(subject_id=about.id, rule=reason.text, sent_at=now))
-    people = who_runs(cohort, now=now)
+    people = responsible_staff(cohort, now=now)
     mail.queue(
         *(
             letters.postponement_notice(company, cohort, reason, to=person, until=until)

@@ -114,7 +114,7 @@ def application(application: Application) -> ResponseReturnValue:
     return render_template(
         "programmes/applications/application.html",
         application=application,
-        next=rules.what_next(application, offer, now=now, has_contact=contact is not None),
+        next=rules.describe_next_step(application, offer, now=now, has_contact=contact is not None),
         promised=rules.promised_on(application),
         contact=contact,
         waiting_position=waiting_position(application),

@@ -67,7 +67,7 @@ def application_reviews(application: Application, form: GiveForm) -> ResponseRet
         "programmes/stages/application.html",
         application=application,
         reviews=all_reviews,
-        result=stage_id and stage_queries.standing(application.id, stage_id),
+        result=stage_id and stage_queries.stage_result(application.id, stage_id),
         ends={each.id for each in all_reviews if REVIEW.offers("take_away", each, actor=actor)},
     )
 

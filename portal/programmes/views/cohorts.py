@@ -34,7 +34,7 @@ from portal.programmes.queries.register_figures import record_to_use
 from portal.programmes.rules.cohort_needs import Need
 from portal.programmes.rules.cohorts import not_in_cohort
 from portal.programmes.rules.offers import OVER, cohort_over
-from portal.programmes.rules.register_figures import closing
+from portal.programmes.rules.register_figures import closure_figure
 from portal.programmes.service import cohorts as service
 from portal.programmes.service import returns
 from portal.programmes.views.blueprint import bp
@@ -136,7 +136,7 @@ def participation(participation: Participation) -> ResponseReturnValue:
         moves=PARTICIPATION.open_to(participation, actor=actor),
         returns=participation.left_on and participation.cohort.state not in OVER,
         takes_part=policy.takes_part(actor, participation), guides=guides,
-        closed=closing(record_to_use(participation.organisation)) if guides else None,
+        closed=closure_figure(record_to_use(participation.organisation)) if guides else None,
         has_desk=guides and support_queries.brings_desk(participation),
         signs=policy.signs(actor, participation),
         signers=() if guides else queries.people_to_sign(participation, now=now),

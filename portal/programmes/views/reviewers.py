@@ -10,7 +10,7 @@ from flask_babel import ngettext
 from portal.core.wording import list_names
 from portal.models import CallStage, ConflictOfInterest, Reviewer
 from portal.platform.language import say
-from portal.platform.newcomers import Invited
+from portal.platform.newcomers import InvitedPerson
 from portal.programmes import policy
 from portal.programmes.forms.reviewers import AskReviewersForm
 from portal.programmes.queries import assignment as assignment_queries
@@ -49,7 +49,7 @@ def reviewers(stage: CallStage, form: AskReviewersForm) -> ResponseReturnValue:
     )
 
 
-def invite_reviewers(stage: CallStage, invited: Mapping[str, Sequence[Invited]]) -> None:
+def invite_reviewers(stage: CallStage, invited: Mapping[str, Sequence[InvitedPerson]]) -> None:
     """Ask people, by the field that names them, and say who was asked before."""
     actor, now = current_actor(), request_time()
     before = [

@@ -7,7 +7,7 @@ from wtforms.validators import Email, InputRequired, Length
 
 from portal.core.addresses import email_address, name_beside
 from portal.platform import language
-from portal.platform.newcomers import Invited
+from portal.platform.newcomers import InvitedPerson
 from portal.web.forms.fields import Trimmed
 from portal.web.forms.form import BlankForm, Form
 
@@ -39,9 +39,9 @@ class InvitationFields(Form):
         """Take the name that was copied along with the address: another may stand there still."""
         self.name.data = name_beside(field.raw_data[0]) or self.name.data
 
-    def invitee(self) -> Invited:
+    def invitee(self) -> InvitedPerson:
         """Return whom to ask."""
-        return Invited(
+        return InvitedPerson(
             email=self.email.data or "",
             name=self.name.data or "",
             language=self.language.data or "en",

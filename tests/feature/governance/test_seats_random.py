@@ -9,14 +9,14 @@ from sqlalchemy import select
 
 from portal.core.errors import Refused
 from portal.extensions import db
-from portal.governance.bodies.rules import Days
+from portal.governance.bodies.rules import SeatPeriod
 from portal.governance.bodies.service import seats
 from portal.governance.bodies.service.seats import SeatTerms
 from portal.members.organisations.service import affiliations
 from portal.models import Affiliation, AffiliationRole, Body, BodySeat, Organisation, Person
 from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
-from portal.platform.newcomers import Invited
+from portal.platform.newcomers import InvitedPerson
 
 START = datetime(2026, 3, 1, 12, tzinfo=UTC)
 who, where = st.integers(0, 2), st.integers(0, 1)
@@ -75,8 +75,8 @@ class Story:
     def appoint(self, n, m, firm, short):
         last = (self.now + timedelta(days=10)).date() if short else None
         organisation_id = None if firm is None else self.world["firms"][firm]
-        terms = SeatTerms(organisation_id=organisation_id, days=Days(last=last))
-        invited = Invited(email=self.row(Person, "people", n).email)
+        terms = SeatTerms(organisation_id=organisation_id, days=SeatPeriod(last=last))
+        invited = InvitedPerson(email=self.row(Person, "people", n).email)
         seats.appoint(self.row(Body, "bodies", m), invited, terms, **self.by)
 
     def seat(self, n, m):
@@ -90,8 +90,8 @@ class Story:
 
     def hand_on(self, n, m, other):
         if seat := self.seat(n, m):
-            invited = Invited(email=self.row(Person, "people", other).email)
-            seats.hand_on(seat, invited, Days(), **self.by)
+            invited = InvitedPerson(email=self.row(Person, "people", other).email)
+            seats.hand_on(seat, invited, SeatPeriod(), **self.by)
 
     def wait(self, length):
         self.now += timedelta(days=length)

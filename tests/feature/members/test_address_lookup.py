@@ -7,7 +7,7 @@ from portal.core import clock
 from portal.extensions import db
 from portal.members.accounts.service import staff_roles
 from portal.members.imports.plan.existing_records import load_records
-from portal.members.imports.reader.values import Values
+from portal.members.imports.reader.values import RowValues
 from portal.models import EmailAddress, Person
 from portal.platform import signals
 from portal.platform.auth.who import actor_of
@@ -40,7 +40,7 @@ def test_staff_who_add_somebody_find_them_by_any_address(app, session, make, kar
 
 def test_a_list_that_names_any_address_means_its_holder(app, kari):
     with app.test_request_context(), transaction(writing=False):
-        records = load_records([Values(people=[{"email": SECOND}])], now=clock.now())
+        records = load_records([RowValues(people=[{"email": SECOND}])], now=clock.now())
         assert records.people[SECOND].id == kari.id
 
 

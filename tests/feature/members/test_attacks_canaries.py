@@ -10,7 +10,7 @@ from portal.extensions import db
 from portal.members.accounts import issuers
 from portal.models import Base, Job
 from portal.platform import mail
-from portal.web.requestlog import Lines
+from portal.web.requestlog import JsonFormatter
 from tests.feature.members.conftest import PASSWORD, path_in
 from tests.feature.members.issuer_steps import come_back, go_out
 from tests.feature.members.test_accounts import ANOTHER, NEW
@@ -32,7 +32,7 @@ def log(monkeypatch, caplog):
     """Everything that the portal, and what it is built on, says meanwhile."""
     said = io.StringIO()
     handler = logging.StreamHandler(said)
-    handler.setFormatter(Lines())
+    handler.setFormatter(JsonFormatter())
     for name in ("", "portal", "portal.requests", "portal.jobs"):
         monkeypatch.setattr(logging.getLogger(name), "handlers", [handler])
         caplog.set_level(logging.INFO, name)  # which also forgets what was quiet before

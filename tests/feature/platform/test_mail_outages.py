@@ -9,7 +9,7 @@ from portal.core.wording import Sentence
 from portal.models import EmailAddress, Job, MailOutage, MailState, OutgoingMail
 from portal.platform import jobs, mail
 from portal.platform.database import transaction
-from portal.platform.smtp import Patience
+from portal.platform.smtp import Timeouts
 from tests.support.mail_server import HANGS_UP, mail_server
 
 NOON = datetime(2026, 6, 1, 12, tzinfo=UTC)
@@ -19,7 +19,7 @@ NOON = datetime(2026, 6, 1, 12, tzinfo=UTC)
 def postbox(app, monkeypatch):
     with mail_server() as running:
         monkeypatch.setitem(app.config, "MAIL_URL", running.url)
-        monkeypatch.setitem(app.config, "MAIL_PATIENCE", Patience(ready=2, taken=1, goodbye=0.1))
+        monkeypatch.setitem(app.config, "MAIL_PATIENCE", Timeouts(ready=2, taken=1, goodbye=0.1))
         yield running
 
 
@@ -116,7 +116,7 @@ def test_what_a_server_took_is_taken_whatever_it_says_afterwards(
 
 def test_a_server_that_looks_long_at_a_text_gets_it_once(postbox, post, work, app, session):
     postbox.waits["text"] = 0.3
-    app.config["MAIL_PATIENCE"] = Patience(ready=0.2, taken=5)
+    app.config["MAIL_PATIENCE"] = Timeouts(ready=0.2, taken=5)
     post("kari")
     work(NOON, NOON + timedelta(hours=2))
     assert states(session) == [MailState.SENT]

@@ -5,7 +5,7 @@ import logging
 
 import pytest
 
-from portal.web.requestlog import Lines
+from portal.web.requestlog import JsonFormatter
 
 
 @pytest.fixture
@@ -18,7 +18,7 @@ def lines(monkeypatch):
             kept.append(json.loads(self.format(record)))
 
     handler = Keeping()
-    handler.setFormatter(Lines())
+    handler.setFormatter(JsonFormatter())
     root = logging.getLogger("portal")
     monkeypatch.setattr(root, "handlers", [handler])
     monkeypatch.setattr(root, "level", logging.INFO)

@@ -127,7 +127,7 @@ day = st.dates(date(1990, 1, 1), date(2090, 1, 1))
 @settings(max_examples=60, deadline=None, derandomize=True)
 @given(first=st.none() | day, last=st.none() | day)
 def test_both_days_of_a_term_count_where_the_cluster_is(first, last):
-    term = rules.term_between(rules.Days(first, last), zone="Europe/Oslo", now=NOW)
+    term = rules.term_between(rules.SeatPeriod(first, last), zone="Europe/Oslo", now=NOW)
     if first in {None, NOW.date()}:
         assert term.starts_at == NOW
     else:

@@ -294,20 +294,24 @@ def test_who_began_late_is_not_reminded_of_what_they_just_read(name, begun, wort
 )
 def test_every_state_says_what_happens_next(state, words):
     assert (
-        application_rules.what_next(applied(state), None, now=CLOSES - timedelta(days=2)).text
+        application_rules.describe_next_step(
+            applied(state), None, now=CLOSES - timedelta(days=2)
+        ).text
         == words
     )
 
 
 def test_a_broken_promise_is_owned_up_to():
-    said = application_rules.what_next(applied("in_review"), None, now=CLOSES + timedelta(days=30))
+    said = application_rules.describe_next_step(
+        applied("in_review"), None, now=CLOSES + timedelta(days=30)
+    )
     assert said.text.startswith("You were promised an answer by %(promised)s, and it is late.")
     assert said.values["contact"] == "Ingrid Vik"
 
 
 def test_every_state_has_words():
     for state in rules_states():
-        assert application_rules.what_next(
+        assert application_rules.describe_next_step(
             applied(state), None, now=CLOSES - timedelta(days=2)
         ).text
 

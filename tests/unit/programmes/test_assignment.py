@@ -7,14 +7,14 @@ from uuid import UUID
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from portal.programmes.rules.assignment import Need, Reader, next_for, propose
+from portal.programmes.rules.assignment import Reader, ReviewsNeeded, next_for, propose
 
 A, B, C, D = (UUID(int=number) for number in range(1, 5))
 FILM, SOUND = UUID(int=90), UUID(int=91)
 
 
 def needs(number, wanted=2, **more):
-    return [Need(id=UUID(int=100 + n), wanted=wanted, **more) for n in range(number)]
+    return [ReviewsNeeded(id=UUID(int=100 + n), wanted=wanted, **more) for n in range(number)]
 
 
 def loads(proposal):
@@ -32,7 +32,7 @@ def test_who_offers_little_reads_little_and_the_others_share_the_rest():
 
 def test_others_move_up_so_that_a_conflict_leaves_nobody_unread():
     first, second = needs(2, wanted=1)
-    second = Need(id=second.id, wanted=1, barred=frozenset({B}))
+    second = ReviewsNeeded(id=second.id, wanted=1, barred=frozenset({B}))
     proposal = propose([Reader(id=A, offered=1), Reader(id=B, offered=1)], [first, second])
     assert sorted(proposal.pairs) == [(first.id, B), (second.id, A)]
 
@@ -54,9 +54,9 @@ def test_one_of_the_reviews_is_by_somebody_who_knows_the_trade():
 
 
 def test_one_more_is_the_neediest_that_one_may_read():
-    first, second = needs(1, wanted=1)[0], Need(id=D, wanted=2)
+    first, second = needs(1, wanted=1)[0], ReviewsNeeded(id=D, wanted=2)
     assert next_for(Reader(id=A, offered=1), [first, second]) == D
-    barred = Need(id=D, wanted=2, barred=frozenset({A}))
+    barred = ReviewsNeeded(id=D, wanted=2, barred=frozenset({A}))
     assert next_for(Reader(id=A, offered=1), [first, barred]) == first.id
 
 
@@ -83,7 +83,7 @@ def most_that_fit(readers, wanted):
 def test_no_plan_meets_more_needs(offers, asked):
     readers = [Reader(id=id, offered=n) for id, n in zip((A, B, C), offers, strict=False)]
     wanted = [
-        Need(id=UUID(int=100 + n), wanted=number, barred=barred)
+        ReviewsNeeded(id=UUID(int=100 + n), wanted=number, barred=barred)
         for n, (number, barred) in enumerate(asked)
     ]
     proposal = propose(readers, wanted)

@@ -18,12 +18,17 @@ from portal.models import (
 )
 from portal.platform.language import LANGUAGES, in_language
 from portal.programmes.presentation.figures import write_number
-from portal.programmes.rules.figure_times import FigureTime, Stay, find_due, times_of_stay
+from portal.programmes.rules.figure_times import (
+    FigureTime,
+    ParticipationPeriod,
+    find_due,
+    times_of_stay,
+)
 from portal.programmes.rules.figure_values import guess_meant, read_figure
 from portal.programmes.rules.register_figures import accounts_year, employees, turnover
 
 M, U = FigureMoment, FigureUnit
-STAY = Stay(date(2026, 1, 5), None, date(2026, 1, 31), date(2026, 11, 30))
+STAY = ParticipationPeriod(date(2026, 1, 5), None, date(2026, 1, 31), date(2026, 11, 30))
 YEARLY = PlannedFigure(at_start=True, rhythm=FigureRhythm.YEAR, at_end=True, afterwards=True)
 QUARTERLY = PlannedFigure(
     at_start=False, rhythm=FigureRhythm.QUARTER, at_end=False, afterwards=False

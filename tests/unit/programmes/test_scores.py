@@ -28,9 +28,9 @@ def test_what_is_not_counted_changes_nothing():
 
 
 def test_an_application_stands_by_the_mean_of_the_reviews_that_have_a_score():
-    standing = scores.standing([75.0, 50.0, None])
+    standing = scores.summarise_scores([75.0, 50.0, None])
     assert (standing.mean, standing.reviews, standing.spread) == (62.5, 2, 25)
-    nothing = scores.standing([None])
+    nothing = scores.summarise_scores([None])
     assert (nothing.mean, nothing.reviews, nothing.spread) == (None, 0, None)
 
 

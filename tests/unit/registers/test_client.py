@@ -9,8 +9,8 @@ from portal.registers.client import (
     LONGEST,
     PATIENCE,
     NotRegistered,
+    RecordWithdrawn,
     RegisterUnavailable,
-    Withdrawn,
     resting,
 )
 
@@ -22,7 +22,7 @@ def test_a_document_comes_with_its_question(answers):
 
 
 @pytest.mark.parametrize(
-    ("status", "error"), [(404, NotRegistered), (400, NotRegistered), (410, Withdrawn)]
+    ("status", "error"), [(404, NotRegistered), (400, NotRegistered), (410, RecordWithdrawn)]
 )
 def test_a_number_that_is_not_there_rests_no_register(answers, status, error):
     answers.status = status

@@ -6,7 +6,7 @@ import pytest
 
 from portal.models import SizeClass
 from portal.registers import companies
-from portal.registers.client import NotRegistered, Withdrawn
+from portal.registers.client import NotRegistered, RecordWithdrawn
 
 BLUE = {
     "organisasjonsnummer": "314852532",
@@ -64,7 +64,7 @@ def test_the_number_of_a_branch_leads_to_its_company(answers):
 
 def test_what_was_withdrawn_is_not_looked_for_elsewhere(answers):
     answers.status = 410
-    with pytest.raises(Withdrawn):
+    with pytest.raises(RecordWithdrawn):
         companies.find_company(answers.register(), "314852532")
     assert len(answers.requests) == 1
 

@@ -10,7 +10,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from portal.registers import accounts, companies, groups, rates
-from portal.registers.client import NotRegistered, Register, RegisterUnavailable, Withdrawn
+from portal.registers.client import NotRegistered, RecordWithdrawn, Register, RegisterUnavailable
 
 
 def year(to_on, **more):
@@ -91,7 +91,7 @@ def test_companies_abroad_have_no_number_and_are_told_apart_by_name():
 @pytest.mark.parametrize("ask", [accounts.latest_accounts, groups.group_links])
 def test_what_was_withdrawn_is_another_thing_than_nothing(answers, ask):
     answers.status = 410
-    with pytest.raises(Withdrawn):
+    with pytest.raises(RecordWithdrawn):
         ask(answers.register(), "333")
 
 

@@ -3,7 +3,7 @@
 import pytest
 from markupsafe import Markup
 
-from portal.web.context import breaking, unbroken
+from portal.web.context import breakable_address, unbroken
 
 
 @pytest.mark.parametrize(
@@ -15,7 +15,7 @@ from portal.web.context import breaking, unbroken
     ],
 )
 def test_a_long_address_breaks_behind_its_at_and_brings_no_markup(address, html):
-    assert breaking(address) == html
+    assert breakable_address(address) == html
 
 
 @pytest.mark.parametrize(

@@ -80,7 +80,7 @@ def statement(spans: Sequence[Span], today: date) -> Any:
     days = [min(today, date(first.year, 12, 31)) for first, _next in spans]
     began = [within(Participation.joined_on, span) for span in spans]
     took_place = [
-        and_(Event.state == EventState.PUBLISHED, during(Event.ends_at, span, until=today))
+        and_(Event.state == EventState.PUBLISHED, is_in_span(Event.ends_at, span, until=today))
         for span in spans
     ]
     came = [and_(Delegate.state == DelegateState.CONFIRMED, each) for each in took_place]
@@ -154,7 +154,7 @@ def within(column: InstrumentedAttribute[date | None], span: Span) -> ColumnElem
     return and_(column >= first, column < after)
 
 
-def during(
+def is_in_span(
     column: InstrumentedAttribute[datetime], span: Span, *, until: date
 ) -> ColumnElement[bool]:
     """Return the condition for a moment in a year, if it is past."""

@@ -80,7 +80,7 @@ def give_up(assessment: Assessment, reason: str, *, actor: Actor, now: datetime)
     about = About(step=step, note=reason)
     audit.record(AssessmentAction.GIVEN_UP, assessment, actor=actor, now=now, about=about)
     experts = queries.experts(assessment)
-    mail.queue(*(mails.given_up(each) for each in experts if rules.gets_letters(each)))
+    mail.queue(*(mails.assessment_abandoned(each) for each in experts if rules.gets_letters(each)))
 
 
 def plan_visit(

@@ -24,7 +24,7 @@ from portal.models import (
 from portal.platform import audit, mail, newcomers
 from portal.platform.auth.roles import helps_here, read_roles
 from portal.platform.locks import lock
-from portal.platform.newcomers import Invited
+from portal.platform.newcomers import InvitedPerson
 from portal.platform.versions import require_version
 
 ALREADY = Sentence(N_("This person was asked already."))
@@ -35,7 +35,7 @@ ENOUGH = Sentence(N_("Two experts assess the cluster already. End the part of on
 
 
 def invite(
-    assessment: Assessment, invited: Invited, *, actor: Actor, now: datetime
+    assessment: Assessment, invited: InvitedPerson, *, actor: Actor, now: datetime
 ) -> AssessmentExpert:
     """Give an expert an account that opens the evidence, and nothing else."""
     if not policy.prepares(actor, assessment):

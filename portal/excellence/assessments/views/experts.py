@@ -46,7 +46,7 @@ def answer(question: ExpertQuestion, form: AnswerForm) -> ResponseReturnValue:
     """Answer what an expert asked."""
     id = question.expert.assessment_id
     if not form.accepted:
-        closed = rules.given_up(question.expert.assessment)
+        closed = rules.abandonment_reason(question.expert.assessment)
         return form.page(
             "excellence/assessments/answer.html", question=question, id=id, closed=closed
         )

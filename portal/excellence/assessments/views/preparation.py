@@ -172,7 +172,7 @@ def remove_document(document: AssessmentDocument, form: Form) -> ResponseReturnV
 def give_task(score: AssessmentScore, form: TaskForm) -> ResponseReturnValue:
     """Give somebody a task that a question brought up."""
     if not form.accepted:
-        closed = rules.given_up(score.assessment)
+        closed = rules.abandonment_reason(score.assessment)
         return form.page("excellence/assessments/give_task.html", score=score, closed=closed)
     service.give_task(
         score.assessment,
@@ -211,7 +211,7 @@ def task(task: AssessmentTask, form: DoneForm) -> ResponseReturnValue:
 def change_task(task: AssessmentTask, form: ChangeTaskForm) -> ResponseReturnValue:
     """Reword a task, move its day, or give it to somebody else."""
     if not form.accepted:
-        closed = rules.given_up(task.assessment)
+        closed = rules.abandonment_reason(task.assessment)
         return form.page("excellence/assessments/change_task.html", task=task, closed=closed)
     version, actor, now = form.edited_version.data, current_actor(), request_time()
     service.change_task(task, form.words(), version=version, actor=actor, now=now)

@@ -67,7 +67,7 @@ def name_result(tally: Tally) -> str:
 def recommend(assessment: Assessment, form: RecommendationForm) -> ResponseReturnValue:
     """Make something that the report recommends somebody's task."""
     if not form.accepted:
-        closed = rules.given_up(assessment)
+        closed = rules.abandonment_reason(assessment)
         return form.page(
             "excellence/assessments/recommend.html", assessment=assessment, closed=closed
         )

@@ -13,7 +13,7 @@ from portal.excellence.indicators.presentation import (
 )
 from portal.excellence.indicators.queries import indicators as queries
 from portal.excellence.indicators.queries import records
-from portal.excellence.indicators.rules import standing
+from portal.excellence.indicators.rules import indicator_status
 from portal.excellence.indicators.service import readings
 from portal.excellence.indicators.views.blueprint import bp
 from portal.models import Indicator
@@ -62,7 +62,7 @@ def indicator(indicator: Indicator) -> ResponseReturnValue:
         calculation=calculation,
         reading=reading,
         formula=write_formula(reading) if reading else "",
-        standing=standing(indicator, value, lacks=lacks, documented=holds),
+        standing=indicator_status(indicator, value, lacks=lacks, documented=holds),
         documents=documents,
         today=today,
         history=by_year(queries.history(indicator.calculation, today), until=today.year),

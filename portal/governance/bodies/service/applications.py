@@ -12,7 +12,7 @@ from portal.extensions import db
 from portal.governance.bodies import mails, policy, rules
 from portal.governance.bodies.audit_actions import BodyAction
 from portal.governance.bodies.queries import seats as queries
-from portal.governance.bodies.rules import Days
+from portal.governance.bodies.rules import SeatPeriod
 from portal.governance.bodies.service import seats
 from portal.governance.bodies.service.bodies import require_present
 from portal.governance.bodies.service.competition import accepted_rules
@@ -93,7 +93,7 @@ def members_among(organisation_ids: Collection[UUID], *, now: datetime) -> set[U
 def terms_of_member(body: Body, organisation_id: UUID, *, now: datetime) -> SeatTerms:
     """Return the terms of somebody who joins a body for their organisation today."""
     last = rules.last_day_of_term(body, cluster.today(now=now))
-    return SeatTerms(organisation_id=organisation_id, days=Days(last=last))
+    return SeatTerms(organisation_id=organisation_id, days=SeatPeriod(last=last))
 
 
 def ask(

@@ -14,7 +14,7 @@ from portal.extensions import db
 from portal.governance.bodies import mails, policy, rules
 from portal.governance.bodies.audit_actions import BodyAction
 from portal.governance.bodies.queries import seats as queries
-from portal.governance.bodies.rules import Days
+from portal.governance.bodies.rules import SeatPeriod
 from portal.governance.bodies.service import requests
 from portal.governance.bodies.service.bodies import require_present
 from portal.governance.bodies.service.competition import accepted_rules
@@ -34,7 +34,7 @@ from portal.models.members.people import is_notified
 from portal.platform import audit, language, mail, newcomers, signals
 from portal.platform.audit import About
 from portal.platform.auth.roles import in_force
-from portal.platform.newcomers import Invited
+from portal.platform.newcomers import InvitedPerson
 
 ENDED, HANDED_ON = "ended", "handed_on"
 #: The reminder rule for an ended term, and how long after its end the letter is still sent.
@@ -65,11 +65,11 @@ class SeatTerms:
     votes: bool = True
     organisation_id: UUID | None = None
     deputy_of_id: UUID | None = None
-    days: Days = Days()
+    days: SeatPeriod = SeatPeriod()
 
 
 def appoint(
-    body: Body, invited: Invited, terms: SeatTerms, *, actor: Actor, now: datetime
+    body: Body, invited: InvitedPerson, terms: SeatTerms, *, actor: Actor, now: datetime
 ) -> BodySeat:
     """Give somebody a seat, who may have no account yet, and write to them.
 
@@ -253,8 +253,8 @@ def notify_former_holders(*, now: datetime) -> None:
 
 def hand_on(
     seat: BodySeat,
-    invited: Invited,
-    days: Days,
+    invited: InvitedPerson,
+    days: SeatPeriod,
     *,
     organisation: Organisation | None = None,
     actor: Actor,
@@ -306,7 +306,7 @@ def own_organisation(
     return db.session.scalar(own.order_by(Affiliation.starts_at).limit(1)) or seat.organisation_id
 
 
-def vacate(seat: BodySeat, days: Days, *, actor: Actor, now: datetime) -> None:
+def vacate(seat: BodySeat, days: SeatPeriod, *, actor: Actor, now: datetime) -> None:
     """End a seat on the day on which its successor begins.
 
     That may be a day that has passed: what a meeting decided is entered later.

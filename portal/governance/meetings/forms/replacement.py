@@ -11,7 +11,7 @@ from portal.platform.auth.who import current_actor
 from portal.web.forms.form import Form
 
 
-class Replacing:
+class ReplacementMixin:
     """A form about a proposal that may replace an earlier resolution of its body."""
 
     replaces_id = replaces_field(_("The earlier one holds until this is adopted."))

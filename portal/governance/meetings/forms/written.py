@@ -16,7 +16,7 @@ from portal.governance.meetings.forms.fields import (
     title_field,
     words_field,
 )
-from portal.governance.meetings.forms.replacement import Replacing
+from portal.governance.meetings.forms.replacement import ReplacementMixin
 from portal.governance.meetings.queries import written as queries
 from portal.governance.meetings.service.resolutions import ResolutionWords
 from portal.governance.meetings.service.written import Proposal
@@ -31,7 +31,7 @@ from portal.web.forms.words import WordField, choices
 VOTES = (WrittenChoice.YES, WrittenChoice.NO, WrittenChoice.ABSTAIN)
 
 
-class ProposalForm(Replacing, BlankForm):
+class ProposalForm(ReplacementMixin, BlankForm):
     """A proposal that a body answers in writing."""
 
     key = NewKey()

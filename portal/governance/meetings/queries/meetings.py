@@ -240,7 +240,7 @@ def people_who_stepped_out(of: BodyMeeting) -> Mapping[UUID, Sequence[Person]]:
 
 
 @dataclass(frozen=True)
-class Place:
+class SeatAttendance:
     """A seat at a meeting, and what is known of whether its holder comes or came."""
 
     seat: BodySeat
@@ -270,7 +270,7 @@ def counts_at(of: BodyMeeting, *, that_day: bool, now: datetime) -> ColumnElemen
     )
 
 
-def places(of: BodyMeeting, *, that_day: bool = False, now: datetime) -> Sequence[Place]:
+def places(of: BodyMeeting, *, that_day: bool = False, now: datetime) -> Sequence[SeatAttendance]:
     """Return the seats that count at a meeting, or counted on `that_day`, the chair first."""
     rows = (
         select(BodySeat, MeetingAttendance)
@@ -281,7 +281,7 @@ def places(of: BodyMeeting, *, that_day: bool = False, now: datetime) -> Sequenc
         .where(BodySeat.body_id == of.body_id, counts_at(of, that_day=that_day, now=now))
         .options(joinedload(BodySeat.person), joinedload(BodySeat.organisation))
     )
-    every = [Place(seat, attendance) for seat, attendance in db.session.execute(rows)]
+    every = [SeatAttendance(seat, attendance) for seat, attendance in db.session.execute(rows)]
     sat = {place.seat.person_id for place in every if not place.began_later(of)}
     counting = [each for each in every if not (each.began_later(of) and each.seat.person_id in sat)]
     return sorted(counting, key=lambda place: (RANK[place.seat.role], place.seat.person.name))
@@ -335,7 +335,7 @@ def open_follow_ups(of: BodyMeeting, *, actor: Actor) -> Sequence[FollowUp]:
     return db.session.scalars(rows.limit(MOST_OWED)).all()
 
 
-def own_place(of: BodyMeeting, *, actor: Actor, now: datetime) -> Place | None:
+def own_place(of: BodyMeeting, *, actor: Actor, now: datetime) -> SeatAttendance | None:
     """Return somebody's own seat at a meeting."""
     mine = (place for place in places(of, now=now) if place.seat.person_id == actor.id)
     return next(mine, None)

@@ -12,7 +12,7 @@ from portal.governance.bodies.queries.electorate import is_member, select_voting
 from portal.governance.bodies.queries.seats import select_people
 from portal.governance.meetings import rules
 from portal.governance.meetings.queries.meetings import (
-    Place,
+    SeatAttendance,
     people_expected,
     people_who_stepped_out,
 )
@@ -127,7 +127,9 @@ def select_counts(meeting: BodyMeeting, *, now: datetime) -> Select[int, int, in
     ).where(MemberAttendance.meeting_id == meeting.id)
 
 
-def who_comes(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Mapping[str, object]:
+def attendance_summary(
+    meeting: BodyMeeting, *, actor: Actor, now: datetime
+) -> Mapping[str, object]:
     """Return what the page of a meeting says of who comes, and of the reader among them."""
     places = people_at(meeting, now=now)
     mine = next((each for each in places if each.seat.person_id == actor.id), None)
@@ -154,7 +156,7 @@ def count_electorate(meeting: BodyMeeting) -> int:
 
 
 def count_quorum(
-    meeting: BodyMeeting, places: Sequence[Place], *, without: Collection[UUID] = ()
+    meeting: BodyMeeting, places: Sequence[SeatAttendance], *, without: Collection[UUID] = ()
 ) -> Quorum:
     """Count the votes at a meeting: in the members' assembly, one for each member that has any.
 

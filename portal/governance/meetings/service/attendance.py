@@ -13,7 +13,7 @@ from portal.governance.meetings import policy
 from portal.governance.meetings.audit_actions import MeetingAction
 from portal.governance.meetings.mails import meetings as letters
 from portal.governance.meetings.queries import meetings as queries
-from portal.governance.meetings.queries.meetings import Place
+from portal.governance.meetings.queries.meetings import SeatAttendance
 from portal.governance.meetings.queries.members import count_electorate, of_members, own_members
 from portal.governance.meetings.queries.minutes import has_stepped_out
 from portal.governance.meetings.service.items import OPEN
@@ -58,7 +58,9 @@ def answer(meeting: BodyMeeting, presence: Presence, *, actor: Actor, now: datet
     audit.record(MeetingAction.ANSWERED, meeting, actor=actor, now=now)
 
 
-def save_answer(meeting: BodyMeeting, place: Place, presence: Presence, *, now: datetime) -> None:
+def save_answer(
+    meeting: BodyMeeting, place: SeatAttendance, presence: Presence, *, now: datetime
+) -> None:
     """Save a seat holder's answer, and call the deputy if the holder cannot come."""
     before = queries.people_to_call(meeting, now=now)
     save_presence(meeting, place, presence)
@@ -68,7 +70,7 @@ def save_answer(meeting: BodyMeeting, place: Place, presence: Presence, *, now: 
     release_deputies(meeting, before, now=now)
 
 
-def save_presence(meeting: BodyMeeting, place: Place, presence: Presence) -> None:
+def save_presence(meeting: BodyMeeting, place: SeatAttendance, presence: Presence) -> None:
     """Save whether somebody comes, or came."""
     if place.attendance:
         place.attendance.presence = presence
@@ -98,7 +100,7 @@ def save_attendance(
     audit.record(MeetingAction.ATTENDANCE_SAVED, meeting, actor=actor, now=now)
 
 
-def note(meeting: BodyMeeting, place: Place, presence: Presence) -> None:
+def note(meeting: BodyMeeting, place: SeatAttendance, presence: Presence) -> None:
     """Save whether somebody attended; one seated later that day is not marked absent."""
     if presence is Presence.PRESENT or not place.began_later(meeting):
         save_presence(meeting, place, presence)

@@ -192,7 +192,7 @@ def was_expected(row: MeetingAttendance) -> bool:
     return row.seat.deputy_of_id is None or row.was_there
 
 
-def waiting(
+def pending_approvers(
     meeting: BodyMeeting, there: Sequence[MeetingAttendance], *, now: datetime
 ) -> Sequence[MeetingAttendance]:
     """Return for whom minutes wait: who was there with a vote, and has not approved them.
@@ -232,7 +232,7 @@ def other_readers(
 
 def is_waited_for(meeting: BodyMeeting, *, now: datetime) -> bool:
     """Tell whether minutes wait for anybody, or for any member."""
-    people = waiting(meeting, attendances(meeting), now=now)
+    people = pending_approvers(meeting, attendances(meeting), now=now)
     return bool(people) or approval.count_waiting(meeting, now=now) > 0
 
 

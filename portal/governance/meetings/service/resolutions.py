@@ -203,7 +203,7 @@ def write(
 
 def next_number(year: int) -> str:
     """Return the number of the next resolution of a year, whichever body it is of."""
-    return f"{year}-{counters.following(f'resolution-{year}')}"
+    return f"{year}-{counters.take_next_number(f'resolution-{year}')}"
 
 
 def require_same_body(old: Resolution, body: Body) -> None:

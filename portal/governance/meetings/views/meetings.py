@@ -99,7 +99,7 @@ def meeting(meeting: BodyMeeting) -> ResponseReturnValue:
         begun=meeting.starts_at <= now,
         missed=rules.is_missed(meeting, now=now),
         joins=rules.is_joined_now(meeting, now=now),
-        **member_queries.who_comes(meeting, actor=actor, now=now),
+        **member_queries.attendance_summary(meeting, actor=actor, now=now),
     )
 
 

@@ -93,7 +93,7 @@ def minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     read = queries.readable_minutes(meeting, most=queries.MOST_NAMED, actor=actor)
     there, minuted = read.attendances, meeting.state is BodyMeetingState.MINUTED
     members = approval.members_on_minutes(meeting, actor=actor, now=now)
-    waiting = service.waiting(meeting, there, now=now) if minuted else ()
+    waiting = service.pending_approvers(meeting, there, now=now) if minuted else ()
     came = [row for row in there if row.seat.person_id == actor.id and row.was_there]
     is_awaited = any(row.seat.votes and row.approved_number is None for row in came)
     may_approve = is_awaited or members.approves

@@ -9,7 +9,7 @@ from wtforms import BooleanField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, Length, NumberRange, StopValidation
 
-from portal.governance.meetings.forms.replacement import Replacing
+from portal.governance.meetings.forms.replacement import ReplacementMixin
 from portal.governance.votes.queries import ballots as queries
 from portal.governance.votes.service.ballots import BallotTerms
 from portal.models import Ballot, BallotKind, BallotMajority, Resolution
@@ -40,7 +40,7 @@ def as_id(value: object) -> object:
         return value
 
 
-class BallotFields(Replacing, Form):
+class BallotFields(ReplacementMixin, Form):
     """What is put to the vote, and when; a resolution has no seats, an election no majority."""
 
     title_en = Trimmed(

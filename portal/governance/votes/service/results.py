@@ -8,7 +8,7 @@ from uuid import UUID
 from portal.core.errors import Mistake, NotAllowed, Refused, present
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.governance.bodies.rules import Days, last_day_of_term, takes_room
+from portal.governance.bodies.rules import SeatPeriod, last_day_of_term, takes_room
 from portal.governance.bodies.service import seats
 from portal.governance.meetings.service.resolutions import choose_replaced, next_number, replace
 from portal.governance.votes import policy
@@ -286,10 +286,10 @@ def follow_earlier(option: BallotOption, body: Body, *, actor: Actor, now: datet
             organisation_id = organisation_id or earlier.organisation_id
             if earlier.ends_at:
                 first = language.day_of(earlier.ends_at, language.zone())
-        seats.vacate(earlier, Days(first=first), actor=actor, now=now)
+        seats.vacate(earlier, SeatPeriod(first=first), actor=actor, now=now)
     last = last_day_of_term(body, first)
     terms = seats.SeatTerms(
-        role=role, organisation_id=organisation_id, days=Days(first=first, last=last)
+        role=role, organisation_id=organisation_id, days=SeatPeriod(first=first, last=last)
     )
     seat = seats.give_seat(body, person, terms, actor=actor, now=now)
     for earlier in current_seats:

@@ -4,12 +4,12 @@ from portal.core.wording import N_, Sentence
 from portal.models import Person, StaffRole
 from portal.platform import mail
 from portal.platform.mail import Letter
-from portal.platform.newcomers import Lead
+from portal.platform.newcomers import LetterButton
 
 ROLE_GIVEN = Sentence(N_("You get this e-mail because an administrator gave you a role here."))
 
 
-def role_given(person: Person, role: StaffRole, lead: Lead) -> Letter:
+def role_given(person: Person, role: StaffRole, lead: LetterButton) -> Letter:
     """Tell somebody that they work for the cluster here, and lead them in."""
     return Letter(
         **mail.to(person),

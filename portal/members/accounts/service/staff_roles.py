@@ -20,7 +20,7 @@ from portal.platform import audit, mail, signals
 from portal.platform.audit import About
 from portal.platform.auth.roles import in_force
 from portal.platform.auth.sessions import ABSOLUTE_FOR_STAFF, end_sessions
-from portal.platform.newcomers import BLOCKED, Invited, find_or_make, lead_to
+from portal.platform.newcomers import BLOCKED, InvitedPerson, find_or_make, lead_to
 from portal.platform.repeats import is_repeat
 
 LAST = Sentence(
@@ -67,7 +67,7 @@ def has_role(person: Person, role: StaffRole) -> bool:
 
 
 def invite(
-    invited: Invited, role: StaffRole, *, key: UUID | None = None, actor: Actor, now: datetime
+    invited: InvitedPerson, role: StaffRole, *, key: UUID | None = None, actor: Actor, now: datetime
 ) -> Person:
     """Give a role to whoever has an address, and write to them how to begin.
 

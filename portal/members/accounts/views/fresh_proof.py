@@ -15,7 +15,7 @@ from portal.members.blueprint import bp
 from portal.platform.auth.sessions import replace_in_browser
 from portal.web import error_pages
 from portal.web.access import current_actor, request_time, signed_in
-from portal.web.authentication import Stale
+from portal.web.authentication import FreshProofRequired
 from portal.web.view_wrapper import SAFE
 
 PAGE = "members/factors/confirm.html"
@@ -46,7 +46,7 @@ def prove_challenge() -> ResponseReturnValue:
     return passkey_ceremonies.request_options(passkeys, now=request_time())
 
 
-def ask_for_proof(error: Stale) -> ResponseReturnValue:
+def ask_for_proof(error: FreshProofRequired) -> ResponseReturnValue:
     """Have somebody whose proof is old prove it again; what they sent is kept in the page."""
     if error_pages.wants_json():
         return error_pages.explain(error.reason, 403)

@@ -18,7 +18,7 @@ from sqlalchemy.orm import InstrumentedAttribute, aliased, selectinload
 from portal.core.alphabet import name_key, organisation_key
 from portal.extensions import db
 from portal.members.imports.reader.fields import INVOICE_FIELDS, ORGANISATION_FACTS
-from portal.members.imports.reader.values import Values
+from portal.members.imports.reader.values import RowValues
 from portal.members.organisations.queries.organisations import today
 from portal.models import (
     Affiliation,
@@ -135,7 +135,7 @@ class Records:
         return list(dict.fromkeys(namesakes))
 
 
-def load_records(rows: Sequence[Values], *, now: datetime) -> Records:
+def load_records(rows: Sequence[RowValues], *, now: datetime) -> Records:
     """Find everything that is here of what these rows speak of."""
     tiers = db.session.scalars(select(MembershipTier).order_by(MembershipTier.rank)).all()
     records = Records(today=today(now=now), tiers=tiers, merged=read_merged(rows))
@@ -163,7 +163,7 @@ def load_records(rows: Sequence[Values], *, now: datetime) -> Records:
     return records
 
 
-def select_organisations(rows: Sequence[Values]) -> Iterator[Organisation]:
+def select_organisations(rows: Sequence[RowValues]) -> Iterator[Organisation]:
     """Find the organisations by their numbers and by their names."""
     numbers = {each for row in rows for each in number_spellings(row.fields.get("number", ""))}
     names = {organisation_key(name) for row in rows for name in row.names}
@@ -177,7 +177,7 @@ def select_organisations(rows: Sequence[Values]) -> Iterator[Organisation]:
             yield row
 
 
-def read_merged(rows: Sequence[Values]) -> dict[tuple[str, str], str]:
+def read_merged(rows: Sequence[RowValues]) -> dict[tuple[str, str], str]:
     """Name the organisations that have taken over those with the numbers of these rows."""
     survivor = aliased(Organisation)
     statement = select(Organisation.country, Organisation.number, survivor.display_name).join(

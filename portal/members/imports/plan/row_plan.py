@@ -15,7 +15,7 @@ from portal.members.imports.plan.existing_records import (
     Records,
 )
 from portal.members.imports.reader.fields import LABELS
-from portal.members.imports.reader.values import Finding, Settings, Values
+from portal.members.imports.reader.values import Finding, RowValues, Settings
 from portal.models import AffiliationRole, ImportVerdict
 
 #: What outweighs what, where a row does several things.
@@ -44,7 +44,7 @@ class Plan:
     another; `ends_on` the first day without membership. A row that is left out has no verdict.
     """
 
-    values: Values
+    values: RowValues
     records: Records
     defaults: Settings
     verdict: ImportVerdict | None = ImportVerdict.SAME

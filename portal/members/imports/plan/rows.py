@@ -17,7 +17,7 @@ from portal.members.imports.plan.memberships import plan_membership
 from portal.members.imports.plan.row_plan import PersonPlan, Plan, differs, in_sentence
 from portal.members.imports.reader.company_register import added_facts
 from portal.members.imports.reader.fields import INVOICE_FIELDS, ORGANISATION_FACTS, PERSON_FACTS
-from portal.members.imports.reader.values import Settings, Values
+from portal.members.imports.reader.values import RowValues, Settings
 from portal.members.imports.reader.vocabulary import comma_list
 from portal.models import AffiliationRole, ImportVerdict
 
@@ -59,7 +59,7 @@ OWN_ADDRESS = N_("%(email)s becomes the address of %(name)s itself")
 JOINS = N_("%(name)s joins %(organisation)s: %(role)s")
 
 
-def plan_rows(rows: Sequence[Values], defaults: Settings, *, now: datetime) -> Iterator[Plan]:
+def plan_rows(rows: Sequence[RowValues], defaults: Settings, *, now: datetime) -> Iterator[Plan]:
     """Say what each row would do, after those before it. Nothing is written."""
     records = load_records(rows, now=now)
     for row in rows:
@@ -69,7 +69,7 @@ def plan_rows(rows: Sequence[Values], defaults: Settings, *, now: datetime) -> I
         yield plan
 
 
-def plan_row(values: Values, records: Records, *, defaults: Settings) -> Plan:
+def plan_row(values: RowValues, records: Records, *, defaults: Settings) -> Plan:
     """Plan one row. Later rows see its effects only after `update_records`."""
     left_out = values.fields.get("number") in defaults.get("left_out", ())
     plan = Plan(values=values, records=records, defaults=defaults, findings=list(values.findings))

@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping
 
 from portal.core.alphabet import organisation_key
-from portal.members.imports.reader.values import NORWAY, Values
+from portal.members.imports.reader.values import NORWAY, RowValues
 from portal.members.organisations.service.registered_companies import facts_of
 from portal.models import OrganisationKind, RegisterMark, SizeClass
 from portal.platform.database import transaction
@@ -24,7 +24,7 @@ GOES_BY = {"display_name": "legal_name"}
 log = logging.getLogger("portal.registers")
 
 
-def look_up(rows: Iterable[Values]) -> int:
+def look_up(rows: Iterable[RowValues]) -> int:
     """Ask about the organisations of some rows, where staff switched that on.
 
     Return about how many there was no answer. A sole proprietor is a person, of whom nothing is
@@ -35,9 +35,9 @@ def look_up(rows: Iterable[Values]) -> int:
     return ask_register(register, rows) if register else 0
 
 
-def ask_register(register: Register, rows: Iterable[Values]) -> int:
+def ask_register(register: Register, rows: Iterable[RowValues]) -> int:
     """Look numbers up in batches until the time is up; earlier answers are reused."""
-    by_number: dict[str, list[Values]] = defaultdict(list)
+    by_number: dict[str, list[RowValues]] = defaultdict(list)
     for row in rows:
         number = row.fields.get("number", "")
         if row.registered.get("number") != number:
@@ -76,7 +76,7 @@ def register_facts(company: RegisteredCompany | None) -> dict[str, str]:
     return {name: str(value) for name, value in values.items() if value}
 
 
-def added_facts(row: Values) -> Mapping[str, object]:
+def added_facts(row: RowValues) -> Mapping[str, object]:
     """Return what the register tells that a row leaves empty."""
     words = {"kind": OrganisationKind, "size": SizeClass}
     return {
@@ -86,7 +86,7 @@ def added_facts(row: Values) -> Mapping[str, object]:
     }
 
 
-def mark_of(row: Values) -> RegisterMark | None:
+def mark_of(row: RowValues) -> RegisterMark | None:
     """Say why staff should look at an organisation before it is taken in.
 
     One that the list calls by a part of its name is not called otherwise.

@@ -105,7 +105,7 @@ class Finding:
     typed: str = ""
 
 
-class Noted(NamedTuple):
+class ValueWithNote(NamedTuple):
     """What a cell says, and what people should know of how it was read."""
 
     value: str
@@ -113,7 +113,7 @@ class Noted(NamedTuple):
 
 
 @dataclass(kw_only=True)
-class Values:
+class RowValues:
     """What a row says, by field; what it does not say is not there.
 
     `number` is that of the row in its file. `fields` are those of its organisation and membership,
@@ -137,7 +137,7 @@ class Values:
 
 def read_rows(
     rows: Iterable[ImportRow], of: MemberImport, above: Mapping[int, Sequence[str]]
-) -> list[Values]:
+) -> list[RowValues]:
     """Read rows as they are kept, with what the register told of them before.
 
     `above` holds, by number, the rows whose organisation is also that of another.
@@ -152,13 +152,13 @@ def read_rows(
 
 def read_row(
     cells: Sequence[str], columns: Mapping[str, int], defaults: Settings, *, number: int = 0
-) -> Values:
+) -> RowValues:
     """Read the cells of a row that have a meaning."""
     if is_total(cells):
-        return Values(number=number, is_total=True)
+        return RowValues(number=number, is_total=True)
     typed = cells_by_field(cells, columns)
     typed = {key: text for key, text in typed.items() if text and text.casefold() not in NOTHING}
-    values = Values(number=number, fields={"country": defaults.get("country", NORWAY)})
+    values = RowValues(number=number, fields={"country": defaults.get("country", NORWAY)})
     values.fields |= read_cells(typed, ["country"], defaults, of=values)
     settings = {**defaults, "country": values.fields["country"]}
     values.fields |= read_cells(typed, OF_ORGANISATION, settings, of=values)
@@ -174,7 +174,7 @@ def read_row(
 
 
 def read_cells(
-    typed: Mapping[str, str], keys: Iterable[str], settings: Settings, *, of: Values
+    typed: Mapping[str, str], keys: Iterable[str], settings: Settings, *, of: RowValues
 ) -> dict[str, Any]:
     """Read the cells of some fields; what is wrong with one is kept with the values of its row."""
     fields: dict[str, Any] = {}
@@ -189,7 +189,7 @@ def read_cells(
         except Refused as wrong:
             of.findings.append(Finding(field=key, reason=wrong.reason, typed=text))
         else:
-            if isinstance(read, Noted):
+            if isinstance(read, ValueWithNote):
                 read, note = read
                 of.notes.append(note)
             fields |= {key: read} if read else {}
@@ -307,7 +307,7 @@ def read_organisation_name(text: str, _settings: Settings) -> str:
     return read_line(text)
 
 
-def read_person_name(text: str, settings: Settings) -> str | Noted:
+def read_person_name(text: str, settings: Settings) -> str | ValueWithNote:
     """Read the name of a person, whom letters will greet by it: “Næss, Kari” is Kari Næss.
 
     What else stands there is left out, but not of an organisation's name at its own address.
@@ -323,7 +323,7 @@ def read_person_name(text: str, settings: Settings) -> str | Noted:
     name = read_line(f"{first} {last}" if comma and " " not in last else bare)
     if bare == text:
         return name
-    return Noted(name, Sentence(NAME_ALONE, {"typed": text, "name": name}))
+    return ValueWithNote(name, Sentence(NAME_ALONE, {"typed": text, "name": name}))
 
 
 def read_title(text: str, _settings: Settings) -> str:
@@ -331,7 +331,7 @@ def read_title(text: str, _settings: Settings) -> str:
     return "" if text.casefold().rstrip(".") in SALUTATIONS else read_line(text)
 
 
-def read_email(text: str, _settings: Settings) -> str | Noted:
+def read_email(text: str, _settings: Settings) -> str | ValueWithNote:
     """Read the first address of a cell, as it is kept: in lower case. Another one is told of."""
     from email_validator import EmailNotValidError, validate_email  # noqa: PLC0415 - only here
 
@@ -346,18 +346,18 @@ def read_email(text: str, _settings: Settings) -> str | Noted:
     except EmailNotValidError as error:
         raise Refused(NOT_EMAIL) from error
     if len(find_addresses(text)) > 1:
-        return Noted(address, Sentence(TWO_EMAILS, {"typed": text, "address": address}))
+        return ValueWithNote(address, Sentence(TWO_EMAILS, {"typed": text, "address": address}))
     return address
 
 
-def read_phone(text: str, _settings: Settings) -> str | Noted:
+def read_phone(text: str, _settings: Settings) -> str | ValueWithNote:
     """Read the first telephone number of a cell. Another one is told of, and so is what is none."""
     written_out = whole_number(re.sub(r"(?<=\d)E(?=\d)", "E+", text))
     number, rest = split_phone(re.sub(r"(?<=\d{5})[.,]0\Z", "", written_out))
     if not number:
-        return Noted("", Sentence(NO_PHONE, {"typed": text}))
+        return ValueWithNote("", Sentence(NO_PHONE, {"typed": text}))
     if split_phone(rest)[0]:
-        return Noted(number, Sentence(TWO_PHONES, {"typed": text, "number": number}))
+        return ValueWithNote(number, Sentence(TWO_PHONES, {"typed": text, "number": number}))
     return read_line(number, "phone")
 
 

@@ -55,7 +55,7 @@ class BeginForm(Form):
         return form
 
     situations: Any = ()
-    offers: prices.Offers | None = None
+    offers: prices.TierOffers | None = None
 
     def prefill(self, acting_id: UUID | None) -> None:
         """Choose what somebody acts for, and the kind that they came for."""
@@ -149,7 +149,7 @@ def draft_values(row: MembershipApplication) -> dict[str, str]:
     }
 
 
-def tier_with_price(tier: MembershipTier, offers: prices.Offers, size: SizeClass | None) -> str:
+def tier_with_price(tier: MembershipTier, offers: prices.TierOffers, size: SizeClass | None) -> str:
     """Name a kind of membership with what a year of it costs an organisation of a size."""
     day = today(now=request_time())
     price = applications_rules.price_for(offers.prices.get(tier.id, ()), size, today=day)

@@ -10,7 +10,7 @@ from wtforms.validators import InputRequired, NumberRange, Optional, Regexp
 from portal.members.accounts.forms.fields import line_field
 from portal.members.memberships.forms.memberships import day_field
 from portal.members.memberships.queries import benefits
-from portal.members.memberships.service.benefits import Promise, Use
+from portal.members.memberships.service.benefits import BenefitTerms, UseDetails
 from portal.members.organisations.queries import organisations
 from portal.models import Benefit, BenefitYear, Membership, MembershipTier
 from portal.platform.auth.who import request_time
@@ -61,9 +61,9 @@ class BenefitForm(Form):
         form.key.render_kw = {"readonly": True}
         return form
 
-    def promise(self) -> Promise:
+    def promise(self) -> BenefitTerms:
         """Return the answers as the service takes them."""
-        return Promise(
+        return BenefitTerms(
             label_en=self.label_en.data or "",
             label_nb=self.label_nb.data or "",
             quantity=self.quantity.data,
@@ -104,9 +104,9 @@ class UseForm(Form):
             form.used_on.data = today
         return form
 
-    def use(self) -> Use:
+    def use(self) -> UseDetails:
         """Return the answers as the service takes them."""
-        return Use(
+        return UseDetails(
             used_on=self.used_on.data,
             quantity=self.quantity.data,
             reference=self.reference.data or "",

@@ -15,7 +15,7 @@ from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.fields import DayField, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
-from portal.web.money import Kroner
+from portal.web.money import KronerField
 
 AFTER = _("The price holds until the day before. Leave it empty while it is not known.")
 
@@ -30,7 +30,7 @@ class PriceForm(Form):
         coerce=WordField(PriceBand),
         description=_("A price for any size holds where a size has none of its own."),
     )
-    price_ore = Kroner(
+    price_ore = KronerField(
         _("Price for a year, excluding VAT"),
         [InputRequired(_("Write an amount; 0 if it costs nothing."))],
         render_kw={"inputmode": "decimal"},

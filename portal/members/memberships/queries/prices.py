@@ -27,7 +27,7 @@ T = TypeVar("T", TierPrice, Benefit)
 
 
 @dataclass(frozen=True, kw_only=True)
-class Offers:
+class TierOffers:
     """The kinds of membership that one may apply for, with their prices and what they bring."""
 
     tiers: Sequence[MembershipTier]
@@ -51,7 +51,7 @@ def terms(*, actor: Actor) -> JoiningTerms | None:
     return db.session.scalar(select(JoiningTerms))
 
 
-def offers(*, today: date, benefits: bool = True) -> Offers:
+def offers(*, today: date, benefits: bool = True) -> TierOffers:
     """Return what one may become a member of: two statements, and one for what it brings."""
     offered = MembershipTier.open_to_apply.is_(true())
     tiers = select(MembershipTier).where(offered)
@@ -60,7 +60,7 @@ def offers(*, today: date, benefits: bool = True) -> Offers:
         .join(TierPrice.tier)
         .where(offered, or_(TierPrice.to_on.is_(None), TierPrice.to_on > today))
     )
-    return Offers(
+    return TierOffers(
         tiers=db.session.scalars(tiers.order_by(MembershipTier.rank, MembershipTier.id)).all(),
         prices=by_tier(db.session.scalars(prices.order_by(TierPrice.from_on))),
         benefits=by_tier(offered_benefits(today)) if benefits else {},

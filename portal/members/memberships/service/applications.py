@@ -39,7 +39,7 @@ from portal.models import (
     Organisation,
 )
 from portal.platform import audit, cluster, mail
-from portal.platform.counters import following
+from portal.platform.counters import take_next_number
 from portal.platform.versions import require_version
 
 #: The version of the form that is asked today; answers of older ones stay as they were given.
@@ -147,7 +147,7 @@ def submit(row: MembershipApplication, *, actor: Actor, now: datetime) -> None:
     promise, day = prices.promise(), today(now=now)
     size, terms = row.organisation.size, present(applications_queries.terms_in_force())
     price = applications_rules.price_for(prices.prices_of(row.tier_id), size, today=day)
-    number = following(f"joining:{day.year}")
+    number = take_next_number(f"joining:{day.year}")
     step = JOINING.make("submit", row, actor=actor, now=now)
     row.reference = f"JOIN-{day.year}-{number:04}"
     row.submitted_at, row.applicant_id, row.size = now, actor.id, size

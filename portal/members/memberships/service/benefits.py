@@ -35,7 +35,7 @@ TOO_MUCH = N_(
 
 
 @dataclass(frozen=True, kw_only=True)
-class Promise:
+class BenefitTerms:
     """What a benefit is: its words, how much of it, for which year."""
 
     label_en: str
@@ -48,7 +48,7 @@ class Promise:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Use:
+class UseDetails:
     """That so much of a benefit was used on a day."""
 
     used_on: date
@@ -64,7 +64,7 @@ def require_membership_staff(*, actor: Actor) -> None:
 
 
 def add_benefit(
-    tier: MembershipTier, key: str, promise: Promise, *, actor: Actor, now: datetime
+    tier: MembershipTier, key: str, promise: BenefitTerms, *, actor: Actor, now: datetime
 ) -> Benefit:
     """Let a tier promise something."""
     require_membership_staff(actor=actor)
@@ -79,7 +79,7 @@ def add_benefit(
 
 
 def change_benefit(
-    benefit: Benefit, promise: Promise, *, withdrawn: bool, actor: Actor, now: datetime
+    benefit: Benefit, promise: BenefitTerms, *, withdrawn: bool, actor: Actor, now: datetime
 ) -> None:
     """Change what a benefit is, withdraw it, or promise it again. Its key stays."""
     require_membership_staff(actor=actor)
@@ -94,7 +94,7 @@ def change_benefit(
 def use_benefit(
     membership: Membership,
     benefit: Benefit,
-    use: Use,
+    use: UseDetails,
     *,
     key: UUID | None = None,
     actor: Actor,
@@ -122,7 +122,7 @@ def use_benefit(
 def write_use(
     membership: Membership,
     benefit: Benefit,
-    use: Use,
+    use: UseDetails,
     *,
     key: UUID | None = None,
     actor: Actor,
@@ -162,7 +162,7 @@ def record_help(support: GivenHelp, *, actor: Actor, now: datetime) -> None:
     quantity = min(support.quantity, periods.quantity_left(benefit.quantity, used))
     if quantity:
         what = support.what.nb if membership.organisation.language == "nb" else support.what.en
-        use = Use(
+        use = UseDetails(
             used_on=support.given_on,
             quantity=quantity,
             reference=what or support.what.en or support.what.nb,
@@ -199,7 +199,7 @@ def reverse_help(support: GivenHelp, *, actor: Actor, now: datetime) -> None:
 
 
 def require_right_to_benefit(
-    membership: Membership, benefit: Benefit, use: Use, *, now: datetime
+    membership: Membership, benefit: Benefit, use: UseDetails, *, now: datetime
 ) -> None:
     """Refuse a day on which the member had no right to this benefit."""
     if use.used_on > organisations.today(now=now):

@@ -59,7 +59,7 @@ def require_membership_staff(*, actor: Actor) -> None:
 
 def next_number() -> int:
     """Give the next membership number; none is given twice."""
-    return counters.following(NUMBERS)
+    return counters.take_next_number(NUMBERS)
 
 
 def start_membership(

@@ -91,14 +91,14 @@ def is_over(membership: Membership, *, now: datetime) -> bool:
     return membership.ends_on is not None and membership.ends_on <= organisations.today(now=now)
 
 
-class Write(Protocol):
+class NoticeLetter(Protocol):
     """A letter about notice."""
 
     def __call__(self, *, to: Person, why: Sentence = mails.WHY) -> Letter:
         """Write it to somebody."""
 
 
-def notify(membership: Membership, write: Write, *, now: datetime) -> None:
+def notify(membership: Membership, write: NoticeLetter, *, now: datetime) -> None:
     """Write to the people of a member, and to the staff who look after membership."""
     id = membership.organisation_id
     people = exclusions.people_to_notify([id], now=now).get(id, [])

@@ -39,7 +39,7 @@ class Stage:
     href: str = ""
 
 
-def what_next(row: MembershipApplication, *, now: datetime) -> Sentence:
+def describe_next_step(row: MembershipApplication, *, now: datetime) -> Sentence:
     """Say what happens next, and whose turn it is."""
     if row.promised_at and is_late(row.promised_at, row.state, now=now):
         return Sentence(LATE, {"promised": today(now=row.promised_at)})

@@ -23,7 +23,7 @@ from portal.members.memberships.queries.applications import queue_position
 from portal.members.memberships.queries.tiers import tier
 from portal.members.memberships.rules import applications as applications_rules
 from portal.members.memberships.service import applications as applications_service
-from portal.members.memberships.views.application_progress import stages, what_next
+from portal.members.memberships.views.application_progress import describe_next_step, stages
 from portal.members.memberships.workflow import JOINING
 from portal.members.organisations.queries.organisations import today
 from portal.models import JoiningState, MembershipApplication, TierPrice
@@ -66,7 +66,7 @@ def joining(row: MembershipApplication) -> ResponseReturnValue:
     return render_template(
         "members/applications/application.html",
         row=row,
-        next=what_next(row, now=request_time()),
+        next=describe_next_step(row, now=request_time()),
         stages=stages(row),
         place=queue_position(row) if applications_rules.waits_for_us(row) else None,
         messages=applications_queries.messages(row.id),

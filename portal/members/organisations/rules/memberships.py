@@ -45,7 +45,7 @@ ENDED = {
 COUNTS = (MembershipStatus.ACTIVE, MembershipStatus.GRACE)
 
 
-class Stretch(Protocol):
+class DayRange(Protocol):
     """A range of days with an exclusive end."""
 
     from_on: date
@@ -58,7 +58,7 @@ def status(
     *,
     today: date,
     grace: timedelta = GRACE,
-    former: Iterable[Stretch] = (),
+    former: Iterable[DayRange] = (),
 ) -> MembershipStatus:
     """Say how a membership stands. First days count, last days (`to_on`, `ends_on`) do not.
 
@@ -78,12 +78,12 @@ def status(
     return MembershipStatus.LAPSED
 
 
-def covers(stretch: Stretch, day: date) -> bool:
+def covers(stretch: DayRange, day: date) -> bool:
     """Tell whether a day lies in a stretch."""
     return stretch.from_on <= day < stretch.to_on
 
 
-def end_of(periods: Iterable[Stretch]) -> date:
+def end_of(periods: Iterable[DayRange]) -> date:
     """Return the first day after all of these."""
     return max(period.to_on for period in periods)
 
@@ -126,14 +126,14 @@ def wrong_suspension(membership: Membership, from_on: date, to_on: date | None) 
 
 
 def comes_back_too_late(
-    periods: Sequence[Stretch], from_on: date, *, grace: timedelta, months: int
+    periods: Sequence[DayRange], from_on: date, *, grace: timedelta, months: int
 ) -> bool:
     """Tell whether a period would begin when the old number is lost."""
     earlier = [period for period in periods if period.from_on < from_on]
     return bool(earlier) and from_on > months_after(end_of(earlier) + grace, months)
 
 
-def comes_back(periods: Sequence[Stretch], from_on: date, *, grace: timedelta) -> bool:
+def comes_back(periods: Sequence[DayRange], from_on: date, *, grace: timedelta) -> bool:
     """Tell whether a period would begin after the membership had lapsed."""
     earlier = [period for period in periods if period.from_on < from_on]
     return bool(earlier) and from_on >= end_of(earlier) + grace

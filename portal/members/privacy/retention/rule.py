@@ -20,14 +20,14 @@ BATCH = 500
 MOST = 100_000
 
 
-class Due(Protocol):
+class DueQuery(Protocol):
     """What selects the keys of the rows that are due."""
 
     def __call__(self, *, now: datetime) -> Select[object]:
         """Select them, as they are due at a moment."""
 
 
-class Clear(Protocol):
+class ClearingFunction(Protocol):
     """What clears some rows."""
 
     def __call__(self, keys: Sequence[Any], /, *, now: datetime) -> None:
@@ -42,8 +42,8 @@ class Rule:
     label: str
     after: str
     because: str
-    due: Due
-    clear: Clear
+    due: DueQuery
+    clear: ClearingFunction
     nightly: bool = False
 
 
@@ -58,12 +58,12 @@ def due_selector(
     key: InstrumentedAttribute[object],
     *so: ColumnElement[bool],
     when: Callable[[datetime], ColumnElement[bool]],
-) -> Due:
+) -> DueQuery:
     """Return what selects the keys of the rows that are due."""
     return lambda *, now: select(key).where(*so, when(now)).order_by(key)
 
 
-def remove(key: InstrumentedAttribute[object]) -> Clear:
+def remove(key: InstrumentedAttribute[object]) -> ClearingFunction:
     """Return what deletes rows by their keys."""
 
     def clear(keys: Sequence[Any], *, now: datetime) -> None:
@@ -73,7 +73,7 @@ def remove(key: InstrumentedAttribute[object]) -> Clear:
     return clear
 
 
-def empty(key: InstrumentedAttribute[object], **values: object) -> Clear:
+def empty(key: InstrumentedAttribute[object], **values: object) -> ClearingFunction:
     """Return what empties columns of rows by their keys."""
 
     def clear(keys: Sequence[Any], *, now: datetime) -> None:

@@ -6,7 +6,7 @@ from io import BytesIO
 import pytest
 from sqlalchemy import select
 
-from portal.excellence.indicators.rules import Standing, standing
+from portal.excellence.indicators.rules import IndicatorStatus, indicator_status
 from portal.excellence.indicators.service import first_set
 from portal.models import Indicator, IndicatorSet, IndicatorUnit
 from portal.platform import signals
@@ -92,8 +92,8 @@ def test_a_minimum_that_cannot_be_read_is_remembered_until_it_is_entered(
     assert "Enter the official minimum" in row
     assert "“at most 10 %”" in browser.get("label.edit_indicator", id=own.id).text
     browser.fill("label.edit_indicator", {"minimum": "10", "at_most": "y"}, id=own.id)
-    assert [standing(own, value) for value in (0, 8_60, 10_01)] == [
-        Standing.REACHED, Standing.REACHED, Standing.MISSED,
+    assert [indicator_status(own, value) for value in (0, 8_60, 10_01)] == [
+        IndicatorStatus.REACHED, IndicatorStatus.REACHED, IndicatorStatus.MISSED,
     ]  # fmt: skip
     assert "Official minimum: at most 10 %" in browser.get("label.indicator", id=own.id).text
 
@@ -170,9 +170,11 @@ def test_a_wrong_set_is_thrown_away_and_spoils_no_other(founded, session, browse
 
 def test_only_an_official_minimum_fails(make):
     below = {"unit": IndicatorUnit.PERCENT, "aim": 80_00}
-    assert standing(make.Indicator(**below), 50_00) is Standing.BELOW
-    assert standing(make.Indicator(minimum=60_00, **below), 50_00) is Standing.MISSED
-    assert standing(make.Indicator(minimum=40_00, **below), 50_00) is Standing.REACHED
+    assert indicator_status(make.Indicator(**below), 50_00) is IndicatorStatus.BELOW
+    assert indicator_status(make.Indicator(minimum=60_00, **below), 50_00) is IndicatorStatus.MISSED
+    assert (
+        indicator_status(make.Indicator(minimum=40_00, **below), 50_00) is IndicatorStatus.REACHED
+    )
 
 
 def test_minimums_stay_once_the_cluster_was_assessed_by_them(app, session, browser, make):

@@ -8,7 +8,7 @@ from sqlalchemy import select, text
 
 from portal.extensions import db
 from portal.models import AuditEvent, Base, OutgoingMail
-from portal.web.requestlog import Lines
+from portal.web.requestlog import JsonFormatter
 from tests.feature.members.factors.conftest import NOON, code_at, enter
 
 
@@ -17,7 +17,7 @@ def log(monkeypatch):
     """Everything that the portal says meanwhile."""
     said = io.StringIO()
     handler = logging.StreamHandler(said)
-    handler.setFormatter(Lines())
+    handler.setFormatter(JsonFormatter())
     for name in ("portal", "portal.requests", "portal.jobs"):
         monkeypatch.setattr(logging.getLogger(name), "handlers", [handler])
         monkeypatch.setattr(logging.getLogger(name), "level", logging.INFO)
