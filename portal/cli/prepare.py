@@ -19,7 +19,7 @@ from portal.members.accounts import one_time_codes
 from portal.models import AuthenticatorApp, Cluster, Person
 from portal.platform.demo import DOMAIN
 from portal.search import index
-from portal.web import compressed, statics
+from portal.web import static_compression, statics
 
 SIGN_INS = {
     "founder": "a young company that applies and reports",
@@ -47,7 +47,7 @@ def prepare() -> None:
 def make_ready(settings: Settings) -> str:
     """Do all that the first page needs, and return what to tell whoever started the portal."""
     check_port(settings.host, settings.port)
-    compressed.make(statics.worth_compressing(), settings.instance / "compressed")
+    static_compression.make(statics.worth_compressing(), settings.instance / "compressed")
     fill(settings)
     return welcome(settings)
 

@@ -290,7 +290,7 @@ from portal.models.members.renewals import (
     RenewalState as RenewalState,
     RenewalVerdict as RenewalVerdict,
 )
-from portal.models.members.unsent import (
+from portal.models.members.unsent_forms import (
     UnsentForm as UnsentForm,
 )
 from portal.models.members.visibility import (

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from markupsafe import Markup
 
 from portal.platform.language import OtherLanguage, written_in
-from portal.web.pasted import as_markdown
+from portal.web.pasted_text import as_markdown
 
 if TYPE_CHECKING:
     from markdown_it import MarkdownIt

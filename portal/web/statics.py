@@ -14,7 +14,7 @@ from flask import Flask, current_app
 from whitenoise import WhiteNoise
 from whitenoise.responders import MissingFileError, StaticFile
 
-from portal.web import compressed
+from portal.web import static_compression
 
 OURS = Path(__file__).parent.parent / "static"
 BOOTSTRAP = Path(str(resources("flask_bootstrap"))) / "static" / "bootstrap5" / "css"
@@ -41,7 +41,7 @@ class Statics(WhiteNoise):  # type: ignore[misc]  # no type hints
         self.add_mime_headers(headers, path, url)
         self.add_cache_headers(headers, path, url)
         headers["X-Content-Type-Options"] = "nosniff"
-        encodings = compressed.places(Path(path), self.compressed)
+        encodings = static_compression.places(Path(path), self.compressed)
         return StaticFile(path, headers.items(), encodings=encodings)
 
     def __call__(self, environ: WSGIEnvironment, start_response: Start) -> Iterable[bytes]:

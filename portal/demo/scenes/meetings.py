@@ -18,7 +18,7 @@ from portal.governance.meetings.service import (
     meetings,
     minutes,
     resolutions,
-    written,
+    written_procedures,
 )
 from portal.models import (
     AgendaItem,
@@ -161,21 +161,25 @@ def propose_in_writing(demo: Demo, entry: Entry, *, now: datetime) -> None:
         title=title_in_both(entry), text=text_in_both(entry, "proposal"),
         outcome=ResolutionOutcome.ADOPTED, audience=GovernanceAudience.MEMBERS,
     )  # fmt: skip
-    proposal = written.Proposal(
+    proposal = written_procedures.Proposal(
         words=words,
         reasons=text_in_both(entry, "text"),
         closes_at=demo.calendar.at(entry["closes"]),
     )
     actor = demo.actor(OFFICE, now=now)
-    procedure = written.propose(
+    procedure = written_procedures.propose(
         demo.bodies["board"], proposal, key=uuid7(), paper=None, actor=actor, now=now
     )
     for choice in (WrittenChoice.YES, WrittenChoice.NO):
         for name in entry[choice.value]:
-            written.answer(procedure, choice, comment="", actor=demo.actor(name, now=now), now=now)
+            written_procedures.answer(
+                procedure, choice, comment="", actor=demo.actor(name, now=now), now=now
+            )
 
 
 def close_procedure(demo: Demo, entry: Entry, *, now: datetime) -> None:
     """Count the answers."""
     procedure = one(WrittenProcedure, title=title_in_both(entry))
-    written.close(procedure, replaces_id=None, actor=demo.actor(OFFICE, now=now), now=now)
+    written_procedures.close(
+        procedure, replaces_id=None, actor=demo.actor(OFFICE, now=now), now=now
+    )

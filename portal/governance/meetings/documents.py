@@ -11,7 +11,7 @@ from portal.platform import cluster, language
 from portal.platform.documents import write_pdf
 from portal.platform.language import localized_text, translate
 from portal.web.markdown import reader
-from portal.web.pasted import as_markdown
+from portal.web.pasted_text import as_markdown
 
 HIDDEN = N_("You stepped out of this item. Its minutes are not for you.")
 

@@ -7,7 +7,7 @@ from portal.core import clock
 from portal.extensions import db
 from portal.governance.meetings import rules
 from portal.governance.meetings.queries import approval
-from portal.governance.meetings.service import letters, meetings, minutes, written
+from portal.governance.meetings.service import letters, meetings, minutes, written_procedures
 from portal.models import BodyMeeting, BodySeat
 from portal.platform import jobs
 from portal.platform.database import transaction
@@ -18,7 +18,7 @@ from portal.platform.locks import lock
 def close_written_procedures() -> None:
     """Count the answers to proposals whose time is over."""
     with transaction():
-        written.close_due(now=clock.now())
+        written_procedures.close_due(now=clock.now())
 
 
 @jobs.job("body_meetings.freeze_counts", every=timedelta(days=1))

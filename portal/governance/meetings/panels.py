@@ -5,7 +5,7 @@ from datetime import datetime
 from portal.core.hooks import hook_into
 from portal.governance.bodies.panels import OF_BODY
 from portal.governance.meetings import policy
-from portal.governance.meetings.queries import meetings, resolutions, written
+from portal.governance.meetings.queries import meetings, resolutions, written_procedures
 from portal.models import Actor, AgendaItem, Body, WrittenProcedure
 from portal.web import files
 from portal.web.panels import Panel
@@ -15,7 +15,7 @@ def init_app() -> None:
     """Put meetings and resolutions on the pages of bodies, and let papers be read."""
     hook_into(OF_BODY, of_body)
     files.OWNERS[AgendaItem.__tablename__] = meetings.may_see_papers
-    files.OWNERS[WrittenProcedure.__tablename__] = written.may_see_papers
+    files.OWNERS[WrittenProcedure.__tablename__] = written_procedures.may_see_papers
 
 
 def of_body(body: Body, *, actor: Actor | None, now: datetime) -> Panel | None:

@@ -8,12 +8,12 @@ from portal.members.privacy import jobs
 from portal.members.privacy.audit_actions import PrivacyAction
 from portal.members.privacy.personal_data import registry
 from portal.members.privacy.queries.requests import owns_copy
-from portal.members.privacy.views import own, staff
+from portal.members.privacy.views import own_data, staff
 from portal.platform import audit
 from portal.web import files
 from portal.web.panels import AdminEntry
 
-__all__ = ["ENTRIES", "init_app", "jobs", "own", "staff"]
+__all__ = ["ENTRIES", "init_app", "jobs", "own_data", "staff"]
 
 ENTRIES = (
     AdminEntry(
@@ -38,4 +38,4 @@ def init_app() -> None:
     audit.learn(PrivacyAction)
     registry.init_app()
     files.OWNERS["personal_export"] = owns_copy
-    hook_into(sign_in.DETOURS, own.what_is_new)
+    hook_into(sign_in.DETOURS, own_data.what_is_new)

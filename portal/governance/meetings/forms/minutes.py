@@ -25,7 +25,7 @@ from portal.governance.meetings.forms.fields import (
     title_field,
     words_field,
 )
-from portal.governance.meetings.forms.written import VOTES
+from portal.governance.meetings.forms.written_procedures import VOTES
 from portal.governance.meetings.queries import resolutions as queries
 from portal.governance.meetings.queries.members import ItemVotes, votes_on
 from portal.governance.meetings.service.resolutions import (

@@ -15,7 +15,7 @@ from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries.members import count_electorate
 from portal.governance.meetings.service.letters import call as call_people
 from portal.governance.meetings.service.letters import release_deputies, write_to_people
-from portal.governance.meetings.service.written import ask_newcomer
+from portal.governance.meetings.service.written_procedures import ask_newcomer
 from portal.governance.meetings.workflow import MEETING
 from portal.models import (
     Actor,

@@ -6,7 +6,7 @@ from portal.governance.meetings.views import (
     meetings,
     minutes,
     resolutions,
-    written,
+    written_procedures,
 )
 
-__all__ = ["attendance", "items", "meetings", "minutes", "resolutions", "written"]
+__all__ = ["attendance", "items", "meetings", "minutes", "resolutions", "written_procedures"]

@@ -18,7 +18,7 @@ from portal.governance.meetings.forms.meetings import (
 from portal.governance.meetings.queries import approval
 from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries import members as member_queries
-from portal.governance.meetings.queries import written as written_queries
+from portal.governance.meetings.queries import written_procedures as written_queries
 from portal.governance.meetings.service import meetings as service
 from portal.governance.meetings.workflow import MEETING
 from portal.models import Body, BodyMeeting

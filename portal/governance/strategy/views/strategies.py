@@ -16,7 +16,7 @@ from portal.governance.strategy.forms.strategies import (
     NewStrategyForm,
 )
 from portal.governance.strategy.queries import strategies as queries
-from portal.governance.strategy.service import mistakes
+from portal.governance.strategy.service import adoption_reversal
 from portal.governance.strategy.service import strategies as service
 from portal.governance.strategy.workflow import STRATEGY
 from portal.models import GovernanceAudience, Strategy, StrategyReview
@@ -169,7 +169,7 @@ def take_back_adoption(strategy: Strategy, form: MistakeForm) -> ResponseReturnV
         former = queries.last_replaced()
         return form.page("governance/strategy/mistake.html", strategy=strategy, former=former)
     reason, actor = form.reason.data or "", current_actor()
-    mistakes.take_back_adoption(strategy, reason, actor=actor, now=request_time())
+    adoption_reversal.take_back_adoption(strategy, reason, actor=actor, now=request_time())
     flash(_("It is a draft again, and only staff see it until you let it be read."), "good")
     return back_to(strategy)
 

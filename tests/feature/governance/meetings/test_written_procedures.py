@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.core import clock
-from portal.governance.meetings.queries import written as queries
+from portal.governance.meetings.queries import written_procedures as queries
 from portal.models import BodySeat, PersonState, Resolution, WrittenProcedure, WrittenState
 from portal.platform import jobs
 from tests.factories.base import days

@@ -13,8 +13,8 @@ from portal.extensions import db
 from portal.governance.letters import recipients_among
 from portal.governance.meetings import policy, rules
 from portal.governance.meetings.audit_actions import ResolutionAction
-from portal.governance.meetings.mails import written as letters
-from portal.governance.meetings.queries import written as queries
+from portal.governance.meetings.mails import written_procedures as letters
+from portal.governance.meetings.queries import written_procedures as queries
 from portal.governance.meetings.queries.resolutions import people_who_left
 from portal.governance.meetings.service.resolutions import (
     ResolutionWords,

@@ -8,11 +8,11 @@ from portal.governance.blueprint import bp
 from portal.governance.meetings import policy, rules
 from portal.governance.meetings.forms.meetings import CancelForm
 from portal.governance.meetings.forms.replacement import ReplacedForm
-from portal.governance.meetings.forms.written import AnswerForm, ProposalForm
+from portal.governance.meetings.forms.written_procedures import AnswerForm, ProposalForm
 from portal.governance.meetings.queries import meetings as meeting_queries
-from portal.governance.meetings.queries import written as queries
+from portal.governance.meetings.queries import written_procedures as queries
 from portal.governance.meetings.queries.resolutions import is_readable
-from portal.governance.meetings.service import written as service
+from portal.governance.meetings.service import written_procedures as service
 from portal.models import Body, WrittenAnswer, WrittenChoice, WrittenProcedure, WrittenState
 from portal.web.access import allows, current_actor, request_time, sees
 

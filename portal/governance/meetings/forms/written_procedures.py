@@ -17,9 +17,9 @@ from portal.governance.meetings.forms.fields import (
     words_field,
 )
 from portal.governance.meetings.forms.replacement import ReplacementMixin
-from portal.governance.meetings.queries import written as queries
+from portal.governance.meetings.queries import written_procedures as queries
 from portal.governance.meetings.service.resolutions import ResolutionWords
-from portal.governance.meetings.service.written import Proposal
+from portal.governance.meetings.service.written_procedures import Proposal
 from portal.models import Body, ResolutionOutcome, WrittenChoice, WrittenProcedure
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.fields import NewKey

@@ -6,7 +6,7 @@ import brotli
 import pytest
 from werkzeug.test import Client
 
-from portal.web import compressed
+from portal.web import static_compression
 from portal.web.statics import Statics
 
 STYLE = "body { margin: 0 }\n" * 200
@@ -37,7 +37,7 @@ def nothing_else(environ, start_response):
 
 
 def make(place):
-    compressed.make((place / "static").iterdir(), place / "compressed")
+    static_compression.make((place / "static").iterdir(), place / "compressed")
 
 
 def test_a_browser_gets_the_smallest_copy_that_it_can_read(place, visit):
