@@ -13,7 +13,7 @@ from portal.aid.wording import translated_text
 from portal.core.slugs import distinct, slug
 from portal.core.wording import N_
 from portal.extensions import db
-from portal.models import Actor, AidScheme, Organisation
+from portal.models import Actor, AidScheme, Organisation, ResultRow
 from portal.platform import audit, cluster
 from portal.platform.audit import About
 from portal.platform.cluster import today
@@ -44,7 +44,7 @@ FIRST: Mapping[str, Mapping[str, Any]] = {
 HEADINGS = (
     N_("Organisation number"), N_("Organisation"), N_("Who gave it"), N_("Granted on"), N_("Euro"),
     N_("Kroner"), N_("Instrument"), N_("Legal basis"), N_("For what"), N_("Register by"),
-    N_("Industry code (NACE)"),
+    N_("Industry code (NACE)"), N_("To correct: euro in the register now"),
 )  # fmt: skip
 
 
@@ -103,14 +103,15 @@ def enter_rate(rate: Decimal, *, source: str, now: datetime) -> None:
     store_rate("EUR", today(now=now), rate, source=source, now=now)
 
 
-def register_rows(grants: Iterable[Any]) -> Sequence[Sequence[object]]:
+def register_rows(grants: Iterable[ResultRow]) -> Sequence[Sequence[object]]:
     """Return what the public register wants of each grant, under its headings."""
     grant, profile = translate(N_("Direct grant")), cluster.profile()
     giver = profile.name if profile else ""
     rows = [
         (row.number or "", row.display_name, giver, row.granted_on, row.cents / 100,
          row.amount / 100, grant, localized_text(row, "basis"), translated_text(row, "purpose"),
-         row.register_due_on, row.industry_code)
+         row.register_due_on, row.industry_code,
+         row.registered_cents / 100 if row.registered_cents else None)
         for row in grants
     ]  # fmt: skip
     return [[translate(heading) for heading in HEADINGS], *rows]
