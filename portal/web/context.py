@@ -8,6 +8,7 @@ from html import unescape
 from flask import Flask, current_app, has_request_context, request
 from flask_babel import ngettext
 from jinja2 import Environment, pass_environment
+from jinja2.utils import urlize
 from markupsafe import Markup, escape
 
 from portal.core.numbers import in_threes
@@ -43,6 +44,7 @@ def init_app(app: Flask) -> None:
         number=language.number,
         in_threes=in_threes,
         breakable_address=breakable_address,
+        meeting_place=meeting_place,
         ago=ago,
         left=time_left,
         soon=is_soon,
@@ -126,6 +128,11 @@ def days_until(value: datetime) -> int:
 def is_soon(value: datetime) -> bool:
     """Tell whether a moment is near enough to be shown as a warning about time."""
     return timedelta(0) < value - request_time() < SOON
+
+
+def meeting_place(place: str) -> Markup:
+    """Write a room, or a link to join: such links are long, so their beginning stands for them."""
+    return Markup(urlize(place, trim_url_limit=28, rel="noreferrer"))  # noqa: S704 - it escapes
 
 
 def breakable_address(address: str) -> Markup:

@@ -82,6 +82,19 @@ def test_the_calendar_has_a_long_link_to_join_and_the_way_to_the_page(
     assert (event["LOCATION"], event["DESCRIPTION"]) == (link, event["URL"])
 
 
+def test_a_link_to_join_is_pressed_on_the_page_and_the_rest_stays_text(
+    browser, session, team, cohort
+):
+    link = f"https://meet.example/{'0' * 200}?a=1&b=2"
+    browser.sign_in(team)
+    answers = ANSWERS | {"place": f"<b>Loft</b> or {link}"}
+    browser.fill("programmes.plan_cohort_session", answers, id=cohort.id)
+    id = session.scalars(select(CohortSession.id)).one()
+    lead = browser.get("programmes.cohort_session", id=id).select_one(".lead")
+    assert lead.a["href"] == link
+    assert lead.text.endswith("<b>Loft</b> or https://meet.example/0000000...")
+
+
 def test_nobody_is_said_to_be_told_or_ticked_where_no_company_is(
     browser, session, make, team, cohort
 ):
