@@ -234,7 +234,7 @@ def begin_ready(cohort: Cohort, *, actor: Actor, now: datetime) -> tuple[int, in
         if not rules.without_signature(each, now=now)
         and all(item.done for item in start_items(each))
     ]
-    for each in ready:
+    for each in sorted(ready, key=lambda each: each.id):  # the order of locks
         move(each, "begin", actor=actor, now=now)
     return len(ready), len(new) - len(ready)
 

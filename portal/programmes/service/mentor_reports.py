@@ -17,7 +17,7 @@ from portal.programmes.queries.mentor_people import (
 )
 from portal.programmes.rules.mentor_sessions import agreed_points, effective_outcome, is_confirmed
 from portal.programmes.service import milestones
-from portal.programmes.service.locks import lock
+from portal.programmes.service.locks import lock, require_in_cohort
 from portal.programmes.service.mentor_sessions import record
 from portal.programmes.service.milestones import MilestoneWords
 from portal.programmes.service.permissions import require
@@ -132,6 +132,7 @@ def plan_agreed(session: MentorSession, due_on: date, *, actor: Actor, now: date
         raise Refused(PLANNED)
     if participation is None or session.state is not SessionState.HELD or not points:
         raise Refused(NOTHING_AGREED)
+    require_in_cohort(participation)
     for point in points:
         words = MilestoneWords(title=point, due_on=due_on)
         milestones.add(participation, words, actor=actor, now=now)

@@ -29,7 +29,7 @@ from portal.programmes.queries.mentor_people import people_of_session
 from portal.programmes.queries.organisations import lock_organisation
 from portal.programmes.rules import cohorts as cohort_rules
 from portal.programmes.rules.mentor_sessions import MOST_AT_ONCE, OfficeHours, overlaps
-from portal.programmes.service.locks import lock
+from portal.programmes.service.locks import lock, require_in_cohort
 from portal.programmes.service.permissions import require
 from portal.programmes.workflow import MENTOR_SESSION
 
@@ -124,6 +124,7 @@ def book(
     if policy.holds(actor, session):
         raise Refused(OWN)
     lock_organisation(participation.organisation_id)
+    require_in_cohort(participation)
     lock(session)
     if policy.comes(actor, session):
         raise Refused(BOOKED)
@@ -148,6 +149,7 @@ def why_not_planned(mentoring: Mentoring) -> Sentence | None:
 def plan(mentoring: Mentoring, when: Appointment, *, actor: Actor, now: datetime) -> MentorSession:
     """Plan a time with a company that a mentor follows, or write down one that they had lately."""
     require(policy.plans_hours(actor, mentoring))
+    lock(mentoring.participation, shared=True)
     lock(mentoring.mentor)
     lock(mentoring)
     if reason := why_not_planned(mentoring):

@@ -19,10 +19,9 @@ from portal.programmes.queries import mentorings as queries
 from portal.programmes.queries import mentors as mentor_queries
 from portal.programmes.queries.cohorts import company_to_notify
 from portal.programmes.queries.mentor_people import mentor_to_notify
-from portal.programmes.rules import cohorts as cohort_rules
 from portal.programmes.rules import mentors as rules
 from portal.programmes.service import mentor_sessions
-from portal.programmes.service.locks import lock
+from portal.programmes.service.locks import lock, require_in_cohort
 from portal.programmes.service.permissions import require
 
 NOT_FOR_THEM = Sentence(
@@ -57,8 +56,7 @@ def agree(
 ) -> Mentoring:
     """Give a company its mentor, and tell both."""
     require(policy.guides(actor, participation))
-    if reason := cohort_rules.not_in_cohort(participation):
-        raise Refused(reason)
+    require_in_cohort(participation)
     mentor = lock_mentor(mentor_id, participation, now=now)
     require_free_hours(mentor, terms, first=today(now=now), last=participation.cohort.ends_on)
     mentoring = Mentoring(
@@ -119,6 +117,7 @@ def change(
 
 def end(mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
     """End a mentoring, cancel its booked sessions, and notify both sides."""
+    lock(mentoring.mentor)
     lock(mentoring)
     if mentoring.ended_on is not None:
         raise Refused(OVER)
@@ -147,7 +146,8 @@ def end_all_of_mentor(mentor: Mentor, *, actor: Actor, now: datetime) -> None:
 
 def end_all_of_company(participation: Participation, *, actor: Actor, now: datetime) -> None:
     """Let no mentor follow or meet a company any more, whose part in the cohort is over."""
-    for mentoring in queries.open_mentorings(Mentoring.participation_id == participation.id):
+    theirs = queries.open_mentorings(Mentoring.participation_id == participation.id)
+    for mentoring in sorted(theirs, key=lambda each: each.mentor_id):  # the order of locks
         end(mentoring, actor=actor, now=now)
     mentor_sessions.cancel_all_of_company(participation, actor=actor, now=now)
 

@@ -17,9 +17,9 @@ from portal.programmes.audit_actions import ProgrammeAction
 from portal.programmes.mails import cohorts as letters
 from portal.programmes.queries import milestone_templates as queries
 from portal.programmes.queries.cohort_companies import chosen_companies, people_to_notify
-from portal.programmes.queries.cohorts import lock_cohort
 from portal.programmes.queries.programmes import lock_programme
 from portal.programmes.service import milestones
+from portal.programmes.service.locks import lock
 from portal.programmes.service.milestones import MilestoneWords
 
 PAST = N_("“%(title)s” would be due on %(day)s, which is past. Write another day for it.")
@@ -108,8 +108,9 @@ def give(
     if not policy.runs(actor, cohort):
         raise NotAllowed
     words = {each.title: words_in(cohort, each, due_on=due_on, now=now) for each in templates}
-    lock_cohort(cohort.id)
     companies = chosen_companies(cohort, ids, actor=actor)
+    for company in sorted(companies, key=lambda each: each.id):
+        lock(company)
     people = people_to_notify(companies, now=now)
     have_it = {title: queries.with_milestone(title, companies) for title in words}
     number = 0

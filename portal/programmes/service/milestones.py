@@ -196,6 +196,7 @@ def judge(
 
 def judge_again(milestone: Milestone, *, actor: Actor, now: datetime) -> None:
     """Take back that a milestone is achieved. The company hears what comes of it then."""
+    lock(milestone.participation)
     with db.session.no_autoflush:  # constraints hold only after all changes
         step = make_move("judge_again", milestone, actor=actor, now=now)
         milestone.assessed_at = milestone.assessed_by_id = None
