@@ -334,6 +334,7 @@ def close(follow_up: FollowUp, move: str, *, actor: Actor, now: datetime) -> Non
 
 def reopen(follow_up: FollowUp, *, actor: Actor, now: datetime) -> None:
     """Say that something is to be done after all, while its resolution holds."""
+    lock(follow_up.resolution)
     lock(follow_up)
     if reason := why_not_in_force(follow_up.resolution):
         raise Refused(reason)

@@ -268,15 +268,20 @@ def take_back(strategy: Strategy, *, actor: Actor, now: datetime) -> None:
     audit.record(StrategyAuditAction.TAKEN_BACK, strategy, actor=actor, now=now, about=about)
 
 
+def require_aims(strategy: Strategy) -> None:
+    """Lock a version, and refuse one that has no aims by now."""
+    lock(strategy)
+    db.session.expire(strategy, ["aims"])
+    if not strategy.aims:
+        raise Refused(EMPTY)
+
+
 def adopt(strategy: Strategy, resolution: Resolution, *, actor: Actor, now: datetime) -> None:
     """Enter which resolution adopted a version: it is in force, and its words stay.
 
     Of the version in force that puts right which one it was.
     """
-    lock(strategy)
-    db.session.expire(strategy, ["aims"])
-    if not strategy.aims:
-        raise Refused(EMPTY)
+    require_aims(strategy)
     lock(resolution)
     if resolution.id not in {each.id for each in queries.resolutions(strategy, actor=actor)}:
         raise Mistake("resolution_id", NOT_ABOUT_IT)
@@ -296,8 +301,7 @@ def adopt_first(
     strategy: Strategy, body: Body, decided_on: date, *, actor: Actor, now: datetime
 ) -> None:
     """Enter the strategy that a body adopted before the portal knew any, with its resolution."""
-    if not strategy.aims:
-        raise Refused(EMPTY)
+    require_aims(strategy)
     if queries.strategy_in_force(actor=actor):
         raise Refused(NOT_THE_FIRST)
     if decided_on > rules.local_day(now=now):

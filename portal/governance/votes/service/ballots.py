@@ -135,6 +135,7 @@ def lock(ballot: Ballot, *, shared: bool = False) -> None:
 def schedule(ballot: Ballot, *, actor: Actor, now: datetime) -> None:
     """Announce a vote to members. It opens by itself."""
     lock(ballot)
+    db.session.expire(ballot)  # its terms and candidates may have changed since they were read
     if ballot.replaces and (reason := why_not_in_force(ballot.replaces)):
         raise Refused(reason)
     step = BALLOT.make("schedule", ballot, actor=actor, now=now)

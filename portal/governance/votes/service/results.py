@@ -10,6 +10,7 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.rules import SeatPeriod, last_day_of_term, takes_room
 from portal.governance.bodies.service import seats
+from portal.governance.bodies.service.bodies import require_present
 from portal.governance.meetings.service.resolutions import choose_replaced, next_number, replace
 from portal.governance.votes import policy
 from portal.governance.votes.audit_actions import BallotAction
@@ -279,6 +280,7 @@ def follow_earlier(option: BallotOption, body: Body, *, actor: Actor, now: datet
     first, role = language.day_of(now, language.zone()), SeatRole.MEMBER
     stood_for, person = option.organisation, present(option.person)
     organisation_id = (stood_for.merged_into_id or stood_for.id) if stood_for else None
+    require_present(body)  # locked before its seats, as by whoever ends one
     current_seats = queries.live_seats(body.id, person.id, now=now)
     for earlier in current_seats:
         if takes_room(earlier):

@@ -1,0 +1,162 @@
+"""One ends, announces or adopts something while another changes what belongs to it."""
+
+import pytest
+from sqlalchemy import inspect
+
+from portal.core import clock
+from portal.core.errors import Refused
+from portal.extensions import db
+from portal.governance.bodies.service import seats
+from portal.governance.meetings.service import resolutions
+from portal.governance.strategy.service import strategies
+from portal.governance.votes.queries import ballots as ballot_queries
+from portal.governance.votes.service import ballots, candidates, results
+from portal.models import GovernanceAudience, Resolution, ResolutionOutcome
+from portal.models.base import Row
+from portal.platform import audit
+from portal.platform.database import transaction
+from portal.programmes.service import (
+    cohorts,
+    mentor_reports,
+    mentor_sessions,
+    mentorings,
+    milestone_templates,
+    milestones,
+)
+from tests.factories.base import days
+from tests.races.concurrency import load_actor
+from tests.support.overlaps import meanwhile
+
+pytestmark = pytest.mark.on_postgresql
+
+
+def deed(person, function, *given, **more):
+    """Return a call of a service in a transaction of its own, which loads its rows anew."""
+
+    def load(each):
+        return (
+            db.session.get_one(type(each), inspect(each).identity)
+            if isinstance(each, Row)
+            else each
+        )
+
+    @transaction()
+    def run() -> None:
+        actor = load_actor(load(person).id)
+        function(*map(load, given), **more, actor=actor, now=clock.now())
+
+    return run
+
+
+@pytest.fixture
+def overlap(app, session):
+    """Do a deed, and another when the first has taken a step."""
+
+    def run(first, second, *, after) -> None:
+        session.commit()
+        with app.app_context(), meanwhile(app, second, after=after):
+            first()
+
+    return run
+
+
+@pytest.fixture
+def staff(make):
+    return make.staff("administrator")
+
+
+@pytest.fixture
+def place(make):
+    return make.Participation(cohort=make.Cohort(ends_on=days(90).date(), held=1), state="active")
+
+
+@pytest.mark.parametrize("name", ["book", "agree", "plan", "plan_agreed", "judge_again", "give"])
+def test_nothing_begins_for_a_company_that_leaves(overlap, make, staff, place, name):
+    founder = make.colleague(place.organisation, "administrator")
+    mentoring = make.Mentoring(participation=place)
+    hour = make.MentorSession(is_office_hour=True)
+    held = make.MentorSession(participation=place, state="held", starts_at=days(-2), agreed="Call")
+    reached = make.Milestone(
+        participation=place, state="achieved", assessed_at=days(-1), assessed_by_id=staff.id
+    )
+    when = mentor_sessions.Appointment(starts_at=days(8), minutes=60)
+    terms, day = mentorings.Terms(goal="A customer", hours=1), days(9).date()
+
+    def give(template, cohort, **by) -> None:
+        milestone_templates.give([template], cohort, None, due_on=day, **by)
+
+    second = {
+        "book": deed(founder, mentor_sessions.book, hour, place.id, topic="Prices"),
+        "agree": deed(staff, mentorings.agree, place, hour.mentor.id, terms),
+        "plan": deed(mentoring.mentor.person, mentor_sessions.plan, mentoring, when),
+        "plan_agreed": deed(founder, mentor_reports.plan_agreed, held, day),
+        "judge_again": deed(staff, milestones.judge_again, reached),
+        "give": deed(staff, give, make.MilestoneTemplate(), place.cohort),
+    }[name]
+    with pytest.raises(Refused):
+        overlap(deed(staff, cohorts.leave, place, reason="Sold."), second, after=(cohorts, "lock"))
+    assert place.state == "left_early"
+
+
+def test_no_time_is_planned_for_a_mentoring_that_ends(overlap, make, staff, place):
+    mentoring = make.Mentoring(participation=place)
+    booked = make.MentorSession(booked=True, participation=place, mentor=mentoring.mentor)
+    when = mentor_sessions.Appointment(starts_at=days(8), minutes=60)
+    plan = deed(mentoring.mentor.person, mentor_sessions.plan, mentoring, when)
+    with pytest.raises(Refused):
+        overlap(deed(staff, mentorings.end, mentoring), plan, after=(mentorings, "lock"))
+    assert booked.state == "cancelled"
+
+
+def test_no_task_is_opened_again_for_a_resolution_that_is_replaced(overlap, make, staff):
+    task = make.FollowUp(state="done", closed_at=days(-1))
+    old = task.resolution
+    words = resolutions.ResolutionWords(
+        title="Budget", text="Another budget.", outcome=ResolutionOutcome.ADOPTED,
+        audience=GovernanceAudience.MEMBERS,
+    )  # fmt: skip
+
+    def replace(old, **by) -> None:
+        resolutions.write(
+            Resolution(decided_on=days(0).date()), old.body, words, replaces=old, **by
+        )
+
+    reopen = deed(staff, resolutions.reopen, task)
+    with pytest.raises(Refused):
+        overlap(deed(staff, replace, old), reopen, after=(resolutions, "next_number"))
+    assert task.state == "done"
+
+
+def test_no_election_is_announced_whose_last_candidate_goes(overlap, make, staff):
+    election = make.Ballot(kind="election", seats_body=make.Body(), opens_at=days(1))
+    last = make.BallotOption(ballot=election, answer="candidate", person=make.Person())
+
+    def announce(id, *, actor, now) -> None:
+        ballots.schedule(ballot_queries.ballot(id, actor=actor), actor=actor, now=now)
+
+    remove = deed(staff, candidates.remove_candidate, last)
+    with pytest.raises(Refused):
+        overlap(remove, deed(staff, announce, election.id), after=(audit, "record"))
+    assert election.state == "draft"
+
+
+def test_somebody_is_elected_again_while_their_seat_is_ended(overlap, make, staff):
+    seat = make.BodySeat()
+    election = make.Ballot(
+        kind="election", seats_body=seat.body, state="closed", secret=True, opens_at=days(-3),
+        closes_at=days(-1), total_votes=3, used_votes=3, first_certified_at=days(0),
+        first_certified_by_id=make.staff("administrator").id,
+    )  # fmt: skip
+    make.BallotOption(ballot=election, answer="candidate", person=seat.person, votes=3)
+    certify = deed(staff, results.certify, election)
+    overlap(deed(staff, seats.end_seat, seat), certify, after=(seats, "require_present"))
+    assert (seat.reason, election.state) == (seats.ENDED, "certified")
+
+
+def test_no_first_strategy_is_adopted_whose_last_aim_goes(overlap, make, staff):
+    draft = make.Strategy(state="draft", resolution=None)
+    remove = deed(staff, strategies.remove_aim, make.StrategyAim(strategy=draft))
+    adopt = deed(staff, strategies.adopt_first, draft, make.Body(), days(-3).date())
+    with pytest.raises(Refused):
+        overlap(remove, adopt, after=(strategies, "lock"))
+    assert draft.state == "draft"
