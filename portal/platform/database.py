@@ -116,14 +116,16 @@ def begin(*, writing: bool) -> None:
     db.session.connection(execution_options={"writing": writing})
 
 
-def lock_by_name(name: str) -> None:
+def lock_by_name(name: str, *, shared: bool = False) -> None:
     """Wait until no other transaction under this name is left. On SQLite all writers do.
 
-    Call it before anything else is locked, so that whoever waits here holds up nobody.
+    Call it before any row is locked, so that whoever waits here holds up nobody. Those who
+    `shared` the name do not wait for one another.
     """
     if db.engine.dialect.name == "postgresql":
         number = int.from_bytes(sha256(name.encode()).digest()[:8], "big", signed=True)
-        db.session.execute(select(func.pg_advisory_xact_lock(literal(number, BigInteger))))
+        lock = func.pg_advisory_xact_lock_shared if shared else func.pg_advisory_xact_lock
+        db.session.execute(select(lock(literal(number, BigInteger))))
 
 
 def read_columns(

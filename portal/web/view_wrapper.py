@@ -12,6 +12,7 @@ from portal.extensions import db
 from portal.platform import outages
 from portal.platform.auth.who import find_actor, forget_rights, touch
 from portal.platform.database import begin, lock_by_name
+from portal.platform.locks import lock_account
 from portal.web import confirmation, form_rates, unsent_forms
 from portal.web.forms.form import Form
 from portal.web.forms.uploads import discard_files, store_files
@@ -125,6 +126,7 @@ class Visit:
 
     def write(self) -> Response:
         """Do the deed and keep it; a mistake that only the deed could find goes to its field."""
+        actor = find_actor()
         forget_rights()
         db.session.rollback()
         try:
@@ -133,6 +135,8 @@ class Visit:
             begin(writing=True)
             if token := request.form.get("csrf_token"):  # a double click's second half waits here
                 lock_by_name(request.path + token)
+            if actor:
+                lock_account(actor.id, shared=True)
             subjects = self.again(*self.seen) if self.again else self.enter(**self.address)
             response = self.answer(subjects)
             if response.status_code < 400:

@@ -21,6 +21,7 @@ from portal.models.members.merges import Mergeable
 from portal.platform import audit
 from portal.platform.approvals import still_counts
 from portal.platform.audit import About
+from portal.platform.locks import lock_account
 
 SAME = Sentence(N_("This is the same one. Choose the other."))
 WAITS = Sentence(N_("One of the two waits for another merge already. Decide that first."))
@@ -82,6 +83,8 @@ def approve(row: MergeRecord, *, actor: Actor, now: datetime) -> bool:
     if policy.concerns(actor, row):
         raise NotAllowed(YOURS)
     survivor, duplicate = row.kept, row.lost
+    if row.of_people:
+        lock_account(duplicate.id)
     lock_rows(survivor.id, duplicate.id)
     for each in (row, survivor, duplicate):
         db.session.refresh(each)

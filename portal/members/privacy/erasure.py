@@ -38,7 +38,8 @@ from portal.models.base import Moment
 from portal.platform import audit, jobs, mail, personal_data, signals
 from portal.platform.approvals import still_counts
 from portal.platform.audit import About
-from portal.platform.auth.sessions import end_sessions, lock_sessions
+from portal.platform.auth.sessions import end_sessions
+from portal.platform.locks import lock_account
 from portal.platform.personal_data import DataSubject
 
 FORGET = "members.forget_words"
@@ -79,7 +80,7 @@ def erase(row: PrivacyRequest, answer: str, *, actor: Actor, now: datetime) -> b
     if waits and not still_counts(row.checked_by_id, policy.handles, row, now=now):
         check_anew(row, actor=actor, now=now)
         return False
-    lock_sessions(row.person_id)
+    lock_account(row.person_id)
     for place in requests.live_affiliations(row.person_id):
         affiliations.lock(place.organisation_id)  # before the person, as when a role is given
     person = db.session.get_one(Person, row.person_id, with_for_update=True)

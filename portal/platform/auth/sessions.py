@@ -113,14 +113,6 @@ def replace_in_browser(token: str) -> None:
     forget_rights()
 
 
-def lock_sessions(person_id: UUID) -> None:
-    """Wait for what somebody's browsers are saving, and let them begin nothing more meanwhile.
-
-    Call it before anything else is locked: their deeds lock the session first.
-    """
-    db.session.execute(select(LoginSession.id).filter_by(person_id=person_id).with_for_update())
-
-
 def end_sessions(person_id: UUID, *, now: datetime, reason: str, but: UUID | None = None) -> int:
     """End every session of a person, perhaps but one, at once. Return how many ended."""
     live = update(LoginSession).where(

@@ -15,7 +15,7 @@ from portal.extensions import login
 from portal.models import Actor, LoginSession, Person, PersonState, ResultRow, StaffRole, Standing
 from portal.platform import cluster, tokens
 from portal.platform.auth.roles import Roles, read_roles
-from portal.platform.database import is_writing, read_columns, separate_transaction
+from portal.platform.database import read_columns, separate_transaction
 from portal.platform.outages import UNAVAILABLE
 
 #: A session ends after this long without a page.
@@ -75,15 +75,13 @@ SESSION = (
         Person.state == PersonState.ACTIVE,
     )
 )
-#: The same for a deed, which an erasure of its person waits for, or which waits and finds nobody.
-LOCKED_SESSION = SESSION.with_for_update(read=True, key_share=True, of=LoginSession)
 
 
 def load(token: str) -> SignedIn | None:
     """Find the session of this token, if it goes on, and what its person may do at this moment."""
     now = request_time()
     values = {"token_hash": tokens.digest(token), "now": now, "idle_since": now - IDLE}
-    row = read_columns(LOCKED_SESSION if is_writing() else SESSION, values).one_or_none()
+    row = read_columns(SESSION, values).one_or_none()
     if row is None:
         return None
     actor = make_actor(

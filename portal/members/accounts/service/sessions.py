@@ -224,8 +224,8 @@ def end_other_sessions(person: Person, *, actor: Actor, now: datetime) -> int:
     Return how many of them were signed in: those that had run out end too, and do not count.
     """
     signed_in = people.live_sessions(person.id, now=now, actor=actor)
+    person.browsers_from = now  # before the sessions, as a new password and a block lock them
     end_sessions(person.id, now=now, reason="ended", but=actor.session_id)
-    person.browsers_from = now
     audit.record(MemberAction.SESSIONS_ENDED, person, actor=actor, now=now)
     return sum(session.id != actor.session_id for session in signed_in)
 
