@@ -1,6 +1,6 @@
 """Mail that leaves after the work is saved: a letter is a row, and so is the job that sends it."""
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from email import message_from_string
@@ -27,6 +27,7 @@ from portal.platform import cluster, jobs, mail_outages, signals, smtp, tokens
 from portal.platform.calendar import CalendarEntry, method_of, write_invitation
 from portal.platform.database import transaction
 from portal.platform.language import in_language, in_reader_zone, say
+from portal.platform.locks import lock_account
 from portal.platform.personal_data import ERASED, MERGED
 from portal.platform.smtp import AddressRefused, Undelivered
 
@@ -49,6 +50,7 @@ class Letter:
     `urgent` is for what somebody waits for at the screen: it goes before all others.
     `prose` is what `written_by_id` wrote with a few marks, as pages show it; answers go to them.
     `entry` is a time that the reader's calendar takes in, moves or strikes out by itself.
+    `farewell` is the one letter that goes to somebody who is erased.
     """
 
     address: str
@@ -65,6 +67,7 @@ class Letter:
     prose: str = ""
     written_by_id: UUID | None = None
     entry: CalendarEntry | None = None
+    farewell: bool = False
 
 
 class Recipient(TypedDict):
@@ -96,10 +99,10 @@ def link(path: str) -> str:
 def queue(*letters: Letter) -> None:
     """Leave letters for the worker, each in its reader's language, with the deed they announce."""
     db.session.flush()  # they may be to people, or about things, that this deed makes
-    sender = cluster.profile()
+    sender, erased = cluster.profile(), erased_meanwhile(letters)
     wanted: dict[bool, list[tuple[str, Mapping[str, object], str]]] = {True: [], False: []}
     for letter in letters:
-        if letter.address.endswith((ERASED, MERGED)):
+        if letter.address.endswith((ERASED, MERGED)) or letter.person_id in erased:
             continue
         with in_language(letter.language), in_reader_zone(letter.zone):
             row = render_letter(letter, sender)
@@ -109,6 +112,16 @@ def queue(*letters: Letter) -> None:
         wanted[letter.urgent].append((SEND, arguments, f"{SEND}:{row.id}"))
     for urgent, letters_of_kind in wanted.items():
         jobs.enqueue_all(letters_of_kind, urgent=urgent)
+
+
+def erased_meanwhile(letters: Iterable[Letter]) -> set[UUID]:
+    """Return which readers were erased since the deed read them; a later erasure has to wait."""
+    ids = {letter.person_id for letter in letters if letter.person_id and not letter.farewell}
+    if not ids or db.engine.dialect.name == "sqlite":  # which has one writer at a time
+        return set()
+    readers = select(Person.id, Person.pseudonymised_at).where(Person.id.in_(ids))
+    locked = readers.order_by(Person.id).with_for_update(read=True, key_share=True)
+    return {id for id, erased_at in db.session.execute(locked) if erased_at}
 
 
 def queue_to_notified(*letters: Letter) -> None:
@@ -187,6 +200,7 @@ class Attempt:
     """A letter on its way to the mail server."""
 
     message: EmailMessage
+    person_id: UUID | None
     is_first: bool
     in_outage: bool
     in_demo: bool
@@ -207,6 +221,8 @@ def send(mail: str, *, secret: bool = False, urgent: bool = False) -> None:
         return
     refusal = refusal_of(attempt)
     with transaction():
+        if refusal and attempt.person_id:  # an erasure locks their address before their letters
+            lock_account(attempt.person_id, shared=True)
         row, now = db.session.get(OutgoingMail, UUID(mail), with_for_update=True), clock.now()
         if row is None:  # its reader was erased meanwhile
             return
@@ -237,6 +253,7 @@ def begin_attempt(id: UUID, *, urgent: bool) -> Attempt | None:
         sender = cluster.profile()
         return Attempt(
             message=as_message(row, sender, writer_of(row)),
+            person_id=row.person_id,
             is_first=is_first,
             in_outage=outage is not None,
             in_demo=bool(sender and sender.demo),

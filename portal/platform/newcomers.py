@@ -29,7 +29,8 @@ class InvitedPerson:
 def find_or_make(invited: InvitedPerson, *, now: datetime) -> Person:
     """Return whose address it is; a newcomer gets an account without a password."""
     owner = select(Person).join(EmailAddress).where(EmailAddress.address == invited.email)
-    person = db.session.scalar(owner)
+    locked = owner.with_for_update(read=True, key_share=True, of=Person)  # waits for an erasure
+    person = db.session.scalar(locked.execution_options(populate_existing=True))
     if person is not None:
         if person.state is not PersonState.ACTIVE:
             raise Mistake("email", BLOCKED)

@@ -2,14 +2,18 @@
 
 from contextlib import ExitStack
 from functools import partial
+from unittest.mock import Mock
 
 import pytest
 from sqlalchemy import select, update
 
 from portal.core import clock
-from portal.core.errors import Refused
+from portal.core.errors import Mistake, Refused
 from portal.core.wording import Sentence
+from portal.events.service import registrations
 from portal.extensions import db
+from portal.governance.bodies.service import seats
+from portal.initiatives.service import initiatives
 from portal.members.accounts.service import staff_roles
 from portal.members.organisations.service import affiliations
 from portal.members.organisations.views import identity_proposals as identity_views
@@ -18,6 +22,12 @@ from portal.models import (
     Affiliation,
     AffiliationRole,
     AuditEvent,
+    Body,
+    Delegate,
+    EmailAddress,
+    Event,
+    Initiative,
+    InitiativeRole,
     LoginSession,
     Organisation,
     OutgoingMail,
@@ -29,6 +39,9 @@ from portal.models import (
 )
 from portal.platform import jobs, mail
 from portal.platform.database import transaction
+from portal.platform.newcomers import InvitedPerson
+from portal.platform.smtp import AddressRefused
+from tests.factories.base import days
 from tests.races.concurrency import load_actor
 from tests.support.browser import data_to_submit
 from tests.support.overlaps import meanwhile
@@ -97,13 +110,22 @@ def test_they_get_no_role_in_an_organisation(
         erase_while(partial(give_role, administrators[0], where, by=staff[0]))
 
 
-def test_they_get_no_role_in_the_staff(erase_while, administrators, staff):
+@pytest.mark.parametrize("step", [(erasure, "reason_against_erasure"), (affiliations, "lock")])
+def test_of_an_erasure_and_a_role_in_the_staff_the_second_is_refused(
+    app, session, make, erase, administrators, staff, step
+):
+    """A role in the staff shortens the sessions, which the erasure ends."""
+    make.LoginSession(person=session.get(Person, administrators[0]), expires_at=days(14))
+    session.commit()
+
+    @transaction()
     def give():
         person, actor = db.session.get_one(Person, administrators[0]), load_actor(staff[0])
         staff_roles.give_grant(person, StaffRole.EVENTS, actor=actor, now=clock.now())
 
-    with pytest.raises(Refused, match="closed"):
-        erase_while(give)
+    reason = "closed" if step[0] is erasure else "work for the cluster"
+    with pytest.raises(Refused, match=reason), app.app_context(), meanwhile(app, give, after=step):
+        erase()
 
 
 def test_the_other_administrator_cannot_leave(erase_while, administrators):
@@ -160,8 +182,7 @@ def test_a_letter_that_is_on_its_way_to_them_is_no_error(
 ):
     with app.test_request_context(), ExitStack() as stack:
         with transaction():
-            reader = mail.to(db.session.get_one(Person, administrators[0]))
-            mail.queue(mail.Letter(**reader, subject=Sentence("Hi"), paragraphs=(), urgent=True))
+            queue_letter(administrators[0])
         erasing = meanwhile(app, erase, after=step)
         if step[0] is db.session:  # when the letter has left, and its row is read again
             monkeypatch.setattr(mail, "deliver", lambda _message: stack.enter_context(erasing))
@@ -170,3 +191,66 @@ def test_a_letter_that_is_on_its_way_to_them_is_no_error(
         jobs.run_one()
     assert [each.message for each in caplog.records if each.levelname == "ERROR"] == []
     assert "Hi" not in session.scalars(select(OutgoingMail.subject)).all()
+
+
+def queue_letter(person):
+    reader = mail.to(db.session.get_one(Person, person))
+    mail.queue(mail.Letter(**reader, subject=Sentence("Hi"), paragraphs=(), urgent=True))
+
+
+def test_a_letter_that_is_written_to_them_meanwhile_is_not_kept(
+    session, erase_while, administrators
+):
+    erase_while(partial(queue_letter, administrators[0]))
+    theirs = select(OutgoingMail.subject).filter_by(person_id=administrators[0])
+    assert session.scalars(theirs).all() == ["Your data is erased"]
+
+
+def test_a_letter_that_comes_back_meanwhile_is_no_error(
+    app, session, erase, administrators, caplog, monkeypatch
+):
+    monkeypatch.setattr(mail, "deliver", Mock(side_effect=AddressRefused("550 No such user")))
+    with app.test_request_context():
+        with transaction():
+            queue_letter(administrators[0])
+        with meanwhile(app, erase, after=(mail, "mark_refused")):
+            jobs.run_one()
+    assert [each.message for each in caplog.records if each.levelname != "INFO"] == []
+    assert not any(session.scalars(select(EmailAddress.refusal)))
+
+
+def appoint(email, **by):
+    body = db.session.scalar(select(Body))
+    seats.appoint(body, InvitedPerson(email=email), seats.SeatTerms(), **by)
+
+
+def add_to_initiative(email, **by):
+    colleague = initiatives.Colleague(email=email, role=next(iter(InitiativeRole)))
+    initiatives.add_person(db.session.scalar(select(Initiative)), colleague, **by)
+
+
+@pytest.mark.parametrize("give", [appoint, add_to_initiative])
+def test_they_get_no_task_by_their_address(session, make, erase_while, administrators, staff, give):
+    make.Body(), make.Initiative()
+    person = session.get(Person, administrators[0])
+    email, person.last_signed_in_at = person.email, clock.now()
+    with pytest.raises(Mistake, match="account"):
+        erase_while(lambda: give(email, actor=load_actor(staff[0]), now=clock.now()))
+
+
+def test_a_place_that_is_booked_meanwhile_does_not_name_their_account(
+    session, make, erase_while, administrators
+):
+    ticket, team = make.ticket(make.Event()), make.staff("events").id
+    email = session.get(Person, administrators[0]).email
+    people = (registrations.Attendee(name="Kari", email=email, ticket_id=ticket.id),)
+    booking = registrations.Booking(
+        organisation_id=make.Organisation().id, client_token="a", people=people
+    )
+
+    def register():
+        event = db.session.scalar(select(Event))
+        registrations.register(event, booking, actor=load_actor(team), now=clock.now())
+
+    erase_while(register)
+    assert session.scalars(select(Delegate.person_id)).all() == [None]

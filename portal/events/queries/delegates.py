@@ -304,13 +304,16 @@ def own_delegates(event: Event, *, actor: Actor) -> Sequence[Delegate]:
     return db.session.scalars(query.order_by(Delegate.name_key, Delegate.id).limit(12)).all()
 
 
-def owners_of(addresses: Collection[str]) -> Mapping[str, Person]:
+def owners_of(addresses: Collection[str], *, lock: bool = False) -> Mapping[str, Person]:
     """Return whose these addresses are. Who has not proven an address may be somebody else."""
     owned = (
         select(EmailAddress.address, Person)
         .join(Person, Person.id == EmailAddress.person_id)
         .where(EmailAddress.address.in_(addresses), EmailAddress.verified_at.is_not(None))
     )
+    if lock:  # waits for an erasure, which leaves the address to nobody
+        owned = owned.where(Person.pseudonymised_at.is_(None))
+        owned = owned.with_for_update(read=True, key_share=True, of=Person)
     return {address: person for address, person in db.session.execute(owned)}
 
 

@@ -107,6 +107,7 @@ def register(event: Event, wanted: Booking, *, actor: Actor, now: datetime) -> U
     """
     if wanted.organisation_id and wanted.deed is not DelegateAction.REINSTATED:
         require_unmerged(wanted.organisation_id)  # before the event, as a merge locks them
+    owners = owners_of([attendee.address for attendee in wanted.people], lock=True)
     event = capacity.lock_event(event.id)
     registered_by = None if actor is PORTAL else db.session.get_one(Person, actor.id)
     sent = select(Registration).where(Registration.client_token == wanted.client_token)
@@ -115,7 +116,6 @@ def register(event: Event, wanted: Booking, *, actor: Actor, now: datetime) -> U
             raise Refused(TOKEN_USED)
         return earlier.id
     waiting = fill_places(event, now=now)
-    owners = owners_of([attendee.address for attendee in wanted.people])
     organisation = check_booking(event, wanted, owners, actor=actor, now=now)
     registration = Registration(
         event=event,

@@ -178,9 +178,9 @@ def latest_events(initiative: Initiative, *, actor: Actor | None) -> Sequence[Re
 
 
 def account(email: str) -> Person | None:
-    """Return whose account has this address, if it is in use."""
+    """Return whose account has this address, if it is in use; an erasure is waited for."""
     query = select(Person).where(Person.email == email, Person.state == PersonState.ACTIVE)
-    return db.session.scalar(query)
+    return db.session.scalar(query.with_for_update(read=True, key_share=True))
 
 
 def taken_slugs(prefix: str) -> set[str]:

@@ -96,6 +96,7 @@ def farewell(person: Person, answer: str = "") -> Letter:
         address=person.email,
         language=person.language,
         person_id=person.id,
+        farewell=True,
         subject=Sentence(N_("Your data is erased")),
         paragraphs=(
             Sentence(N_("Your account is closed, and your name and addresses are gone from it.")),
