@@ -1,5 +1,6 @@
 """Two of the staff decide at once, while somebody gives a role: merged once, and nobody gains."""
 
+from datetime import date
 from multiprocessing.synchronize import Barrier
 from time import sleep
 from uuid import UUID, uuid4
@@ -12,22 +13,36 @@ from portal.core import clock
 from portal.core.errors import Refused
 from portal.events.service import registrations
 from portal.extensions import db
+from portal.governance.bodies.service import seats
 from portal.initiatives.service import requests
+from portal.members.memberships.service import applications as joining
+from portal.members.memberships.service import memberships
 from portal.members.merges import service
-from portal.members.organisations.service import affiliations
+from portal.members.organisations.service import (
+    affiliations,
+    contact_notes,
+    invitations,
+    join_requests,
+)
 from portal.models import (
     Affiliation,
     AffiliationRole,
     AidScheme,
+    Body,
+    BodySeat,
     Call,
     CatalogueItem,
+    Cohort,
+    ContactKind,
     Event,
+    MembershipTier,
     MergeRecord,
     Organisation,
     Person,
 )
 from portal.platform.database import begin, separate_transaction, transaction
-from portal.programmes.service import applications
+from portal.platform.newcomers import InvitedPerson
+from portal.programmes.service import applications, cohorts
 from tests.races.concurrency import Race, load_actor, no_patch
 from tests.support.overlaps import meanwhile
 
@@ -163,7 +178,7 @@ def merge_while(app, session, make, firms):
     pair = {"kept_organisation_id": kept, "lost_organisation_id": lost}
     session.add(MergeRecord(**pair, counted={}, moved={}, reason="So.", proposed_by_id=first))
 
-    def merge(deed):
+    def merge(deed, who=who):
         @transaction()
         def act():
             deed(db.session.get_one(Organisation, lost), actor=load_actor(who), now=clock.now())
@@ -237,3 +252,43 @@ def test_its_aid_counts_with_that_of_the_other_once_they_are_one(
 
     with pytest.raises(Refused, match="has room for"):
         merge_while(give_aid)
+
+
+def the_only(kind):
+    return db.session.scalar(select(kind))
+
+
+TALK = contact_notes.TalkWords(kind=next(iter(ContactKind)), held_on=date(2020, 1, 1), text="So.")
+KARI = InvitedPerson(email="kari@example.org", name="Kari")
+INVITEE = invitations.Invitee(email=KARI.email, role=AffiliationRole.MEMBER)
+DEEDS_OF_OTHERS = {
+    "note": lambda firm, **by: contact_notes.note_talk(firm, TALK, key=uuid4(), **by),
+    "cohort": lambda firm, **by: cohorts.admit(the_only(Cohort), firm, reason="So.", **by),
+    "seat": lambda firm, **by: seats.appoint(
+        the_only(Body), KARI, seats.SeatTerms(organisation_id=firm.id), **by
+    ),
+    "seat of another": lambda firm, **by: seats.hand_on(
+        the_only(BodySeat), KARI, seats.SeatPeriod(), organisation=firm, **by
+    ),
+    "membership": lambda firm, **by: memberships.start_membership(
+        firm, the_only(MembershipTier), from_on=date(2026, 1, 1), to_on=date(2027, 1, 1), **by
+    ),
+    "invitation": lambda firm, **by: invitations.invite(firm, INVITEE, **by),
+    "request to join": lambda firm, **by: join_requests.ask_to_join(firm, "", **by),
+}
+
+
+@pytest.mark.on_postgresql
+@pytest.mark.parametrize("deed", DEEDS_OF_OTHERS)
+def test_nor_is_anything_added_to_it(make, merge_while, deed):
+    make.Cohort(), make.BodySeat(), make.MembershipTier()
+    staff = make.staff("administrator", "membership", "programmes").id
+    with pytest.raises(Refused, match="part of another"):
+        merge_while(DEEDS_OF_OTHERS[deed], staff)
+
+
+@pytest.mark.on_postgresql
+def test_nor_does_it_apply_for_membership(make, merge_while):
+    make.MembershipTier()
+    with pytest.raises(Refused, match="part of another"):
+        merge_while(lambda firm, **by: joining.begin(firm, the_only(MembershipTier), **by))

@@ -27,6 +27,7 @@ from portal.models import (
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
+from portal.platform.organisations import require_unmerged
 from portal.programmes import places, policy
 from portal.programmes.audit_actions import ApplicationAction, CohortAction
 from portal.programmes.mails import cohorts as letters
@@ -88,6 +89,7 @@ def admit(
     """
     if not policy.runs(actor, cohort) or actor.belongs_to(organisation.id):
         raise NotAllowed
+    require_unmerged(organisation.id)
     waiting = queries.lock_waiting_applications(cohort.id, organisation.id)
     check_admission(cohort, organisation, joined_on=joined_on, now=now)
     places.take(cohort.id)

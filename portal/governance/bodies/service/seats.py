@@ -35,6 +35,7 @@ from portal.platform import audit, language, mail, newcomers, signals
 from portal.platform.audit import About
 from portal.platform.auth.roles import in_force
 from portal.platform.newcomers import InvitedPerson
+from portal.platform.organisations import require_unmerged
 
 ENDED, HANDED_ON = "ended", "handed_on"
 #: The reminder rule for an ended term, and how long after its end the letter is still sent.
@@ -78,6 +79,8 @@ def appoint(
     """
     if not policy.appoints(actor, body):
         raise NotAllowed
+    if terms.organisation_id:
+        require_unmerged(terms.organisation_id)
     person = newcomers.find_or_make(invited, now=now)
     require_present(body)
     mine = leave_other_seats(body, person, terms, unless=IS_THE_SAME, actor=actor, now=now)
@@ -266,6 +269,8 @@ def hand_on(
     """
     if not policy.hands_on(actor, seat):
         raise NotAllowed
+    if organisation_id := organisation.id if organisation else seat.organisation_id:
+        require_unmerged(organisation_id)
     lock(seat)
     if not seat.awaits_successor:
         require_undecided(seat, now=now)

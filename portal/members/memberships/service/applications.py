@@ -40,6 +40,7 @@ from portal.models import (
 )
 from portal.platform import audit, cluster, mail
 from portal.platform.counters import take_next_number
+from portal.platform.organisations import require_unmerged
 from portal.platform.versions import require_version
 
 #: The version of the form that is asked today; answers of older ones stay as they were given.
@@ -74,6 +75,7 @@ def begin(
     if not actor.represents(organisation.id):
         raise NotAllowed
     affiliations.lock(organisation.id)
+    require_unmerged(organisation.id)
     if existing := open_application(organisation):
         return existing
     require_no_membership(organisation, actor=actor, now=now)

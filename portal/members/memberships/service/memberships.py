@@ -33,6 +33,7 @@ from portal.models import (
 )
 from portal.platform import audit, cluster, counters
 from portal.platform.audit import About
+from portal.platform.organisations import require_unmerged
 from portal.platform.versions import require_version
 
 NUMBERS = "membership"
@@ -77,6 +78,7 @@ def start_membership(
     """
     require_membership_staff(actor=actor)
     lock_organisation(organisation)
+    require_unmerged(organisation.id)
     seats.require_seats_for_people(organisation.id, tier)
     if wrong := memberships.wrong_period((), from_on, to_on=to_on):
         raise Mistake("to_on", wrong)

@@ -15,6 +15,7 @@ from portal.members.organisations.queries.organisations import today
 from portal.models import Actor, ContactKind, ContactNote, Organisation
 from portal.platform import audit
 from portal.platform.audit import About
+from portal.platform.organisations import require_unmerged
 from portal.platform.versions import require_version
 
 TO_COME = Sentence(N_("Note a talk when it was held."))
@@ -40,6 +41,7 @@ def note_talk(
         raise NotAllowed
     statement = select(Organisation.id).where(Organisation.id == organisation.id)
     db.session.execute(statement.with_for_update(key_share=True))
+    require_unmerged(organisation.id)
     if here := db.session.get(ContactNote, key):
         return here
     require_past(words, now=now)

@@ -28,6 +28,7 @@ from portal.models import (
 from portal.platform import audit, mail, tokens
 from portal.platform.audit import About
 from portal.platform.auth.who import actor_of
+from portal.platform.organisations import require_unmerged
 from portal.platform.repeats import is_repeat
 
 VALID = timedelta(days=14)
@@ -59,6 +60,7 @@ def invite(
     Until staff confirmed the organisation, nothing that its people write goes along.
     """
     affiliations.lock(organisation.id)
+    require_unmerged(organisation.id)
     refuse_needless(organisation, wish.email)
     if reason := seats.cannot_add_person(organisation.id, now=now):
         raise Mistake("email", reason)

@@ -25,6 +25,7 @@ from portal.models import (
 )
 from portal.platform import audit, mail
 from portal.platform.audit import About
+from portal.platform.organisations import require_unmerged
 
 ASKED = Sentence(
     N_("You have asked to join this organisation already. Its administrator will answer.")
@@ -51,6 +52,7 @@ def ask_to_join(
     if actor.belongs_to(organisation.id):
         raise Refused(BELONG)
     affiliations.lock(organisation.id)
+    require_unmerged(organisation.id)
     if has_open_request(actor.id, organisation.id):
         raise Refused(ASKED)
     row = JoinRequest(
