@@ -120,11 +120,7 @@ def file_rows(
 ) -> Iterator[Sequence[object]]:
     """Write a heading and one row for each time at which a company was asked."""
     names = [str(says(figure, "name")) for figure in figures]
-    units = {FigureUnit.MONEY: _("NOK"), FigureUnit.PERCENT: "%"}
-    headings = [
-        f"{name} ({units[figure.unit]})" if figure.unit in units else name
-        for name, figure in zip(names, figures, strict=True)
-    ]
+    headings = map(figure_heading, figures)
     yield [
         _("Company"), _("Organisation number"), _("Participation"), _("Asked"), _("As of"),
         _("Answer"), _("How the company is"), *headings, _("From public registers"),
@@ -141,6 +137,13 @@ def file_rows(
             row.as_of, _(row.state.label), _(row.fate.label) if row.fate else "",
             *(cell_of(value) for value in answers), ", ".join(registers),
         ]  # fmt: skip
+
+
+def figure_heading(figure: Figure) -> str:
+    """Return the name of a figure, with its unit where the name does not say it."""
+    unit = {FigureUnit.MONEY: _("NOK"), FigureUnit.PERCENT: "%"}.get(figure.unit)
+    name = str(says(figure, "name"))
+    return f"{name} ({unit})" if unit else name
 
 
 def group_of(row: ResultRow) -> str:
