@@ -210,7 +210,8 @@ def test_staff_mark_that_letters_come_back(browser, session, make, kari, second)
     browser.sign_in(make.staff("membership"))
     browser.send("members.mark_address", mark="reachable", **values)
     assert addresses_of(session, kari)[SECOND].unreachable_since is None
-    deeds = session.scalars(select(AuditEvent.action).where(AuditEvent.subject_id == kari.id)).all()
+    about_her = select(AuditEvent.action).where(AuditEvent.subject_id == kari.id)
+    deeds = session.scalars(about_her.order_by(AuditEvent.id)).all()
     assert deeds == ["address.unreachable", "address.reachable"]
 
 
