@@ -211,7 +211,7 @@ def test_staff_mark_that_letters_come_back(browser, session, make, kari, second)
     browser.send("members.mark_address", mark="reachable", **values)
     assert addresses_of(session, kari)[SECOND].unreachable_since is None
     about_her = select(AuditEvent.action).where(AuditEvent.subject_id == kari.id)
-    deeds = session.scalars(about_her.order_by(AuditEvent.id)).all()
+    deeds = session.scalars(about_her.order_by(AuditEvent.seq)).all()
     assert deeds == ["address.unreachable", "address.reachable"]
 
 
