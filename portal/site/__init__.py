@@ -14,6 +14,7 @@ from portal.web import navigation, panels
 from portal.web.authentication import NotSetUp
 from portal.web.files import OWNERS
 from portal.web.markdown import render_marked, summary
+from portal.web.paragraphs import plain_text
 
 __all__ = ["init_app", "jobs"]
 
@@ -75,6 +76,7 @@ def init_app(app: Flask) -> None:
     app.register_error_handler(NotSetUp, show_empty)
     app.add_template_filter(render_marked, "markdown")
     app.add_template_filter(summary, "summary")
+    app.add_template_filter(plain_text, "plain_text")
     app.add_template_filter(write_rate, "rate")
     app.add_template_global(panels.show, "show")
     audit.learn(SiteAction)

@@ -27,12 +27,13 @@
   body
 }
 
-// What somebody wrote with a few marks: lists, quotations, headings and bold words.
+// What somebody wrote with a few marks: lists, quotations, headings, bold and italics.
 #let prose(paragraphs) = for paragraph in paragraphs {
   block(inset: (left: paragraph.level * 1em), sticky: paragraph.heading, par({
     if paragraph.mark != "" [#paragraph.mark ]
     for each in paragraph.words {
-      if each.strong or paragraph.heading { strong(each.text) } else { each.text }
+      let words = if each.emphasised { emph(each.text) } else { each.text }
+      if each.strong or paragraph.heading { strong(words) } else { words }
     }
   }))
 }

@@ -1,8 +1,7 @@
 """Minutes as a document to be kept."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import asdict
-from typing import Any
 
 from portal.core.wording import N_
 from portal.governance.meetings.queries.minutes import MinutedItem, ReadableMinutes
@@ -10,8 +9,7 @@ from portal.models import BodyMeeting, BodyMeetingState, FollowUp, Presence, Res
 from portal.platform import cluster, language
 from portal.platform.documents import write_pdf
 from portal.platform.language import localized_text, translate
-from portal.web.markdown import reader
-from portal.web.pasted_text import as_markdown
+from portal.web.paragraphs import read_paragraphs
 
 HIDDEN = N_("You stepped out of this item. Its minutes are not for you.")
 
@@ -90,42 +88,10 @@ def item_contents(item: MinutedItem) -> Mapping[str, object]:
     names = ", ".join(person.name for person in item.stepped_out)
     return {
         "title": item.title,
-        "paragraphs": list(paragraphs(translate(HIDDEN) if item.hidden else item.text)),
+        "paragraphs": list(read_paragraphs(translate(HIDDEN) if item.hidden else item.text)),
         "stepped_out": translate(N_("Stepped out: %(names)s"), names=names) if names else "",
         "resolutions": [resolution_contents(row) for row in item.resolutions],
     }
-
-
-def paragraphs(text: str) -> Iterator[Mapping[str, object]]:
-    """Yield the paragraphs of a marked text; lists and quotations with their level and mark."""
-    level, mark, in_heading = 0, "", False
-    for token in reader().parse(as_markdown(text)):
-        if token.type.startswith(("bullet_list", "ordered_list", "blockquote")):
-            level += token.nesting
-        elif token.type.startswith("heading"):
-            in_heading = token.nesting > 0
-        elif token.type == "list_item_open":
-            mark = f"{token.info}." if token.info else "–"
-        elif token.content or (mark and token.type == "list_item_close"):
-            yield {"level": level, "mark": mark, "heading": in_heading, "words": list(words(token))}
-            mark = ""
-
-
-def words(paragraph: Any) -> Iterator[Mapping[str, object]]:
-    """Yield the words of a paragraph, and which of them are bold. Links say where they lead."""
-    strong, address = 0, ""
-    for token in paragraph.children or [paragraph]:
-        text = "\n" if token.type.endswith("break") else token.content
-        if token.type.startswith("strong"):
-            strong += token.nesting
-        elif token.type == "link_open":
-            address = token.attrs["href"]
-        elif token.type == "link_close" and address:
-            text = f" ({address})"
-        elif text and address.endswith(text):
-            address = ""
-        if text:
-            yield {"text": text, "strong": strong > 0}
 
 
 def resolution_contents(row: Resolution) -> Mapping[str, object]:

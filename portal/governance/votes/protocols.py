@@ -5,7 +5,6 @@ from datetime import datetime
 
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
-from portal.governance.meetings.documents import paragraphs
 from portal.governance.votes.presentation import name_option
 from portal.governance.votes.queries import electorate
 from portal.governance.votes.queries.results import Result, read_result
@@ -15,6 +14,7 @@ from portal.models import Ballot, BallotKind, BallotState
 from portal.platform import cluster, language
 from portal.platform.documents import write_pdf
 from portal.platform.language import localized_text, say, translate
+from portal.web.paragraphs import read_paragraphs
 
 NOT_COUNTED = Sentence(N_("There is a protocol once the vote is closed and counted."))
 TOO_FEW = N_("Too few votes were cast. Nothing is decided, and it can be put to the vote again.")
@@ -34,7 +34,7 @@ def write_protocol(ballot: Ballot, *, now: datetime) -> bytes:
         "sender": profile.name if profile else "",
         "draft": "",
         "period": f"{language.moment(ballot.opens_at)} – {language.moment(ballot.closes_at)}",
-        "text": list(paragraphs(localized_text(ballot, "text"))),
+        "text": list(read_paragraphs(localized_text(ballot, "text"))),
         "comment": ballot.notes.splitlines(),
         "parts": [result_part(ballot, result, turnout), *voters_part(ballot)],
         "columns": [translate(N_("What")), translate(N_("Value"))],

@@ -8,6 +8,7 @@ from portal.models import CohortSession, Person
 from portal.platform import language, mail
 from portal.platform.calendar import CalendarEntry, uid
 from portal.platform.mail import Letter
+from portal.web.paragraphs import plain_text
 
 Words = tuple[str, Sequence[str]]
 
@@ -62,7 +63,7 @@ def calendar_entry(session: CohortSession) -> CalendarEntry:
         starts_at=session.starts_at,
         ends_at=session.starts_at + timedelta(minutes=session.minutes),
         place=session.place,
-        text=f"{session.text}\n\n{url}".strip(),
+        text=f"{plain_text(session.text)}\n\n{url}".strip(),
         url=url,
         sequence=session.version,
         changed_at=session.changed_at,

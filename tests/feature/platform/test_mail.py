@@ -95,7 +95,8 @@ def test_what_somebody_wrote_is_shown_as_on_pages_and_answered_to_them(app, sess
     html = message.get_body(["html"]).get_content()
     assert "<strong>your pass</strong>" in html
     assert 'href="https://fair.example/plan"' in html
-    assert "Bring **your pass**" in message.get_body(["plain"]).get_content()
+    text = message.get_body(["plain"]).get_content()
+    assert "Bring your pass, see the plan (https://fair.example/plan)." in text
 
 
 def test_a_written_link_to_a_page_of_ours_leads_there_from_a_letter(inside):

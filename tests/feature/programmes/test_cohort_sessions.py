@@ -82,6 +82,14 @@ def test_the_calendar_has_a_long_link_to_join_and_the_way_to_the_page(
     assert (event["LOCATION"], event["DESCRIPTION"]) == (link, event["URL"])
 
 
+def test_the_calendar_has_what_staff_wrote_without_its_marks(browser, session, team, cohort, place):
+    browser.sign_in(team)
+    browser.fill("programmes.plan_cohort_session", ANSWERS | {"text": "A **pen**."}, id=cohort.id)
+    letter = session.scalars(select(OutgoingMail)).one()
+    [event] = Calendar.from_ical(letter.calendar).walk("VEVENT")
+    assert event["DESCRIPTION"] == f"A pen.\n\n{event['URL']}"
+
+
 def test_a_link_to_join_is_pressed_on_the_page_and_the_rest_stays_text(
     browser, session, team, cohort
 ):

@@ -6,7 +6,6 @@ import pytest
 from sqlalchemy import select
 
 from portal.core import clock
-from portal.governance.meetings import documents
 from portal.models import (
     AgendaItem,
     BodyMeetingState,
@@ -15,6 +14,7 @@ from portal.models import (
     MeetingMinutes,
     Presence,
 )
+from portal.web.paragraphs import read_paragraphs
 from tests.factories.base import days
 from tests.feature.governance.meetings.conftest import seats
 from tests.support.browser import filled_in
@@ -74,9 +74,9 @@ def test_they_are_formatted_like_the_agenda_and_say_who_was_not_there(
     assert [each.text for each in page.select("section li")] == ["soon", "much"]
     assert "Was not there" in page.select_one("aside").text
     assert "Cannot come" not in page.select_one("aside").text
-    told = list(documents.paragraphs(said))
+    told = list(read_paragraphs(said))
     assert [each["mark"] for each in told] == ["", "–", "–", ""]
-    assert {"text": "money", "strong": True} in told[0]["words"]
+    assert {"text": "money", "strong": True, "emphasised": False} in told[0]["words"]
     assert "".join(each["text"] for each in told[3]["words"]) == (
         "See the plan (https://plan.example/a)."
     )
@@ -383,10 +383,3 @@ def test_a_quorum_that_was_entered_wrongly_is_corrected_until_minutes_are_sent(b
     assert "it takes 2 to" in browser.get("governance.meeting", id=sent.id).aside.text
     set_quorum(browser, make, "100", corrects_quorum="y")
     assert "it takes 3 to" in browser.get("governance.meeting", id=sent.id).aside.text
-
-
-def test_their_document_keeps_headings_and_quotations_and_an_empty_item_its_mark():
-    told = documents.paragraphs("## Money\n\n> We pay.\n\n- soon\n-\n\nAgreed.")
-    assert [(each["heading"], each["level"], each["mark"]) for each in told] == [
-        (True, 0, ""), (False, 1, ""), (False, 1, "–"), (False, 1, "–"), (False, 0, ""),
-    ]  # fmt: skip
