@@ -46,6 +46,15 @@ def test_an_old_link_is_replaced_once(holder, letters, click_twice):
     assert len(letters(EMAIL)) == 3
 
 
+def test_whoever_signs_up_is_not_told_that_the_account_exists(browser, letters, click_twice):
+    password = "ferries leave at dawn 7"
+    click_twice("/sign-up", name="Kari Vik", email=EMAIL, password=password, accepts="y")
+    [letter] = letters(EMAIL)
+    browser.open("GET", path_in(letter, "/verify/"))
+    click_twice("/sign-up", name="Kari Vik", email=EMAIL, password=password, accepts="y")
+    assert len(letters(EMAIL)) == 2
+
+
 def test_an_address_is_asked_to_be_confirmed_once(browser, make, letters, click_twice):
     browser.sign_in(make.Person(email=EMAIL, verified_at=None))
     click_twice("/confirm-address")

@@ -44,6 +44,7 @@ class SignUpForm(Form):
         [InputRequired(_("To have an account you must accept the terms."))],
     )
     texts = TextsField()
+    key = NewKey()
     password_hash = ""
 
     @classmethod

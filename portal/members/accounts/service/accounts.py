@@ -82,12 +82,14 @@ def owner_as_actor(person: Person) -> Actor:
     return Actor(id=person.id, name=person.name, email=person.email, language=person.language)
 
 
-def sign_up(account: Account, *, now: datetime) -> Person | None:
+def sign_up(account: Account, *, key: UUID | None = None, now: datetime) -> Person | None:
     """Open an account; for an address that has one, tell its owner and change nothing.
 
     Return the person only when there is a new one. The page must not tell the difference.
     """
     require_current_texts(account.texts)
+    if is_repeat(key, account.email, now=now):
+        return None
     owner = email_owners.holder(account.email)
     if owner:
         imitate_sign_up(account, now=now)

@@ -49,7 +49,7 @@ from portal.web.forms.form import Form, KeyedButton
 def sign_up(form: SignUpForm) -> ResponseReturnValue:
     """Open an account; what is shown does not tell whether the address had one."""
     if form.accepted:
-        accounts.sign_up(form.account(after=next_path()), now=request_time())
+        accounts.sign_up(form.account(after=next_path()), key=form.key.data, now=request_time())
         mark_browser_of_sign_up(form.password_hash)
         return redirect(url_with_next(".sign_up_sent"))
     return form.page("members/sign_up.html", after=next_path())
