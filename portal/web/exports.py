@@ -24,6 +24,8 @@ FIGURES = re.compile(r"\+?[0-9](?:[ \u00a0./-]*[0-9]){4,}")
 LONGEST_CELL = 32_000
 #: In pixels: a long sentence does not push the columns beside it out of sight.
 WIDEST_COLUMN = 420
+#: Texts of these lengths are wrapped. A longer one would make its row as high as the screen.
+WRAPPED = range(60, 500)
 
 Rows = Iterable[Sequence[object]]
 
@@ -82,7 +84,8 @@ def as_xlsx(
     from xlsxwriter import Workbook  # noqa: PLC0415 - heavy
 
     buffer = BytesIO()
-    options = {"in_memory": True, "strings_to_formulas": False, "strings_to_urls": False}
+    as_written = {"strings_to_formulas": False, "strings_to_urls": False}
+    options = {"in_memory": True, "default_format_properties": {"valign": "top"}, **as_written}
     with Workbook(buffer, options) as book:
         if at:
             book.set_properties({"created": at})
@@ -93,12 +96,14 @@ def as_xlsx(
             str: book.add_format({"quote_prefix": True}),
         }
         styles[PhoneNumber] = styles[str]
+        wrapped = book.add_format({"quote_prefix": True, "text_wrap": True})
         for name, lines in [(first_sheet, rows), *(more_sheets or {}).items()]:
             sheet = book.add_worksheet(name)
             for number, row in enumerate(lines):
                 for column, cell in enumerate(row):
-                    style = styles.get(type(cell)) if number else bold
-                    sheet.write(number, column, cell_value(cell), style)
+                    is_sentence = isinstance(cell, str) and len(cell) in WRAPPED
+                    style = wrapped if is_sentence else styles.get(type(cell))
+                    sheet.write(number, column, cell_value(cell), style if number else bold)
             sheet.freeze_panes(1, 0)
             sheet.autofit(WIDEST_COLUMN)
     return buffer.getvalue()
