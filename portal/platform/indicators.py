@@ -56,7 +56,7 @@ class ListedRow:
     name: str | Bilingual
     about: str = ""
     on: date | None = None
-    number: int | None = None
+    number: float | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

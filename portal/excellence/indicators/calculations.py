@@ -72,7 +72,9 @@ def training_days(at: AsOf) -> Reading:
     return Reading(
         value=round(half_days * 50_00 / total) if total else None,
         numbers={"days": half_days / 2, "posts": total / 100},
-        counted=[ListedRow(name=row.title, on=row.held_on) for row in had],
+        counted=[
+            ListedRow(name=row.title, on=row.held_on, number=row.half_days / 2) for row in had
+        ],
     )
 
 
@@ -122,6 +124,7 @@ CALCULATIONS = (
         work_out=training_days,
         value_words=N_("%(number)s days for a full post"),
         details=N_("Day"),
+        numbers=N_("Days of training"),
     ),
     Calculation(
         key="team_stayed",

@@ -6,7 +6,10 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.exc import IntegrityError
 
+from portal.excellence.indicators.presentation import write_table
+from portal.excellence.indicators.service import readings
 from portal.models import EvidenceDocument, Indicator, OfficePost, OfficeTraining
+from portal.platform.database import transaction
 from tests.feature.excellence.indicators.conftest import NOW
 
 TODAY = NOW.date()
@@ -152,6 +155,20 @@ def test_training_is_counted_for_each_full_post(read, desk, session, office, mak
     assert read("training_days") == (7, ["Course", "Conference"])  # 3.5 days on half a post
     post.percent = 100
     assert read("training_days")[0] == 3.5
+
+
+def test_the_list_of_training_says_how_many_days_each_took(app, session, office):
+    post = OfficePost(person_id=office.id, title="Adviser", percent=50, from_on=date(2025, 1, 1))
+    for title, month, half_days in (("Course", 2, 3), ("Conference", 1, 4)):
+        held_on = date(2026, month, 1)
+        session.add(OfficeTraining(post=post, title=title, held_on=held_on, half_days=half_days))
+    session.commit()
+    with app.test_request_context(), transaction(writing=False):
+        _at, values = readings.work_out(now=NOW)
+        table = write_table(values["training_days"][1], "training_days")
+    assert [(row[0], row[2]) for row in table] == [
+        ("What", "Days of training"), ("Course", "1.5"), ("Conference", "2"),
+    ]  # fmt: skip
 
 
 def test_what_was_entered_by_mistake_is_taken_out(read, desk, session, office):
