@@ -16,6 +16,7 @@ from portal.programmes.service import (
     cohorts,
     figure_dictionary,
     figure_requests,
+    funder_reports,
     mentors,
     withdrawal,
 )
@@ -52,4 +53,5 @@ def init_app() -> None:
         cohort_endings.end_places_of_duplicate,
         withdrawal.end_applications_of_duplicate,
     )
+    hook_into(signals.REPORT_LISTS_EXPIRED, funder_reports.freeze_disclosure)
     hook_into(signals.SEAT_GIVEN, meetings.call_newcomer)

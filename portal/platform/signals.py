@@ -49,6 +49,13 @@ class FoundationReceiver(Protocol):
         """Do it, in the transaction of the sender."""
 
 
+class ClearingReceiver(Protocol):
+    """What a room does before something of its own is cleared."""
+
+    def __call__(self, *, now: datetime) -> None:
+        """Do it, in the transaction of the sender."""
+
+
 @dataclass(frozen=True, kw_only=True)
 class GivenHelp:
     """What an organisation was given on a day that may be a benefit of its membership.
@@ -96,6 +103,8 @@ AFFILIATION_ENDED: list[AffiliationReceiver] = []
 ACCOUNT_ENDED: list[PersonReceiver] = []
 #: An organisation became a part of another, and all that moves there has moved.
 ORGANISATION_MERGED: list[OrganisationReceiver] = []
+#: Reports to funders are about to lose their lists, and what each company brought to a total.
+REPORT_LISTS_EXPIRED: list[ClearingReceiver] = []
 
 
 def send(signal: Sequence[Callable[..., None]], *about: object, **context: object) -> None:

@@ -91,6 +91,11 @@ def name_sender() -> str:
     return profile.name if profile else ""
 
 
+def sender_of(report: FunderReport) -> str:
+    """Return who sends a report; of one that was handed over, as they were called then."""
+    return report.content.get("sender") or name_sender()
+
+
 def write_workbook(
     report: FunderReport, earlier: Mapping[str, Sequence[Shares]]
 ) -> tuple[Sequence[Sequence[object]], Mapping[str, Sequence[Sequence[object]]]]:
@@ -121,7 +126,7 @@ def write_workbook(
 def rows_about(report: FunderReport) -> Sequence[Sequence[object]]:
     """Return what the first sheet says before the numbers: whose report it is, and of what time."""
     facts = (
-        (N_("Sender"), name_sender()),
+        (N_("Sender"), sender_of(report)),
         (N_("Programme"), name_programme(report)),
         (N_("First day"), report.from_on),
         (N_("Last day"), report.to_on),
@@ -182,7 +187,7 @@ def write_document(
         numbers = [{"name": name_change(each), "value": write_change(each)} for each in changes]
         parts.append({"heading": head_changes(report), "numbers": numbers})
     content = {
-        "sender": name_sender(),
+        "sender": sender_of(report),
         "period": f"{language.day(report.from_on)} – {language.day(report.to_on)}",
         "draft": describe_draft(report),
         "comment": report.comment.split("\n") if report.comment else [],

@@ -66,6 +66,13 @@ def last_handed_over(report: FunderReport) -> FunderReport | None:
     return db.session.scalar(statement.order_by(FunderReport.handed_over_at.desc()).limit(1))
 
 
+def handed_over() -> Sequence[FunderReport]:
+    """Return the reports that were handed over, in that order and locked."""
+    statement = select(FunderReport).where(FunderReport.state == ReportState.HANDED_OVER)
+    in_order = statement.order_by(FunderReport.handed_over_at, FunderReport.id)
+    return db.session.scalars(in_order.with_for_update()).all()
+
+
 def disclosed_before(report: FunderReport) -> Mapping[str, Sequence[Shares]]:
     """Return what funders had read of each number before this report, in all others."""
     statement = select(FunderReport.content).where(

@@ -22,6 +22,7 @@ class ReportNumber:
     times. What is `public` says nothing that the names and the aid do not say too. Numbers that are
     `part_of` another add up to it. With `checks_ends` the value before and the present one are
     each a total of their own; reports that were handed over without it stay as they were.
+    `told` and `start_told` say what the funder read, once the shares cannot decide that any more.
     """
 
     key: str
@@ -34,6 +35,8 @@ class ReportNumber:
     part_of: str = ""
     asked: int = 0
     checks_ends: bool = False
+    told: bool | None = None
+    start_told: bool | None = None
 
     @property
     def start(self) -> "ReportNumber":
@@ -96,6 +99,8 @@ def is_start_disclosed(number: ReportNumber, earlier: Mapping[str, Sequence[Shar
 
     Starts stay as they are while the rest moves, so two reports may differ by one newcomer's alone.
     """
+    if number.start_told is not None:
+        return number.start_told
     if number.before is None or not number.checks_ends:
         return True
     return is_disclosed(number.start, earlier.get(number.start.key, ()))
@@ -140,6 +145,8 @@ def disclosed_keys(
     several companies, are suppressed, or else the total is. No part of a total that covers one or
     two companies is disclosed, not even a zero.
     """
+    if any(each.told is not None for each in numbers):
+        return {each.key for each in numbers if each.told}
     disclosed = {each.key for each in numbers if is_disclosed(each, earlier.get(each.key, ()))}
     for total in numbers:
         parts = [each for each in numbers if each.part_of == total.key and each.who]
@@ -152,6 +159,18 @@ def disclosed_keys(
         if 0 < len(total.who) < FEWEST:
             disclosed -= {each.key for each in numbers if each.part_of == total.key}
     return disclosed | {each.key for each in numbers if each.public}
+
+
+def with_disclosure(
+    section: ReportSection, earlier: Mapping[str, Sequence[Shares]]
+) -> ReportSection:
+    """Return a section whose numbers say themselves whether they are disclosed."""
+    keys = disclosed_keys(section.numbers, earlier)
+    numbers = [
+        replace(each, told=each.key in keys, start_told=is_start_disclosed(each, earlier))
+        for each in section.numbers
+    ]
+    return replace(section, numbers=numbers)
 
 
 def can_be_derived(hidden: Sequence[ReportNumber]) -> bool:

@@ -17,7 +17,7 @@ from portal.models import (
     Programme,
     ReportState,
 )
-from portal.platform import audit, jobs
+from portal.platform import audit, cluster, jobs
 from portal.platform.cluster import today
 from portal.platform.versions import require_version
 from portal.programmes import policy
@@ -30,7 +30,12 @@ from portal.programmes.queries.report_sections import (
     count_places_without_aid,
     in_both_languages,
 )
-from portal.programmes.rules.funder_reports import ReportSection, changed_lists, changed_numbers
+from portal.programmes.rules.funder_reports import (
+    ReportSection,
+    changed_lists,
+    changed_numbers,
+    with_disclosure,
+)
 from portal.programmes.service.locks import lock
 from portal.programmes.workflow import REPORT
 
@@ -141,9 +146,21 @@ def hand_over(report: FunderReport, *, comment: str, actor: Actor, now: datetime
         REPORT.make("hand_over", report, actor=actor, now=now)
         report.comment = comment
         names = in_both_languages(report.programme)
-        report.content = report.content | {"programme": names}
+        sender = cluster.profile()
+        report.content = report.content | {"programme": names, "sender": sender and sender.name}
         report.handed_over_at, report.handed_over_by_id = now, actor.id
     audit.record(ProgrammeAction.REPORT_HANDED_OVER, report.programme, actor=actor, now=now)
+
+
+def freeze_disclosure(*, now: datetime) -> None:
+    """Store which totals funders read: the shares that decide it go with any report's lists."""
+    for report in queries.handed_over():
+        if report.content.get("disclosure_frozen"):
+            continue
+        earlier = queries.disclosed_before(report)
+        stored = map(ReportSection.of, report.content["sections"])
+        sections = [with_disclosure(each, earlier).as_dict() for each in stored]
+        report.content = report.content | {"sections": sections, "disclosure_frozen": True}
 
 
 def discard(report: FunderReport, *, actor: Actor, now: datetime) -> None:

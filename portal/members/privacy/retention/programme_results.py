@@ -10,6 +10,7 @@ from sqlalchemy import String, cast, delete, select
 from portal.extensions import db
 from portal.members.privacy.retention.guests import write
 from portal.models import FigureRequest, FigureValue, FunderReport, requested_figure
+from portal.platform import signals
 
 #: What is true of reports that still have a list.
 HAS_LISTS = cast(FunderReport.content, String).contains('"rows": [[')
@@ -24,6 +25,7 @@ def remove_figures(keys: Sequence[UUID], *, now: datetime) -> None:
 
 def clear_lists(keys: Sequence[UUID], *, now: datetime) -> None:
     """Empty the lists of reports. Their numbers stay, and whom they count, but nobody's share."""
+    signals.send(signals.REPORT_LISTS_EXPIRED, now=now)
     for report in db.session.scalars(select(FunderReport).where(FunderReport.id.in_(keys))):
         sections = [without_lists(section) for section in report.content["sections"]]
         cleared = {"sections": sections, "changed_lists": [], "lists_cleared": True}

@@ -1,0 +1,103 @@
+"""What a funder was given stays as it was, whatever becomes of the records and of other reports."""
+
+from datetime import UTC, date, datetime
+
+import pytest
+from sqlalchemy import select
+
+from portal.members.privacy.retention import rule
+from portal.members.privacy.retention.rules import BY_KEY
+from portal.models import Cluster
+from portal.platform.database import transaction
+from tests.feature.programmes.report_data import made
+from tests.feature.programmes.test_funder_copies import (
+    NOT_TOLD,
+    document_of,
+    hand_over,
+    workbook_of,
+)
+
+TEN_YEARS_LATER = datetime(2035, 2, 1, tzinfo=UTC)
+
+
+@pytest.fixture
+def programme(browser, make):
+    browser.sign_in(make.staff("programmes"))
+    return make.Programme()
+
+
+@pytest.fixture
+def tell(make):
+    """Let companies of a programme tell their jobs on the first day of a month of 2025."""
+    figure, places = make.Figure(name_en="Jobs"), {}
+    companies = {name: make.Organisation() for name in "abcd"}
+
+    def told(programme, month, **jobs):
+        day, answered_at = date(2025, month, 1), datetime(2025, month, 2, tzinfo=UTC)
+        for name, number in jobs.items():
+            if (programme, name) not in places:
+                of = {"cohort__programme": programme, "organisation": companies[name]}
+                places[programme, name] = make.Participation(**of)
+            request = make.FigureRequest(
+                participation=places[programme, name], as_of=day, due_on=day, state="accepted",
+                answered_at=answered_at, figures=[figure],
+            )  # fmt: skip
+            make.FigureValue(request=request, figure=figure, hundredths=number * 100)
+
+    return told
+
+
+def jobs_in(browser, report):
+    """Return what the funder reads of the jobs: at the start, and now."""
+    return next(row[2:4] for row in workbook_of(browser, report)["Numbers"] if row[1] == "Jobs")
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(
+    ("in_november", "told"),
+    [
+        ({"a": 5, "b": 5, "c": 5, "d": 41}, [NOT_TOLD, 56]),
+        ({"a": 43, "b": 3, "c": 3}, [None, NOT_TOLD]),
+    ],
+    ids=["all grew beside a newcomer", "one alone grew"],
+)
+@pytest.mark.parametrize("from_on", ["2025-01-01", "2025-07-01"], ids=["both", "the first"])
+def test_totals_are_told_and_left_out_as_before_once_lists_are_cleared(
+    app, browser, session, programme, tell, in_november, told, from_on
+):
+    tell(programme, 2, a=2, b=2, c=2)
+    tell(programme, 5, a=3, b=3, c=3)
+    spring = made(app, browser, session, programme, to_on="2025-06-30")
+    hand_over(browser, spring)
+    if "d" in in_november:
+        tell(programme, 7, d=40)
+    tell(programme, 11, **in_november)
+    later = made(app, browser, session, programme, from_on=from_on)
+    hand_over(browser, later)
+    assert (jobs_in(browser, spring), jobs_in(browser, later)) == ([6, 9], told)
+    session.commit()
+    with app.app_context(), transaction():
+        assert rule.clear_batch(BY_KEY["report_lists"], now=TEN_YEARS_LATER)
+    assert (jobs_in(browser, spring), jobs_in(browser, later)) == ([6, 9], told)
+
+
+def test_the_reports_of_two_programmes_do_not_differ_by_one_company(
+    app, browser, session, make, programme, tell
+):
+    other = make.Programme()
+    for month, jobs in ((2, 2), (11, 5)):
+        tell(programme, month, a=jobs, b=jobs, c=jobs)
+        tell(other, month, a=jobs, b=jobs, c=jobs, d=40)
+    first, second = (made(app, browser, session, each) for each in (programme, other))
+    assert jobs_in(browser, second) == [46, 55]
+    hand_over(browser, first)
+    assert (jobs_in(browser, first), jobs_in(browser, second)) == ([6, 15], [None, NOT_TOLD])
+
+
+def test_its_sender_stays_when_the_cluster_gets_another_name(app, browser, session, programme):
+    report, draft = (made(app, browser, session, programme) for _each in range(2))
+    hand_over(browser, report)
+    before = workbook_of(browser, report), document_of(browser, report)
+    session.scalars(select(Cluster)).one().name = "Another name"
+    assert (workbook_of(browser, report), document_of(browser, report)) == before
+    assert document_of(browser, draft)[1]["sender"] == "Another name"
