@@ -2,17 +2,29 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import CheckConstraint, ForeignKey, Index, Select, select, text
-from sqlalchemy.orm import Mapped, mapped_column, relationship
+from sqlalchemy import (
+    CheckConstraint,
+    ColumnElement,
+    ForeignKey,
+    Index,
+    Select,
+    case,
+    exists,
+    select,
+    text,
+)
+from sqlalchemy.orm import Mapped, aliased, mapped_column, relationship
 
 from portal.models.actor import Actor
 from portal.models.base import Row, WithReason
 from portal.models.members.organisations import Organisation
 from portal.models.members.people import Person
 from portal.models.members.words import StaffRole
+from portal.models.platform import AuditEvent
 from portal.models.programmes.applications import Application
 from portal.models.programmes.calls import Agreement, Cohort, Programme
 from portal.models.programmes.words import MilestoneState, ParticipationState
@@ -84,6 +96,38 @@ class Participation(WithReason, Row):
         if actor.works_on(StaffRole.PROGRAMMES):
             return select(cls)
         return select(cls).where(cls.organisation_id.in_(actor.organisation_ids))
+
+
+def never_began() -> ColumnElement[bool]:
+    """Return what is true of a company that left before it began: its last move says so."""
+    later = aliased(AuditEvent)
+    moved_since = exists().where(
+        later.subject_type == AuditEvent.subject_type,
+        later.subject_id == AuditEvent.subject_id,
+        later.after.is_not(None),
+        later.seq > AuditEvent.seq,
+    )
+    return exists().where(
+        AuditEvent.subject_type == Participation.__tablename__,
+        AuditEvent.subject_id == Participation.id,
+        AuditEvent.before == ParticipationState.ONBOARDING.value,
+        AuditEvent.after == Participation.state,
+        Participation.left_on.is_not(None),
+        ~moved_since,
+    )
+
+
+def has_begun() -> Sequence[ColumnElement[bool]]:
+    """Select places whose companies began; of one that left, the audit knows whether it had."""
+    return Participation.state != ParticipationState.ONBOARDING, ~never_began()
+
+
+def first_day_in_cohort() -> ColumnElement[date]:
+    """Select when a company begins: with a place from before, on the first day of its cohort."""
+    return case(
+        (Participation.joined_on < Cohort.starts_on, Cohort.starts_on),
+        else_=Participation.joined_on,
+    )
 
 
 class Milestone(WithReason, Row):

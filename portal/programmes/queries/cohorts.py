@@ -5,8 +5,8 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, and_, exists, func, or_, select
-from sqlalchemy.orm import aliased, joinedload, raiseload
+from sqlalchemy import Row, and_, exists, func, or_, select
+from sqlalchemy.orm import joinedload, raiseload
 from sqlalchemy.orm.interfaces import ORMOption
 
 from portal.core.errors import present
@@ -36,6 +36,7 @@ from portal.models import (
     ResultRow,
     StartCheck,
 )
+from portal.models.programmes.cohorts import never_began as never_began
 from portal.platform.paging import Order, PageOfRows, page
 from portal.programmes.audit_actions import CohortAction
 from portal.programmes.queries.organisations import BINDING, people_to_notify, people_who_bind
@@ -130,25 +131,6 @@ def why_it_joined(participation: Participation) -> str:
         AuditEvent.action == CohortAction.JOINED.value,
     )
     return db.session.scalar(statement.order_by(AuditEvent.seq).limit(1)) or ""
-
-
-def never_began() -> ColumnElement[bool]:
-    """Return what is true of a company that left before it began: its last move says so."""
-    later = aliased(AuditEvent)
-    moved_since = exists().where(
-        later.subject_type == AuditEvent.subject_type,
-        later.subject_id == AuditEvent.subject_id,
-        later.after.is_not(None),
-        later.seq > AuditEvent.seq,
-    )
-    return exists().where(
-        AuditEvent.subject_type == Participation.__tablename__,
-        AuditEvent.subject_id == Participation.id,
-        AuditEvent.before == ParticipationState.ONBOARDING.value,
-        AuditEvent.after == Participation.state,
-        Participation.left_on.is_not(None),
-        ~moved_since,
-    )
 
 
 def people_to_sign(participation: Participation, *, now: datetime) -> Sequence[Person]:

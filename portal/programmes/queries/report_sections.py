@@ -9,7 +9,7 @@ from typing import Any
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import ColumnElement, and_, case, func, or_, select
+from sqlalchemy import and_, func, or_, select
 
 from portal.aid.queries.accounts import has_no_aid
 from portal.aid.queries.ledger import join_organisation
@@ -39,9 +39,9 @@ from portal.models import (
     ResultRow,
     SessionState,
 )
+from portal.models.programmes.cohorts import first_day_in_cohort, has_begun
 from portal.platform import language
 from portal.platform.exchange_rates import KRONER
-from portal.programmes.queries.cohorts import never_began
 from portal.programmes.rules.cohorts import OPEN_MILESTONES
 from portal.programmes.rules.funder_reports import ReportNumber, ReportSection
 
@@ -167,14 +167,8 @@ def count_endings(over: Rows) -> Sequence[ReportNumber]:
 
 
 def places(programme: Programme, period: Period) -> Rows:
-    """Return the places that companies had in a time, by the name of the company.
-
-    Whoever has a place before the cohort begins takes part from its first day.
-    """
-    first_day = case(
-        (Participation.joined_on < Cohort.starts_on, Cohort.starts_on),
-        else_=Participation.joined_on,
-    )
+    """Return the places that companies had in a time, by the name of the company."""
+    first_day = first_day_in_cohort()
     return db.session.execute(
         select(
             Participation.id, Participation.organisation_id, Organisation.display_name,
@@ -199,11 +193,6 @@ def count_places_without_aid(programme: Programme, period: Period) -> int:
     statement = select(Participation.id).join(Participation.cohort)
     unknown = db.session.scalars(statement.where(Cohort.programme_id == programme.id, has_no_aid()))
     return len({row.id for row in places(programme, period)}.intersection(unknown))
-
-
-def has_begun() -> Sequence[ColumnElement[bool]]:
-    """Select places whose companies began; of one that left, the audit knows whether it had."""
-    return Participation.state != ParticipationState.ONBOARDING, ~never_began()
 
 
 def count_companies(places: Rows) -> int:

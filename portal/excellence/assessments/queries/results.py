@@ -7,6 +7,7 @@ from uuid import UUID
 
 from sqlalchemy import (
     ColumnElement,
+    SQLColumnExpression,
     and_,
     case,
     distinct,
@@ -41,6 +42,7 @@ from portal.models import (
     Registration,
     members_on,
 )
+from portal.models.programmes.cohorts import first_day_in_cohort, has_begun
 from portal.platform import cluster
 
 YEARS = 5
@@ -78,7 +80,7 @@ def results_by_year(today: date) -> dict[str, object]:
 def statement(spans: Sequence[Span], today: date) -> Any:
     """Select all lines, each with a column for each year."""
     days = [min(today, date(first.year, 12, 31)) for first, _next in spans]
-    began = [within(Participation.joined_on, span) for span in spans]
+    began = [within(first_day_in_cohort(), span) for span in spans]
     took_place = [
         and_(Event.state == EventState.PUBLISHED, is_in_span(Event.ends_at, span, until=today))
         for span in spans
@@ -91,7 +93,9 @@ def statement(spans: Sequence[Span], today: date) -> Any:
     companies = line("companies_at_fairs", Registration.organisation_id, came)
     return union_all(
         line("members", Organisation.id, [is_member(day) for day in days]),
-        line("programmes", Participation.organisation_id, began),
+        line("programmes", Participation.organisation_id, began)
+        .join(Participation.cohort)
+        .where(*has_begun()),
         line("fairs", Event.id, took_place),
         companies.join(Delegate, Delegate.registration_id == Registration.id).join(
             Event, Event.id == Registration.event_id
@@ -148,7 +152,7 @@ def is_under_way(span: Span) -> ColumnElement[bool]:
     return and_(published, or_(ran_here, Initiative.id.in_(by_contract)))
 
 
-def within(column: InstrumentedAttribute[date | None], span: Span) -> ColumnElement[bool]:
+def within(column: SQLColumnExpression[date | None], span: Span) -> ColumnElement[bool]:
     """Return the condition for a day in a year."""
     first, after = span
     return and_(column >= first, column < after)

@@ -1,6 +1,6 @@
 """What an expert reads in the archive of frozen evidence, without a portal."""
 
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 from io import BytesIO
 from zipfile import ZipFile
 
@@ -8,6 +8,7 @@ import pytest
 from bs4 import BeautifulSoup
 from sqlalchemy import select
 
+from portal.excellence.assessments.queries.results import results_by_year
 from portal.excellence.indicators.service import readings
 from portal.models import Assessment, AuditEvent
 from portal.platform import jobs
@@ -24,7 +25,7 @@ def archive(app, browser, session, make, office, indicators):
     """The pages of an archive, of a cluster with one member, place, fair and initiative."""
     indicators[0].calculation, indicators[0].unit = "committed_share", "percent"
     member = make.voting_member(display_name="Nordlys")
-    make.Participation(organisation=member, joined_on=days(0).date())
+    make.Participation(organisation=member, state="active", cohort__starts_on=days(0).date())
     make.Event(past=True)
     centre = make.Initiative()
     make.InitiativePartner(initiative=centre, organisation=member, created_at=days(-9))
@@ -78,3 +79,17 @@ def many_members(make, monkeypatch):
 def test_a_list_that_is_cut_says_so(many_members, archive):
     page = archive(archive("index.html").select_one("a[href^='1-1-']")["href"])
     assert "The first 2 of 3." in page.select_one("details").text
+
+
+def test_a_company_counts_from_its_cohorts_first_day_and_not_where_it_never_began(
+    app, browser, session, make
+):
+    cohort = make.Cohort(starts_on=date(2026, 2, 1), ends_on=date(2026, 12, 1), held=3)
+    of = {"cohort": cohort, "joined_on": date(2025, 11, 1)}
+    make.Participation(state="active", **of)
+    _starting, mistaken = (make.Participation(**of) for _each in range(2))
+    browser.sign_in(make.staff("programmes"))
+    browser.fill("programmes.end_participation", {"reason": "Another was meant."}, id=mistaken.id)
+    session.commit()
+    with app.test_request_context():
+        assert results_by_year(days(0).date()) == {"years": [2026], "rows": [["programmes", [1]]]}

@@ -95,7 +95,9 @@ def test_a_company_counts_once_in_each_year_in_which_it_began_in_a_programme(mak
         (fjord, date(2024, 12, 31)),
         (nordlys, date(2026, 1, 1)),
     ):
-        make.Participation(organisation=company, joined_on=day)
+        make.Participation(
+            organisation=company, joined_on=day, state="active", cohort__starts_on=date(2020, 1, 1)
+        )
     session.commit()
     with app.test_request_context():
         results = results_by_year(date(2026, 6, 1))
