@@ -343,3 +343,23 @@ def test_an_action_shows_its_first_thoughts_that_were_sent(office, make, monkeyp
         make.ConsultationAnswer(response=voice, question=question, text=text, action=action)
     page = office.get("governance.strategy_action", id=action.id).main.text
     assert [text for text in thoughts if text in page] == ["First.", "Second."]
+
+
+def test_aims_and_actions_stay_as_they_were_adopted(office, session, draft, resolution):
+    action = write_aim_and_action(office, session, draft)
+    aim = action.aim
+    pages = {
+        "add_aim": draft, "edit_aim": aim, "add_strategy_action": aim,
+        "edit_strategy_action": action,
+    }  # fmt: skip
+    opened = {
+        name: filled_in(office.get(f"governance.{name}", id=row.id).select_one("main form"))
+        for name, row in pages.items()
+    }
+    office.fill("governance.adopt_strategy", {"resolution_id": str(resolution.id)}, id=draft.id)
+    for name, row in (pages | {"remove_aim": aim, "remove_strategy_action": action}).items():
+        answers = opened.get(name, {}) | {"title_en": "Something else"}
+        page = office.send(f"governance.{name}", answers, id=row.id, expect=409)
+        assert "its words stay as they are" in page.text, name
+    titles = [row.title_en for row in (*draft.aims, *aim.actions)]
+    assert titles == ["More in projects", "Two workshops"]

@@ -462,3 +462,22 @@ def test_a_company_that_is_no_member_any_more_takes_no_offer(
     page = browser.get("initiatives.help_request", id=only(session).id)
     assert "is for members, and Nordlys is none" in page.text
     assert "Take it" not in page.text
+
+
+@pytest.mark.parametrize(("delivered_on", "used"), [("2026-04-30", 10), ("2026-05-01", 0)])
+def test_the_kind_of_membership_of_its_day_counts_and_not_that_of_the_day_it_is_noted(
+    browser, make, session, member, item, expert, at, delivered_on, used
+):
+    make.Benefit(tier=member[1], key="expert", quantity=20)
+    item.benefit_key = "expert"
+    period = session.scalars(select(MembershipPeriod)).one()
+    period.to_on = date(2026, 5, 1)
+    make.MembershipPeriod(
+        membership=period.membership, from_on=period.to_on, to_on=date(2027, 1, 1)
+    )
+    ask(browser, make, member, item)
+    answer(browser, only(session), expert.person)
+    at(NOW + timedelta(days=5))
+    browser.sign_in(expert.person, now=NOW + timedelta(days=5))
+    browser.fill("initiatives.deliver", {"delivered_on": delivered_on}, id=only(session).id)
+    assert sum(session.scalars(select(BenefitUse.quantity))) == used

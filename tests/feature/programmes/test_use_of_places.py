@@ -226,3 +226,12 @@ def test_no_desk_asks_for_the_unused_aid_of_ones_own_company(
     browser.sign_in(manager)
     browser.get("programmes.settle_aid", id=place.id, expect=403)
     assert "not use of its aid" not in browser.get("site.desk").text
+
+
+def test_nothing_is_taken_back_without_a_reason(browser, session, place):
+    leave_after_a_quarter(session, place)
+    package = session.scalars(select(AidEntry.id)).one()
+    for endpoint, id in (("programmes.settle_aid", place.id), ("aid.take_back", package)):
+        page = browser.fill(endpoint, {"amount": "100", "reason": " "}, id=id, expect=422)
+        assert page.select_one("#reason-error"), endpoint
+    assert ledger_lines(session) == [3_000_00]

@@ -121,3 +121,16 @@ def test_a_talk_counts_for_a_year(read, make, member):
 def test_of_no_members_there_is_no_share(read):
     assert read("committed_share")[0] is read("members_stayed")[0] is None
     assert read("committed_members")[0] == 0
+
+
+def test_who_did_not_renew_counts_in_no_value_though_no_last_day_is_entered(read, make, member):
+    for name, days in (("In grace", 59), ("Forgotten", 60)):
+        period = {"from_on": date(2025, 1, 1), "to_on": TODAY - timedelta(days=days)}
+        company = member(name, kind="company" if days == 59 else "research", **period)
+        make.InitiativePartner(created_at=NOW, organisation=company)
+        make.ContactNote(organisation=company, held_on=TODAY)
+    for key in ("committed_share", "members_contacted", "members_cooperating"):
+        assert read(key) == (100, ["In grace"]), key
+    assert read("committed_members") == (1, ["In grace"])
+    assert read("business_share") == (100, ["Company"])
+    assert read("members_by_size")[0] == 1

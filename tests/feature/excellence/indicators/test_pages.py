@@ -162,3 +162,18 @@ def test_a_profile_for_platforms_says_what_is_missing(app, session, office, make
     office.get("label.export_profile", kind="csv", language="nb")
     assert "Medlemmer etter kategori;Oppstartsbedrift;14" in office.response.text
     assert "Oppstartsbedrift" in office.get("label.platforms", language="nb").text
+
+
+def test_companies_start_ups_and_finance_are_one_side_and_49_per_cent_no_half_post(
+    app, session, office, member
+):
+    for kind in ("company", "startup", "finance"):
+        member(kind, kind=kind)
+    session.add(OfficePost(name="Åse Moe", title="Manager", percent=49, from_on=NOW.date()))
+    work_out(app, session)
+    page = office.get("label.platforms").text
+    assert "at least two of these" in page
+    assert "The office has 0.49 posts. Platforms ask for at least half a post." in page
+    member("Velforeningen", kind="association")
+    work_out(app, session)
+    assert "at least two of these" not in office.get("label.platforms").text

@@ -202,3 +202,12 @@ def test_a_sheet_that_is_sent_twice_is_one_set(founded, session, browser, make):
     for _press in range(2):
         browser.fill("label.bring_set", words | hidden)
     assert len(session.scalars(select(IndicatorSet).where(IndicatorSet.official)).all()) == 1
+
+
+def test_our_own_aims_are_the_placeholders_and_no_others(founded, session):
+    with_aim = session.scalars(select(Indicator).where(Indicator.aim.is_not(None)))
+    assert {one.code: one.aim / 100 for one in with_aim} == {
+        "1.1": 75, "1.2": 50, "1.3": 40, "1.4": 60, "2.1": 4, "2.2": 1, "2.4": 2, "2.5": 75,
+        "2.6": 90, "2.8": 60, "2.9": 40, "3.1": 2, "3.2": 20, "4.9": 80, "4.10": 2, "4.12": 12,
+        "5.1": 12, "5.2": 3, "5.3": 30,
+    }  # fmt: skip

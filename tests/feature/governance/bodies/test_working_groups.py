@@ -111,3 +111,15 @@ def test_an_appointed_rivals_seat_counts_once_the_rules_are_accepted(
     assert "Accept the rules on competition" in browser.get("site.desk").text
     browser.fill("governance.accept_rules", {"accepts": "y"}, id=seat.id)
     browser.get("governance.body", slug="rivals")
+
+
+def test_who_asks_for_a_seat_among_rivals_accepts_the_rules_first(office, browser, session, member):
+    terms = {"kind": "working_group", "name_en": "Rivals", "joining": "request", "rivals": "y"}
+    office.fill("governance.make_body", terms)
+    browser.sign_in(member)
+    page = browser.fill("governance.join_body", slug="rivals", expect=422)
+    rules = session.scalars(select(PageRevision).filter_by(page_key="competition")).one()
+    assert rules.title_en in page.main.text
+    assert session.scalars(select(SeatRequest)).all() == []
+    browser.fill("governance.join_body", {"accepts": "y"}, slug="rivals")
+    assert session.scalars(select(SeatRequest.rules_id)).one() == rules.id

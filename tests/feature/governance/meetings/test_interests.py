@@ -252,3 +252,28 @@ def test_a_paper_that_is_sent_twice_is_added_and_told_of_once(
         browser.send("governance.edit_item", given | paper, id=item.id, expect=expect)
     assert mails() == []
     assert session.scalars(select(StoredFile.name)).all() == ["terms.pdf"]
+
+
+def test_their_document_is_given_nothing_of_the_item(
+    browser, monkeypatch, past_meeting, loan, per, kari
+):
+    browser.fill("governance.step_out", {"person_id": str(per.id)}, id=loan.id)
+    resolve(browser, loan)
+    browser.press("governance.meeting", "Send the minutes", id=past_meeting.id)
+    printed = []
+    monkeypatch.setattr(documents, "write_pdf", lambda *given, at: printed.append(given[2]) or b"")
+    for person in (kari, per):
+        browser.sign_in(person)
+        browser.get("governance.minutes_document", id=past_meeting.id)
+    hers, his = ([secret for secret in SECRETS if secret in str(each)] for each in printed)
+    assert ({"borrows a million", "Per objected."} <= set(hers), his) == (True, [])
+
+
+def test_the_papers_of_what_was_adopted_stay(browser, session, loan):
+    paper_id = session.scalars(select(StoredFile.id)).one()
+    form = data_to_submit(browser.get("governance.edit_item", id=loan.id).select_one("[enctype]"))
+    resolve(browser, loan)
+    browser.send("governance.remove_paper", id=loan.id, paper_id=paper_id, expect=409)
+    another = {"paper": (BytesIO(PDF), "other.pdf")}
+    browser.send("governance.edit_item", form | another, id=loan.id, expect=409)
+    assert session.scalars(select(StoredFile.id)).all() == [paper_id]

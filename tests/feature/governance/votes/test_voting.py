@@ -451,3 +451,20 @@ def test_members_in_their_days_of_grace_vote_and_lapsed_or_suspended_ones_do_not
     session.rollback()
     entitled = session.scalars(select(BallotEntitlement.organisation_id)).all()
     assert entitled == [in_grace.organisation_id]
+
+
+def test_a_deputy_needs_a_second_factor_too_and_votes_in_no_other_vote(
+    browser, session, make, strime, ballot
+):
+    deputy, other = make.colleague(strime, "member"), make.ballot()
+    where, answer = {"id": ballot.id, "slug": "strime"}, {"chosen": option(ballot, "for")}
+    browser.sign_in(make.colleague(strime))
+    browser.fill("governance.name_deputy", {"colleague": str(deputy.id)}, **where)
+    session.scalars(select(Cluster)).one().factors_from = days(-1)
+    browser.sign_in(deputy)
+    browser.send("governance.cast_vote", answer, expect=403, **where)
+    deputy.factor_since = days(-1)
+    elsewhere = {"chosen": option(other, "for")}
+    browser.send("governance.cast_vote", elsewhere, expect=403, id=other.id, slug="strime")
+    browser.send("governance.cast_vote", answer, **where)
+    assert session.scalars(select(BallotVote.ballot_id)).all() == [ballot.id]

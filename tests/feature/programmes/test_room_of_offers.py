@@ -1,0 +1,78 @@
+"""Every other open offer counts against a company's ceiling, and none that has ended."""
+
+import pytest
+from sqlalchemy import delete, select
+
+from portal.core import clock
+from portal.models import AidEntry, ExchangeRate, Offer, OfferState
+from portal.programmes import jobs
+from tests.factories import days
+from tests.feature.programmes.records import mails
+
+SIGNED = {"name": "Kari Nes", "agrees": "y", "declares": "y"}
+#: EUR 150,000 and 50,000: a company has room for one such place, and not for two.
+PACKAGE = [
+    {"kind": "voucher", "quantity": 1, "worth": 1_500_000_00, "price": 0, "scheme": "small"},
+    {"kind": "event", "quantity": 2, "worth": 300_000_00, "price": 50_000_00, "scheme": "small"},
+]
+
+
+@pytest.fixture
+def applications(browser, session, make, team, company, founder):
+    """A company waits for a place in two programmes; the first has offered it one."""
+    rate = {"currency": "EUR", "millionths": 10_000_000, "asked_at": clock.now()}
+    session.add(ExchangeRate(quoted_on=days(-1).date(), **rate))
+    make.AidScheme(key="small")
+    make.AidHistory(organisation_id=company.id)
+    waiting = {"organisation": company, "sent": True, "state": "waitlisted", "waiting_rank": 1}
+    both = [
+        make.Application(call=make.Call(closed=True, cohort=make.Cohort(manager=team)), **waiting)
+        for _each in range(2)
+    ]
+    for each in both:
+        make.Agreement(cohort_id=each.call.cohort.id, support=PACKAGE)
+    browser.sign_in(team)
+    browser.send("programmes.promote", id=both[0].id)
+    return both
+
+
+@pytest.mark.parametrize("end", ["lapsed", "taken back", "withdrawn"])
+def test_an_offer_of_another_programme_counts_until_it_ends(
+    app, browser, session, team, founder, applications, end
+):
+    first, second = applications
+    page = browser.send("programmes.promote", id=second.id, expect=409)
+    assert "Other offers hold another EUR 200,000" in " ".join(page.text.split())
+    if end == "lapsed":
+        session.scalars(select(Offer)).one().expires_at = clock.now()
+        session.commit()
+        with app.app_context():
+            jobs.lapse_offers()
+    elif end == "taken back":
+        browser.fill("programmes.take_back_offer", {"reason": "Another was meant."}, id=first.id)
+    else:
+        browser.sign_in(founder)
+        browser.fill("programmes.withdraw", id=first.id)
+    browser.sign_in(team)
+    browser.send("programmes.promote", id=second.id)
+
+
+def test_vouchers_and_cheaper_places_are_granted_with_the_rate_of_their_day(
+    browser, session, founder, applications
+):
+    browser.sign_in(founder)
+    browser.fill("programmes.accept_offer", SIGNED, id=applications[0].id)
+    entry = session.scalars(select(AidEntry)).one()
+    assert (entry.amount, entry.cents) == (2_000_000_00, 200_000_00)
+    assert (entry.rate_on, entry.rate_source) == (days(-1).date(), "Norges Bank")
+
+
+def test_without_a_rate_of_the_week_the_offer_stays_open_and_goes_to_staff(
+    browser, session, team, founder, applications
+):
+    session.execute(delete(ExchangeRate))
+    browser.sign_in(founder)
+    browser.fill("programmes.accept_offer", SIGNED, id=applications[0].id)
+    assert session.scalars(select(Offer.state)).one() is OfferState.OPEN
+    assert session.scalars(select(AidEntry)).all() == []
+    assert (team.email, "Nordlys Graphics cannot sign yet") in mails(session)
