@@ -154,7 +154,7 @@ def companies(programme: Programme, period: Period) -> ReportSection:
 def count_endings(over: Rows) -> Sequence[ReportNumber]:
     """Count the companies whose places ended; only the total is public, not how they ended."""
     ended = dict.fromkeys((str(row.organisation_id) for row in over), 1)
-    numbers = [ReportNumber(key="companies.ended", value=len(ended), who=ended)]
+    numbers = [ReportNumber(key="companies.ended", value=len(ended), who=ended, hides_zeros=True)]
     for state in ENDINGS:
         who = {str(row.organisation_id): 1 for row in over if row.state is state}
         numbers.append(

@@ -21,7 +21,8 @@ class ReportNumber:
     name of its own, perhaps a value `before`, and says how many companies were `asked` for it both
     times. What is `public` says nothing that the names and the aid do not say too. Numbers that are
     `part_of` another add up to it. With `checks_ends` the value before and the present one are
-    each a total of their own; reports that were handed over without it stay as they were.
+    each a total of their own, and a public total that `hides_zeros` takes its empty parts along
+    where they would give another away; reports that were handed over without stay as they were.
     `told` and `start_told` say what the funder read, once the shares cannot decide that any more.
     """
 
@@ -35,6 +36,7 @@ class ReportNumber:
     part_of: str = ""
     asked: int = 0
     checks_ends: bool = False
+    hides_zeros: bool = False
     told: bool | None = None
     start_told: bool | None = None
 
@@ -156,7 +158,8 @@ def disclosed_keys(
             others = [each for each in parts if each.key in disclosed and not each.public]
             smallest = min(others, key=lambda each: len(each.who), default=total)
             disclosed.remove(smallest.key)
-        if 0 < len(total.who) < FEWEST:
+        # A public total is told all the same, so its parts have to go in its place.
+        if 0 < len(total.who) < FEWEST or (total.hides_zeros and total.key not in disclosed):
             disclosed -= {each.key for each in numbers if each.part_of == total.key}
     return disclosed | {each.key for each in numbers if each.public}
 

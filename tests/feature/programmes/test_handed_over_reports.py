@@ -101,3 +101,21 @@ def test_its_sender_stays_when_the_cluster_gets_another_name(app, browser, sessi
     session.scalars(select(Cluster)).one().name = "Another name"
     assert (workbook_of(browser, report), document_of(browser, report)) == before
     assert document_of(browser, draft)[1]["sender"] == "Another name"
+
+
+def test_how_one_more_company_ended_is_not_worked_out_from_the_zeros_beside_it(
+    app, browser, session, make, programme
+):
+    cohort = make.Cohort(programme=programme, starts_on=date(2025, 1, 1), ends_on=date(2026, 1, 1))
+    for month in (3, 4, 5, 9):
+        days = {"joined_on": cohort.starts_on, "left_on": date(2025, month, 1)}
+        make.Participation(cohort=cohort, state="left_early", **days)
+
+    def endings(report):
+        rows = workbook_of(browser, report)["Numbers"]
+        return [row[3] for row in rows if row[0] == "Companies"][3:]
+
+    spring = made(app, browser, session, programme, to_on="2025-06-30")
+    hand_over(browser, spring)
+    assert endings(spring) == [3, 0, 0, 3, 0]
+    assert endings(made(app, browser, session, programme)) == [4, *[NOT_TOLD] * 4]

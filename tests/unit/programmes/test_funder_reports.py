@@ -132,3 +132,13 @@ def test_lines_that_differ_are_those_behind_numbers_that_changed():
     [section] = changed_lists([was], [now])
     assert section.rows == [["last", "Ask"], ["now", "Elm"]]
     assert changed_lists([was], [listed(2, ["Elm"])]) == []
+
+
+@pytest.mark.parametrize(("hides_zeros", "told"), [(True, {"all"}), (False, {"all", "1"})])
+def test_zeros_beside_a_public_total_are_kept_back_but_not_in_what_was_handed_over_with_them(
+    hides_zeros, told
+):
+    who = dict.fromkeys("abcd", 1)
+    total = ReportNumber(key="all", value=4, who=who, hides_zeros=hides_zeros)
+    numbers = [total, counted("0", "abcd", "all"), counted("1", "", "all")]
+    assert disclosed_keys(numbers, {"0": [dict.fromkeys("abc", 1)]}) == told
