@@ -44,12 +44,9 @@ class Article(base.Maker):
     author = factory.SubFactory(members.Person)
     edited_at = factory.LazyFunction(lambda: clock.now())
 
-    @classmethod
-    def _create(cls, model_class: type[models.Article], *args: Any, **kwargs: Any) -> Any:
-        words = kwargs.pop("_words", {})
-        article = super()._create(model_class, *args, **kwargs)
-        ArticleRevision(article_id=article.id, by_id=article.author.id, **words)
-        return article
+    @factory.post_generation
+    def words(self: models.Article, _create: bool, given: dict[str, Any] | None) -> None:
+        ArticleRevision(article_id=self.id, by_id=self.author.id, **(given or {}))
 
 
 class ArticleSlug(base.Maker):
@@ -76,7 +73,7 @@ def article(**given: Any) -> models.Article:
     """
     names = ("title", "standfirst", "body", "picture_id", "alternative", "decorative", "credit")
     words = {name: given.pop(name) for name in names if name in given}
-    return Article(_words=words, **given)
+    return Article(words=words, **given)
 
 
 def story(**given: Any) -> models.Article:
