@@ -1,13 +1,14 @@
-"""`flask demo load` and `flask demo refresh`: the invented cluster, in a database of its own."""
+"""`portal demo load` and `portal demo refresh`: the invented cluster, in a database of its own."""
 
 import click
 from flask import current_app
 from flask.cli import with_appcontext
 from sqlalchemy import select
 
-from portal import demo as cluster
 from portal.config import Settings
 from portal.core import clock
+from portal.demo.load import load as load_cluster
+from portal.demo.refresh import refresh as refresh_cluster
 from portal.extensions import db
 from portal.models import Cluster, Person
 
@@ -38,9 +39,9 @@ def refresh() -> None:
     """Move the dates of the demo to today."""
     if not db.session.scalar(select(Cluster.demo)):
         raise click.ClickException("This is no demo, so its dates stay as they are.")
-    cluster.refresh(now=clock.now())
+    refresh_cluster(now=clock.now())
 
 
 def load_demo(settings: Settings) -> None:
     """Load the demo cluster with the password that the settings give its people."""
-    cluster.load(password=settings.demo_password, now=clock.now())
+    load_cluster(password=settings.demo_password, now=clock.now())

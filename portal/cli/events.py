@@ -1,4 +1,4 @@
-"""`flask events audit`: recompute what must hold for places at events; there is nothing to find."""
+"""`portal events audit`: recompute what must hold for places at events."""
 
 import sys
 

@@ -1,4 +1,4 @@
-"""`flask members take-factors`: for a portal whose one administrator lost everything."""
+"""`portal members take-factors`: for a portal whose one administrator lost everything."""
 
 import click
 from flask.cli import with_appcontext

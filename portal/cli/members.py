@@ -1,4 +1,4 @@
-"""`flask members import`: bring a list of members in, as the pages for it do."""
+"""`portal members import`: bring a list of members in, as the pages for it do."""
 
 from collections.abc import Mapping
 from datetime import datetime

@@ -1,4 +1,4 @@
-"""`flask programmes audit`: whether what is counted as it goes is what one counts afresh."""
+"""`portal programmes audit`: whether what is counted as it goes is what one counts afresh."""
 
 import click
 from flask.cli import with_appcontext

@@ -1,4 +1,4 @@
-"""`flask members retention`: count what is kept no longer, and clear it, as the pages for it do."""
+"""`portal members retention`: count what is kept too long, and clear it, as its pages do."""
 
 import click
 from flask.cli import with_appcontext

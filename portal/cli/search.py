@@ -1,4 +1,4 @@
-"""`flask search rebuild`: make the index of the search again."""
+"""`portal search rebuild`: make the index of the search again."""
 
 import click
 from flask.cli import with_appcontext

@@ -1,4 +1,4 @@
-"""`flask worker`: do what was promised to be done after a deed, until told to end."""
+"""`portal worker`: do what was promised to be done after a deed, until told to end."""
 
 import os
 import signal

@@ -10,8 +10,8 @@ import pytest
 from flask import Flask
 from sqlalchemy import func, select
 
-from portal import demo
 from portal.core.errors import Refused
+from portal.demo.load import load
 from portal.extensions import db
 from portal.members.organisations.queries.timeline import has_visible_subject, is_for_roles_of
 from portal.members.organisations.rules.memberships import status
@@ -327,7 +327,7 @@ def test_every_logo_is_in_the_store_and_harmless(demo_app: Flask) -> None:
 def test_the_demo_is_not_loaded_twice(demo_app: Flask) -> None:
     before = count(Person)
     with pytest.raises(Refused):
-        demo.load(password=PASSWORD, now=NOW)
+        load(password=PASSWORD, now=NOW)
     assert count(Person) == before
 
 
@@ -336,7 +336,7 @@ def test_the_demo_is_not_loaded_beside_somebody(empty: Flask) -> None:
         db.session.add(Person(email="kari@firma.no", name="Kari Nes"))
         db.session.commit()
         with pytest.raises(Refused):
-            demo.load(password=PASSWORD, now=NOW)
+            load(password=PASSWORD, now=NOW)
         assert count(Organisation) == 0
 
 

@@ -9,8 +9,8 @@ from flask import Flask
 from sqlalchemy import func, select
 from sqlalchemy.exc import DBAPIError
 
-from portal import demo
 from portal.core.errors import Refused
+from portal.demo.refresh import refresh
 from portal.extensions import db
 from portal.models import (
     AuditEvent,
@@ -49,7 +49,7 @@ def refreshed() -> None:
     first = db.session.scalar(select(func.min(MembershipPeriod.from_on)))
     events, letters = count_of(AuditEvent), count(OutgoingMail)
 
-    demo.refresh(now=summer)
+    refresh(now=summer)
 
     moved = select(Call.closes_at).where(
         Call.state == CallState.PUBLISHED, Call.opens_at <= summer, Call.closes_at > summer
@@ -68,7 +68,7 @@ def refreshed() -> None:
     assert db.session.scalar(promised) > summer + timedelta(days=10)
     db.session.rollback()
 
-    demo.refresh(now=summer)
+    refresh(now=summer)
     assert db.session.scalars(moved).one() == datetime(2027, 7, 2, 12, tzinfo=oslo)
     refuses_change()
 
@@ -96,7 +96,7 @@ def test_refreshing_by_exactly_a_year_meets_no_period_of_the_same_membership(
         years = db.session.execute(of_strategy).one()
         db.session.rollback()
         for days in (365, 0):
-            demo.refresh(now=NOW + timedelta(days=days))
+            refresh(now=NOW + timedelta(days=days))
             newest = db.session.scalar(select(func.max(AuditEvent.at)))
             assert newest.date() < date(2026, 11, 24) + timedelta(days=days)
             assert set(db.session.scalars(select(BudgetLine.year))) == {year + days // 365}
@@ -106,4 +106,4 @@ def test_refreshing_by_exactly_a_year_meets_no_period_of_the_same_membership(
 
 def test_a_portal_that_is_no_demo_keeps_its_dates(app: Flask, session: object) -> None:
     with app.app_context(), pytest.raises(Refused):
-        demo.refresh(now=NOW)
+        refresh(now=NOW)

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 from flask import Flask
 from sqlalchemy import func, select
 
-from portal import demo
+from portal.demo.refresh import refresh
 from portal.events import checks, rules
 from portal.excellence.assessments.queries.assessments import newest_readings
 from portal.extensions import db
@@ -230,7 +230,7 @@ def test_moved_to_another_day_fairs_stay_in_their_month_and_accounts_true(
 
 
 def moved(now: datetime) -> None:
-    demo.refresh(now=now)
+    refresh(now=now)
     assert checks.audit(now=now) == []
     ibc, voices = event("ibc-in-amsterdam"), event("an-evening-about-voices")
     assert ibc.starts_at.month == 9

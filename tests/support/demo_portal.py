@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
 
-from portal import demo
+from portal.demo.load import load as load_cluster
 from portal.extensions import db
 from tests.support.databases import Database, temporary_database
 
@@ -42,7 +42,7 @@ def load(server: str | None, folder: Path) -> Iterator[DemoPortal]:
     with temporary_database(server, folder) as url:
         database = Database(url, folder)
         with database.app.app_context():
-            demo.load(password=PASSWORD, now=NOW)
+            load_cluster(password=PASSWORD, now=NOW)
             db.session.remove()
         yield DemoPortal(database=database, url=url, folder=folder)
         database.close()

@@ -10,8 +10,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from portal import create_app
-from portal import demo as cluster
-from portal.cli import prepare
+from portal.cli import demo, prepare
 from portal.extensions import db
 from portal.models import Cluster, OneTimeToken, Person
 from portal.platform import tokens
@@ -32,7 +31,7 @@ def loaded(monkeypatch: pytest.MonkeyPatch) -> list[str]:
             factories.Cluster(demo=True)
         passwords.append(password)
 
-    monkeypatch.setattr(cluster, "load", load)
+    monkeypatch.setattr(demo, "load_cluster", load)
     return passwords
 
 
@@ -124,7 +123,7 @@ def test_a_demo_that_was_broken_off_starts_again(opened, loaded, monkeypatch, tm
         raise KeyboardInterrupt
 
     with monkeypatch.context() as once:
-        once.setattr(cluster, "load", break_off)
+        once.setattr(demo, "load_cluster", break_off)
         assert opened().test_cli_runner().invoke(args=["prepare"]).exit_code == 1
     assert (tmp_path / "demo-unfinished").exists()
     run(opened(), "prepare")
@@ -158,7 +157,7 @@ def test_the_demo_is_not_loaded_over_anything(opened, loaded):
 
 def test_only_a_demo_has_its_dates_moved(opened, monkeypatch):
     moved = []
-    monkeypatch.setattr(cluster, "refresh", lambda *, now: moved.append(now))
+    monkeypatch.setattr(demo, "refresh_cluster", lambda *, now: moved.append(now))
     run(opened(), "prepare")
     run(opened(), "demo", "refresh")
     with opened().app_context(), transaction():

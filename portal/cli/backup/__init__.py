@@ -1,4 +1,4 @@
-"""`flask backup` and `flask restore`: rows and stored files in one archive, on either database.
+"""`portal backup` and `portal restore`: rows and stored files in one archive, on either database.
 
 The rows are kept as text that belongs to neither database, so what was saved on SQLite can be
 restored on PostgreSQL and the other way round.
