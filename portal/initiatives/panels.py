@@ -14,7 +14,7 @@ from portal.initiatives.queries import requests as request_queries
 from portal.initiatives.service.initiatives import CONTRACTS
 from portal.models import Actor, HelpState, Organisation, ResultRow
 from portal.platform import language
-from portal.platform.moments import today
+from portal.platform.cluster import today
 from portal.web import files, navigation, panels
 from portal.web.navigation import Item
 from portal.web.panels import AdminEntry, Line, Panel

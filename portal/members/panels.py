@@ -17,7 +17,7 @@ from portal.members.memberships.queries import (
     proposed_exclusions,
     renewals,
 )
-from portal.members.organisations.queries import directory, domain_tasks, organisations, staff_tasks
+from portal.members.organisations.queries import directory, domain_tasks, staff_tasks
 from portal.members.organisations.rules.memberships import RENEWAL_NOTICE
 from portal.members.privacy.queries import open_requests
 from portal.models import Actor
@@ -169,7 +169,7 @@ def own_application_line(
 
 def day_of(moment: datetime) -> date:
     """Return the date of a moment in the cluster's time zone."""
-    return organisations.today(now=moment)
+    return cluster.today(now=moment)
 
 
 #: What applicants read on their desk, by the state of the application.
@@ -319,7 +319,7 @@ LINES = {
 
 def renewal_lines(*, actor: Actor, now: datetime) -> Iterator[Line]:
     """Tell an organisation's people when its membership runs out."""
-    today = organisations.today(now=now)
+    today = cluster.today(now=now)
     for row in desk.last_periods(actor=actor, until=today + RENEWAL_NOTICE, now=now):
         is_over = row.to_on <= today
         yield Line(

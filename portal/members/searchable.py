@@ -10,10 +10,10 @@ from portal.core.wording import N_
 from portal.extensions import db
 from portal.members.accounts import policy
 from portal.members.accounts.rules.display import host_of
-from portal.members.organisations.queries.organisations import counting_days
 from portal.models import Actor, Affiliation, Organisation, Person
 from portal.models.members.membership import shown_to_all
 from portal.platform.auth.who import request_time
+from portal.platform.cluster import counting_days
 from portal.platform.language import in_language, says, translate
 from portal.search import OF_NAMES, Document, Source, declare
 from portal.search.texts import join_texts, plain

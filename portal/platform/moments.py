@@ -4,7 +4,6 @@ from datetime import datetime
 
 from portal.models.news.articles import Moments
 from portal.platform import cluster
-from portal.platform.cluster import today as today
 
 
 def moments(*, now: datetime) -> Moments:

@@ -29,7 +29,7 @@ from portal.models import (
     PartnerRole,
     VatCode,
 )
-from portal.platform.moments import today
+from portal.platform.cluster import today
 
 #: What a euro cost on every day of the demo, for the aid that requests bring.
 EURO = Decimal("11.6")

@@ -18,8 +18,8 @@ from portal.initiatives.queries.requests import RequestedHelp
 from portal.models import CatalogueItem, HelpRequest
 from portal.platform import throttle
 from portal.platform.auth.who import current_actor, request_time
+from portal.platform.cluster import today
 from portal.platform.language import translate
-from portal.platform.moments import today
 from portal.web.forms.fields import DayField, NewKey, Prose, WholeField
 from portal.web.forms.form import BlankForm, Form
 from portal.web.forms.words import WordField, choices

@@ -37,9 +37,9 @@ from portal.models import (
 )
 from portal.platform import audit, files, mail
 from portal.platform.auth.roles import in_force
+from portal.platform.cluster import today
 from portal.platform.files import Upload
 from portal.platform.locks import lock
-from portal.platform.moments import today
 from portal.platform.organisations import find_organisation
 from portal.platform.versions import bump_version, require_version
 

@@ -13,7 +13,7 @@ from portal.initiatives.queries import requests as queries
 from portal.initiatives.service.requests import record
 from portal.models import PORTAL, HelpRequest, InitiativeContract, Reminder
 from portal.platform import audit, mail
-from portal.platform.moments import today
+from portal.platform.cluster import today
 
 LATE, ENDS = "help.late", "contract.ends"
 

@@ -29,8 +29,8 @@ from portal.models import (
     Organisation,
 )
 from portal.platform import audit, mail, signals
+from portal.platform.cluster import today
 from portal.platform.locks import lock
-from portal.platform.moments import today
 from portal.platform.organisations import people_who_bind, require_unmerged
 from portal.platform.signals import GivenHelp
 

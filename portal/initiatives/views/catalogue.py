@@ -17,7 +17,7 @@ from portal.initiatives.service import catalogue as service
 from portal.initiatives.service import requests as request_service
 from portal.initiatives.views.blueprint import bp
 from portal.models import CatalogueItem, Initiative
-from portal.platform.moments import today
+from portal.platform.cluster import today
 from portal.web.access import (
     allows,
     current_actor,

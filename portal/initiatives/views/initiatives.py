@@ -23,7 +23,7 @@ from portal.initiatives.views.blueprint import bp
 from portal.initiatives.workflow import INITIATIVE
 from portal.models import Initiative, InitiativeContract, InitiativePartner, InitiativePerson
 from portal.platform import audit
-from portal.platform.moments import today
+from portal.platform.cluster import today
 from portal.web.access import (
     allows,
     current_actor,

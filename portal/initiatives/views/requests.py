@@ -21,8 +21,8 @@ from portal.initiatives.service import requests as service
 from portal.initiatives.views.blueprint import bp
 from portal.initiatives.workflow import HELP
 from portal.models import HelpRequest, HelpState
+from portal.platform.cluster import today
 from portal.platform.language import moment, nameless
-from portal.platform.moments import today
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.forms.form import Form
 

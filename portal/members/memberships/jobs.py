@@ -13,8 +13,7 @@ from portal.members.memberships.service import (
     renewals,
     status_changes,
 )
-from portal.members.organisations.queries import organisations
-from portal.platform import jobs
+from portal.platform import cluster, jobs
 from portal.platform.database import transaction
 
 
@@ -49,7 +48,7 @@ def run_renewals(run_id: str) -> None:
 def announce_status_changes() -> None:
     """Announce status changes since the last announced day. Safe to repeat."""
     with transaction(writing=False):
-        days = status_changes.days_to_announce(today=organisations.today(now=clock.now()))
+        days = status_changes.days_to_announce(today=cluster.today(now=clock.now()))
     for day in days:
         after, more = None, True
         while more:

@@ -14,7 +14,6 @@ from portal.extensions import db
 from portal.members.memberships.service.memberships import end_membership
 from portal.members.merges import reference_rules, roles
 from portal.members.merges.mails import organisations_merged
-from portal.members.organisations.queries.organisations import today
 from portal.members.organisations.rules.memberships import status
 from portal.members.organisations.service import successions
 from portal.members.organisations.service.identity_proposals import replace
@@ -51,6 +50,7 @@ from portal.models import (
 )
 from portal.models.members.applications import OPEN_JOINING
 from portal.platform import cluster, mail, signals
+from portal.platform.cluster import today
 from portal.platform.organisations import people_to_notify
 
 APPLIES = Sentence(

@@ -9,10 +9,9 @@ from sqlalchemy.orm import InstrumentedAttribute
 
 from portal.core import clock
 from portal.extensions import db
-from portal.members.organisations.queries import organisations
 from portal.members.organisations.service import company_figures, company_records
 from portal.models import CompanyRecord, Counter
-from portal.platform import jobs
+from portal.platform import cluster, jobs
 from portal.platform.database import transaction
 from portal.registers import accounts, companies, groups, sources
 from portal.registers.client import NotRegistered, RecordWithdrawn, Register, RegisterUnavailable
@@ -48,7 +47,7 @@ def ask_registers() -> None:
 def note_changes(register: Register) -> None:
     """Once a day, read which companies changed since the last day that was read."""
     with transaction(writing=False):
-        today = organisations.today(now=clock.now())
+        today = cluster.today(now=clock.now())
         counter = db.session.get(Counter, CHANGES)
     if counter is not None and counter.value >= today.toordinal():
         return

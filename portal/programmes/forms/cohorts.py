@@ -12,10 +12,10 @@ from wtforms.validators import DataRequired, InputRequired, Length, Optional
 from portal.models import Cohort, Milestone, Participation, Person
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import localized_text
+from portal.platform.organisations import people_of
 from portal.programmes.forms.applications import ForOrganisationForm
 from portal.programmes.queries.cohorts import is_untouched
 from portal.programmes.queries.milestones import planned_together
-from portal.programmes.queries.organisations import people_of
 from portal.programmes.queries.programmes import programmes
 from portal.programmes.service.milestones import MilestoneWords
 from portal.web.forms.fields import DayField, Prose, Trimmed

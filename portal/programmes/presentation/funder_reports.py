@@ -18,8 +18,8 @@ from portal.models import (
     ParticipationState,
 )
 from portal.platform import language
+from portal.platform.cluster import today
 from portal.platform.language import translate
-from portal.platform.moments import today
 from portal.platform.money import amount
 from portal.programmes.presentation.figures import count_companies
 from portal.programmes.rules.funder_reports import (

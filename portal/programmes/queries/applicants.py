@@ -18,8 +18,7 @@ from portal.models import (
     Person,
     PersonState,
 )
-from portal.platform.organisations import select_affiliated
-from portal.programmes.queries.organisations import BINDING
+from portal.platform.organisations import BINDING, select_affiliated
 
 MOST_CONTACTS, MOST_EARLIER = 10, 5
 

@@ -32,9 +32,9 @@ from portal.models import (
     Reopening,
 )
 from portal.platform.auth.who import actor_of
+from portal.platform.organisations import BINDING, people_to_notify
 from portal.platform.paging import Order, PageOfRows, page
 from portal.programmes import policy
-from portal.programmes.queries.organisations import BINDING, people_to_notify
 from portal.programmes.rules.answers import CORRECTED
 from portal.programmes.rules.applications import (
     CORRECTION,

@@ -29,6 +29,7 @@ from portal.models import (
 )
 from portal.models.members.people import is_notified
 from portal.platform.cluster import today
+from portal.platform.organisations import BINDING
 from portal.platform.paging import Order, PageOfRows, page
 from portal.programmes.queries.cohorts import with_cohort_and_company
 from portal.programmes.queries.company_needs import (
@@ -41,7 +42,6 @@ from portal.programmes.queries.company_needs import (
     signs,
     urgency,
 )
-from portal.programmes.queries.organisations import BINDING
 from portal.programmes.rules import cohort_needs as rules
 from portal.programmes.rules.cohort_needs import (
     FollowedCompany,

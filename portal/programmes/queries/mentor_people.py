@@ -8,8 +8,8 @@ from sqlalchemy import or_, select
 from portal.extensions import db
 from portal.models import Mentor, MentorSession, Person
 from portal.models.members.people import is_notified
+from portal.platform.organisations import people_to_notify
 from portal.programmes.queries.cohorts import company_to_notify
-from portal.programmes.queries.organisations import people_to_notify
 
 
 def mentor_to_notify(mentor: Mentor) -> Sequence[Person]:

@@ -20,10 +20,10 @@ from portal.models import (
     Person,
     ResultRow,
 )
+from portal.platform.organisations import BINDING, people_to_notify
 from portal.platform.paging import Order, PageOfRows, page
 from portal.programmes import policy
 from portal.programmes.queries.applications import still_assesses
-from portal.programmes.queries.organisations import BINDING, people_to_notify
 
 #: How many stand on the page of the application; all are on a page of their own.
 LATEST = 10

@@ -11,12 +11,6 @@ from portal.platform.organisations import (
     BINDING as BINDING,
 )
 from portal.platform.organisations import (
-    find_organisation as find_organisation,
-)
-from portal.platform.organisations import (
-    people_of as people_of,
-)
-from portal.platform.organisations import (
     people_to_notify as people_to_notify,
 )
 from portal.platform.organisations import (

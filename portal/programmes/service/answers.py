@@ -15,11 +15,11 @@ from portal.models import Actor, Answer, Application, Question
 from portal.platform import audit, files
 from portal.platform.audit import About
 from portal.platform.files import Upload
+from portal.platform.locks import lock
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.queries import answers as queries
 from portal.programmes.rules import answers as rules
-from portal.programmes.service.locks import lock
 
 NOT_ASKED = Sentence(N_("This answer cannot be changed now. Load the page again."))
 

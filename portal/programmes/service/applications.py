@@ -17,6 +17,7 @@ from portal.models import (
 )
 from portal.platform import audit, counters, mail
 from portal.platform.audit import About
+from portal.platform.locks import lock
 from portal.platform.organisations import require_unmerged
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
@@ -34,7 +35,6 @@ from portal.programmes.rules import calls as call_rules
 from portal.programmes.rules import extensions as extension_rules
 from portal.programmes.service import company_facts, copies, earlier_answers
 from portal.programmes.service.deadlines import lock_with_deadline
-from portal.programmes.service.locks import lock
 from portal.programmes.service.withdrawal import end_dependents
 from portal.programmes.workflow import APPLICATION
 

@@ -25,6 +25,7 @@ from portal.models import (
 )
 from portal.platform import audit, mail
 from portal.platform.audit import About
+from portal.platform.locks import lock
 from portal.programmes.audit_actions import ReviewAction
 from portal.programmes.mails import reviews as letters
 from portal.programmes.queries import assignment as queries
@@ -34,7 +35,6 @@ from portal.programmes.queries.reminders import was_reminded
 from portal.programmes.rules import assignment as rules
 from portal.programmes.rules.applications import reminder_of
 from portal.programmes.service import reviews
-from portal.programmes.service.locks import lock
 
 NOTHING_TO_GIVE = Sentence(N_("There is nothing to share out: every application has its reviews."))
 OTHERWISE = Sentence(

@@ -23,6 +23,7 @@ from portal.models import (
 )
 from portal.platform import audit, mail
 from portal.platform.audit import About
+from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes.audit_actions import ApplicationAction, ProgrammeAction
 from portal.programmes.mails import calls as letters
@@ -36,7 +37,6 @@ from portal.programmes.rules import calls as rules
 from portal.programmes.rules import offers as offer_rules
 from portal.programmes.rules import questions as question_rules
 from portal.programmes.service import copies, deadlines, positions, programmes
-from portal.programmes.service.locks import lock
 from portal.programmes.service.withdrawal import end_open_application
 from portal.programmes.workflow import CALL, FORM
 

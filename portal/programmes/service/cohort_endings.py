@@ -29,6 +29,7 @@ from portal.models import (
 )
 from portal.platform import audit, mail
 from portal.platform.audit import About
+from portal.platform.locks import lock
 from portal.programmes import places
 from portal.programmes.audit_actions import (
     ApplicationAction,
@@ -53,7 +54,6 @@ from portal.programmes.service import (
     milestones,
     support,
 )
-from portal.programmes.service.locks import lock
 from portal.programmes.service.withdrawal import end_open_application
 from portal.programmes.workflow import (
     APPLICATION,

@@ -12,6 +12,7 @@ from portal.models import Actor, Attendance, Cohort, CohortSession, CohortState
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
+from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import CohortAction
@@ -20,7 +21,6 @@ from portal.programmes.mails.cohort_sessions import Words
 from portal.programmes.queries import cohort_sessions as queries
 from portal.programmes.queries.cohort_companies import chosen_companies, people_to_notify
 from portal.programmes.queries.cohorts import lock_cohort
-from portal.programmes.service.locks import lock
 
 TOO_EARLY = Sentence(N_("Choose a time that is not past."))
 NOT_IN_COHORT = Sentence(N_("The cohort had not begun then. Choose a later time."))

@@ -27,7 +27,8 @@ from portal.models import (
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
-from portal.platform.organisations import require_unmerged
+from portal.platform.locks import lock
+from portal.platform.organisations import people_of, require_unmerged
 from portal.programmes import places, policy
 from portal.programmes.audit_actions import ApplicationAction, CohortAction
 from portal.programmes.mails import cohorts as letters
@@ -36,12 +37,11 @@ from portal.programmes.queries import cohorts as queries
 from portal.programmes.queries.applications import applicants_to_notify, live_application
 from portal.programmes.queries.cohort_companies import chosen_companies
 from portal.programmes.queries.offers import latest_agreement
-from portal.programmes.queries.organisations import lock_organisation, people_of
+from portal.programmes.queries.organisations import lock_organisation
 from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.queries.start_requirements import start_items
 from portal.programmes.rules import cohorts as rules
 from portal.programmes.service import mentorings, milestones, support
-from portal.programmes.service.locks import lock
 from portal.programmes.service.start_requirements import require_start
 from portal.programmes.workflow import APPLICATION, PARTICIPATION
 

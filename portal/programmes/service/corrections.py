@@ -9,6 +9,7 @@ from portal.extensions import db
 from portal.models import Actor, Application, ApplicationRevision, ApplicationState, Reminder
 from portal.platform import audit, files, mail
 from portal.platform.audit import About
+from portal.platform.locks import lock
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.mails import corrections as letters
@@ -21,7 +22,6 @@ from portal.programmes.service import reopenings
 from portal.programmes.service.answers import AnswerInput, save_answer
 from portal.programmes.service.applications import CHANGED, make_revision, submit
 from portal.programmes.service.deadlines import forget_reminder, lock_with_deadline
-from portal.programmes.service.locks import lock
 
 CHANGED_SINCE = Sentence(
     N_("An answer was changed since you opened this page. Look at the changes once more, then drop"

@@ -9,10 +9,10 @@ from sqlalchemy import delete
 from portal.extensions import db
 from portal.models import Application, Call, CallState, Reminder
 from portal.platform import mail
+from portal.platform.locks import lock
 from portal.programmes.mails import calls as letters
 from portal.programmes.queries import applications as queries
 from portal.programmes.rules import applications as application_rules
-from portal.programmes.service.locks import lock
 
 
 def announce_deadline(call: Call, *, before: datetime, now: datetime) -> None:

@@ -20,6 +20,7 @@ from portal.models import (
 from portal.platform import audit, language, mail
 from portal.platform.approvals import still_counts
 from portal.platform.audit import About
+from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
@@ -36,7 +37,6 @@ from portal.programmes.rules import decisions as rules
 from portal.programmes.rules.reopenings import being_corrected
 from portal.programmes.rules.stages import next_stage
 from portal.programmes.service import corrections, offers, support
-from portal.programmes.service.locks import lock
 from portal.programmes.service.permissions import require
 from portal.programmes.service.results import enter_stage
 from portal.programmes.workflow import APPLICATION, DECISION

@@ -20,10 +20,10 @@ from portal.models import (
 )
 from portal.platform import files, jobs
 from portal.platform.database import transaction
+from portal.platform.locks import lock
 from portal.programmes.queries.answers import answers_of, published_sections
 from portal.programmes.queries.earlier_answers import sent_answers
 from portal.programmes.rules.earlier_answers import earlier_answer
-from portal.programmes.service.locks import lock
 
 COPY = "applications.copy_file"
 

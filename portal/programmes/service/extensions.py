@@ -15,15 +15,16 @@ from portal.models import (
 )
 from portal.platform import audit, mail
 from portal.platform.audit import About
+from portal.platform.locks import lock
+from portal.platform.organisations import people_who_bind
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.mails import extensions as letters
 from portal.programmes.queries import extensions as queries
 from portal.programmes.queries.applications import live_application
-from portal.programmes.queries.organisations import lock_organisation, people_who_bind
+from portal.programmes.queries.organisations import lock_organisation
 from portal.programmes.rules import extensions as rules
 from portal.programmes.service.deadlines import reset_reminders
-from portal.programmes.service.locks import lock
 from portal.programmes.workflow import APPLICATION
 
 OWN = Sentence(N_("Somebody else on the team gives more time to an organisation of yours."))

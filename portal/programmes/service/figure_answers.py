@@ -23,6 +23,7 @@ from portal.models import (
     Participation,
 )
 from portal.platform.cluster import today
+from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.mails import figures as letters
@@ -35,7 +36,6 @@ from portal.programmes.service.figure_requests import (
     waive,
     write_to_company,
 )
-from portal.programmes.service.locks import lock
 from portal.programmes.workflow import FIGURES
 
 #: So many are accepted with one button.

@@ -22,10 +22,10 @@ from portal.models import (
     Programme,
 )
 from portal.platform import audit
+from portal.platform.locks import lock
 from portal.platform.versions import bump_version, require_version
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.queries import figures as queries
-from portal.programmes.service.locks import lock
 
 IN_USE = Sentence(
     N_("Companies have answered this already, and their answers would mean something else. Archive"

@@ -6,10 +6,10 @@ from portal.core.errors import NotAllowed
 from portal.models import Actor, Application
 from portal.platform import audit
 from portal.platform.audit import About
+from portal.platform.locks import lock
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.service.figure_requests import stop_asking
-from portal.programmes.service.locks import lock
 
 
 def agree(application: Application, *, actor: Actor, now: datetime) -> None:

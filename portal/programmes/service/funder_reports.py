@@ -19,6 +19,7 @@ from portal.models import (
 )
 from portal.platform import audit, cluster, jobs
 from portal.platform.cluster import today
+from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import ProgrammeAction
@@ -36,7 +37,6 @@ from portal.programmes.rules.funder_reports import (
     changed_numbers,
     with_disclosure,
 )
-from portal.programmes.service.locks import lock
 from portal.programmes.workflow import REPORT
 
 MAKE = "reports.make"

@@ -10,13 +10,13 @@ from portal.extensions import db
 from portal.models import Actor, Application, ApplicationState, CallStage, InterviewTime
 from portal.platform import audit, mail
 from portal.platform.audit import About
+from portal.platform.locks import lock
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction, ProgrammeAction
 from portal.programmes.mails import interviews as letters
 from portal.programmes.queries import interviews as queries
 from portal.programmes.queries.applications import applicants_to_notify
 from portal.programmes.queries.programmes import responsible_staff
-from portal.programmes.service.locks import lock
 from portal.programmes.service.permissions import require
 
 MOST_AT_ONCE = 50

@@ -5,7 +5,7 @@ Participations come by id before their cohort, and before a mentor and what the 
 
 from portal.core.errors import Refused
 from portal.models import Participation
-from portal.platform.locks import lock as lock
+from portal.platform.locks import lock
 from portal.programmes.rules.cohorts import not_in_cohort
 
 

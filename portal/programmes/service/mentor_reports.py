@@ -7,6 +7,7 @@ from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.models import Actor, MentorSession, SessionSide, SessionState, SessionWord
 from portal.platform import mail
+from portal.platform.locks import lock
 from portal.programmes import policy
 from portal.programmes.audit_actions import MentorAction
 from portal.programmes.mails import mentor_sessions as letters
@@ -17,7 +18,7 @@ from portal.programmes.queries.mentor_people import (
 )
 from portal.programmes.rules.mentor_sessions import agreed_points, effective_outcome, is_confirmed
 from portal.programmes.service import milestones
-from portal.programmes.service.locks import lock, require_in_cohort
+from portal.programmes.service.locks import require_in_cohort
 from portal.programmes.service.mentor_sessions import record
 from portal.programmes.service.milestones import MilestoneWords
 from portal.programmes.service.permissions import require

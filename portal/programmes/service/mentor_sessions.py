@@ -20,6 +20,7 @@ from portal.models import (
 )
 from portal.platform import audit, language, mail
 from portal.platform.audit import About
+from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import MentorAction
@@ -29,7 +30,7 @@ from portal.programmes.queries.mentor_people import people_of_session
 from portal.programmes.queries.organisations import lock_organisation
 from portal.programmes.rules import cohorts as cohort_rules
 from portal.programmes.rules.mentor_sessions import MOST_AT_ONCE, OfficeHours, overlaps
-from portal.programmes.service.locks import lock, require_in_cohort
+from portal.programmes.service.locks import require_in_cohort
 from portal.programmes.service.permissions import require
 from portal.programmes.workflow import MENTOR_SESSION
 

@@ -11,6 +11,7 @@ from portal.models import Actor, Mentor, Mentoring, Participation
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
+from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import MentorAction
@@ -21,7 +22,7 @@ from portal.programmes.queries.cohorts import company_to_notify
 from portal.programmes.queries.mentor_people import mentor_to_notify
 from portal.programmes.rules import mentors as rules
 from portal.programmes.service import mentor_sessions
-from portal.programmes.service.locks import lock, require_in_cohort
+from portal.programmes.service.locks import require_in_cohort
 from portal.programmes.service.permissions import require
 
 NOT_FOR_THEM = Sentence(

@@ -23,6 +23,7 @@ from portal.models import (
 from portal.platform import audit, mail, newcomers
 from portal.platform.audit import About
 from portal.platform.cluster import today
+from portal.platform.locks import lock
 from portal.platform.newcomers import InvitedPerson, find_or_make
 from portal.platform.repeats import is_repeat
 from portal.platform.versions import bump_version, require_version
@@ -33,7 +34,6 @@ from portal.programmes.queries import mentors as queries
 from portal.programmes.queries.cohorts import company_to_notify
 from portal.programmes.queries.mentorings import open_mentorings
 from portal.programmes.service import mentor_sessions, mentorings
-from portal.programmes.service.locks import lock
 from portal.programmes.service.mentor_sessions import require_present
 from portal.programmes.service.permissions import require
 

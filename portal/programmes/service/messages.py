@@ -7,12 +7,12 @@ from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.extensions import db
 from portal.models import Actor, Application, ApplicationMessage
 from portal.platform import audit, mail
+from portal.platform.locks import lock
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.mails import messages as letters
 from portal.programmes.queries import messages as queries
 from portal.programmes.rules import messages as rules
-from portal.programmes.service.locks import lock
 
 
 def write(

@@ -11,6 +11,7 @@ from portal.extensions import db
 from portal.models import Actor, Cohort, MilestoneTemplate, Programme
 from portal.platform import audit, mail
 from portal.platform.cluster import today
+from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import ProgrammeAction
@@ -19,7 +20,6 @@ from portal.programmes.queries import milestone_templates as queries
 from portal.programmes.queries.cohort_companies import chosen_companies, people_to_notify
 from portal.programmes.queries.programmes import lock_programme
 from portal.programmes.service import milestones
-from portal.programmes.service.locks import lock
 from portal.programmes.service.milestones import MilestoneWords
 
 PAST = N_("“%(title)s” would be due on %(day)s, which is past. Write another day for it.")

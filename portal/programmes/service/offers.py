@@ -22,6 +22,7 @@ from portal.models import (
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
+from portal.platform.locks import lock
 from portal.programmes import places
 from portal.programmes.audit_actions import ApplicationAction, CohortAction
 from portal.programmes.mails import decisions as letters
@@ -33,7 +34,6 @@ from portal.programmes.queries.reminders import was_reminded
 from portal.programmes.rules import offers as rules
 from portal.programmes.service import support
 from portal.programmes.service.cohorts import end_other_waits
-from portal.programmes.service.locks import lock
 from portal.programmes.workflow import APPLICATION, OFFER
 
 NO_AGREEMENT = Sentence(

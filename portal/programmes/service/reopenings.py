@@ -20,6 +20,7 @@ from portal.models import (
 )
 from portal.platform import audit, mail
 from portal.platform.audit import About
+from portal.platform.locks import lock
 from portal.platform.repeats import is_repeat
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
@@ -29,7 +30,6 @@ from portal.programmes.queries.decisions import lock_pending_decision
 from portal.programmes.rules import reopenings as rules
 from portal.programmes.rules.applications import CORRECTION
 from portal.programmes.service.deadlines import forget_reminder
-from portal.programmes.service.locks import lock
 
 PASSED = Sentence(N_("This time has passed. Choose a later one."))
 

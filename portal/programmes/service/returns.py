@@ -6,6 +6,7 @@ from portal.core.errors import NotAllowed, Refused
 from portal.core.wording import N_, Bilingual, Quotation, Sentence
 from portal.extensions import db
 from portal.models import Actor, AuditEvent, Milestone, Participation
+from portal.platform.locks import lock
 from portal.programmes import policy
 from portal.programmes.queries import cohort_endings as queries
 from portal.programmes.queries.cohorts import lock_waiting_applications
@@ -13,7 +14,6 @@ from portal.programmes.rules.offers import COHORT_OVER, OVER
 from portal.programmes.service import mentorings, milestones
 from portal.programmes.service.cohort_endings import reinstate_milestone, reinstate_participation
 from portal.programmes.service.cohorts import end_waits
-from portal.programmes.service.locks import lock
 
 NOT_GONE = Sentence(N_("This company has not left the cohort."))
 MERGED = Sentence(N_("This company has become a part of another, which is in this cohort or was."))

@@ -21,13 +21,13 @@ from portal.models import (
 )
 from portal.platform import audit
 from portal.platform.audit import About
+from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import ReviewAction
 from portal.programmes.queries import reviews as queries
 from portal.programmes.rules import reviews as rules
 from portal.programmes.rules.scores import review_score
-from portal.programmes.service.locks import lock
 from portal.programmes.service.permissions import require
 from portal.programmes.service.results import update_result
 from portal.programmes.workflow import REVIEW

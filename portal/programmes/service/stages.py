@@ -22,6 +22,7 @@ from portal.models import (
 )
 from portal.platform import audit
 from portal.platform.audit import About
+from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes.audit_actions import ProgrammeAction
 from portal.programmes.queries import stages as queries
@@ -29,7 +30,6 @@ from portal.programmes.queries.reviews import reviewers
 from portal.programmes.rules import stages as rules
 from portal.programmes.service import positions
 from portal.programmes.service.assignment import REMINDERS
-from portal.programmes.service.locks import lock
 
 TOO_MANY_FROM_TRADE = Sentence(N_("Write at most as many as there are reviews."))
 BLIND_STAYS = Sentence(N_("Reviews were handed in. Who reads blind goes on reading blind."))

@@ -20,6 +20,7 @@ from portal.models import (
 from portal.platform import audit
 from portal.platform.audit import About
 from portal.platform.language import translate_sentence
+from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import CohortAction, ProgrammeAction
@@ -28,7 +29,6 @@ from portal.programmes.queries.programmes import lock_programme
 from portal.programmes.queries.start_requirements import StartItem
 from portal.programmes.rules import cohorts as cohort_rules
 from portal.programmes.service import positions
-from portal.programmes.service.locks import lock
 
 THERE_ALREADY = Sentence(N_("This stands on the list already."))
 NAME_IT = Sentence(N_("Write what companies owe, in English or in Norwegian."))

@@ -28,6 +28,7 @@ from portal.models import (
 from portal.platform import audit, mail
 from portal.platform.cluster import today
 from portal.platform.exchange_rates import KRONER
+from portal.platform.locks import lock
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction, CohortAction
 from portal.programmes.mails import support as letters
@@ -37,7 +38,6 @@ from portal.programmes.queries.reminders import was_reminded
 from portal.programmes.queries.support import PlaceUse, UnusedAid
 from portal.programmes.rules.cohorts import not_in_cohort
 from portal.programmes.rules.support import SupportKind, share_out, support_lines, value_by_scheme
-from portal.programmes.service.locks import lock
 
 NONE_OF = {
     SupportKind.HOURS: Sentence(N_("This place brings no hours that count as aid.")),

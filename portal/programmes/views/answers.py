@@ -13,6 +13,7 @@ from flask_babel import gettext as _
 from portal.models import Answer, StoredFile
 from portal.platform import language, money
 from portal.platform.language import says
+from portal.platform.organisations import BINDING, people_of
 from portal.programmes import policy
 from portal.programmes.forms.answers import AnswerForm, SectionForm
 from portal.programmes.forms.applications import SendForm
@@ -22,7 +23,6 @@ from portal.programmes.queries.answers import (
     Questionnaire,
     QuestionnaireSection,
 )
-from portal.programmes.queries.organisations import BINDING, people_of
 from portal.programmes.rules import answers as rules
 from portal.programmes.service import answers as service
 from portal.programmes.service import corrections, earlier_answers

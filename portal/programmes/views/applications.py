@@ -9,6 +9,7 @@ from flask_babel import gettext as _
 from portal.core.errors import Missing
 from portal.models import Application, ApplicationState, Call, Organisation, StageKind
 from portal.platform import audit
+from portal.platform.organisations import people_of
 from portal.programmes import policy
 from portal.programmes.forms.applications import BeginForm, BeginForOthersForm, WithdrawForm
 from portal.programmes.queries import answers as answer_queries
@@ -19,7 +20,6 @@ from portal.programmes.queries import public
 from portal.programmes.queries.interviews import taken_time
 from portal.programmes.queries.offers import waiting_position
 from portal.programmes.queries.organisations import organisation as organisation_of
-from portal.programmes.queries.organisations import people_of
 from portal.programmes.queries.programmes import contact_of
 from portal.programmes.queries.reviews import comments_for_applicant
 from portal.programmes.rules import answers as answer_rules

@@ -19,7 +19,6 @@ from portal.core.alphabet import name_key, organisation_key
 from portal.extensions import db
 from portal.members.imports.reader.fields import INVOICE_FIELDS, ORGANISATION_FACTS
 from portal.members.imports.reader.values import RowValues
-from portal.members.organisations.queries.organisations import today
 from portal.models import (
     Affiliation,
     AffiliationRole,
@@ -32,6 +31,7 @@ from portal.models import (
     Person,
     PersonState,
 )
+from portal.platform.cluster import today
 
 #: The roles of those who can act for an organisation.
 ACTING = (AffiliationRole.REPRESENTATIVE, AffiliationRole.ADMINISTRATOR)

@@ -11,9 +11,9 @@ from wtforms.validators import InputRequired
 
 from portal.members.accounts.forms.fields import text_field
 from portal.members.memberships.queries import applications
-from portal.members.organisations.queries.organisations import today
 from portal.models import MembershipApplication
 from portal.platform.auth.who import request_time
+from portal.platform.cluster import today
 from portal.web.forms.fields import DayField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.reasons import ReasonInBothLanguages

@@ -17,9 +17,9 @@ from portal.members.memberships.queries import applications as applications_quer
 from portal.members.memberships.queries import prices
 from portal.members.memberships.rules import applications as applications_rules
 from portal.members.memberships.service.applications import Draft
-from portal.members.organisations.queries.organisations import today
 from portal.models import MembershipApplication, MembershipTier, SizeClass
 from portal.platform.auth.who import current_actor, request_time
+from portal.platform.cluster import today
 from portal.platform.language import says
 from portal.platform.money import amount
 from portal.web.forms.form import BlankForm, Edited, Form

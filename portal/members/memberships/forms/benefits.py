@@ -11,8 +11,8 @@ from portal.members.accounts.forms.fields import line_field
 from portal.members.memberships.forms.memberships import day_field
 from portal.members.memberships.queries import benefits
 from portal.members.memberships.service.benefits import BenefitTerms, UseDetails
-from portal.members.organisations.queries import organisations
 from portal.models import Benefit, BenefitYear, Membership, MembershipTier
+from portal.platform import cluster
 from portal.platform.auth.who import request_time
 from portal.platform.language import says
 from portal.web.forms.fields import NewKey, WholeField
@@ -95,7 +95,7 @@ class UseForm(Form):
     @classmethod
     def about(cls, membership: Membership) -> Self:
         """Offer what the member has a right to today, and today."""
-        form, today = cls(), organisations.today(now=request_time())
+        form, today = cls(), cluster.today(now=request_time())
         form.promised = benefits.promised_benefits(membership, today=today)
         form.benefit.choices = [
             SelectChoice(str(each.id), says(each, "label")) for each in form.promised

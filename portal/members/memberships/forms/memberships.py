@@ -12,8 +12,8 @@ from portal.members.accounts.forms.fields import line_field, text_field
 from portal.members.memberships.queries import tiers as tiers_queries
 from portal.members.memberships.service import tiers as tiers_service
 from portal.members.memberships.service.memberships import BY_HAND
-from portal.members.organisations.queries import organisations
 from portal.models import EndReason, Membership, MembershipTier, MembershipYear, Organisation
+from portal.platform import cluster
 from portal.platform.auth.who import request_time
 from portal.platform.language import says
 from portal.web.forms.fields import DayField, Label, Validator, WholeField
@@ -53,9 +53,7 @@ class PeriodForm(Form):
         ]
         if not form.is_submitted():
             periods = subject.periods if isinstance(subject, Membership) else ()
-            begins = max(
-                (p.to_on for p in periods), default=organisations.today(now=request_time())
-            )
+            begins = max((p.to_on for p in periods), default=cluster.today(now=request_time()))
             form.from_on.data, form.to_on.data = begins, a_year_after(begins)
             if isinstance(subject, Membership) and subject.ends_on and subject.ends_on > begins:
                 form.to_on.data = min(form.to_on.data, subject.ends_on)
@@ -92,7 +90,7 @@ class EndMembershipForm(Form):
         form = cls()
         if not form.is_submitted():
             form.edited_version.data = membership.version
-            form.ends_on.data = organisations.today(now=request_time())
+            form.ends_on.data = cluster.today(now=request_time())
         return form
 
 
@@ -105,7 +103,7 @@ class AgreementForm(Form):
 
     def validate_agreement_on(self, field: DayField) -> None:
         """Refuse a day that has not come."""
-        if field.data and field.data > organisations.today(now=request_time()):
+        if field.data and field.data > cluster.today(now=request_time()):
             raise ValidationError(_("Choose a day that is not to come."))
 
 
@@ -122,7 +120,7 @@ class SuspendForm(Form):
         """Begin with today."""
         form = cls()
         if not form.is_submitted():
-            form.from_on.data = organisations.today(now=request_time())
+            form.from_on.data = cluster.today(now=request_time())
         return form
 
 

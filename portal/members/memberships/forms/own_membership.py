@@ -14,7 +14,6 @@ from portal.members.accounts.forms.fields import text_field
 from portal.members.memberships.queries import tier_requests, tiers
 from portal.members.memberships.rules import periods
 from portal.members.memberships.service.tier_requests import RequestedTier
-from portal.members.organisations.queries import organisations
 from portal.models import Membership, MembershipTier, TierRequestTakes
 from portal.platform import cluster
 from portal.platform.auth.who import current_actor, request_time
@@ -49,7 +48,7 @@ class AskForm(Form):
     @classmethod
     def about(cls, membership: Membership) -> Self:
         """Offer the kinds with what a year costs this organisation, and the days that can be."""
-        today = organisations.today(now=request_time())
+        today = cluster.today(now=request_time())
         form = cls()
         current = periods.period_on(membership.periods, today)
         present = current.tier_id if current else None

@@ -9,9 +9,9 @@ from wtforms.validators import InputRequired, NumberRange, Optional
 from portal.members.accounts.forms.fields import text_field
 from portal.members.memberships.queries.prices import default_promise, terms
 from portal.members.memberships.service.prices import PriceTerms, PromiseTerms
-from portal.members.organisations.queries.organisations import today
 from portal.models import PriceBand, TierPrice, VatCode
 from portal.platform.auth.who import current_actor, request_time
+from portal.platform.cluster import today
 from portal.web.forms.fields import DayField, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices

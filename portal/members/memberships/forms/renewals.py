@@ -10,7 +10,6 @@ from wtforms.validators import Optional
 from portal.members.memberships.forms.memberships import day_field
 from portal.members.memberships.queries import tiers as tiers_queries
 from portal.members.memberships.queries.renewals import SOON
-from portal.members.organisations.queries import organisations
 from portal.models import MembershipTier
 from portal.platform import cluster
 from portal.platform.auth.who import request_time
@@ -39,7 +38,7 @@ class RenewalsForm(Form):
         tiers = [SelectChoice(id, says(tier, "name")) for id, tier in form.every_tier.items()]
         form.tier.choices = [SelectChoice("", _("Every kind")), *tiers]
         if not form.is_submitted():
-            today = organisations.today(now=request_time())
+            today = cluster.today(now=request_time())
             form.last_from.data, form.last_until.data = today - cluster.grace(), today + SOON
         return form
 

@@ -13,7 +13,6 @@ from portal.members.memberships.queries import terms as terms_queries
 from portal.members.memberships.queries import tiers as tiers_queries
 from portal.members.memberships.rules import periods
 from portal.members.memberships.service.terms import Terms
-from portal.members.organisations.queries import organisations
 from portal.models import (
     Membership,
     MembershipTier,
@@ -22,6 +21,7 @@ from portal.models import (
     TierRequestTakes,
     VotesCounted,
 )
+from portal.platform import cluster
 from portal.platform.auth.who import request_time
 from portal.platform.language import says
 from portal.web.forms.fields import WholeField
@@ -49,7 +49,7 @@ class ChangeTierForm(Form):
             SelectChoice(id, says(tier, "name")) for id, tier in form.every_tier.items()
         ]
         if not form.is_submitted():
-            form.from_on.data = today = organisations.today(now=request_time())
+            form.from_on.data = today = cluster.today(now=request_time())
             present = periods.period_on(membership.periods, today)
             form.tier.data = str(present.tier_id) if present else None
         return form
@@ -74,7 +74,7 @@ class AgreeForm(Form):
         if row.takes is not TierRequestTakes.AT_ONCE:
             del form.from_on
         elif not form.is_submitted():
-            form.from_on.data = organisations.today(now=request_time())
+            form.from_on.data = cluster.today(now=request_time())
         return form
 
 
@@ -105,7 +105,7 @@ class ExcludeForm(ReasonInBothLanguages):
         """Begin with today."""
         form = cls()
         if not form.is_submitted():
-            form.from_on.data = organisations.today(now=request_time())
+            form.from_on.data = cluster.today(now=request_time())
         return form
 
 

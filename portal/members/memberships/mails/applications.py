@@ -5,9 +5,9 @@ from datetime import date, datetime
 
 from portal.core.wording import N_, Money, Quotation, Sentence
 from portal.members.accounts.rules.display import day_before
-from portal.members.organisations.queries.organisations import today
 from portal.models import MembershipApplication, Organisation, Person
 from portal.platform import mail
+from portal.platform.cluster import today
 from portal.platform.mail import Letter
 
 APPLIED = Sentence(N_("You get this e-mail because your organisation applies for membership."))

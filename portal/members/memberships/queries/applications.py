@@ -9,7 +9,6 @@ from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
 from portal.extensions import db
-from portal.members.organisations.queries.organisations import counting_days
 from portal.models import (
     OPEN_JOINING,
     QUEUED_JOINING,
@@ -30,6 +29,7 @@ from portal.models import (
 )
 from portal.models.base import is_one_of
 from portal.platform.auth.roles import in_force
+from portal.platform.cluster import counting_days
 from portal.platform.paging import select_count
 
 #: The queue is counted up to this length.

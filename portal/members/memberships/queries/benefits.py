@@ -22,7 +22,6 @@ from sqlalchemy.orm import aliased, joinedload, selectinload
 from portal.core.errors import present
 from portal.extensions import db
 from portal.members.memberships.rules import periods
-from portal.members.organisations.queries import organisations
 from portal.members.organisations.rules import memberships
 from portal.models import (
     Actor,
@@ -115,7 +114,7 @@ def member_benefits(organisation_id: UUID, *, now: datetime) -> Sequence[ResultR
 
     There is a row for each benefit, or one without. It runs until the end of its last period.
     """
-    today, grace_since = organisations.counting_days(now=now)
+    today, grace_since = cluster.counting_days(now=now)
     year_to = (
         select(func.min(NextPeriod.from_on))
         .where(

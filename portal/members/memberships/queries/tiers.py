@@ -8,11 +8,7 @@ from sqlalchemy.orm import joinedload, selectinload
 
 from portal.core.errors import present
 from portal.extensions import db
-from portal.members.organisations.queries.organisations import (
-    membership_of,
-    own_organisation,
-    today,
-)
+from portal.members.organisations.queries.organisations import membership_of, own_organisation
 from portal.models import (
     Actor,
     Membership,
@@ -20,6 +16,7 @@ from portal.models import (
     Organisation,
 )
 from portal.platform.auth.who import request_time
+from portal.platform.cluster import today
 
 
 def tiers() -> Sequence[MembershipTier]:

@@ -16,9 +16,9 @@ from portal.members.memberships.service.application_steps import (
     lock_application,
 )
 from portal.members.memberships.workflow import JOINING
-from portal.members.organisations.queries.organisations import today
 from portal.models import PORTAL, QUEUED_JOINING, JoiningState, MembershipApplication
 from portal.platform import audit, mail
+from portal.platform.cluster import today
 
 #: So long before the time for an answer is over the applicants are reminded.
 REMIND = timedelta(days=14)

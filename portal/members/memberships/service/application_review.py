@@ -22,7 +22,6 @@ from portal.members.memberships.service.applications import open_application, re
 from portal.members.memberships.service.memberships import start_membership
 from portal.members.memberships.service.status_changes import note_return
 from portal.members.memberships.workflow import JOINING
-from portal.members.organisations.queries.organisations import today
 from portal.members.organisations.service import affiliations
 from portal.models import (
     Actor,
@@ -36,6 +35,7 @@ from portal.models import (
 from portal.platform import audit, mail
 from portal.platform.approvals import still_counts
 from portal.platform.audit import About
+from portal.platform.cluster import today
 from portal.platform.versions import require_version
 
 #: No membership is begun, and nothing put off, further ahead than this.

@@ -22,7 +22,7 @@ from portal.members.memberships.service.application_steps import (
 )
 from portal.members.memberships.service.memberships import periods_of
 from portal.members.memberships.workflow import JOINING
-from portal.members.organisations.queries.organisations import membership_status, today
+from portal.members.organisations.queries.organisations import membership_status
 from portal.members.organisations.rules import memberships as memberships_rules
 from portal.members.organisations.service import affiliations, seats
 from portal.members.organisations.service.organisations import CONFIRM_FIRST
@@ -39,6 +39,7 @@ from portal.models import (
     Organisation,
 )
 from portal.platform import audit, cluster, mail
+from portal.platform.cluster import today
 from portal.platform.counters import take_next_number
 from portal.platform.organisations import require_unmerged
 from portal.platform.versions import require_version

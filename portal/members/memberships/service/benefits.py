@@ -16,7 +16,6 @@ from portal.members.memberships.audit_actions import MembershipAction
 from portal.members.memberships.queries import benefits
 from portal.members.memberships.rules import periods
 from portal.members.memberships.service.memberships import lock_membership
-from portal.members.organisations.queries import organisations
 from portal.members.organisations.rules import memberships
 from portal.models import Actor, Benefit, BenefitUse, BenefitYear, Membership, MembershipTier
 from portal.platform import audit, cluster
@@ -86,7 +85,7 @@ def change_benefit(
     for name, value in asdict(promise).items():
         setattr(benefit, name, value)
     if withdrawn != (benefit.withdrawn_on is not None):
-        benefit.withdrawn_on = organisations.today(now=now) if withdrawn else None
+        benefit.withdrawn_on = cluster.today(now=now) if withdrawn else None
     about = About(details=audit.in_both("title", Bilingual.of(promise, "label")))
     audit.record(MembershipAction.BENEFIT_CHANGED, benefit, actor=actor, now=now, about=about)
 
@@ -155,7 +154,7 @@ def record_help(support: GivenHelp, *, actor: Actor, now: datetime) -> None:
     if promised is None:
         return
     membership, benefit = promised
-    if membership.ends_on and membership.ends_on <= organisations.today(now=now):
+    if membership.ends_on and membership.ends_on <= cluster.today(now=now):
         return  # nothing is written in the ledger of one that is over
     lock_membership(membership, now=now)
     used = benefits.used_quantity(membership, benefit, day=support.given_on)
@@ -177,7 +176,7 @@ def reverse_help(support: GivenHelp, *, actor: Actor, now: datetime) -> None:
     """
     if support.corrects is None:
         return
-    day = organisations.today(now=now)
+    day = cluster.today(now=now)
     live = select(Membership).where(
         Membership.organisation_id == support.organisation_id,
         or_(Membership.ends_on.is_(None), Membership.ends_on > day),
@@ -202,7 +201,7 @@ def require_right_to_benefit(
     membership: Membership, benefit: Benefit, use: UseDetails, *, now: datetime
 ) -> None:
     """Refuse a day on which the member had no right to this benefit."""
-    if use.used_on > organisations.today(now=now):
+    if use.used_on > cluster.today(now=now):
         raise Mistake("used_on", NOT_YET)
     status = memberships.status(
         membership, membership.periods, today=use.used_on, grace=cluster.grace()

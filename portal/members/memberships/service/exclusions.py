@@ -13,9 +13,8 @@ from portal.members.memberships.queries import exclusions, terms
 from portal.members.memberships.rules import periods
 from portal.members.memberships.service.memberships import end_membership, lock_membership
 from portal.members.memberships.workflow import EXCLUSION
-from portal.members.organisations.queries import organisations
 from portal.models import Actor, EndReason, Exclusion, ExclusionState, Membership
-from portal.platform import audit, mail
+from portal.platform import audit, cluster, mail
 from portal.platform.approvals import still_counts
 from portal.platform.audit import About
 
@@ -39,7 +38,7 @@ def exclude(
     if not policy.proposes_exclusion(actor, membership):
         raise NotAllowed
     lock_membership(membership, now=now)
-    if from_on < organisations.today(now=now):
+    if from_on < cluster.today(now=now):
         raise Mistake("from_on", PAST)
     open_one = Exclusion.visible_to(actor).where(
         Exclusion.membership_id == membership.id, Exclusion.state == ExclusionState.PROPOSED
@@ -77,7 +76,7 @@ def decide(exclusion: Exclusion, *, actor: Actor, now: datetime) -> bool:
     step = EXCLUSION.make("decide", exclusion, actor=actor, now=now)
     exclusion.decided_by_id, exclusion.decided_at = actor.id, now
     membership = exclusion.membership
-    from_on = max(exclusion.from_on, organisations.today(now=now))
+    from_on = max(exclusion.from_on, cluster.today(now=now))
     from_on = min(from_on, membership.ends_on or date.max)  # it lengthens no membership
     end_membership(
         membership,

@@ -16,7 +16,6 @@ from portal.members.accounts.rules import display
 from portal.members.audit_actions import MemberAction
 from portal.members.memberships.policy import changes_invoices
 from portal.members.memberships.queries import terms
-from portal.members.organisations.queries import organisations
 from portal.members.organisations.rules import memberships
 from portal.members.organisations.rules.memberships import AFTER_END, OUTSIDE, SAME_TIER, TOO_LATE
 from portal.members.organisations.service import seats
@@ -128,7 +127,7 @@ def reinstated_membership(
     Raises Refused for one that has not lapsed: it is renewed.
     """
     periods, grace = periods_of(membership), cluster.grace()
-    today = organisations.today(now=now)
+    today = cluster.today(now=now)
     if (
         memberships.status(membership, periods, today=today, grace=grace)
         is not MembershipStatus.LAPSED
@@ -289,7 +288,7 @@ def suspend(
     lock_membership(membership, now=now)
     if wrong := memberships.wrong_suspension(membership, from_on, to_on):
         raise Mistake("to_on" if wrong is memberships.ENDS_TOO_EARLY else "from_on", wrong)
-    if membership.suspended_to and membership.suspended_to > organisations.today(now=now):
+    if membership.suspended_to and membership.suspended_to > cluster.today(now=now):
         raise Mistake("from_on", memberships.SUSPENDED_ALREADY)
     archive_suspension(membership)
     membership.suspended_from, membership.suspended_to = from_on, to_on
@@ -343,7 +342,7 @@ def lift_suspension(membership: Membership, *, actor: Actor, now: datetime) -> N
     """Let a membership count again from today; of one that has not begun nothing is left."""
     require_membership_staff(actor=actor)
     lock_membership(membership, now=now)
-    today, first = organisations.today(now=now), membership.suspended_from
+    today, first = cluster.today(now=now), membership.suspended_from
     if first is None or (membership.suspended_to and membership.suspended_to <= today):
         raise Refused(NOT_SUSPENDED)
     if first >= today:
@@ -358,7 +357,7 @@ def lock_membership(membership: Membership, *, now: datetime) -> None:
     row = select(Membership.id).where(Membership.id == membership.id)
     db.session.execute(row.with_for_update())
     db.session.refresh(membership)
-    if membership.ends_on is not None and membership.ends_on <= organisations.today(now=now):
+    if membership.ends_on is not None and membership.ends_on <= cluster.today(now=now):
         raise Refused(OVER)
 
 

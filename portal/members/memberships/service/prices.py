@@ -12,10 +12,10 @@ from portal.members.accounts.policy import membership_staff
 from portal.members.memberships.audit_actions import MembershipApplicationAction
 from portal.members.memberships.queries import prices
 from portal.members.memberships.rules import applications
-from portal.members.organisations.queries.organisations import today
 from portal.models import PORTAL, Actor, JoiningTerms, MembershipTier, PriceBand, TierPrice, VatCode
 from portal.platform import audit
 from portal.platform.audit import About
+from portal.platform.cluster import today
 from portal.platform.versions import require_version
 
 BEGUN = Sentence(N_("This price has begun, and stays. Add the next instead."))

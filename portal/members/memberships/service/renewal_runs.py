@@ -20,7 +20,6 @@ from portal.members.memberships.service.memberships import record
 from portal.members.memberships.service.renewals import add_tallies, lock_run, stop
 from portal.members.memberships.service.tier_requests import close_fulfilled
 from portal.members.memberships.workflow import RENEWAL
-from portal.members.organisations.queries import organisations
 from portal.members.organisations.rules import memberships as memberships_rules
 from portal.models import (
     PORTAL,
@@ -36,7 +35,7 @@ from portal.models import (
     RenewalState,
     RenewalVerdict,
 )
-from portal.platform import audit, mail
+from portal.platform import audit, cluster, mail
 from portal.platform.audit import About
 from portal.platform.auth.who import actor_of
 from portal.platform.mail import Letter
@@ -104,7 +103,7 @@ def renew(
     of_lines = Organisation.id.in_([line.organisation_id for line in lines])
     companies = {row.id: row for row in db.session.scalars(select(Organisation).where(of_lines))}
     tiers = {tier.id: tier for tier in tiers_queries.tiers()}
-    today = organisations.today(now=now)
+    today = cluster.today(now=now)
     good = [
         line
         for line in lines

@@ -17,7 +17,6 @@ from portal.members.memberships import policy as memberships_policy
 from portal.members.memberships.audit_actions import MembershipAction
 from portal.members.memberships.queries import renewals
 from portal.members.memberships.workflow import RENEWAL
-from portal.members.organisations.queries import organisations
 from portal.members.organisations.rules import memberships
 from portal.models import (
     PORTAL,
@@ -90,7 +89,7 @@ def gather(run_id: UUID, *, now: datetime) -> bool:
     row = lock_run(run_id)
     if row.state is not RenewalState.GATHERING:
         return False
-    today = organisations.today(now=now)
+    today = cluster.today(now=now)
     members = renewals.memberships_to_renew(row, most=PART, today=today, grace=cluster.grace())
     row.moved_at = now
     if not members:

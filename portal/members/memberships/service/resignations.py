@@ -23,7 +23,7 @@ from portal.members.memberships.service.memberships import (
 from portal.members.organisations.queries import organisations
 from portal.members.organisations.rules import memberships
 from portal.models import Actor, EndReason, Membership, MembershipTurn, Person
-from portal.platform import mail
+from portal.platform import cluster, mail
 from portal.platform.mail import Letter
 
 NOTICE_ALREADY = Sentence(N_("Notice was given already."))
@@ -37,7 +37,7 @@ def resign(membership: Membership, why: str, *, actor: Actor, now: datetime) -> 
     lock_membership(membership, now=now)
     if membership.ends_on is not None:
         raise Refused(NOTICE_ALREADY)
-    given_on = organisations.today(now=now)
+    given_on = cluster.today(now=now)
     ends_on = memberships.resignation_takes_effect(
         periods_of(membership), given_on, terms=terms.terms()
     )
@@ -88,7 +88,7 @@ def may_stay(membership: Membership, *, actor: Actor, now: datetime) -> bool:
 
 def is_over(membership: Membership, *, now: datetime) -> bool:
     """Tell whether the last day of a membership has passed."""
-    return membership.ends_on is not None and membership.ends_on <= organisations.today(now=now)
+    return membership.ends_on is not None and membership.ends_on <= cluster.today(now=now)
 
 
 class NoticeLetter(Protocol):

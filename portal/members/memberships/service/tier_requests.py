@@ -25,7 +25,6 @@ from portal.members.memberships.service.memberships import (
 )
 from portal.members.memberships.service.status_changes import note_return
 from portal.members.memberships.workflow import TIER_REQUEST
-from portal.members.organisations.queries import organisations
 from portal.members.organisations.rules import memberships as memberships_rules
 from portal.members.organisations.service import seats
 from portal.models import (
@@ -69,7 +68,7 @@ def request_tier(
     day = periods_rules.first_day(
         request.takes,
         periods_of(membership),
-        today=organisations.today(now=now),
+        today=cluster.today(now=now),
         grace=cluster.grace(),
     )
     row = TierRequest(
@@ -95,7 +94,7 @@ def require_possible(membership: Membership, request: RequestedTier, *, now: dat
         raise Refused(NOTICE)
     if tier_requests.has_open_request(membership):
         raise Refused(ASKED_ALREADY)
-    today, periods = organisations.today(now=now), periods_of(membership)
+    today, periods = cluster.today(now=now), periods_of(membership)
     if wrong := periods_rules.cannot_request(request.takes, request.tier.id, periods, today=today):
         raise Mistake("tier", wrong)
     seats.require_seats_for_people(membership.organisation_id, request.tier)
@@ -178,7 +177,7 @@ def is_first_approver(row: TierRequest, *, actor: Actor) -> bool:
 
 def apply_request(row: TierRequest, from_on: date | None, *, actor: Actor, now: datetime) -> date:
     """Change the kind, or renew the membership; return the first day of it."""
-    membership, today = row.membership, organisations.today(now=now)
+    membership, today = row.membership, cluster.today(now=now)
     lock_membership(membership, now=now)
     if membership.ends_on is not None:
         raise Refused(NOTICE)

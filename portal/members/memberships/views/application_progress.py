@@ -5,9 +5,9 @@ from datetime import datetime
 
 from portal.core.wording import N_, Sentence
 from portal.members.memberships.rules.applications import is_late
-from portal.members.organisations.queries.organisations import today
 from portal.models import JoiningState as S
 from portal.models import MembershipApplication
+from portal.platform.cluster import today
 from portal.platform.language import translate
 
 NEXT = {

@@ -23,9 +23,9 @@ from portal.members.memberships.rules import applications as applications_rules
 from portal.members.memberships.rules.applications import first_period
 from portal.members.memberships.service import application_review
 from portal.members.memberships.workflow import JOINING
-from portal.members.organisations.queries.organisations import today
 from portal.models import JoiningState, MembershipApplication, ResultRow
 from portal.platform import audit
+from portal.platform.cluster import today
 from portal.platform.language import says
 from portal.web import exports
 from portal.web.access import allows, current_actor, request_time, signed_in

@@ -25,9 +25,9 @@ from portal.members.memberships.rules import applications as applications_rules
 from portal.members.memberships.service import applications as applications_service
 from portal.members.memberships.views.application_progress import describe_next_step, stages
 from portal.members.memberships.workflow import JOINING
-from portal.members.organisations.queries.organisations import today
 from portal.models import JoiningState, MembershipApplication, TierPrice
 from portal.platform import audit
+from portal.platform.cluster import today
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 
 

@@ -63,7 +63,7 @@ def membership(organisation: Organisation) -> ResponseReturnValue:
 
 def dates(row: Membership, *, status: MembershipStatus | None) -> dict[str, object]:
     """Return what a page tells of a membership; of one that lapsed, until when it may come back."""
-    today = organisations.today(now=request_time())
+    today = cluster.today(now=request_time())
     over = max((period.to_on for period in row.periods), default=today)
     lapses, lapsed = over + cluster.grace(), status is MembershipStatus.LAPSED
     months = terms_queries.terms().reinstatement_months if lapsed else 0
@@ -95,7 +95,7 @@ def benefits_on(row: Membership, day: date) -> Sequence[object]:
 
 def permissions(row: Membership, organisation: Organisation) -> dict[str, bool]:
     """Return what this person may do with a membership."""
-    actor, today = current_actor(), organisations.today(now=request_time())
+    actor, today = current_actor(), cluster.today(now=request_time())
     live = row.ends_on is None or row.ends_on > today
     may_keep = live and memberships_policy.changes_membership(actor, row)
     return {
@@ -119,7 +119,7 @@ def permissions(row: Membership, organisation: Organisation) -> dict[str, bool]:
 def resign(membership: Membership, form: ResignForm) -> ResponseReturnValue:
     """Give notice for a member."""
     if not form.accepted:
-        given_on = organisations.today(now=request_time())
+        given_on = cluster.today(now=request_time())
         ends_on = memberships.resignation_takes_effect(
             membership.periods, given_on, terms=terms_queries.terms()
         )

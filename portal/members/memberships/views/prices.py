@@ -12,8 +12,8 @@ from portal.members.memberships.queries import prices as prices_queries
 from portal.members.memberships.queries import tiers
 from portal.members.memberships.rules import applications
 from portal.members.memberships.service import prices as prices_service
-from portal.members.organisations.queries.organisations import today
 from portal.models import MembershipTier, TierPrice
+from portal.platform.cluster import today
 from portal.web.access import allows, current_actor, request_time, signed_in
 from portal.web.forms.form import Form
 

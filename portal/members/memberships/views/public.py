@@ -9,8 +9,8 @@ from flask.typing import ResponseReturnValue
 from portal.members.blueprint import bp
 from portal.members.memberships.queries import prices as prices_queries
 from portal.members.memberships.rules import applications
-from portal.members.organisations.queries.organisations import today
 from portal.models import PriceBand, SizeClass, TierPrice
+from portal.platform.cluster import today
 from portal.web.access import everyone, request_time
 
 

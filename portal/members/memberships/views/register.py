@@ -13,8 +13,8 @@ from portal.members.accounts import policy
 from portal.members.accounts.rules import display
 from portal.members.blueprint import bp
 from portal.members.memberships.queries import register, role_register
-from portal.members.organisations.queries import organisations
 from portal.models import AffiliationRole, MembershipStatus, ResultRow
+from portal.platform import cluster
 from portal.platform.language import says
 from portal.web import exports
 from portal.web.access import request_time, signed_in
@@ -23,7 +23,7 @@ from portal.web.access import request_time, signed_in
 def requested_day() -> date:
     """Read the day that is asked for; what is none means today."""
     day = read_day(request.args.get("day", ""))
-    return day if day and is_meant(day) else organisations.today(now=request_time())
+    return day if day and is_meant(day) else cluster.today(now=request_time())
 
 
 def requested_role() -> AffiliationRole | None:

@@ -13,7 +13,6 @@ from portal.members.memberships.queries import tier_requests as tier_requests_qu
 from portal.members.memberships.rules import periods as periods_rules
 from portal.members.memberships.service import tier_requests as tier_requests_service
 from portal.members.memberships.workflow import TIER_REQUEST
-from portal.members.organisations.queries import organisations
 from portal.models import TierRequest, TierRequestState
 from portal.platform import audit, cluster
 from portal.web.access import allows, current_actor, request_time, signed_in
@@ -50,7 +49,7 @@ def tier_request(row: TierRequest, form: AgreeForm) -> ResponseReturnValue:
 def show_request(row: TierRequest, form: AgreeForm) -> ResponseReturnValue:
     """Show a request with what it would change."""
     actor, now = current_actor(), request_time()
-    periods, today = row.membership.periods, organisations.today(now=now)
+    periods, today = row.membership.periods, cluster.today(now=now)
     return form.page(
         "members/memberships/request.html",
         row=row,

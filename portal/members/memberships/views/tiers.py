@@ -6,7 +6,7 @@ from flask.typing import ResponseReturnValue
 from portal.members.accounts import policy
 from portal.members.blueprint import bp
 from portal.members.memberships.queries import register, tier_costs
-from portal.members.organisations.queries import organisations
+from portal.platform import cluster
 from portal.web.access import request_time, signed_in
 
 
@@ -14,7 +14,7 @@ from portal.web.access import request_time, signed_in
 @signed_in(may=policy.membership_staff)
 def tiers() -> ResponseReturnValue:
     """List the kinds of membership."""
-    day = organisations.today(now=request_time())
+    day = cluster.today(now=request_time())
     return render_template(
         "members/memberships/kinds.html",
         kinds=register.counts(register.tiers(), day),

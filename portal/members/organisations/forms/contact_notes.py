@@ -6,10 +6,10 @@ from flask_babel import lazy_gettext as _
 from wtforms import RadioField
 from wtforms.validators import DataRequired, InputRequired, Length
 
-from portal.members.organisations.queries.organisations import today
 from portal.members.organisations.service.contact_notes import TalkWords
 from portal.models import ContactKind, Organisation
 from portal.platform.auth.who import request_time
+from portal.platform.cluster import today
 from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices

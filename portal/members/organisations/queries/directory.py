@@ -7,14 +7,11 @@ from sqlalchemy import select
 
 from portal.core.errors import present
 from portal.extensions import db
-from portal.members.organisations.queries.organisations import (
-    counting_days,
-    includes_former,
-    with_tags,
-)
+from portal.members.organisations.queries.organisations import includes_former, with_tags
 from portal.models import Actor, Organisation
 from portal.models.members.membership import shown_to_all
 from portal.platform.auth.who import request_time
+from portal.platform.cluster import counting_days
 
 
 def public_member(slug: str, *, actor: Actor | None) -> Organisation:

@@ -31,8 +31,6 @@ from portal.models import (
 )
 from portal.models.members.visibility import counted_as, visible_column
 from portal.platform import cluster, tokens
-from portal.platform.cluster import counting_days as counting_days
-from portal.platform.cluster import today as today
 
 FormerOrganisation = aliased(Organisation)
 
@@ -205,7 +203,7 @@ def membership_status(
     membership = membership_of(organisation_id, actor=actor)
     if membership is None:
         return None, None
-    day = today(now=now)
+    day = cluster.today(now=now)
     return membership, memberships.status(
         membership, membership.periods, today=day, grace=cluster.grace()
     )

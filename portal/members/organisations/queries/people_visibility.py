@@ -10,7 +10,6 @@ from sqlalchemy.orm import contains_eager
 
 from portal.core.errors import Missing, present
 from portal.extensions import db
-from portal.members.organisations.queries.organisations import counting_days
 from portal.members.organisations.queries.viewers import viewer_of
 from portal.models import (
     Actor,
@@ -25,6 +24,7 @@ from portal.models import (
 from portal.models.members.membership import shown_to_all
 from portal.models.members.visibility import may_see_detail
 from portal.platform.auth.who import request_time
+from portal.platform.cluster import counting_days
 
 
 @dataclass(frozen=True, kw_only=True)

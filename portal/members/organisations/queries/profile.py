@@ -7,7 +7,6 @@ from datetime import datetime
 from sqlalchemy import select, true
 
 from portal.extensions import db
-from portal.members.organisations.queries.organisations import counting_days
 from portal.models import (
     Affiliation,
     Field,
@@ -20,6 +19,7 @@ from portal.models import (
 )
 from portal.models.members.membership import shown_to_all
 from portal.models.members.visibility import lets
+from portal.platform.cluster import counting_days
 
 MOST_PEOPLE = 25
 

@@ -7,9 +7,9 @@ from uuid import UUID
 from sqlalchemy import or_, select
 
 from portal.extensions import db
-from portal.members.organisations.queries.organisations import counting_days
 from portal.models import Affiliation, Membership, MembershipPeriod, MembershipTier
 from portal.models.members.membership import is_latest
+from portal.platform.cluster import counting_days
 from portal.platform.paging import select_count
 
 #: No kind of membership has room for more people than are counted.

@@ -6,10 +6,10 @@ from uuid import UUID
 from sqlalchemy import exists, select
 
 from portal.extensions import db
-from portal.members.organisations.queries.organisations import counting_days
 from portal.models import Actor, Affiliation, Membership, Viewer
 from portal.models.members.membership import counts_now
 from portal.models.members.visibility import counted_as
+from portal.platform.cluster import counting_days
 
 #: Kinds of viewer, from the one who sees the least.
 BY_SIGHT = list(Viewer)

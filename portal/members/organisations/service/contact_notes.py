@@ -11,10 +11,10 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.organisations import policy
 from portal.members.organisations.audit_actions import ContactAction
-from portal.members.organisations.queries.organisations import today
 from portal.models import Actor, ContactKind, ContactNote, Organisation
 from portal.platform import audit
 from portal.platform.audit import About
+from portal.platform.cluster import today
 from portal.platform.organisations import require_unmerged
 from portal.platform.versions import require_version
 

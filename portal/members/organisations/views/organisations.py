@@ -33,7 +33,7 @@ from portal.members.organisations.service import organisations as organisations_
 from portal.members.organisations.service.organisations import CONFIRM_FIRST
 from portal.members.organisations.service.registered_companies import facts_of, registration_of
 from portal.models import Actor, AffiliationRole, JoinRequest, NumberKind, Organisation, Viewer
-from portal.platform import language
+from portal.platform import cluster, language
 from portal.web import panels
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.arrivals import lead_on
@@ -164,7 +164,7 @@ def organisation(organisation: Organisation) -> ResponseReturnValue:
         organisation=organisation,
         membership=membership,
         status=status,
-        today=organisations_queries.today(now=now),
+        today=cluster.today(now=now),
         **organisation_permissions(organisation, actor=actor),
         timeline=organisation_timeline(organisation.id, mark, actor=actor, now=now),
         beside=panels_beside(organisation, is_member=membership is not None, now=now),
