@@ -10,7 +10,7 @@ from portal.config.addresses import is_local, is_loopback, reachable
 from portal.config.environment import DEMO_PASSWORD, Environment
 from portal.config.instance_folder import make_private
 from portal.config.issuers import Issuer, read_issuers
-from portal.config.places import INSTALLED, ROOT, default_instance
+from portal.config.paths import INSTALLED, ROOT, default_instance
 from portal.config.problem import SettingError
 
 __all__ = [

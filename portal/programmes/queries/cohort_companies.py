@@ -92,7 +92,7 @@ class CompanyLine:
     reasons: Sequence[Reason]
 
 
-def lines(
+def page_of_companies(
     cohort: Cohort,
     chosen: CompanyFilter,
     mark: str | None = None,
@@ -122,7 +122,7 @@ def all_lines(
     cohort: Cohort, chosen: CompanyFilter, *, actor: Actor, now: datetime
 ) -> Sequence[CompanyLine]:
     """Return all companies that the list shows on its pages."""
-    return lines(cohort, chosen, size=MOST, actor=actor, now=now).rows
+    return page_of_companies(cohort, chosen, size=MOST, actor=actor, now=now).rows
 
 
 def chosen_ids(

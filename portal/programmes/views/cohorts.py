@@ -75,7 +75,7 @@ def followed_companies(
         "programmes/cohorts/companies.html",
         cohort=cohort,
         chosen=chosen,
-        page=company_queries.lines(cohort, chosen, mark, actor=actor, now=now),
+        page=company_queries.page_of_companies(cohort, chosen, mark, actor=actor, now=now),
         mark=mark,
         needs=Need,
         states=ParticipationState,

@@ -201,7 +201,7 @@ def select_lines(run: RenewalRun, show: str) -> AnySelect:
     return rows
 
 
-def lines(run: RenewalRun, show: str, mark: str | None) -> PageOfRows:
+def renewal_lines(run: RenewalRun, show: str, mark: str | None) -> PageOfRows:
     """Return a page of the lines of a run."""
     return page(select_lines(run, show), BY_NUMBER, mark)
 
@@ -225,7 +225,7 @@ def prices_now(lines: Sequence[RenewalLine]) -> Mapping[UUID, tuple[int | None, 
     return {id: (price_ore, vat_code) for id, price_ore, vat_code in db.session.execute(rows)}
 
 
-def line(id: UUID, line_id: UUID, *, actor: Actor) -> RenewalLine:
+def renewal_line(id: UUID, line_id: UUID, *, actor: Actor) -> RenewalLine:
     """Find a line of a run."""
     rows = RenewalLine.visible_to(actor).where(RenewalLine.id == line_id, RenewalLine.run_id == id)
     return present(

@@ -71,7 +71,7 @@ def renewal_run(run: RenewalRun, form: StartForm) -> ResponseReturnValue:
         run=run,
         form=form,
         show=show,
-        found=renewals_queries.lines(run, show, request.args.get("mark")),
+        found=renewals_queries.renewal_lines(run, show, request.args.get("mark")),
         to_renew=periods.renewal_count(run.tallies),
     )
 
@@ -145,7 +145,7 @@ def discard_renewals(run: RenewalRun, form: Form) -> ResponseReturnValue:
 
 
 @bp.post("/admin/renewals/<uuid:id>/lines/<uuid:line_id>/leave-out")
-@allows(memberships_policy.selects_renewals, on=renewals_queries.line, form=Form)
+@allows(memberships_policy.selects_renewals, on=renewals_queries.renewal_line, form=Form)
 def leave_out(line: RenewalLine, form: Form) -> ResponseReturnValue:
     """Leave a member out of a run by hand."""
     renewals_service.leave_out(line, out=True, actor=current_actor(), now=request_time())
@@ -153,7 +153,7 @@ def leave_out(line: RenewalLine, form: Form) -> ResponseReturnValue:
 
 
 @bp.post("/admin/renewals/<uuid:id>/lines/<uuid:line_id>/take-in")
-@allows(memberships_policy.selects_renewals, on=renewals_queries.line, form=Form)
+@allows(memberships_policy.selects_renewals, on=renewals_queries.renewal_line, form=Form)
 def take_in(line: RenewalLine, form: Form) -> ResponseReturnValue:
     """Take a member that was left out by hand into a run again."""
     renewals_service.leave_out(line, out=False, actor=current_actor(), now=request_time())
