@@ -9,16 +9,17 @@ from portal import create_app
 from portal.cli.catalogues import catalogues, compile_all
 from portal.cli.serve import serve
 from portal.config import INSTALLED, SettingError
+from portal.web.access import MissingGuard
 
 
 def main() -> None:
-    """Run the command that the arguments name; a wrong setting is one sentence."""
+    """Run the command that the arguments name; a wrong setting or a missing guard is one line."""
     group = FlaskGroup(create_app=_app, load_dotenv=False, add_default_commands=False)
     for command in (catalogues, serve, routes_command, shell_command):
         group.add_command(command)
     try:
         group.main(prog_name="portal")
-    except SettingError as wrong:
+    except (SettingError, MissingGuard) as wrong:
         sys.exit(str(wrong))
 
 

@@ -4,7 +4,7 @@ import click
 from flask import current_app
 from flask.cli import with_appcontext
 
-from portal.web.access import require_guards
+from portal.web.access import MissingGuard, require_guards
 from portal.web.permissions import page_access
 
 
@@ -16,7 +16,7 @@ def permissions(*, check: bool) -> None:
     if check:
         try:
             require_guards(current_app)
-        except RuntimeError as unguarded:
+        except MissingGuard as unguarded:
             raise click.ClickException(str(unguarded)) from unguarded
         return
     for page in page_access(current_app):

@@ -19,6 +19,7 @@ from portal.web.authentication import (
 from portal.web.view_wrapper import GuardedView, MakeForm, View, wrap_view
 
 __all__ = [
+    "MissingGuard",
     "allows",
     "require_guards",
     "current_actor",
@@ -176,6 +177,10 @@ def guard_of(view: Callable[..., object]) -> object:
     return getattr(view, "__guard__", None)
 
 
+class MissingGuard(RuntimeError):
+    """A page does not say for whom it is."""
+
+
 def require_guards(app: Flask) -> None:
     """Stop the portal from starting with a page whose audience nobody decided."""
     ours = {"static", "bootstrap.static"}
@@ -183,4 +188,4 @@ def require_guards(app: Flask) -> None:
         name for name, view in app.view_functions.items() if name not in ours and not guard_of(view)
     ]
     if unguarded:
-        raise RuntimeError(f"No guard on: {', '.join(sorted(unguarded))}")
+        raise MissingGuard(f"No guard on: {', '.join(sorted(unguarded))}")

@@ -1,7 +1,11 @@
 """Who may do what, as the administration shows it: read from the guards, and as known by hand."""
 
+import sys
+
 import pytest
 
+from portal import cli
+from portal.cli.__main__ import main
 from portal.web.access import everyone, guard_of, signed_in
 from portal.web.permissions import is_policy, page_access
 from tests.architecture.visits import ROWS
@@ -62,6 +66,16 @@ def test_the_command_prints_it_and_fails_when_a_page_has_no_guard(database, monk
     refused = runner.invoke(args=["permissions", "--check"])
     assert refused.exit_code == 1
     assert "No guard on: site.admin" in refused.output
+
+
+def test_the_command_names_a_page_that_is_without_a_guard_from_the_start(monkeypatch, tmp_path):
+    monkeypatch.setattr(cli, "init_app", lambda app: app.add_url_rule("/open", "open", str))
+    monkeypatch.setattr(sys, "argv", ["portal", "permissions", "--check"])
+    monkeypatch.setenv("INSTANCE_DIR", str(tmp_path))
+    monkeypatch.setenv("LOG_LEVEL", "error")  # as in all other tests, which share the logger
+    monkeypatch.setenv("FLASK_RUN_FROM_CLI", "true")  # Flask sets it, and would leave it set
+    with pytest.raises(SystemExit, match="^No guard on: open$"):
+        main()
 
 
 def test_what_writes_behind_a_guard_of_reading_is_ones_own(database):
