@@ -36,7 +36,6 @@ from portal.models import (
     ResultRow,
     StartCheck,
 )
-from portal.models.programmes.cohorts import never_began as never_began
 from portal.platform.paging import Order, PageOfRows, page
 from portal.programmes.audit_actions import CohortAction
 from portal.programmes.queries.organisations import BINDING, people_to_notify, people_who_bind

@@ -42,10 +42,10 @@ from portal.models import (
     requested_figure,
 )
 from portal.models.base import is_one_of
+from portal.models.programmes.cohorts import never_began
 from portal.platform import cluster, tokens
 from portal.platform.auth.who import request_time
 from portal.programmes.audit_actions import FigureAction
-from portal.programmes.queries.cohorts import never_began
 from portal.programmes.queries.organisations import people_of, people_who_bind
 from portal.programmes.rules import figure_times as times
 from portal.programmes.rules.figure_times import FigureTime, ParticipationPeriod
