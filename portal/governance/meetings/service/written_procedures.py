@@ -41,11 +41,16 @@ from portal.models import (
     WrittenState,
 )
 from portal.platform import audit, files, language, mail
+from portal.platform.auth.who import lacks_factor
 from portal.platform.files import Upload
 from portal.platform.locks import lock
 
 TOO_EARLY = Sentence(N_("Choose a time that is not past."))
 OVER = Sentence(N_("The time to answer is over."))
+NEEDS_FACTOR = Sentence(
+    N_("Whoever votes needs a second way to show that it is them, such as a passkey. Set one up"
+       " first; it takes a minute.")
+)  # fmt: skip
 NO_VOTE = Sentence(N_("Only those who have a vote in the body answer."))
 VOTE = Sentence(N_("Members decide in a vote of the members, not in writing here."))
 NOBODY = Sentence(N_("Nobody has a vote in this body yet."))
@@ -149,6 +154,8 @@ def answer(
     seat = next(mine, None)
     if seat is None:
         raise NotAllowed(NO_VOTE)
+    if choice is not WrittenChoice.STEPPED_OUT and lacks_factor(actor):
+        raise NotAllowed(NEEDS_FACTOR)
     row = queries.answers(procedure).get(actor.id)
     if row is None:
         row = WrittenAnswer(procedure_id=procedure.id, seat_id=seat.id)

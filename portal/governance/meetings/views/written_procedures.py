@@ -14,6 +14,7 @@ from portal.governance.meetings.queries import written_procedures as queries
 from portal.governance.meetings.queries.resolutions import is_readable
 from portal.governance.meetings.service import written_procedures as service
 from portal.models import Body, WrittenAnswer, WrittenChoice, WrittenProcedure, WrittenState
+from portal.platform.auth.who import lacks_factor
 from portal.web.access import allows, current_actor, request_time, sees
 
 
@@ -67,6 +68,7 @@ def procedure(procedure: WrittenProcedure) -> ResponseReturnValue:
         answer=answers.get(actor.id) if mine else None,
         is_open=is_open,
         form=AnswerForm.about(procedure) if mine and is_open else None,
+        needs_factor=lacks_factor(actor),
         prepares=policy.prepares(actor, procedure),
         countable=not is_open or all(seat.person_id in answers for seat in voters),
     )
@@ -80,7 +82,7 @@ def answer_in_writing(procedure: WrittenProcedure, form: AnswerForm) -> Response
     if queries.own_departure(procedure, actor=actor):
         return redirect_to_procedure(procedure)
     if not form.accepted:
-        if not takes_answers(procedure):
+        if not takes_answers(procedure) or lacks_factor(actor):
             return redirect_to_procedure(procedure)
         reads = is_readable(procedure.replaces, actor=actor)
         page = "governance/written/answer.html"

@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from portal.core import clock
 from portal.governance.meetings.queries import written_procedures as queries
-from portal.models import BodySeat, PersonState, Resolution, WrittenProcedure, WrittenState
+from portal.models import BodySeat, Cluster, PersonState, Resolution, WrittenProcedure, WrittenState
 from portal.platform import jobs
 from tests.factories.base import days
 from tests.support.overlaps import meanwhile
@@ -63,6 +63,20 @@ def close(app, at):
         from portal.governance.meetings.jobs import close_written_procedures  # noqa: PLC0415
 
         close_written_procedures()
+
+
+def test_who_answers_needs_a_second_factor_but_steps_out_without(
+    browser, session, board, asked, people
+):
+    board.kind = "advisory_board"  # whose seats ask for none
+    session.scalars(select(Cluster)).one().factors_from = days(-1)
+    answer(browser, people[1], asked, "yes", expect=403)
+    page = browser.get("governance.procedure", id=asked.id).main
+    assert "Set it up" in page.text
+    assert not page.select("[name=choice][value=yes]")
+    answer(browser, people[2], asked, "stepped_out")
+    people[1].factor_since = days(-1)
+    answer(browser, people[1], asked, "yes")
 
 
 def test_all_answer_and_it_is_resolved(browser, session, asked, people, mails):
