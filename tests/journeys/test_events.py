@@ -103,6 +103,8 @@ def test_a_place_that_becomes_free_goes_to_who_waits(db_session, visitors):
     vera.sees("%(held)s of %(places)s held", held=1, places=1)
     vera.follow("Delegates")
     vera.sees("Even Moe")
+    vera.follow_first("main thead a")  # sorted the other way, also where rows are cards
+    assert vera.page.locator("tbody tr").first.get_by_text("Even Moe").count()
     aud.follow("Aud Lie")
     aud.confirm("Withdraw the registration")
     aud.sees("Registration withdrawn")

@@ -11,6 +11,7 @@ from tests.journeys.test_reviewing import LANGUAGES
 from tests.journeys.visitor import PASSWORD
 
 OUTSIDE = "ola@abroad.example"
+LINK = "https://meet.example/ola"
 
 
 @pytest.fixture
@@ -45,6 +46,7 @@ def test_a_mentors_week(db_session, make, credentials, visitors, founder, pass_t
 
     mentor.go("/mentors/week")
     mentor.sees("Prices abroad")
+    mentor.page.locator(f"#coming + div a[href='{LINK}']").click(trial=True)  # not under its row's
     pass_time(timedelta(days=2))
     mentor.go("/mentors/week")
     mentor.sign_in(OUTSIDE)
@@ -82,6 +84,7 @@ def open_hours(mentor):
     mentor.fill("Day", days(1).date().isoformat())
     mentor.fill("From", "13:00")
     mentor.fill("To", "16:00")
+    mentor.page.fill("[name=place]", LINK)
     mentor.press("Open these hours")
     mentor.sees("%(num)s times are open.", num=4)
 
