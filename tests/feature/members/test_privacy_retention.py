@@ -295,6 +295,22 @@ def test_notes_of_talks_and_of_mentors_go_after_five_years_and_the_hours_stay(
     assert clear(app, admin, session, *rules) == {"contact_notes": (0, 0), "mentor_notes": (0, 0)}
 
 
+def test_a_report_whose_lines_name_no_records_loses_its_figures_with_the_first(
+    app, admin, session, make
+):
+    old = make.FigureRequest(figures=[make.Figure()], as_of=ago(3700).date())
+    number = {"key": "figure.jobs", "value": 1, "who": ["1"]}
+    section = {"key": "figures", "numbers": [number], "columns": ["company"], "rows": [["Lys"]]}
+    report = FunderReport(
+        programme=old.participation.cohort.programme, from_on=ago(90).date(), to_on=ago(9).date(),
+        made_at=ago(1), made_by_id=make.Person().id, content={"sections": [section]},
+    )  # fmt: skip
+    session.add(report)
+    session.commit()
+    clear(app, admin, session, "figures")
+    assert report.content["sections"] == [section | {"rows": [], "records": []}]
+
+
 def test_figures_and_lists_of_companies_go_after_ten_years_and_totals_stay(
     app, admin, session, make
 ):

@@ -1,5 +1,6 @@
 """What a funder was given stays as it was, whatever becomes of the records and of other reports."""
 
+import json
 from datetime import UTC, date, datetime
 
 import pytest
@@ -79,6 +80,38 @@ def test_totals_are_told_and_left_out_as_before_once_lists_are_cleared(
     with app.app_context(), transaction():
         assert rule.clear_batch(BY_KEY["report_lists"], now=TEN_YEARS_LATER)
     assert (jobs_in(browser, spring), jobs_in(browser, later)) == ([6, 9], told)
+
+
+@pytest.mark.both_databases
+def test_a_company_leaves_the_lists_of_figures_when_its_start_is_cleared(
+    app, browser, session, make, programme, tell
+):
+    other = make.Programme()
+    tell(programme, 1, a=77)
+    tell(programme, 3, b=2, c=2, d=2)
+    tell(other, 3, a=2)
+    tell(other, 11, a=5)
+    tell(programme, 11, a=80, b=5, c=5, d=5)
+    report, elsewhere = (
+        made(app, browser, session, each, from_on="2025-07-01") for each in (programme, other)
+    )
+    hand_over(browser, report)
+    copies, untouched = (
+        (workbook_of(browser, report), document_of(browser, report)),
+        elsewhere.content,
+    )
+    assert "[7700, 8000]" in json.dumps(report.content)
+    session.commit()
+    with app.app_context(), transaction():
+        assert rule.clear_batch(BY_KEY["figures"], now=TEN_YEARS_LATER) == 1
+    page = browser.get("programmes.funder_report", id=report.id)
+    figures = page.select_one("[aria-labelledby=figures]")
+    assert [row.select("td")[2].text for row in figures.select("tbody tr")] == ["2"] * 3
+    assert "not listed any more" in figures.text
+    session.expire_all()
+    assert "[7700, 8000]" not in json.dumps(report.content)
+    assert (workbook_of(browser, report), document_of(browser, report)) == copies
+    assert elsewhere.content == untouched
 
 
 def test_the_reports_of_two_programmes_do_not_differ_by_one_company(

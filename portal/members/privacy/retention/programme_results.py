@@ -1,6 +1,7 @@
 """What companies told in figures, and the lists behind the numbers of reports to funders."""
 
-from collections.abc import Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 from uuid import UUID
@@ -9,7 +10,15 @@ from sqlalchemy import String, cast, delete, select
 
 from portal.extensions import db
 from portal.members.privacy.retention.guests import write
-from portal.models import FigureRequest, FigureValue, FunderReport, requested_figure
+from portal.models import (
+    Cohort,
+    FigureRequest,
+    FigureValue,
+    FunderReport,
+    Organisation,
+    Participation,
+    requested_figure,
+)
 from portal.platform import signals
 
 #: What is true of reports that still have a list.
@@ -17,10 +26,58 @@ HAS_LISTS = cast(FunderReport.content, String).contains('"rows": [[')
 
 
 def remove_figures(keys: Sequence[UUID], *, now: datetime) -> None:
-    """Remove requests for figures with what was answered."""
+    """Remove requests for figures with what was answered, and its copies in reports."""
+    signals.send(signals.REPORT_LISTS_EXPIRED, now=now)
+    clear_figure_lines(keys)
     write(delete(FigureValue).where(FigureValue.request_id.in_(keys)))
     write(delete(requested_figure).where(requested_figure.c.request_id.in_(keys)))
     write(delete(FigureRequest).where(FigureRequest.id.in_(keys)))
+
+
+def clear_figure_lines(keys: Sequence[UUID]) -> None:
+    """Take companies out of their programmes' lists of figures, which go back to their start."""
+    asked = select(FigureRequest.organisation_id, Cohort.programme_id).where(
+        FigureRequest.id.in_(keys)
+    )
+    asked = asked.join(FigureRequest.participation).join(Participation.cohort).distinct()
+    companies = defaultdict(list)
+    for organisation_id, programme_id in db.session.execute(asked):
+        companies[programme_id].append(organisation_id)
+    reports = select(FunderReport).where(FunderReport.programme_id.in_(companies), HAS_LISTS)
+    for report in db.session.scalars(reports.with_for_update()):
+        ids, content = record_ids(companies[report.programme_id]), report.content
+        sections = [
+            without_lines(each, ids) if each["key"] == "figures" else each
+            for each in content["sections"]
+        ]
+        changed = [each for each in content.get("changed_lists", ()) if each["key"] != "figures"]
+        cleared = content | {"sections": sections, "changed_lists": changed}
+        if cleared != content:
+            report.content = cleared | {"figures_cleared": True}
+
+
+def record_ids(organisation_ids: Sequence[UUID]) -> set[str]:
+    """Return what reports know companies by: their ids, also before a merge, and their places."""
+    merged = select(Organisation.id).where(Organisation.merged_into_id.in_(organisation_ids))
+    places = select(Participation.id).where(Participation.organisation_id.in_(organisation_ids))
+    return {str(id) for id in (*organisation_ids, *db.session.scalars(merged.union(places)))}
+
+
+def without_lines(section: Mapping[str, Any], ids: Collection[str]) -> Mapping[str, Any]:
+    """Return a section of a report without the lines and shares of some companies.
+
+    Reports of December 2026 have no shares, and lose all lines: these do not name their records.
+    """
+    lines = zip(section["rows"], section.get("records", ()), strict=False)
+    kept = [(row, record) for row, record in lines if record not in ids]
+    numbers = [
+        each | {"who": {id: None if id in ids else share for id, share in each["who"].items()}}
+        if isinstance(each.get("who"), Mapping)
+        else each
+        for each in section["numbers"]
+    ]
+    rows, records = [row for row, _record in kept], [record for _row, record in kept]
+    return {**section, "rows": rows, "records": records, "numbers": numbers}
 
 
 def clear_lists(keys: Sequence[UUID], *, now: datetime) -> None:
