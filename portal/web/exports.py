@@ -24,8 +24,8 @@ FIGURES = re.compile(r"\+?[0-9](?:[ \u00a0./-]*[0-9]){4,}")
 LONGEST_CELL = 32_000
 #: In pixels: a long sentence does not push the columns beside it out of sight.
 WIDEST_COLUMN = 420
-#: Texts of these lengths are wrapped. A longer one would make its row as high as the screen.
-WRAPPED = range(60, 500)
+#: Characters in a line of such a column, its height in points, and the most lines in a row.
+LINE_LENGTH, LINE_HEIGHT, MOST_LINES = 56, 15, 10
 
 Rows = Iterable[Sequence[object]]
 
@@ -100,13 +100,22 @@ def as_xlsx(
         for name, lines in [(first_sheet, rows), *(more_sheets or {}).items()]:
             sheet = book.add_worksheet(name)
             for number, row in enumerate(lines):
+                heights = [count_lines(cell) if number else 1 for cell in row]
                 for column, cell in enumerate(row):
-                    is_sentence = isinstance(cell, str) and len(cell) in WRAPPED
-                    style = wrapped if is_sentence else styles.get(type(cell))
+                    style = wrapped if heights[column] > 1 else styles.get(type(cell))
                     sheet.write(number, column, cell_value(cell), style if number else bold)
+                if (height := max(heights, default=1)) > 1:  # LibreOffice would leave it low
+                    sheet.set_row(number, height * LINE_HEIGHT)
             sheet.freeze_panes(1, 0)
             sheet.autofit(WIDEST_COLUMN)
     return buffer.getvalue()
+
+
+def count_lines(cell: object) -> int:
+    """Estimate the lines of a cell. An essay stays on one: its row would fill the screen."""
+    lines = cell.splitlines() if isinstance(cell, str) else ()
+    count = sum(len(line) // LINE_LENGTH + 1 for line in lines)
+    return count if 1 < count <= MOST_LINES else 1
 
 
 def cell_value(cell: object) -> str | float | date:
