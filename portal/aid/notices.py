@@ -6,6 +6,7 @@ from datetime import datetime
 from decimal import Decimal
 from typing import Any
 
+from portal.aid.queries.granted_terms import quoted_terms
 from portal.aid.queries.ledger import organisation_of, reversals
 from portal.aid.service.ledger import AS_ENTERED
 from portal.aid.service.schemes import DE_MINIMIS
@@ -41,15 +42,15 @@ def write_notice(entry: AidEntry, *, now: datetime) -> bytes:
 def contents(entry: AidEntry) -> Mapping[str, object]:
     """Return what the notice says."""
     profile, organisation = cluster.profile(), organisation_of(entry)
-    basis = localized_text(entry.scheme, "basis")
+    terms = quoted_terms(entry)
     return {
         "sender": profile.name if profile else "",
         "recipient": [organisation.legal_name, organisation.number or "", address(organisation)],
         "date": language.day(entry.created_at),
         "paragraphs": [
             translate(
-                TELL_ONE_YEAR if entry.scheme.years == 1 else TELL_YEARS,
-                basis=basis, years=entry.scheme.years,
+                TELL_ONE_YEAR if terms.years == 1 else TELL_YEARS,
+                basis=localized_text(terms, "basis"), years=terms.years,
             ),
             *([translate(SMALL)] if entry.scheme.key == DE_MINIMIS else []),
         ],
@@ -98,7 +99,7 @@ def facts(entry: AidEntry) -> list[tuple[str, str]]:
     """Return what a grant is, line by line."""
     lines = [
         (N_("For what"), translated_text(entry, "purpose")),
-        (N_("Legal basis"), localized_text(entry.scheme, "name")),
+        (N_("Legal basis"), localized_text(quoted_terms(entry), "name")),
         (N_("Granted on"), language.day(entry.granted_on)),
         (N_("Worth (gross grant equivalent)"), amount(entry.cents, "EUR")),
     ]

@@ -209,7 +209,7 @@ def correct_industry(organisation: Organisation, form: IndustryForm) -> Response
 
 
 @bp.get("/entries/<uuid:id>/notice.pdf")
-@sees(on=accounts.entry)
+@sees(on=accounts.own_grant)
 def notice(entry: AidEntry) -> ResponseReturnValue:
     """Send the notice of a grant."""
     response = Response(write_notice(entry, now=request_time()), content_type="application/pdf")

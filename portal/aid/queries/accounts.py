@@ -22,6 +22,7 @@ from sqlalchemy import (
 from sqlalchemy.orm import aliased, joinedload
 
 from portal.aid.queries import groups, ledger
+from portal.aid.queries.granted_terms import as_granted
 from portal.aid.rules import AidRoom, years_before
 from portal.core.errors import present
 from portal.extensions import db
@@ -227,6 +228,12 @@ def entry(id: UUID, *, actor: Actor) -> AidEntry:
     return present(db.session.scalar(whole))
 
 
+def own_grant(id: UUID, *, actor: Actor) -> AidEntry:
+    """Find aid that the cluster gave: it vouches for no other line. Raises Missing."""
+    line = entry(id, actor=actor)
+    return present(line if line.kind in {AidKind.GRANTED, AidKind.EARLIER} else None)
+
+
 def places_to_sign(
     organisation: Organisation, rooms: Sequence[SchemeRoom]
 ) -> Sequence[Row[str, UUID, str, str]]:
@@ -370,7 +377,7 @@ def to_register(mark: str | None = None, *, size: int = LINES) -> PageOfRows:
             AidEntry.purpose, AidEntry.purpose_nb, AidNotice.register_due_on,
             Organisation.display_name,
             Organisation.number, Organisation.slug, Organisation.industry_code, AidScheme.name_en,
-            AidScheme.name_nb, AidScheme.basis_en, AidScheme.basis_nb,
+            AidScheme.name_nb, as_granted(AidScheme.basis_en), as_granted(AidScheme.basis_nb),
         )
         .join(AidNotice, AidNotice.entry_id == AidEntry.id)
         .join(AidEntry.scheme)

@@ -74,9 +74,11 @@ def edit(
     """Change what the law says; what was granted before stays as it was."""
     db.session.refresh(scheme, with_for_update=True)
     require_version(scheme, version, theirs={name: getattr(scheme, name) for name in FIELDS})
+    # Notices and lines for the register of earlier grants go on quoting these.
+    about = About(details={"former": {name: getattr(scheme, name) for name in FIELDS}})
     for name in FIELDS:
         setattr(scheme, name, words[name])
-    audit.record(AidAction.SCHEME_EDITED, scheme, actor=actor, now=now)
+    audit.record(AidAction.SCHEME_EDITED, scheme, actor=actor, now=now, about=about)
 
 
 def stop_offering(scheme: AidScheme, *, actor: Actor, now: datetime) -> None:

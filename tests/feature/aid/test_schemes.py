@@ -5,8 +5,10 @@ from datetime import UTC, date, datetime
 import pytest
 from sqlalchemy import select
 
+from portal.aid.notices import contents
 from portal.core import clock
-from portal.models import AidNotice, AidScheme, ExchangeRate, TicketType
+from portal.models import AidEntry, AidKind, AidNotice, AidScheme, ExchangeRate, TicketType
+from portal.platform.language import in_language
 
 
 @pytest.fixture
@@ -92,3 +94,40 @@ def test_a_legal_basis_that_is_not_offered_any_more_stays_where_it_is_used(
     assert str(old.id) in bases("initiatives.edit_item", "scheme", id=item.id)
     browser.press("aid.edit_scheme", "Offer it again", id=old.id)
     assert set(bases("aid.grant", "scheme", slug="fjordlyd")) == {"new", "small"}
+
+
+@pytest.mark.both_databases
+def test_a_grant_keeps_the_legal_basis_of_its_day(app, browser, session, make, company, staff):
+    make.AidHistory(organisation_id=company.id)
+    scheme = session.scalars(select(AidScheme)).one()
+    browser.sign_in(staff)
+    for purpose, years in (("A desk", "5"), ("Advice", "1")):
+        grant = {"scheme": "small", "purpose": purpose, "amount": "11 500", "declared": "y"}
+        browser.fill("aid.grant", grant, slug="fjordlyd")
+        law = {"name_en": f"Aid {years}", "basis_en": f"Law {years}", "basis_nb": f"Lov {years}"}
+        browser.fill("aid.edit_scheme", law | {"years": years}, id=scheme.id)
+    browser.fill("aid.grant", grant | {"purpose": "A stand"}, slug="fjordlyd")
+    browser.get("aid.register_lines")
+    lines = browser.response.text.splitlines()
+    for purpose, name, basis, time in (
+        ("A desk", "Small aid", "Regulation (EU) 2023/2831", "3 years"),
+        ("Advice", "Aid 5", "Law 5", "5 years"),
+        ("A stand", "Aid 1", "Law 1", "one year"),
+    ):
+        with app.test_request_context(), in_language("en"):
+            notice = contents(session.scalars(select(AidEntry).filter_by(purpose=purpose)).one())
+        assert f"under {basis}." in notice["paragraphs"][0]
+        assert notice["paragraphs"][0].endswith(f"for {time}.")
+        assert ["Legal basis", name] in notice["facts"]
+        assert basis in next(line for line in lines if purpose in line)
+
+
+def test_there_is_no_notice_of_what_others_gave_or_was_taken_back(browser, make, company):
+    declared = make.AidEntry(organisation=company, kind=AidKind.DECLARED, grantor="The county")
+    given = make.AidEntry(organisation=company, kind=AidKind.GRANTED)
+    back = make.AidEntry(
+        organisation=company, kind=AidKind.REVERSED, cents=-100, reverses_id=given.id
+    )
+    browser.sign_in(make.colleague(company, "administrator"))
+    for entry, status in ((declared, 404), (back, 404), (given, 200)):
+        browser.get("aid.notice", id=entry.id, expect=status)
