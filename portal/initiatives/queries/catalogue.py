@@ -13,6 +13,7 @@ from portal.core.wording import Sentence
 from portal.extensions import db
 from portal.initiatives import rules
 from portal.models import (
+    OPEN_HELP,
     PROMISED_HELP,
     Actor,
     Benefit,
@@ -115,6 +116,14 @@ def count_promised(item: CatalogueItem, *, year: int) -> int:
         HelpRequest.agreed_on < date(year + 1, 1, 1),
     )
     return int(db.session.scalar(query) or 0)
+
+
+def is_asked_for(item: CatalogueItem) -> bool:
+    """Tell whether a company waits for something, or got it."""
+    query = select(HelpRequest.id).where(
+        HelpRequest.item_id == item.id, HelpRequest.state.in_((*OPEN_HELP, *PROMISED_HELP))
+    )
+    return db.session.scalar(query.limit(1)) is not None
 
 
 def tiers() -> Sequence[MembershipTier]:

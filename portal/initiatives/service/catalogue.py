@@ -5,10 +5,12 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from portal.core.errors import NotAllowed
+from portal.core.errors import Mistake, NotAllowed
+from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.initiatives import policy
 from portal.initiatives.audit_actions import InitiativeAction
+from portal.initiatives.queries.catalogue import is_asked_for
 from portal.models import (
     Actor,
     CatalogueItem,
@@ -25,6 +27,10 @@ from portal.platform.versions import require_version
 FIELDS = (
     "kind", "name_en", "name_nb", "about_en", "about_nb", "audience", "unit", "price_ore",
     "vat_code", "worth_ore", "scheme_id", "answer_days", "yearly", "benefit_key", "is_open",
+)  # fmt: skip
+UNIT_STAYS = Sentence(
+    N_("What companies asked for and got is counted in the old unit. Keep that, or close this offer"
+       " and make a new one.")
 )  # fmt: skip
 
 
@@ -70,6 +76,8 @@ def edit_item(
 ) -> None:
     """Change the terms; what was promised before stays as it was."""
     require_version(item, version, theirs={name: getattr(item, name) for name in FIELDS})
+    if terms.unit is not item.unit and is_asked_for(item):
+        raise Mistake("unit", UNIT_STAYS)
     write(item, terms)
     audit.record(InitiativeAction.ITEM_EDITED, item, actor=actor, now=now)
 
