@@ -9,8 +9,10 @@ from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
 from portal.extensions import db
+from portal.governance.meetings.audit_actions import ResolutionAction
 from portal.models import (
     Actor,
+    AuditEvent,
     Body,
     BodySeat,
     Person,
@@ -90,11 +92,29 @@ def has_voters(body: Body, *, now: datetime) -> bool:
 
 
 def voters(of: WrittenProcedure, *, now: datetime) -> Sequence[BodySeat]:
-    """Return the seats that answer a proposal; once it is decided, those that were counted."""
+    """Return the seats that answer a proposal; once it is counted, those that were then."""
     counted_at = of.resolution.created_at if of.resolution else now
     rows = select_votes(of.body_id, now=min(counted_at, of.closes_at))
+    if (ids := counted_seats(of)) is not None:
+        rows = select(BodySeat).where(BodySeat.id.in_(ids))
     seats = db.session.scalars(rows.options(joinedload(BodySeat.person))).all()
     return sorted(seats, key=lambda seat: seat.person.name)
+
+
+def counted_seats(of: WrittenProcedure) -> Sequence[UUID] | None:
+    """Return the seats that a proposal was counted with, if that was written down.
+
+    Their days do not tell it: seats are entered and ended afterwards, too.
+    """
+    if of.state not in {WrittenState.DECIDED, WrittenState.NO_QUORUM}:
+        return None
+    query = select(AuditEvent.details).where(
+        AuditEvent.subject_type == WrittenProcedure.__tablename__,
+        AuditEvent.subject_id == of.id,
+        AuditEvent.action.in_((ResolutionAction.DECIDED.value, ResolutionAction.LAPSED.value)),
+    )
+    details = db.session.scalar(query.limit(1)) or {}
+    return [UUID(id) for id in details["seats"]] if "seats" in details else None
 
 
 def people(of: Body, *, now: datetime) -> Sequence[Person]:

@@ -190,14 +190,15 @@ def close(
     result = rules.count_answers(voters, choices, percent=procedure.body.quorum_percent)
     out = {id for id, choice in choices.items() if choice is WrittenChoice.STEPPED_OUT}
     readers = recipients_among({seat.person_id for seat in voters} - {*out, actor.id})
+    counted = audit.About(details={"seats": [str(seat.id) for seat in voters]})
     if not result.quorum.is_reached:
         WRITTEN.make("lapse", procedure, actor=actor, now=now)
-        audit.record(ResolutionAction.LAPSED, procedure, actor=actor, now=now)
+        audit.record(ResolutionAction.LAPSED, procedure, actor=actor, now=now, about=counted)
         mail.queue(*letters.result_letters(procedure, readers, now=now))
         return
     words = words_of(procedure, adopted=result.is_adopted, without=out)
     old = choose_replaced(procedure.replaces, replaces_id) if result.is_adopted else None
-    decide(procedure, words, replaces=old, actor=actor, now=now)
+    decide(procedure, words, replaces=old, about=counted, actor=actor, now=now)
     mail.queue(*letters.result_letters(procedure, readers, now=now))
 
 
@@ -206,6 +207,7 @@ def decide(
     words: ResolutionWords,
     *,
     replaces: Resolution | None,
+    about: audit.About | None = None,
     actor: Actor,
     now: datetime,
 ) -> None:
@@ -216,7 +218,7 @@ def decide(
         procedure.resolution = Resolution(decided_on=decided_on)
         resolution, body = procedure.resolution, procedure.body
         write_resolution(resolution, body, words, replaces=replaces, actor=actor, now=now)
-    audit.record(ResolutionAction.DECIDED, procedure, actor=actor, now=now)
+    audit.record(ResolutionAction.DECIDED, procedure, actor=actor, now=now, about=about)
 
 
 def words_of(

@@ -425,3 +425,19 @@ def test_answers_that_somebody_counts_while_the_job_runs_are_counted_once(
     with meanwhile(app, count, after=(queries, "due")):
         close(app, at)
     assert session.scalars(select(Resolution)).one() is asked.resolution
+
+
+@pytest.mark.parametrize("choices", [("yes", "no", "yes"), ("yes",)])
+def test_what_was_counted_keeps_who_was_asked(
+    app, at, browser, make, asked, board, people, elect, choices
+):
+    for person, choice in zip(people, choices, strict=False):
+        answer(browser, person, asked, choice)
+    close(app, at)
+    browser.sign_in(make.staff("membership"))
+    before = browser.get("governance.procedure", id=asked.id).aside.text
+    assert "Per Dahl" in before
+    elect("Tor Aas", starts_at=days(-30))
+    assert browser.get("governance.procedure", id=asked.id).aside.text == before
+    browser.fill("governance.edit_body", {"rivals": "y"}, slug=board.slug)
+    assert browser.get("governance.procedure", id=asked.id).aside.text == before
