@@ -2,9 +2,10 @@
 
 from collections.abc import Mapping
 from dataclasses import asdict
+from uuid import UUID
 
 from portal.core.wording import N_
-from portal.governance.meetings.queries.minutes import MinutedItem, ReadableMinutes
+from portal.governance.meetings.queries.minutes import MinutedFollowUp, MinutedItem, ReadableMinutes
 from portal.models import BodyMeeting, BodyMeetingState, FollowUp, Presence, Resolution
 from portal.platform import cluster, language
 from portal.platform.documents import write_pdf
@@ -90,14 +91,17 @@ def item_contents(item: MinutedItem) -> Mapping[str, object]:
         "title": item.title,
         "paragraphs": list(read_paragraphs(translate(HIDDEN) if item.hidden else item.text)),
         "stepped_out": translate(N_("Stepped out: %(names)s"), names=names) if names else "",
-        "resolutions": [resolution_contents(row) for row in item.resolutions],
+        "resolutions": [resolution_contents(row, item.follow_ups) for row in item.resolutions],
     }
 
 
-def resolution_contents(row: Resolution) -> Mapping[str, object]:
-    """Return what the document says of a resolution."""
+def resolution_contents(
+    row: Resolution, follow_ups: Mapping[UUID, MinutedFollowUp] | None = None
+) -> Mapping[str, object]:
+    """Return what the document says of a resolution; without `follow_ups`, who sees to it now."""
     heading = f"{row.number} · {translate(row.outcome.label)}"
-    owner = name_owner(row.follow_up) if row.follow_up else ""
+    follow_up = row.follow_up if follow_ups is None else follow_ups.get(row.id)
+    owner = name_owner(follow_up) if follow_up else ""
     votes = [
         f"{translate(vote.choice.label)}: {vote.seat.person.name}. {vote.comment}".strip()
         for vote in row.named_votes
@@ -105,7 +109,7 @@ def resolution_contents(row: Resolution) -> Mapping[str, object]:
     return {"heading": heading, "text": row.text, "owner": owner, "votes": votes}
 
 
-def name_owner(follow_up: FollowUp) -> str:
+def name_owner(follow_up: FollowUp | MinutedFollowUp) -> str:
     """Say who sees to a resolution, and by when."""
     label, who = translate(N_("Who sees to it")), follow_up.owner.name
     if follow_up.due_on is None:

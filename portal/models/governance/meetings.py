@@ -241,8 +241,8 @@ class MemberAttendance(Row):
 class MeetingMinutes(Row):
     """The minutes of a meeting as they were sent. What is corrected is sent again, as the next.
 
-    `items` has each item with its id, title, text and the ids of its resolutions; `presence` says
-    by the id of each seat who was there.
+    `items` has each item with its id, title, text, the ids of its resolutions and, by those, who
+    was to see to each by when; `presence` says by the id of each seat who was there.
     """
 
     __tablename__ = "meeting_minutes"

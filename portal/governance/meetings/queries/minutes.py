@@ -1,7 +1,8 @@
 """Minutes as their readers have them: without what a reader stepped out of."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from datetime import date
 from uuid import UUID
 
 from sqlalchemy import select
@@ -33,12 +34,24 @@ MOST_NAMED = 200
 
 
 @dataclass(frozen=True, kw_only=True)
+class MinutedFollowUp:
+    """Who was to see to a resolution when the minutes were sent, and by when."""
+
+    owner: Person
+    due_on: date | None
+
+
+@dataclass(frozen=True, kw_only=True)
 class MinutedItem:
-    """An item of the minutes. For those who stepped out of it, it is `hidden` and holds no more."""
+    """An item of the minutes. For those who stepped out of it, it is `hidden` and holds no more.
+
+    `follow_ups` are by the id of their resolution; older minutes kept none.
+    """
 
     title: str
     text: str = ""
     resolutions: Sequence[Resolution] = ()
+    follow_ups: Mapping[UUID, MinutedFollowUp] | None = None
     stepped_out: Sequence[Person] = ()
     hidden: bool = False
 
@@ -79,7 +92,7 @@ def readable_minutes(
     Raises Missing before they are sent.
     """
     minutes, there = present(latest_minutes(meeting)), attendances(meeting)
-    members = members_there(meeting, most=most) if of_members(meeting) else None
+    members = members_there(meeting, most=most) if names_members(meeting) else None
     return ReadableMinutes(
         minutes=minutes,
         items=readable_items(meeting, minutes, actor=actor),
@@ -90,14 +103,19 @@ def readable_minutes(
     )
 
 
+def names_members(meeting: BodyMeeting) -> bool:
+    """Tell whether minutes count members: as they were sent, whatever kind the body is since."""
+    if meeting.approved_votes_there is None:
+        return of_members(meeting)
+    return meeting.approved_members_there is not None
+
+
 def readable_items(
     meeting: BodyMeeting, minutes: MeetingMinutes, *, actor: Actor
 ) -> Sequence[MinutedItem]:
     """Return the items of minutes; of those that somebody stepped out of, the title alone."""
     out = people_who_stepped_out(meeting)
-    ids = [UUID(id) for each in minutes.items for id in each["resolutions"]]
-    rows = select(Resolution).where(Resolution.id.in_(ids)).options(WITH_OWNER, WITH_VOTES)
-    resolutions = {str(row.id): row for row in db.session.scalars(rows).unique()}
+    resolutions, follow_ups = read_resolutions(minutes)
     items = []
     for each in minutes.items:
         people = out.get(UUID(each["id"]), ())
@@ -105,11 +123,28 @@ def readable_items(
             items.append(MinutedItem(title=each["title"], stepped_out=people, hidden=True))
             continue
         resolved = [resolutions[id] for id in each["resolutions"]]
-        text = each["text"]
-        items.append(
-            MinutedItem(title=each["title"], text=text, resolutions=resolved, stepped_out=people)
-        )
+        item = MinutedItem(
+            title=each["title"], text=each["text"], resolutions=resolved, stepped_out=people,
+            follow_ups=follow_ups if "follow_ups" in each else None,
+        )  # fmt: skip
+        items.append(item)
     return items
+
+
+def read_resolutions(
+    minutes: MeetingMinutes,
+) -> tuple[Mapping[str, Resolution], Mapping[UUID, MinutedFollowUp]]:
+    """Return the resolutions of minutes, and who was to see to them then, in one statement."""
+    ids = [UUID(id) for each in minutes.items for id in each["resolutions"]]
+    kept = {id: task for each in minutes.items for id, task in each.get("follow_ups", {}).items()}
+    is_owner = Person.id.in_([UUID(owner_id) for owner_id, _day in kept.values()])
+    query = select(Resolution, Person).outerjoin(Person, is_owner).where(Resolution.id.in_(ids))
+    rows = db.session.execute(query.options(WITH_OWNER, WITH_VOTES)).unique().all()
+    people = {str(person.id): person for _row, person in rows if person}
+    return {str(row.id): row for row, _person in rows}, {
+        UUID(id): MinutedFollowUp(owner=people[owner_id], due_on=day and date.fromisoformat(day))
+        for id, (owner_id, day) in kept.items()
+    }
 
 
 def seats_of(minutes: MeetingMinutes) -> Sequence[tuple[BodySeat, Presence]]:

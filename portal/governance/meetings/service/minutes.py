@@ -88,13 +88,7 @@ def send(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> MeetingMinutes
     minutes = MeetingMinutes(
         meeting=meeting, number=before.number + 1 if before else 1, created_at=now,
         sent_by_id=actor.id,
-        items=[
-            {
-                "id": str(item.id), "title": item.title, "text": item.minutes_text,
-                "resolutions": [str(row.id) for row in resolved.get(item.id, ())],
-            }
-            for item in meeting.items
-        ],
+        items=[freeze_item(item, resolved.get(item.id, ())) for item in meeting.items],
         presence={str(row.seat_id): row.presence.value for row in there if was_expected(row)},
     )  # fmt: skip
     db.session.add(minutes)
@@ -112,6 +106,21 @@ def send(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> MeetingMinutes
     if of_members(meeting):
         write_later(meeting, MINUTES)
     return minutes
+
+
+def freeze_item(item: AgendaItem, resolutions: Sequence[Resolution]) -> dict[str, object]:
+    """Return what minutes keep of an item; somebody else may see to a resolution later."""
+    return {
+        "id": str(item.id),
+        "title": item.title,
+        "text": item.minutes_text,
+        "resolutions": [str(row.id) for row in resolutions],
+        "follow_ups": {
+            str(row.id): [str(task.owner_id), task.due_on and task.due_on.isoformat()]
+            for row in resolutions
+            if (task := row.follow_up)
+        },
+    }
 
 
 def forget_answers(meeting: BodyMeeting, there: Sequence[MeetingAttendance]) -> None:

@@ -306,6 +306,7 @@ def test_the_page_of_minutes_names_the_first_members_and_their_document_all(
     meeting.electorate, note = 4, "The first 2 members are named here."
     make.MembershipTerms(votes_counted="by_tier")
     resolution = make.Resolution(body=meeting.body, item=meeting.items[0], outcome="deferred")
+    make.FollowUp(resolution=resolution)
     send_minutes(browser, meeting, chair)
     assert note not in browser.get("governance.minutes", id=meeting.id).text
     early = make.voting_member(votes=3, display_name="Alta")

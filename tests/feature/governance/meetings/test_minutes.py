@@ -383,3 +383,9 @@ def test_a_quorum_that_was_entered_wrongly_is_corrected_until_minutes_are_sent(b
     assert "it takes 2 to" in browser.get("governance.meeting", id=sent.id).aside.text
     set_quorum(browser, make, "100", corrects_quorum="y")
     assert "it takes 3 to" in browser.get("governance.meeting", id=sent.id).aside.text
+
+
+def test_sent_minutes_stay_those_of_a_board_that_becomes_the_assembly(browser, make, sent):
+    browser.sign_in(make.staff("membership"))
+    browser.fill("governance.edit_body", {"kind": "assembly"}, slug="styret")
+    assert not browser.get("governance.minutes", id=sent.id).find("dt", string="Members")

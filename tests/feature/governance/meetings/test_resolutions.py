@@ -363,3 +363,31 @@ def test_somebody_else_is_chosen_to_see_to_it_when_its_owner_is_blocked(browser,
     resolve(browser, loan, owner_id=str(per.id))
     per.state = PersonState.BLOCKED
     assert "Choose who sees to “A loan”" in browser.get("site.desk").text
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("has_owner", [True, False])
+def test_sent_minutes_keep_who_was_to_see_to_it_by_when(
+    browser, session, monkeypatch, loan, per, eva, has_owner
+):
+    resolve(browser, loan, **{"owner_id": str(per.id), "due_on": "2040-05-17"} if has_owner else {})
+    browser.fill("governance.write_minutes", {"minutes_text": "Agreed."}, id=loan.id)
+    browser.press("governance.meeting", "Send the minutes", id=loan.meeting_id)
+    printed = []
+    monkeypatch.setattr(documents, "write_pdf", lambda *given, at: printed.append(given) or b"")
+
+    def read():
+        browser.get("governance.minutes_document", id=loan.meeting_id)
+        page = browser.get("governance.minutes", id=loan.meeting_id)
+        return page.select_one("main section.panel").text, printed.pop()
+
+    before, [made] = read(), rows(session)
+    assert ("Per Dahl, by 17" in before[0], "Per Dahl, by 17" in str(before[1])) == (has_owner,) * 2
+    later = {"owner_id": str(eva.id), "due_on": "2041-01-01"}
+    browser.fill("governance.entrust_resolution", later, id=made.id)
+    assert read() == before
+    assert (
+        "Eva Moe, by 1 January 2041" in browser.get("governance.meeting", id=loan.meeting_id).text
+    )
+    per.name = "Per Vik"
+    assert "Per Dahl" not in str(read())
