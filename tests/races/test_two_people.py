@@ -1,10 +1,12 @@
 """One ends, announces or adopts something while another changes what belongs to it."""
 
+from contextlib import nullcontext
+
 import pytest
 from sqlalchemy import inspect
 
 from portal.core import clock
-from portal.core.errors import Refused
+from portal.core.errors import Mistake, Refused
 from portal.extensions import db
 from portal.governance.bodies.service import seats
 from portal.governance.meetings.service import resolutions
@@ -160,3 +162,17 @@ def test_no_first_strategy_is_adopted_whose_last_aim_goes(overlap, make, staff):
     with pytest.raises(Refused):
         overlap(remove, adopt, after=(strategies, "lock"))
     assert draft.state == "draft"
+
+
+@pytest.mark.parametrize("is_same", [False, True])
+def test_candidates_who_are_added_at_once_follow_one_another(overlap, make, staff, is_same):
+    election = make.Ballot(kind="election", seats_body=make.Body(), opens_at=days(1))
+    one, other = make.Person().email, make.Person().email
+
+    def add(id, address, **by) -> None:
+        candidates.add_candidate(ballot_queries.ballot(id, actor=by["actor"]), address, **by)
+
+    first, second = (deed(staff, add, election.id, who) for who in (one, one if is_same else other))
+    with pytest.raises(Mistake, match="on the list already") if is_same else nullcontext():
+        overlap(first, second, after=(audit, "record"))
+    assert [option.position for option in election.options] == ([1] if is_same else [1, 2])

@@ -35,6 +35,7 @@ def add_candidate(
     person = queries.person(address)
     if person is None:
         raise Mistake("address", NOBODY)
+    db.session.expire(ballot, ["options"])  # somebody may have added one since they were read
     here = [option for option in ballot.options if option.answer is BallotAnswer.CANDIDATE]
     if any(option.person_id == person.id for option in here):
         raise Mistake("address", STANDS)
