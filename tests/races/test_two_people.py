@@ -110,22 +110,20 @@ def test_no_time_is_planned_for_a_mentoring_that_ends(overlap, make, staff, plac
     assert booked.state == "cancelled"
 
 
-def test_no_task_is_opened_again_for_a_resolution_that_is_replaced(overlap, make, staff):
-    task = make.FollowUp(state="done", closed_at=days(-1))
-    old = task.resolution
+def replace_resolution(old, **by) -> None:
     words = resolutions.ResolutionWords(
         title="Budget", text="Another budget.", outcome=ResolutionOutcome.ADOPTED,
         audience=GovernanceAudience.MEMBERS,
     )  # fmt: skip
+    resolutions.write(Resolution(decided_on=days(0).date()), old.body, words, replaces=old, **by)
 
-    def replace(old, **by) -> None:
-        resolutions.write(
-            Resolution(decided_on=days(0).date()), old.body, words, replaces=old, **by
-        )
 
+def test_no_task_is_opened_again_for_a_resolution_that_is_replaced(overlap, make, staff):
+    task = make.FollowUp(state="done", closed_at=days(-1))
+    old = task.resolution
     reopen = deed(staff, resolutions.reopen, task)
     with pytest.raises(Refused):
-        overlap(deed(staff, replace, old), reopen, after=(resolutions, "next_number"))
+        overlap(deed(staff, replace_resolution, old), reopen, after=(resolutions, "next_number"))
     assert task.state == "done"
 
 
@@ -176,3 +174,18 @@ def test_candidates_who_are_added_at_once_follow_one_another(overlap, make, staf
     with pytest.raises(Mistake, match="on the list already") if is_same else nullcontext():
         overlap(first, second, after=(audit, "record"))
     assert [option.position for option in election.options] == ([1] if is_same else [1, 2])
+
+
+def test_a_vote_and_a_meeting_replace_a_resolution_once(overlap, make, staff):
+    old = make.Resolution(body=make.Body(kind="assembly"))
+    vote = make.ballot(
+        "closed", body=old.body, replaces=old, secret=True, opens_at=days(-3), closes_at=days(0),
+        total_votes=3, used_votes=3, first_certified_at=days(0),
+        first_certified_by_id=make.staff("administrator").id,
+    )  # fmt: skip
+    for option, votes in zip(vote.options, (3, 0, 0), strict=True):
+        option.votes = votes
+    certify, replace = deed(staff, results.certify, vote), deed(staff, replace_resolution, old)
+    with pytest.raises(Mistake, match="replaced already"):
+        overlap(certify, replace, after=(results, "next_number"))
+    assert old.replaced_by is vote.resolution

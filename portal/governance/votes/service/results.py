@@ -235,7 +235,6 @@ def make_resolution(ballot: Ballot, *, replaces_id: UUID | None, now: datetime) 
     with language.in_language(served.language if served else "en"):
         title, text = (str(localized_text(ballot, name)) for name in ("title", "text"))
     resolution = Resolution(
-        number=next_number(decided_on.year),
         body=ballot.body,
         title=title,
         text=text,
@@ -251,6 +250,7 @@ def make_resolution(ballot: Ballot, *, replaces_id: UUID | None, now: datetime) 
     adopted = resolution.outcome is ResolutionOutcome.ADOPTED
     if adopted and (old := choose_replaced(ballot.replaces, replaces_id)):
         replace(old, resolution, now=now)
+    resolution.number = next_number(decided_on.year)  # locked last, as by a meeting
     return resolution
 
 
