@@ -189,3 +189,25 @@ def test_a_vote_and_a_meeting_replace_a_resolution_once(overlap, make, staff):
     with pytest.raises(Mistake, match="replaced already"):
         overlap(certify, replace, after=(results, "next_number"))
     assert old.replaced_by is vote.resolution
+
+
+@pytest.mark.parametrize("name", ["plan", "move"])
+def test_no_time_is_set_for_a_company_that_goes_back_to_the_waiting_list(
+    overlap, make, staff, place, name
+):
+    place.application = make.Application(
+        call=make.Call(cohort=place.cohort), organisation=place.organisation, sent=True,
+        state="accepted", waiting_rank=1,
+    )  # fmt: skip
+    mentoring = make.Mentoring(participation=place)
+    booked = make.MentorSession(booked=True, participation=place, mentor=mentoring.mentor)
+    mentor = mentoring.mentor.person
+    when = mentor_sessions.Appointment(starts_at=days(8), minutes=60)
+    second = {
+        "plan": deed(mentor, mentor_sessions.plan, mentoring, when),
+        "move": deed(mentor, mentor_sessions.move, booked, when, version=booked.version),
+    }[name]
+    first = deed(staff, cohorts.return_to_waiting_list, place, reason="A slip.")
+    with pytest.raises(Refused):
+        overlap(first, second, after=(cohorts, "lock_organisation"))
+    assert (place.state, booked.state) == ("terminated", "cancelled")

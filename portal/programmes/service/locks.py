@@ -1,6 +1,7 @@
 """The order of locks in this room: applications by id, a decision or an offer, the cohort, aid.
 
 Participations come by id before their cohort, and before a mentor and what the mentor does.
+The company comes before all of them.
 """
 
 from portal.core.errors import Refused

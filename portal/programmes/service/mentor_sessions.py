@@ -149,6 +149,7 @@ def why_not_planned(mentoring: Mentoring) -> Sentence | None:
 def plan(mentoring: Mentoring, when: Appointment, *, actor: Actor, now: datetime) -> MentorSession:
     """Plan a time with a company that a mentor follows, or write down one that they had lately."""
     require(policy.plans_hours(actor, mentoring))
+    lock_organisation(mentoring.participation.organisation_id)
     lock(mentoring.participation, shared=True)
     lock(mentoring.mentor)
     lock(mentoring)
@@ -179,8 +180,6 @@ def require_not_away(mentor: Mentor, when: Appointment, *, actor: Actor) -> None
 
 def require_free_both(session: MentorSession, organisation_id: UUID) -> None:
     """Refuse a time at which the mentor or the company has another; both are locked."""
-    lock(session.mentor)
-    lock_organisation(organisation_id)
     first, last = session.starts_at, session.ends_at
     taken = queries.taken_by_mentor(session.mentor, first, last, but=session)
     if overlaps(first, session.minutes, taken=[each for each in taken if each.participation_id]):
@@ -223,6 +222,8 @@ def move(
     if when.starts_at <= now:
         raise Mistake("starts_at", PAST)
     require_not_away(session.mentor, when, actor=actor)
+    if session.participation:
+        lock_organisation(session.participation.organisation_id)
     lock(session.mentor)
     lock(session)
     participation = session.participation
