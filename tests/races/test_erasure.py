@@ -10,7 +10,7 @@ from sqlalchemy import select, update
 from portal.core import clock
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import Sentence
-from portal.events.service import registrations
+from portal.events.service import delegates, registrations
 from portal.extensions import db
 from portal.governance.bodies.service import seats
 from portal.initiatives.service import initiatives
@@ -254,3 +254,15 @@ def test_a_place_that_is_booked_meanwhile_does_not_name_their_account(
 
     erase_while(register)
     assert session.scalars(select(Delegate.person_id)).all() == [None]
+
+
+def test_nor_does_a_place_that_is_passed_to_them(session, make, erase_while, administrators):
+    place, team = make.delegate(make.ticket(make.Event())), make.staff("events").id
+    new = delegates.Substitute(name="Kari", email=session.get(Person, administrators[0]).email)
+
+    def substitute():
+        delegate = db.session.scalar(select(Delegate))
+        delegates.substitute(delegate, new, actor=load_actor(team), now=clock.now())
+
+    erase_while(substitute)
+    assert (place.name, place.person_id) == ("Kari", None)

@@ -184,17 +184,17 @@ def require_reason(reason: str) -> None:
 
 def substitute(delegate: Delegate, new: Substitute, *, actor: Actor, now: datetime) -> None:
     """Give a confirmed place to a colleague. It is never free in between."""
+    email = email_address(new.email)
+    owners = owners_of([email], lock=True)  # before the event, as an erasure locks them
     lock_event_of(delegate)
     require_right(delegate, policy.binds, actor=actor, now=now)
     if delegate.state is not DelegateState.CONFIRMED:
         raise Refused(ONLY_CONFIRMED)
-    email = email_address(new.email)
     registrations.check_name(new.name, field="name")
     name = " ".join(new.name.split())
     holder = delegate.name, delegate.email, delegate.phone, delegate.title
     if holder == (name, email, new.phone, new.title) and not is_given_up(delegate):  # sent twice
         return
-    owners = owners_of([email])
     if registered_addresses(delegate.event_id, [email], owners, besides=delegate.id):
         raise Mistake("email", registrations.REGISTERED)
     farewell = letters.replacement_letters(delegate) if email != delegate.email else []
