@@ -87,7 +87,10 @@ def release_deputies(meeting: BodyMeeting, invitees: Iterable[Person], *, now: d
 
 
 def is_outdated(meeting: BodyMeeting, news: str) -> bool:
-    """Tell whether a meeting is cancelled meanwhile, or its minutes do not wait any more."""
+    """Tell whether a meeting is cancelled meanwhile, its item dropped, or its minutes answered."""
+    name, _colon, item_id = news.partition(":")
+    if name in {"added", "edited"} and db.session.get_one(AgendaItem, UUID(item_id)).drop_reason:
+        return True
     if news == MINUTES:
         return meeting.state is not BodyMeetingState.MINUTED
     return meeting.state is BodyMeetingState.CANCELLED and news != "cancelled"

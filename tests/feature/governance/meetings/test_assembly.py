@@ -479,3 +479,13 @@ def test_sent_minutes_keep_their_numbers(browser, make, session, meeting, chair,
     change_the_statutes(make, session, meeting, there[0])
     for page in ("governance.meeting", "governance.minutes"):
         assert "2 of 3 present; it takes 2" in browser.get(page, id=meeting.id).aside.text
+
+
+def test_nobody_is_told_to_decide_what_was_dropped_meanwhile(browser, meeting, chair, mails, work):
+    browser.sign_in(chair)
+    browser.fill("governance.add_item", {"title": "Fees", "purpose": "decide"}, id=meeting.id)
+    fees = meeting.items[-1].id
+    browser.fill("governance.edit_item", {"proposal": "Fees are doubled."}, id=fees)
+    browser.fill("governance.drop_item", {"reason": "Too early."}, id=fees)
+    work()
+    assert [letter.subject.partition(":")[0] for letter in mails()] == ["Dropped from the agenda"]
