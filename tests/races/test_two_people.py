@@ -13,7 +13,8 @@ from portal.governance.meetings.service import resolutions
 from portal.governance.strategy.service import strategies
 from portal.governance.votes.queries import ballots as ballot_queries
 from portal.governance.votes.service import ballots, candidates, results
-from portal.models import GovernanceAudience, Resolution, ResolutionOutcome
+from portal.members.memberships.service import exclusions, memberships
+from portal.models import EndReason, Exclusion, GovernanceAudience, Resolution, ResolutionOutcome
 from portal.models.base import Row
 from portal.platform import audit
 from portal.platform.database import transaction
@@ -211,3 +212,17 @@ def test_no_time_is_set_for_a_company_that_goes_back_to_the_waiting_list(
     with pytest.raises(Refused):
         overlap(first, second, after=(cohorts, "lock_organisation"))
     assert (place.state, booked.state) == ("terminated", "cancelled")
+
+
+def test_an_exclusion_lengthens_no_membership_that_is_ended_meanwhile(
+    overlap, session, make, staff
+):
+    membership, soon = make.MembershipPeriod().membership, days(10).date()
+    proposed = Exclusion(
+        membership=membership, reason="Unpaid.", from_on=days(30).date(),
+        proposed_by_id=make.staff("administrator").id,
+    )  # fmt: skip
+    session.add(proposed)
+    end = deed(staff, memberships.end_membership, membership, soon, reason=EndReason.DISSOLVED)
+    overlap(end, deed(staff, exclusions.decide, proposed), after=(memberships, "lock_membership"))
+    assert (membership.end_reason, membership.ends_on) == (EndReason.EXCLUDED, soon)

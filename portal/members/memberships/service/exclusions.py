@@ -77,6 +77,7 @@ def decide(exclusion: Exclusion, *, actor: Actor, now: datetime) -> bool:
     step = EXCLUSION.make("decide", exclusion, actor=actor, now=now)
     exclusion.decided_by_id, exclusion.decided_at = actor.id, now
     membership = exclusion.membership
+    lock_membership(membership, now=now)
     from_on = max(exclusion.from_on, organisations.today(now=now))
     from_on = min(from_on, membership.ends_on or date.max)  # it lengthens no membership
     end_membership(
