@@ -1,6 +1,7 @@
 """One ends, announces or adopts something while another changes what belongs to it."""
 
 from contextlib import nullcontext
+from datetime import timedelta
 
 import pytest
 from sqlalchemy import inspect
@@ -13,8 +14,15 @@ from portal.governance.meetings.service import resolutions
 from portal.governance.strategy.service import strategies
 from portal.governance.votes.queries import ballots as ballot_queries
 from portal.governance.votes.service import ballots, candidates, results
-from portal.members.memberships.service import exclusions, memberships
-from portal.models import EndReason, Exclusion, GovernanceAudience, Resolution, ResolutionOutcome
+from portal.members.memberships.service import exclusions, memberships, tier_requests
+from portal.models import (
+    EndReason,
+    Exclusion,
+    GovernanceAudience,
+    Resolution,
+    ResolutionOutcome,
+    TierRequest,
+)
 from portal.models.base import Row
 from portal.platform import audit
 from portal.platform.database import transaction
@@ -226,3 +234,19 @@ def test_an_exclusion_lengthens_no_membership_that_is_ended_meanwhile(
     end = deed(staff, memberships.end_membership, membership, soon, reason=EndReason.DISSOLVED)
     overlap(end, deed(staff, exclusions.decide, proposed), after=(memberships, "lock_membership"))
     assert (membership.end_reason, membership.ends_on) == (EndReason.EXCLUDED, soon)
+
+
+def test_a_request_for_a_kind_is_granted_while_the_membership_is_renewed(
+    overlap, session, make, staff
+):
+    period, wanted = make.MembershipPeriod(), make.MembershipTier(rank=2)
+    membership = period.membership
+    asked = TierRequest(
+        membership=membership, tier=wanted, takes="next_period", asked_by_id=make.Person().id
+    )
+    session.add(asked)
+    year = {"from_on": period.to_on, "to_on": period.to_on + timedelta(days=365)}
+    renew = deed(staff, memberships.renew, membership, period.tier, **year)
+    grant = deed(staff, tier_requests.grant, asked, None)
+    overlap(renew, grant, after=(memberships, "lock_organisation"))
+    assert [each.tier for each in membership.periods] == [period.tier, wanted]

@@ -20,6 +20,7 @@ from portal.members.memberships.rules import periods as periods_rules
 from portal.members.memberships.service.memberships import (
     change_tier,
     lock_membership,
+    lock_organisation,
     periods_of,
     renew,
 )
@@ -108,6 +109,7 @@ def grant(row: TierRequest, from_on: date | None, *, actor: Actor, now: datetime
     carries it out; a first who may not agree any more is none. `from_on` is the day of a change at
     once; today, if none is given.
     """
+    lock_organisation(row.membership.organisation)  # before the membership, as by who renews it
     lock_request(row)
     if waits_for_first(row, now=now):
         step = TIER_REQUEST.make("approve_first", row, actor=actor, now=now)
