@@ -4,8 +4,9 @@ from contextlib import nullcontext
 from datetime import timedelta
 
 import pytest
-from sqlalchemy import inspect
+from sqlalchemy import func, inspect, select
 
+from portal.aid.service import ledger
 from portal.core import clock
 from portal.core.errors import Mistake, Refused
 from portal.extensions import db
@@ -16,6 +17,9 @@ from portal.governance.votes.queries import ballots as ballot_queries
 from portal.governance.votes.service import ballots, candidates, results
 from portal.members.memberships.service import exclusions, memberships, tier_requests
 from portal.models import (
+    AidEntry,
+    AidKind,
+    AidNotice,
     EndReason,
     Exclusion,
     GovernanceAudience,
@@ -250,3 +254,24 @@ def test_a_request_for_a_kind_is_granted_while_the_membership_is_renewed(
     grant = deed(staff, tier_requests.grant, asked, None)
     overlap(renew, grant, after=(memberships, "lock_organisation"))
     assert [each.tier for each in membership.periods] == [period.tier, wanted]
+
+
+def test_a_grant_is_registered_with_what_is_left_of_it(overlap, session, make, staff):
+    entry = make.AidEntry(kind=AidKind.GRANTED, cents=100_00)
+    notice = AidNotice(entry=entry, register_due_on=days(3).date())
+    session.add(notice)
+    back = deed(staff, ledger.take_back, entry, 60_00, reason="Not used.")
+    register = deed(staff, ledger.note_registered, notice, days(0).date(), reference="R-1")
+    overlap(back, register, after=(ledger, "ask_for_correction"))
+    assert notice.registered_cents == 40_00
+
+
+def test_a_grant_is_taken_back_in_two_halves_to_the_last_cent(overlap, make, staff, session):
+    entry = make.AidEntry(cents=1_01, amount=10_00, currency="NOK")
+
+    def take_half(entry, **by) -> None:
+        ledger.take_back(entry, ledger.cents_of(entry, 5_00), amount=5_00, reason="Half.", **by)
+
+    half = deed(staff, take_half, entry)
+    overlap(half, half, after=(audit, "record"))
+    assert session.scalar(select(func.sum(AidEntry.cents))) == 0

@@ -273,6 +273,7 @@ def note_registered(
     """Note that a grant is in the public register. Raises Mistake for a day before the grant."""
     if day < notice.entry.granted_on:
         raise Mistake("registered_on", Sentence(TOO_EARLY, {"day": notice.entry.granted_on}))
+    lock_scheme(notice.entry.scheme)
     notice.registered_on, notice.register_reference = day, reference
     notice.registered_by_id = actor.id
     notice.registered_cents = notice.entry.cents - queries.taken_back(notice.entry)
@@ -352,6 +353,7 @@ def take_back(
 
 def cents_of(entry: AidEntry, amount: int) -> int:
     """Return what a part of a grant counts for, given in its currency. Raises Mistake."""
+    lock_scheme(entry.scheme)
     cents, left = queries.left_over(entry)
     if amount > left:
         raise Mistake("amount", MORE_THAN_GIVEN)
