@@ -15,14 +15,17 @@ from portal.governance.meetings.service import resolutions
 from portal.governance.strategy.service import strategies
 from portal.governance.votes.queries import ballots as ballot_queries
 from portal.governance.votes.service import ballots, candidates, results
+from portal.initiatives.service import requests
 from portal.members.memberships.service import exclusions, memberships, tier_requests
 from portal.models import (
     AidEntry,
     AidKind,
     AidNotice,
     EndReason,
+    ExchangeRate,
     Exclusion,
     GovernanceAudience,
+    HelpState,
     Resolution,
     ResolutionOutcome,
     TierRequest,
@@ -275,3 +278,27 @@ def test_a_grant_is_taken_back_in_two_halves_to_the_last_cent(overlap, make, sta
     half = deed(staff, take_half, entry)
     overlap(half, half, after=(audit, "record"))
     assert session.scalar(select(func.sum(AidEntry.cents))) == 0
+
+
+@pytest.fixture
+def help_with_aid(session, make):
+    """Return help that was agreed, and its line in the ledger."""
+    rate = {"currency": "EUR", "millionths": 10_000_000, "asked_at": days(0)}
+    session.add(ExchangeRate(quoted_on=days(0).date(), **rate))
+    company, scheme = make.MembershipPeriod().membership.organisation, make.AidScheme()
+    make.AidHistory(organisation_id=company.id)
+    agreed = make.HelpRequest(
+        item=make.CatalogueItem(scheme_id=scheme.id, worth_ore=100_00), organisation=company,
+        asked_by=make.colleague(company), state=HelpState.AGREED, aid_ore=300_00,
+    )  # fmt: skip
+    about = {"about_type": agreed.__tablename__, "about_id": agreed.id}
+    granted = {"kind": AidKind.GRANTED, "cents": 30_00, "amount": 300_00, "currency": "NOK"}
+    return agreed, make.AidEntry(organisation=company, scheme=scheme, **granted, **about)
+
+
+def test_help_is_withdrawn_while_more_of_it_is_agreed(overlap, make, staff, help_with_aid):
+    agreed, _entry = help_with_aid
+    asked = make.HelpRequest(item=agreed.item, organisation=agreed.organisation)
+    withdraw = deed(agreed.asked_by, requests.withdraw, agreed)
+    overlap(withdraw, deed(staff, requests.agree, asked, 3), after=(ledger, "lock_scheme"))
+    assert (agreed.state, asked.state) == ("withdrawn", "agreed")

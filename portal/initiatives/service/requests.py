@@ -208,10 +208,9 @@ def close(request: HelpRequest, move: str, *, reason: str, actor: Actor, now: da
     lock(request)
     with db.session.no_autoflush:  # constraints hold only once all is set
         step = HELP.make(move, request, actor=actor, now=now)
-        request.reason = reason
-    db.session.flush()
+        request.reason, request.aid_ore = reason, 0
+    db.session.flush()  # once: PostgreSQL locks the item of a request that is updated again
     aid.take_back(request, request.agreed or 0, actor=actor, now=now)
-    request.aid_ore = 0
     return step
 
 
