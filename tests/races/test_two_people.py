@@ -9,6 +9,7 @@ from sqlalchemy import func, inspect, select
 from portal.aid.service import ledger
 from portal.core import clock
 from portal.core.errors import Mistake, Refused
+from portal.events.service import delegates
 from portal.extensions import db
 from portal.governance.bodies.service import seats
 from portal.governance.meetings.service import resolutions
@@ -302,3 +303,28 @@ def test_help_is_withdrawn_while_more_of_it_is_agreed(overlap, make, staff, help
     withdraw = deed(agreed.asked_by, requests.withdraw, agreed)
     overlap(withdraw, deed(staff, requests.agree, asked, 3), after=(ledger, "lock_scheme"))
     assert (agreed.state, asked.state) == ("withdrawn", "agreed")
+
+
+@pytest.fixture
+def delegate_with_aid(make):
+    """Return somebody with a place that is aid, and its line in the ledger."""
+    company, scheme = make.Organisation(), make.AidScheme()
+    ticket = make.ticket(make.Event(), aid_ore=300_00, aid_scheme_id=scheme.id)
+    person = make.colleague(company, "member")
+    delegate = make.delegate(ticket, organisation=company, person=person, email=person.email)
+    about = {"about_type": delegate.__tablename__, "about_id": delegate.id}
+    granted = {"kind": AidKind.GRANTED, "cents": 30_00}
+    return delegate, make.AidEntry(organisation=company, scheme=scheme, **granted, **about)
+
+
+@pytest.mark.parametrize(
+    ("what", "withdraw"),
+    [("help_with_aid", requests.withdraw), ("delegate_with_aid", delegates.withdraw)],
+)
+def test_what_is_withdrawn_gives_back_the_rest_of_its_aid(
+    request, overlap, session, make, staff, what, withdraw
+):
+    row, entry = request.getfixturevalue(what)
+    part = deed(staff, ledger.take_back, entry, 10_00, reason="Too much.")
+    overlap(part, deed(make.colleague(row.organisation), withdraw, row), after=(audit, "record"))
+    assert (row.state, session.scalar(select(func.sum(AidEntry.cents)))) == ("withdrawn", 0)

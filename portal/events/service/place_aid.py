@@ -66,6 +66,7 @@ def take_back(delegate: Delegate, *, reason: str = "", actor: Actor, now: dateti
         return
     why = reason or in_both(GIVEN_BACK)
     for entry in entries_about(delegate):
+        ledger.lock_scheme(entry.scheme)  # staff may be taking back a part
         remaining = entry.cents - taken_back(entry) if entry.kind is AidKind.GRANTED else 0
         if remaining:
             ledger.take_back(entry, remaining, reason=why, actor=actor, now=now)

@@ -59,10 +59,11 @@ def grant_again(request: HelpRequest, more: int, *, actor: Actor, now: datetime)
 def take_back(request: HelpRequest, unused: int, *, actor: Actor, now: datetime) -> None:
     """Take back the aid of what was agreed and not used, and release what was held for it."""
     ledger.release(request)
-    entries = entries_about(request)
-    granted_entries = grants(entries)
+    granted_entries = grants(entries_about(request))
     if not (granted_entries and request.agreed and unused):
         return
+    ledger.lock_scheme(granted_entries[0].scheme)  # staff may be taking back a part
+    entries = entries_about(request)
     reason = in_both(Sentence(UNUSED, {"number": unused, "agreed": request.agreed}))
     back = granted_entries[0].amount * unused // request.agreed
     for entry in reversed(granted_entries):
