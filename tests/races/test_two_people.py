@@ -9,7 +9,7 @@ from sqlalchemy import func, inspect, select
 from portal.aid.service import ledger
 from portal.core import clock
 from portal.core.errors import Mistake, Refused
-from portal.events.service import delegates
+from portal.events.service import delegates, events
 from portal.extensions import db
 from portal.governance.bodies.service import seats
 from portal.governance.meetings.service import resolutions
@@ -18,7 +18,9 @@ from portal.governance.votes.queries import ballots as ballot_queries
 from portal.governance.votes.service import ballots, candidates, results
 from portal.initiatives.service import requests
 from portal.members.memberships.service import exclusions, memberships, tier_requests
+from portal.members.organisations.service import affiliations
 from portal.models import (
+    Affiliation,
     AidEntry,
     AidKind,
     AidNotice,
@@ -328,3 +330,18 @@ def test_what_is_withdrawn_gives_back_the_rest_of_its_aid(
     part = deed(staff, ledger.take_back, entry, 10_00, reason="Too much.")
     overlap(part, deed(make.colleague(row.organisation), withdraw, row), after=(audit, "record"))
     assert (row.state, session.scalar(select(func.sum(AidEntry.cents)))) == ("withdrawn", 0)
+
+
+@pytest.mark.parametrize("name", ["withdraw", "cancel_event"])
+def test_a_place_with_aid_ends_while_its_holder_leaves(
+    overlap, session, staff, make, delegate_with_aid, name
+):
+    delegate, entry = delegate_with_aid
+    role = session.scalar(select(Affiliation).filter_by(person_id=delegate.person_id))
+    end = {
+        "withdraw": deed(make.colleague(entry.organisation), delegates.withdraw, delegate),
+        "cancel_event": deed(staff, events.cancel_event, delegate.event, reason="Storm."),
+    }[name]
+    overlap(end, deed(staff, affiliations.end_affiliation, role), after=(ledger, "lock_scheme"))
+    assert role.ends_at is not None
+    assert session.scalar(select(func.sum(AidEntry.cents))) == 0

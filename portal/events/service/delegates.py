@@ -57,6 +57,7 @@ class Substitute:
 
 def lock_event_of(delegate: Delegate) -> Event:
     """Lock the event of a delegate, and read the delegate as they are now."""
+    place_aid.lock_companies(Delegate.id == delegate.id)
     event = capacity.lock_event(delegate.event_id)
     db.session.refresh(delegate)
     return event

@@ -15,7 +15,7 @@ from portal.core.wording import N_, Bilingual, Sentence
 from portal.events import policy, rules
 from portal.events.audit_actions import EventAction
 from portal.events.queries.delegates import largest_delegation
-from portal.events.service import notifications
+from portal.events.service import notifications, place_aid
 from portal.events.service.capacity import lock_event
 from portal.events.service.delegates import cancel_all
 from portal.events.service.waiting_list import fill_places, shorten_offers
@@ -23,6 +23,7 @@ from portal.events.workflow import EVENT
 from portal.extensions import db
 from portal.models import (
     Actor,
+    Delegate,
     Event,
     EventState,
     MembershipTier,
@@ -314,6 +315,7 @@ def cancel_event(
     require_staff(actor=actor)
     if not reason.strip():
         raise Mistake("reason", NO_REASON)
+    place_aid.lock_companies(Delegate.event_id == event.id)
     lock_event(event.id)
     step = EVENT.make("cancel", event, actor=actor, now=now)
     event.cancelled_at = event.updated_at = now

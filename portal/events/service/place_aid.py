@@ -2,6 +2,8 @@
 
 from datetime import datetime
 
+from sqlalchemy import ColumnElement, select
+
 from portal.aid.queries.ledger import entries_about, taken_back
 from portal.aid.service import ledger
 from portal.aid.service.ledger import AidValue, AidWords
@@ -9,13 +11,26 @@ from portal.aid.wording import in_both
 from portal.core.errors import Refused
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.core.workflow import Step
-from portal.models import Actor, AidKind, Delegate, DelegateState
+from portal.extensions import db
+from portal.models import Actor, AidKind, Delegate, DelegateState, Organisation, TicketType
 from portal.platform.cluster import today
 from portal.platform.exchange_rates import KRONER
 
 GIVEN_BACK = Sentence(N_("The place was given back."))
 #: An event, and a kind of ticket.
 PLACE = "%(event)s, %(ticket)s"
+
+
+def lock_companies(which: ColumnElement[bool]) -> None:
+    """Share the companies of these delegates where a place is aid: before the event is locked.
+
+    The ledger needs them, and whoever ends a role or merges locks a company before its places.
+    """
+    with_aid = select(Delegate.organisation_id).join(Delegate.ticket)
+    with_aid = with_aid.where(which, TicketType.aid_ore.is_not(None))
+    companies = select(Organisation.id).where(Organisation.id.in_(with_aid))
+    in_order = companies.order_by(Organisation.id)
+    db.session.execute(in_order.with_for_update(read=True, key_share=True))
 
 
 def follow_step(
