@@ -256,13 +256,20 @@ def test_a_place_that_is_booked_meanwhile_does_not_name_their_account(
     assert session.scalars(select(Delegate.person_id)).all() == [None]
 
 
-def test_nor_does_a_place_that_is_passed_to_them(session, make, erase_while, administrators):
-    place, team = make.delegate(make.ticket(make.Event())), make.staff("events").id
+@pytest.mark.parametrize("step", [(erasure, "reason_against_erasure"), (affiliations, "lock")])
+def test_nor_does_a_place_that_is_passed_to_them(
+    app, session, make, erase, administrators, firm, step
+):
+    ticket = make.ticket(make.Event(), aid_ore=100_00, aid_scheme_id=make.AidScheme().id)
+    place = make.delegate(ticket, organisation=session.get(Organisation, firm))
     new = delegates.Substitute(name="Kari", email=session.get(Person, administrators[0]).email)
+    session.commit()
 
+    @transaction()
     def substitute():
         delegate = db.session.scalar(select(Delegate))
-        delegates.substitute(delegate, new, actor=load_actor(team), now=clock.now())
+        delegates.substitute(delegate, new, actor=load_actor(administrators[1]), now=clock.now())
 
-    erase_while(substitute)
+    with app.app_context(), meanwhile(app, substitute, after=step):
+        erase()
     assert (place.name, place.person_id) == ("Kari", None)

@@ -186,7 +186,8 @@ def require_reason(reason: str) -> None:
 def substitute(delegate: Delegate, new: Substitute, *, actor: Actor, now: datetime) -> None:
     """Give a confirmed place to a colleague. It is never free in between."""
     email = email_address(new.email)
-    owners = owners_of([email], lock=True)  # before the event, as an erasure locks them
+    place_aid.lock_companies(Delegate.id == delegate.id)
+    owners = owners_of([email], lock=True)  # company, person, event: as an erasure locks them
     lock_event_of(delegate)
     require_right(delegate, policy.binds, actor=actor, now=now)
     if delegate.state is not DelegateState.CONFIRMED:
