@@ -87,7 +87,7 @@ def release_deputies(meeting: BodyMeeting, invitees: Iterable[Person], *, now: d
 
 
 def is_outdated(meeting: BodyMeeting, news: str) -> bool:
-    """Tell whether a meeting is cancelled meanwhile, its item dropped, or its minutes answered."""
+    """Tell whether by now a meeting is cancelled, the item dropped, or no minutes wait."""
     name, _colon, item_id = news.partition(":")
     if name in {"added", "edited"} and db.session.get_one(AgendaItem, UUID(item_id)).drop_reason:
         return True
