@@ -10,7 +10,7 @@ from sqlalchemy import select, update
 from portal.core import clock
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import Sentence
-from portal.events.service import registrations
+from portal.events.service import delegates, registrations
 from portal.extensions import db
 from portal.governance.bodies.service import seats
 from portal.initiatives.service import initiatives
@@ -254,3 +254,22 @@ def test_a_place_that_is_booked_meanwhile_does_not_name_their_account(
 
     erase_while(register)
     assert session.scalars(select(Delegate.person_id)).all() == [None]
+
+
+@pytest.mark.parametrize("step", [(erasure, "reason_against_erasure"), (affiliations, "lock")])
+def test_nor_does_a_place_that_is_passed_to_them(
+    app, session, make, erase, administrators, firm, step
+):
+    ticket = make.ticket(make.Event(), aid_ore=100_00, aid_scheme_id=make.AidScheme().id)
+    place = make.delegate(ticket, organisation=session.get(Organisation, firm))
+    new = delegates.Substitute(name="Kari", email=session.get(Person, administrators[0]).email)
+    session.commit()
+
+    @transaction()
+    def substitute():
+        delegate = db.session.scalar(select(Delegate))
+        delegates.substitute(delegate, new, actor=load_actor(administrators[1]), now=clock.now())
+
+    with app.app_context(), meanwhile(app, substitute, after=step):
+        erase()
+    assert (place.name, place.person_id) == ("Kari", None)

@@ -1,17 +1,38 @@
 """One ends, announces or adopts something while another changes what belongs to it."""
 
-import pytest
-from sqlalchemy import inspect
+from contextlib import nullcontext
+from datetime import timedelta
 
+import pytest
+from sqlalchemy import func, inspect, select
+
+from portal.aid.service import ledger
 from portal.core import clock
-from portal.core.errors import Refused
+from portal.core.errors import Mistake, Refused
+from portal.events.service import delegates, events
 from portal.extensions import db
 from portal.governance.bodies.service import seats
 from portal.governance.meetings.service import resolutions
 from portal.governance.strategy.service import strategies
 from portal.governance.votes.queries import ballots as ballot_queries
 from portal.governance.votes.service import ballots, candidates, results
-from portal.models import GovernanceAudience, Resolution, ResolutionOutcome
+from portal.initiatives.service import requests
+from portal.members.memberships.service import exclusions, memberships, tier_requests
+from portal.members.organisations.service import affiliations
+from portal.models import (
+    Affiliation,
+    AidEntry,
+    AidKind,
+    AidNotice,
+    EndReason,
+    ExchangeRate,
+    Exclusion,
+    GovernanceAudience,
+    HelpState,
+    Resolution,
+    ResolutionOutcome,
+    TierRequest,
+)
 from portal.models.base import Row
 from portal.platform import audit
 from portal.platform.database import transaction
@@ -108,22 +129,20 @@ def test_no_time_is_planned_for_a_mentoring_that_ends(overlap, make, staff, plac
     assert booked.state == "cancelled"
 
 
-def test_no_task_is_opened_again_for_a_resolution_that_is_replaced(overlap, make, staff):
-    task = make.FollowUp(state="done", closed_at=days(-1))
-    old = task.resolution
+def replace_resolution(old, **by) -> None:
     words = resolutions.ResolutionWords(
         title="Budget", text="Another budget.", outcome=ResolutionOutcome.ADOPTED,
         audience=GovernanceAudience.MEMBERS,
     )  # fmt: skip
+    resolutions.write(Resolution(decided_on=days(0).date()), old.body, words, replaces=old, **by)
 
-    def replace(old, **by) -> None:
-        resolutions.write(
-            Resolution(decided_on=days(0).date()), old.body, words, replaces=old, **by
-        )
 
+def test_no_task_is_opened_again_for_a_resolution_that_is_replaced(overlap, make, staff):
+    task = make.FollowUp(state="done", closed_at=days(-1))
+    old = task.resolution
     reopen = deed(staff, resolutions.reopen, task)
     with pytest.raises(Refused):
-        overlap(deed(staff, replace, old), reopen, after=(resolutions, "next_number"))
+        overlap(deed(staff, replace_resolution, old), reopen, after=(resolutions, "next_number"))
     assert task.state == "done"
 
 
@@ -160,3 +179,169 @@ def test_no_first_strategy_is_adopted_whose_last_aim_goes(overlap, make, staff):
     with pytest.raises(Refused):
         overlap(remove, adopt, after=(strategies, "lock"))
     assert draft.state == "draft"
+
+
+@pytest.mark.parametrize("is_same", [False, True])
+def test_candidates_who_are_added_at_once_follow_one_another(overlap, make, staff, is_same):
+    election = make.Ballot(kind="election", seats_body=make.Body(), opens_at=days(1))
+    one, other = make.Person().email, make.Person().email
+
+    def add(id, address, **by) -> None:
+        candidates.add_candidate(ballot_queries.ballot(id, actor=by["actor"]), address, **by)
+
+    first, second = (deed(staff, add, election.id, who) for who in (one, one if is_same else other))
+    with pytest.raises(Mistake, match="on the list already") if is_same else nullcontext():
+        overlap(first, second, after=(audit, "record"))
+    assert [option.position for option in election.options] == ([1] if is_same else [1, 2])
+
+
+def test_a_vote_and_a_meeting_replace_a_resolution_once(overlap, make, staff):
+    old = make.Resolution(body=make.Body(kind="assembly"))
+    vote = make.ballot(
+        "closed", body=old.body, replaces=old, secret=True, opens_at=days(-3), closes_at=days(0),
+        total_votes=3, used_votes=3, first_certified_at=days(0),
+        first_certified_by_id=make.staff("administrator").id,
+    )  # fmt: skip
+    for option, votes in zip(vote.options, (3, 0, 0), strict=True):
+        option.votes = votes
+    certify, replace = deed(staff, results.certify, vote), deed(staff, replace_resolution, old)
+    with pytest.raises(Mistake, match="replaced already"):
+        overlap(certify, replace, after=(results, "next_number"))
+    assert old.replaced_by is vote.resolution
+
+
+@pytest.mark.parametrize("name", ["plan", "move"])
+def test_no_time_is_set_for_a_company_that_goes_back_to_the_waiting_list(
+    overlap, make, staff, place, name
+):
+    place.application = make.Application(
+        call=make.Call(cohort=place.cohort), organisation=place.organisation, sent=True,
+        state="accepted", waiting_rank=1,
+    )  # fmt: skip
+    mentoring = make.Mentoring(participation=place)
+    booked = make.MentorSession(booked=True, participation=place, mentor=mentoring.mentor)
+    mentor = mentoring.mentor.person
+    when = mentor_sessions.Appointment(starts_at=days(8), minutes=60)
+    second = {
+        "plan": deed(mentor, mentor_sessions.plan, mentoring, when),
+        "move": deed(mentor, mentor_sessions.move, booked, when, version=booked.version),
+    }[name]
+    first = deed(staff, cohorts.return_to_waiting_list, place, reason="A slip.")
+    with pytest.raises(Refused):
+        overlap(first, second, after=(cohorts, "lock_organisation"))
+    assert (place.state, booked.state) == ("terminated", "cancelled")
+
+
+def test_an_exclusion_lengthens_no_membership_that_is_ended_meanwhile(
+    overlap, session, make, staff
+):
+    membership, soon = make.MembershipPeriod().membership, days(10).date()
+    proposed = Exclusion(
+        membership=membership, reason="Unpaid.", from_on=days(30).date(),
+        proposed_by_id=make.staff("administrator").id,
+    )  # fmt: skip
+    session.add(proposed)
+    end = deed(staff, memberships.end_membership, membership, soon, reason=EndReason.DISSOLVED)
+    overlap(end, deed(staff, exclusions.decide, proposed), after=(memberships, "lock_membership"))
+    assert (membership.end_reason, membership.ends_on) == (EndReason.EXCLUDED, soon)
+
+
+def test_a_request_for_a_kind_is_granted_while_the_membership_is_renewed(
+    overlap, session, make, staff
+):
+    period, wanted = make.MembershipPeriod(), make.MembershipTier(rank=2)
+    membership = period.membership
+    asked = TierRequest(
+        membership=membership, tier=wanted, takes="next_period", asked_by_id=make.Person().id
+    )
+    session.add(asked)
+    year = {"from_on": period.to_on, "to_on": period.to_on + timedelta(days=365)}
+    renew = deed(staff, memberships.renew, membership, period.tier, **year)
+    grant = deed(staff, tier_requests.grant, asked, None)
+    overlap(renew, grant, after=(memberships, "lock_organisation"))
+    assert [each.tier for each in membership.periods] == [period.tier, wanted]
+
+
+def test_a_grant_is_registered_with_what_is_left_of_it(overlap, session, make, staff):
+    entry = make.AidEntry(kind=AidKind.GRANTED, cents=100_00)
+    notice = AidNotice(entry=entry, register_due_on=days(3).date())
+    session.add(notice)
+    back = deed(staff, ledger.take_back, entry, 60_00, reason="Not used.")
+    register = deed(staff, ledger.note_registered, notice, days(0).date(), reference="R-1")
+    overlap(back, register, after=(ledger, "ask_for_correction"))
+    assert notice.registered_cents == 40_00
+
+
+def test_a_grant_is_taken_back_in_two_halves_to_the_last_cent(overlap, make, staff, session):
+    entry = make.AidEntry(cents=1_01, amount=10_00, currency="NOK")
+
+    def take_half(entry, **by) -> None:
+        ledger.take_back(entry, ledger.cents_of(entry, 5_00), amount=5_00, reason="Half.", **by)
+
+    half = deed(staff, take_half, entry)
+    overlap(half, half, after=(audit, "record"))
+    assert session.scalar(select(func.sum(AidEntry.cents))) == 0
+
+
+@pytest.fixture
+def help_with_aid(session, make):
+    """Return help that was agreed, and its line in the ledger."""
+    rate = {"currency": "EUR", "millionths": 10_000_000, "asked_at": days(0)}
+    session.add(ExchangeRate(quoted_on=days(0).date(), **rate))
+    company, scheme = make.MembershipPeriod().membership.organisation, make.AidScheme()
+    make.AidHistory(organisation_id=company.id)
+    agreed = make.HelpRequest(
+        item=make.CatalogueItem(scheme_id=scheme.id, worth_ore=100_00), organisation=company,
+        asked_by=make.colleague(company), state=HelpState.AGREED, aid_ore=300_00,
+    )  # fmt: skip
+    about = {"about_type": agreed.__tablename__, "about_id": agreed.id}
+    granted = {"kind": AidKind.GRANTED, "cents": 30_00, "amount": 300_00, "currency": "NOK"}
+    return agreed, make.AidEntry(organisation=company, scheme=scheme, **granted, **about)
+
+
+def test_help_is_withdrawn_while_more_of_it_is_agreed(overlap, make, staff, help_with_aid):
+    agreed, _entry = help_with_aid
+    asked = make.HelpRequest(item=agreed.item, organisation=agreed.organisation)
+    withdraw = deed(agreed.asked_by, requests.withdraw, agreed)
+    overlap(withdraw, deed(staff, requests.agree, asked, 3), after=(ledger, "lock_scheme"))
+    assert (agreed.state, asked.state) == ("withdrawn", "agreed")
+
+
+@pytest.fixture
+def delegate_with_aid(make):
+    """Return somebody with a place that is aid, and its line in the ledger."""
+    company, scheme = make.Organisation(), make.AidScheme()
+    ticket = make.ticket(make.Event(), aid_ore=300_00, aid_scheme_id=scheme.id)
+    person = make.colleague(company, "member")
+    delegate = make.delegate(ticket, organisation=company, person=person, email=person.email)
+    about = {"about_type": delegate.__tablename__, "about_id": delegate.id}
+    granted = {"kind": AidKind.GRANTED, "cents": 30_00}
+    return delegate, make.AidEntry(organisation=company, scheme=scheme, **granted, **about)
+
+
+@pytest.mark.parametrize(
+    ("what", "withdraw"),
+    [("help_with_aid", requests.withdraw), ("delegate_with_aid", delegates.withdraw)],
+)
+def test_what_is_withdrawn_gives_back_the_rest_of_its_aid(
+    request, overlap, session, make, staff, what, withdraw
+):
+    row, entry = request.getfixturevalue(what)
+    part = deed(staff, ledger.take_back, entry, 10_00, reason="Too much.")
+    overlap(part, deed(make.colleague(row.organisation), withdraw, row), after=(audit, "record"))
+    assert (row.state, session.scalar(select(func.sum(AidEntry.cents)))) == ("withdrawn", 0)
+
+
+@pytest.mark.parametrize("name", ["withdraw", "cancel_event"])
+def test_a_place_with_aid_ends_while_its_holder_leaves(
+    overlap, session, staff, make, delegate_with_aid, name
+):
+    delegate, entry = delegate_with_aid
+    role = session.scalar(select(Affiliation).filter_by(person_id=delegate.person_id))
+    end = {
+        "withdraw": deed(make.colleague(entry.organisation), delegates.withdraw, delegate),
+        "cancel_event": deed(staff, events.cancel_event, delegate.event, reason="Storm."),
+    }[name]
+    overlap(end, deed(staff, affiliations.end_affiliation, role), after=(ledger, "lock_scheme"))
+    assert role.ends_at is not None
+    assert session.scalar(select(func.sum(AidEntry.cents))) == 0

@@ -57,6 +57,7 @@ class Substitute:
 
 def lock_event_of(delegate: Delegate) -> Event:
     """Lock the event of a delegate, and read the delegate as they are now."""
+    place_aid.lock_companies(Delegate.id == delegate.id)
     event = capacity.lock_event(delegate.event_id)
     db.session.refresh(delegate)
     return event
@@ -184,17 +185,18 @@ def require_reason(reason: str) -> None:
 
 def substitute(delegate: Delegate, new: Substitute, *, actor: Actor, now: datetime) -> None:
     """Give a confirmed place to a colleague. It is never free in between."""
+    email = email_address(new.email)
+    place_aid.lock_companies(Delegate.id == delegate.id)
+    owners = owners_of([email], lock=True)  # company, person, event: as an erasure locks them
     lock_event_of(delegate)
     require_right(delegate, policy.binds, actor=actor, now=now)
     if delegate.state is not DelegateState.CONFIRMED:
         raise Refused(ONLY_CONFIRMED)
-    email = email_address(new.email)
     registrations.check_name(new.name, field="name")
     name = " ".join(new.name.split())
     holder = delegate.name, delegate.email, delegate.phone, delegate.title
     if holder == (name, email, new.phone, new.title) and not is_given_up(delegate):  # sent twice
         return
-    owners = owners_of([email])
     if registered_addresses(delegate.event_id, [email], owners, besides=delegate.id):
         raise Mistake("email", registrations.REGISTERED)
     farewell = letters.replacement_letters(delegate) if email != delegate.email else []

@@ -306,6 +306,7 @@ def test_the_page_of_minutes_names_the_first_members_and_their_document_all(
     meeting.electorate, note = 4, "The first 2 members are named here."
     make.MembershipTerms(votes_counted="by_tier")
     resolution = make.Resolution(body=meeting.body, item=meeting.items[0], outcome="deferred")
+    make.FollowUp(resolution=resolution)
     send_minutes(browser, meeting, chair)
     assert note not in browser.get("governance.minutes", id=meeting.id).text
     early = make.voting_member(votes=3, display_name="Alta")
@@ -478,3 +479,13 @@ def test_sent_minutes_keep_their_numbers(browser, make, session, meeting, chair,
     change_the_statutes(make, session, meeting, there[0])
     for page in ("governance.meeting", "governance.minutes"):
         assert "2 of 3 present; it takes 2" in browser.get(page, id=meeting.id).aside.text
+
+
+def test_nobody_is_told_to_decide_what_was_dropped_meanwhile(browser, meeting, chair, mails, work):
+    browser.sign_in(chair)
+    browser.fill("governance.add_item", {"title": "Fees", "purpose": "decide"}, id=meeting.id)
+    fees = meeting.items[-1].id
+    browser.fill("governance.edit_item", {"proposal": "Fees are doubled."}, id=fees)
+    browser.fill("governance.drop_item", {"reason": "Too early."}, id=fees)
+    work()
+    assert [letter.subject.partition(":")[0] for letter in mails()] == ["Dropped from the agenda"]
