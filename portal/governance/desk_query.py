@@ -86,7 +86,7 @@ def columns(**expressions: object) -> Sequence[ColumnElement[Any]]:
     return [(typed_columns | empty)[name].label(name) for name in TYPES]
 
 
-def lines(*, actor: Actor, now: datetime) -> Iterator[Line]:
+def desk_lines(*, actor: Actor, now: datetime) -> Iterator[Line]:
     """Yield what the room has for this person: at most one statement."""
     selects = []
     for part in PARTS.values():

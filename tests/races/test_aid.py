@@ -42,7 +42,7 @@ def offer(organisation_id: UUID, scheme_id: UUID, about_id: UUID) -> None:
     """Offer aid to a company."""
     now = clock.now()
     with transaction():
-        ledger.hold(
+        ledger.hold_aid(
             db.session.get_one(Organisation, organisation_id),
             db.session.get_one(AidScheme, scheme_id),
             AidValue.of(EACH, "EUR", on=now.date()),

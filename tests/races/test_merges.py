@@ -245,7 +245,7 @@ def test_its_aid_counts_with_that_of_the_other_once_they_are_one(
         scheme, value = db.session.get(AidScheme, id), ledger.AidValue.of(1, "EUR", on=now.date())
         affiliations.lock(firm.id)  # the merge ends between reading the company and counting
         if is_offer:
-            ledger.hold(firm, scheme, value, about=firm, now=now)
+            ledger.hold_aid(firm, scheme, value, about=firm, now=now)
         else:
             words = ledger.AidWords(scheme=scheme, purpose="A desk")
             ledger.grant(firm, value, words, about=firm, actor=actor, now=now)

@@ -150,7 +150,7 @@ def lock_scheme(scheme: AidScheme) -> None:
     db.session.refresh(scheme, with_for_update=True)
 
 
-def hold(
+def hold_aid(
     organisation: Organisation,
     scheme: AidScheme,
     value: AidValue,

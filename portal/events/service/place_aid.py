@@ -40,7 +40,7 @@ def follow_step(
     if step.before is DelegateState.OFFERED:
         ledger.release(delegate)
     if step.after is DelegateState.OFFERED:
-        hold(delegate, now=now)
+        hold_place_aid(delegate, now=now)
     had, has = (state is DelegateState.CONFIRMED for state in (step.before, step.after))
     if has and not had:
         grant(delegate, actor=actor, now=now)
@@ -48,7 +48,7 @@ def follow_step(
         take_back(delegate, reason=reason, actor=actor, now=now)
 
 
-def hold(delegate: Delegate, *, now: datetime) -> None:
+def hold_place_aid(delegate: Delegate, *, now: datetime) -> None:
     """Hold room for the aid of a place that is offered.
 
     Places are offered in the order of the waiting list: one whose aid does not fit is offered, too,
@@ -59,7 +59,7 @@ def hold(delegate: Delegate, *, now: datetime) -> None:
         return
     try:
         value = AidValue.of(ticket.aid_ore, KRONER, on=today(now=now))
-        ledger.hold(company, ticket.aid_scheme, value, about=delegate, now=now)
+        ledger.hold_aid(company, ticket.aid_scheme, value, about=delegate, now=now)
     except Refused:
         return
 

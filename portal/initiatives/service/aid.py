@@ -19,12 +19,12 @@ from portal.platform.language import in_language, localized_text
 UNUSED = N_("Not used: %(number)s of %(agreed)s.")
 
 
-def hold(request: HelpRequest, *, now: datetime) -> None:
+def hold_help_aid(request: HelpRequest, *, now: datetime) -> None:
     """Hold room for the aid of help that a company still has to take. Raises Refused."""
     scheme = request.item.scheme
     if request.aid_ore and scheme:
         value = AidValue.of(request.aid_ore, KRONER, on=today(now=now))
-        ledger.hold(request.organisation, scheme, value, about=request, now=now)
+        ledger.hold_aid(request.organisation, scheme, value, about=request, now=now)
 
 
 def grant(request: HelpRequest, *, actor: Actor, now: datetime) -> None:

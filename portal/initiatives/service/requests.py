@@ -139,7 +139,7 @@ def promise_aid(request: HelpRequest, *, offers: bool, actor: Actor, now: dateti
     """Hold room for the aid that is offered, or grant it; what does not fit is a Mistake."""
     try:
         if offers:
-            aid.hold(request, now=now)
+            aid.hold_help_aid(request, now=now)
         else:
             aid.grant(request, actor=actor, now=now)
     except Refused as refusal:

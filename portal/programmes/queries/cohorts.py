@@ -36,9 +36,9 @@ from portal.models import (
     ResultRow,
     StartCheck,
 )
+from portal.platform.organisations import BINDING, people_to_notify, people_who_bind
 from portal.platform.paging import Order, PageOfRows, page
 from portal.programmes.audit_actions import CohortAction
-from portal.programmes.queries.organisations import BINDING, people_to_notify, people_who_bind
 from portal.programmes.rules.cohorts import IN_A_PLACE, LEFT, PRESENT
 
 

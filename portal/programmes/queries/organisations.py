@@ -1,4 +1,4 @@
-"""What is looked up of organisations that apply or take part, and of their people."""
+"""What is looked up of organisations that apply or take part."""
 
 from uuid import UUID
 
@@ -7,15 +7,6 @@ from sqlalchemy import select
 from portal.core.errors import present
 from portal.extensions import db
 from portal.models import CompanyRecord, Organisation
-from portal.platform.organisations import (
-    BINDING as BINDING,
-)
-from portal.platform.organisations import (
-    people_to_notify as people_to_notify,
-)
-from portal.platform.organisations import (
-    people_who_bind as people_who_bind,
-)
 
 
 def organisation(id: UUID) -> Organisation:

@@ -306,7 +306,7 @@ def apply_decision(decision: ApplicationDecision, *, actor: Actor, now: datetime
         if decision.outcome is Outcome.OFFER:
             offer = offers.make_offer(application, decision=decision, now=now)
     if offer is not None:
-        support.hold(offer, now=now)
+        support.hold_package(offer, now=now)
     if decision.outcome is Outcome.ADVANCE:
         advance(application)
     about = About(organisation_id=application.organisation_id, step=step)

@@ -252,7 +252,7 @@ def promote(application: Application, *, reason: str = "", actor: Actor, now: da
         if refused := rules.out_of_turn(is_next=is_next, reason=reason):
             raise Refused(refused)
         offer = make_offer(application, now=now)
-    support.hold(offer, now=now)
+    support.hold_package(offer, now=now)
     about = About(organisation_id=application.organisation_id, step=step)
     audit.record(ApplicationAction.OFFERED, application, actor=actor, now=now, about=about)
     if not is_next:

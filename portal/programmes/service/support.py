@@ -58,7 +58,7 @@ def values(agreement: Agreement, *, now: datetime) -> Iterator[tuple[AidScheme, 
         yield aid_queries.scheme(key), AidValue.of(kroner, KRONER, on=today(now=now))
 
 
-def hold(offer: Offer, *, now: datetime) -> None:
+def hold_package(offer: Offer, *, now: datetime) -> None:
     """Hold room for the aid that an offer brings. Raises Refused where it does not fit."""
     db.session.flush()
     hold_room(offer.agreement, offer.application.organisation, about=offer, now=now)
@@ -79,7 +79,7 @@ def hold_room(
 ) -> None:
     """Hold room for the aid of a place. Raises Refused where it does not fit."""
     for scheme, value in values(agreement, now=now):
-        ledger.hold(company, scheme, value, about=about, needs_history=known, now=now)
+        ledger.hold_aid(company, scheme, value, about=about, needs_history=known, now=now)
 
 
 def lock_room(agreement: Agreement) -> None:

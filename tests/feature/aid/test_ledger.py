@@ -186,7 +186,7 @@ def test_an_open_offer_holds_its_room_for_itself(app, session, make, company, sc
     with app.app_context():
         with transaction():
             rows = [db.session.get_one(type(row), row.id) for row in (company, scheme, mine)]
-            ledger.hold(*rows[:2], euros(200_000), about=rows[2], now=NOW)
+            ledger.hold_aid(*rows[:2], euros(200_000), about=rows[2], now=NOW)
         with pytest.raises(Refused, match="ask again once they are answered"):
             granted(company, scheme, 100_001, about=another, staff=staff)
         with pytest.raises(Refused, match="more than it can ever get"):

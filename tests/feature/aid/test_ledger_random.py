@@ -130,7 +130,7 @@ class Office:
         place = db.session.get_one(Participation, self.places.pop())
         company, value = self.companies[step.company], self.wanted(step, day)
         if self.tried(
-            lambda: ledger.hold(company, self.scheme, value, about=place, now=self.now),
+            lambda: ledger.hold_aid(company, self.scheme, value, about=place, now=self.now),
             step.company, value,
         ):  # fmt: skip
             self.paper.offers[place] = step.company, value.cents

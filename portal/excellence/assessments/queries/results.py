@@ -90,24 +90,24 @@ def statement(spans: Sequence[Span], today: date) -> Any:
         and_(HelpRequest.state == HelpState.DELIVERED, within(HelpRequest.delivered_on, span))
         for span in spans
     ]
-    companies = line("companies_at_fairs", Registration.organisation_id, came)
+    companies = select_yearly_counts("companies_at_fairs", Registration.organisation_id, came)
     return union_all(
-        line("members", Organisation.id, [is_member(day) for day in days]),
-        line("programmes", Participation.organisation_id, began)
+        select_yearly_counts("members", Organisation.id, [is_member(day) for day in days]),
+        select_yearly_counts("programmes", Participation.organisation_id, began)
         .join(Participation.cohort)
         .where(*has_begun()),
-        line("fairs", Event.id, took_place),
+        select_yearly_counts("fairs", Event.id, took_place),
         companies.join(Delegate, Delegate.registration_id == Registration.id).join(
             Event, Event.id == Registration.event_id
         ),
-        line("initiatives", Initiative.id, [is_under_way(span) for span in spans]),
-        line("help", HelpRequest.id, helped)
+        select_yearly_counts("initiatives", Initiative.id, [is_under_way(span) for span in spans]),
+        select_yearly_counts("help", HelpRequest.id, helped)
         .join(HelpRequest.item)
         .where(CatalogueItem.initiative_id.is_not(None)),
     )
 
 
-def line(
+def select_yearly_counts(
     key: str, column: InstrumentedAttribute[UUID | None], conditions: Sequence[ColumnElement[bool]]
 ) -> Numbers:
     """Select how many different things there are of each year."""

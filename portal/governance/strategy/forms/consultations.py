@@ -153,7 +153,9 @@ class QuestionForm(Form):
         """Return what can be chosen, line by line; one language stands in for the other."""
         if self.kind.data is not ConsultationQuestionKind.CHOICE:
             return []
-        english, norwegian = (lines(self[name].data) for name in ("options_en", "options_nb"))
+        english, norwegian = (
+            filled_lines(self[name].data) for name in ("options_en", "options_nb")
+        )
         both = zip_longest(english, norwegian, fillvalue="")
         return [{"en": en or nb, "nb": nb or en} for en, nb in both]
 
@@ -163,7 +165,7 @@ class QuestionForm(Form):
             return
         if not 2 <= len(self.options()) <= MOST_OPTIONS:
             raise ValidationError(gettext("Write from 2 to %(most)s options.", most=MOST_OPTIONS))
-        counts = {len(lines(self[name].data)) for name in ("options_en", "options_nb")}
+        counts = {len(filled_lines(self[name].data)) for name in ("options_en", "options_nb")}
         if len(counts - {0}) > 1:
             raise ValidationError(_("Write as many options in both languages."))
         if any(len({each[code] for each in self.options()}) < max(counts) for code in ("en", "nb")):
@@ -187,7 +189,7 @@ class QuestionForm(Form):
         )
 
 
-def lines(text: str | None) -> list[str]:
+def filled_lines(text: str | None) -> list[str]:
     """Return the lines of a text that say something."""
     return [line.strip() for line in (text or "").splitlines() if line.strip()]
 
