@@ -51,13 +51,12 @@ def procedure(procedure: WrittenProcedure) -> ResponseReturnValue:
 
     Who stepped out reads its title, and how they are let back in.
     """
-    actor, now = current_actor(), request_time()
-    is_open = takes_answers(procedure)
+    actor, now, is_open = current_actor(), request_time(), takes_answers(procedure)
     if departure := queries.own_departure(procedure, actor=actor):
         page = "governance/written/left.html"
         return render_template(page, procedure=procedure, answer=departure, is_open=is_open)
     voters, answers = queries.voters(procedure, now=now), queries.answers(procedure)
-    mine = next((seat for seat in voters if seat.person_id == actor.id), None)
+    has_vote = any(seat.person_id == actor.id for seat in voters)
     return render_template(
         "governance/written/procedure.html",
         procedure=procedure,
@@ -65,9 +64,9 @@ def procedure(procedure: WrittenProcedure) -> ResponseReturnValue:
         reads_earlier=is_readable(procedure.replaces, actor=actor),
         voters=voters,
         answers=answers,
-        answer=answers.get(actor.id) if mine else None,
+        answer=answers.get(actor.id) if has_vote else None,
         is_open=is_open,
-        form=AnswerForm.about(procedure) if mine and is_open else None,
+        form=AnswerForm.about(procedure) if has_vote and is_open else None,
         needs_factor=lacks_factor(actor),
         prepares=policy.prepares(actor, procedure),
         countable=not is_open or all(seat.person_id in answers for seat in voters),

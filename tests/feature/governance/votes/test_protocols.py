@@ -63,7 +63,7 @@ def test_it_sets_the_marks_of_the_proposal_and_says_that_too_few_voted(make, cer
     ballot = make.ballot(text_en="**No** fee.", quorum_percent=50, record_on=days(0).date())
     ballot.opens_at, ballot.closes_at = days(-8), days(-1)
     protocol = certified_protocol(ballot)
-    assert protocol["text"][0]["words"][0] == {"text": "No", "strong": True}
+    assert protocol["text"][0]["words"][0] == {"text": "No", "strong": True, "emphasised": False}
     assert protocol["parts"][0]["numbers"][-1]["value"] == protocols.TOO_FEW
 
 
