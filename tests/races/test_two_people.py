@@ -9,7 +9,7 @@ from sqlalchemy import func, inspect, select
 from portal.aid.service import ledger
 from portal.core import clock
 from portal.core.errors import Mistake, Refused
-from portal.events.service import delegates, events
+from portal.events.service import delegates, events, tickets, waiting_list
 from portal.extensions import db
 from portal.governance.bodies.service import seats
 from portal.governance.meetings.service import resolutions
@@ -18,10 +18,12 @@ from portal.governance.votes.queries import ballots as ballot_queries
 from portal.governance.votes.service import ballots, candidates, results
 from portal.initiatives.service import requests
 from portal.members.memberships.service import exclusions, memberships, tier_requests
+from portal.members.merges import service as merges
 from portal.members.organisations.service import affiliations
 from portal.models import (
     Affiliation,
     AidEntry,
+    AidHold,
     AidKind,
     AidNotice,
     EndReason,
@@ -29,6 +31,7 @@ from portal.models import (
     Exclusion,
     GovernanceAudience,
     HelpState,
+    MergeRecord,
     Resolution,
     ResolutionOutcome,
     TierRequest,
@@ -345,3 +348,61 @@ def test_a_place_with_aid_ends_while_its_holder_leaves(
     overlap(end, deed(staff, affiliations.end_affiliation, role), after=(ledger, "lock_scheme"))
     assert role.ends_at is not None
     assert session.scalar(select(func.sum(AidEntry.cents))) == 0
+
+
+@pytest.fixture
+def ticket_with_aid(session, make):
+    rate = {"currency": "EUR", "millionths": 10_000_000, "asked_at": days(0)}
+    session.add(ExchangeRate(quoted_on=days(0).date(), **rate))
+    return make.ticket(make.Event(), 1, aid_ore=300_00, aid_scheme_id=make.AidScheme().id)
+
+
+@pytest.fixture(params=["merge", "leave"])
+def changing(request, session, make, staff):
+    """Return somebody of a company, and the deed that merges it or ends their role."""
+    company = make.Organisation()
+    make.AidHistory(organisation_id=company.id)
+    person = make.colleague(company, "member")
+    who = {"organisation": company, "person": person, "email": person.email}
+    if request.param == "leave":
+        role = session.scalar(select(Affiliation).filter_by(person_id=person.id))
+        return who, deed(staff, affiliations.end_affiliation, role)
+    pair = {"kept_organisation_id": make.Organisation().id, "lost_organisation_id": company.id}
+    proposal = MergeRecord(**pair, counted={}, moved={}, reason="So.", proposed_by_id=staff.id)
+    session.add(proposal)
+    return who, deed(make.staff("membership"), merges.approve, proposal)
+
+
+@pytest.mark.parametrize("name", ["cancel", "resize", "by_hand", "job"])
+def test_a_place_with_aid_is_offered_while_the_company_changes(
+    overlap, session, make, staff, ticket_with_aid, changing, name
+):
+    (who, change), ticket = changing, ticket_with_aid
+    holder = make.guest(ticket) if name in {"cancel", "resize"} else None
+    waiting = make.delegate(ticket, "waitlisted", **who)
+    if name == "by_hand":
+        ticket.event.registration_closes_at = days(-1)
+
+    def job(event, *, actor, now) -> None:
+        waiting_list.offer_free_places(event, now=now)
+
+    offer = {
+        "cancel": deed(staff, delegates.cancel, holder, reason="Ill."),
+        "resize": deed(staff, tickets.resize_quota, ticket.quotas[0], 2),
+        "by_hand": deed(staff, waiting_list.offer_place, waiting),
+        "job": deed(staff, job, ticket.event),
+    }[name]
+    overlap(offer, change, after=(ledger.AidValue, "of"))
+    assert waiting.state == "offered"
+    assert session.scalar(select(func.sum(AidHold.cents))) == 30_00
+
+
+def test_a_ticket_is_changed_to_one_with_aid_while_the_company_changes(
+    overlap, session, make, staff, ticket_with_aid, changing
+):
+    who, change = changing
+    delegate = make.delegate(make.ticket(ticket_with_aid.event), **who)
+    to_aid = deed(staff, delegates.change_ticket, delegate, ticket_with_aid.id)
+    overlap(to_aid, change, after=(delegates, "add_change"))
+    assert delegate.ticket == ticket_with_aid
+    assert session.scalar(select(func.sum(AidEntry.cents))) == 30_00

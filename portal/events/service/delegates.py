@@ -57,7 +57,7 @@ class Substitute:
 
 def lock_event_of(delegate: Delegate) -> Event:
     """Lock the event of a delegate, and read the delegate as they are now."""
-    place_aid.lock_companies(Delegate.id == delegate.id)
+    place_aid.lock_companies((Delegate.id == delegate.id) | place_aid.waits_at(delegate.event_id))
     event = capacity.lock_event(delegate.event_id)
     db.session.refresh(delegate)
     return event
@@ -186,7 +186,7 @@ def require_reason(reason: str) -> None:
 def substitute(delegate: Delegate, new: Substitute, *, actor: Actor, now: datetime) -> None:
     """Give a confirmed place to a colleague. It is never free in between."""
     email = email_address(new.email)
-    place_aid.lock_companies(Delegate.id == delegate.id)
+    place_aid.lock_companies((Delegate.id == delegate.id) | place_aid.waits_at(delegate.event_id))
     owners = owners_of([email], lock=True)  # company, person, event: as an erasure locks them
     lock_event_of(delegate)
     require_right(delegate, policy.binds, actor=actor, now=now)

@@ -18,7 +18,7 @@ from portal.events.queries.delegates import largest_delegation
 from portal.events.service import notifications, place_aid
 from portal.events.service.capacity import lock_event
 from portal.events.service.delegates import cancel_all
-from portal.events.service.waiting_list import fill_places, shorten_offers
+from portal.events.service.waiting_list import fill_places, lock_to_offer, shorten_offers
 from portal.events.workflow import EVENT
 from portal.extensions import db
 from portal.models import (
@@ -170,7 +170,7 @@ def edit_event(
 ) -> None:
     """Change what an event says. When and where it is only moves once people know it."""
     require_staff(actor=actor)
-    lock_event(event.id)
+    lock_to_offer(event.id)
     names = (*terms.columns(), "alternative_en", "alternative_nb")
     theirs = {name: getattr(event, name) for name in names}
     require_version(event, version, theirs=theirs)
@@ -245,7 +245,7 @@ def move_event(
 ) -> None:
     """Hold an event at another time or place. Registrations stand, and everybody is told."""
     require_staff(actor=actor)
-    lock_event(event.id)
+    lock_to_offer(event.id)
     require_version(event, version, theirs=asdict(to))
     if event.state is EventState.DRAFT:
         raise Refused(NOT_PUBLISHED)

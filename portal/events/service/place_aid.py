@@ -1,6 +1,7 @@
 """A place at an event that is worth more than its price is aid to the company that gets it."""
 
 from datetime import datetime
+from uuid import UUID
 
 from sqlalchemy import ColumnElement, select
 
@@ -22,15 +23,21 @@ PLACE = "%(event)s, %(ticket)s"
 
 
 def lock_companies(which: ColumnElement[bool]) -> None:
-    """Share the companies of these delegates where a place is aid: before the event is locked.
+    """Share the companies of these delegates where a ticket is aid: before the event is locked.
 
     The ledger needs them, and whoever ends a role or merges locks a company before its places.
     """
-    with_aid = select(Delegate.organisation_id).join(Delegate.ticket)
+    any_ticket = TicketType.event_id == Delegate.event_id  # they may be changing to it
+    with_aid = select(Delegate.organisation_id).join(TicketType, any_ticket)
     with_aid = with_aid.where(which, TicketType.aid_ore.is_not(None))
     companies = select(Organisation.id).where(Organisation.id.in_(with_aid))
     in_order = companies.order_by(Organisation.id)
     db.session.execute(in_order.with_for_update(read=True, key_share=True))
+
+
+def waits_at(event_id: UUID) -> ColumnElement[bool]:
+    """Return which delegates may be offered a place that is freed at an event."""
+    return (Delegate.event_id == event_id) & (Delegate.state == DelegateState.WAITLISTED)
 
 
 def follow_step(

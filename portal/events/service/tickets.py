@@ -15,7 +15,7 @@ from portal.events.audit_actions import EventAction
 from portal.events.queries.delegates import largest_delegation
 from portal.events.service.capacity import lock_event
 from portal.events.service.events import require_maximum, require_staff
-from portal.events.service.waiting_list import fill_places
+from portal.events.service.waiting_list import fill_places, lock_to_offer
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -113,7 +113,7 @@ def resize_quota(quota: Quota, size: int | None, *, actor: Actor, now: datetime)
     """Change how many places there are: never fewer than are held; more go to those who wait."""
     if not policy.manages_quota(actor, quota):
         raise NotAllowed
-    event = lock_event(quota.event_id)
+    event = lock_to_offer(quota.event_id)
     if size is not None and size < quota.held:
         raise Mistake("size", TOO_FEW)
     values = {"part": quota.name_en, "part_nb": quota.name_nb, "before": quota.size, "after": size}

@@ -6,6 +6,7 @@ same quotas, also while that person cannot be served because another of their qu
 
 from collections.abc import Collection, Iterable, Sequence
 from datetime import datetime
+from uuid import UUID
 
 from sqlalchemy import func, select
 
@@ -14,7 +15,7 @@ from portal.core.wording import N_, Sentence
 from portal.events import rules
 from portal.events.audit_actions import DelegateAction
 from portal.events.mails import delegates as letters
-from portal.events.service import capacity
+from portal.events.service import capacity, place_aid
 from portal.events.service.delegate_history import add_change, make_step, record_action
 from portal.extensions import db
 from portal.models import PORTAL, Actor, Delegate, DelegateState, Event, Quota, TicketType
@@ -24,9 +25,15 @@ NOT_NEXT = Sentence(N_("Somebody waits longer for the same places. Their turn co
 NO_ROOM = Sentence(N_("Every place is held. Nothing was changed."))
 
 
+def lock_to_offer(event_id: UUID) -> Event:
+    """Lock an event, and before it the companies to which an offer may be aid."""
+    place_aid.lock_companies(place_aid.waits_at(event_id))
+    return capacity.lock_event(event_id)
+
+
 def offer_free_places(event: Event, *, now: datetime) -> None:
     """Offer what is free at an event: the regular check, and after a pause."""
-    fill_places(capacity.lock_event(event.id), now=now)
+    fill_places(lock_to_offer(event.id), now=now)
 
 
 def fill_places(event: Event, *, now: datetime) -> list[Delegate]:
@@ -118,7 +125,7 @@ def end_offer(delegate: Delegate, *, now: datetime) -> None:
 
 def offer_place(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
     """Offer the free place by hand: also while that is paused or closed, never out of turn."""
-    event = capacity.lock_event(delegate.event_id)
+    event = lock_to_offer(delegate.event_id)
     db.session.refresh(delegate)
     waiting = fill_places(event, now=now)
     if delegate.state is DelegateState.WAITLISTED:
@@ -132,7 +139,7 @@ def offer_place(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
 
 def expire_offer(delegate: Delegate, *, now: datetime) -> None:
     """Let an offer end that nobody answered; the place goes to the next."""
-    event = capacity.lock_event(delegate.event_id)
+    event = lock_to_offer(delegate.event_id)
     db.session.refresh(delegate)
     end_offer(delegate, now=now)
     fill_places(event, now=now)
