@@ -39,6 +39,7 @@ from portal.models import (
 from portal.models.base import Row
 from portal.platform import audit
 from portal.platform.database import transaction
+from portal.programmes.queries.support import unused_aid
 from portal.programmes.service import (
     cohorts,
     mentor_reports,
@@ -46,6 +47,7 @@ from portal.programmes.service import (
     mentorings,
     milestone_templates,
     milestones,
+    support,
 )
 from tests.factories.base import days
 from tests.races.concurrency import load_actor
@@ -406,3 +408,20 @@ def test_a_ticket_is_changed_to_one_with_aid_while_the_company_changes(
     overlap(to_aid, change, after=(delegates, "add_change"))
     assert delegate.ticket == ticket_with_aid
     assert session.scalar(select(func.sum(AidEntry.cents))) == 30_00
+
+
+@pytest.mark.parametrize(("cents", "left"), [(140_00, 0), (140_01, 140_00)])
+def test_unused_aid_is_taken_from_what_is_left(overlap, session, make, staff, cents, left):
+    place = make.Participation(state="left_early", left_on=days(0).date())
+    about = {"about_type": place.__tablename__, "about_id": place.id}
+    granted = {"organisation": place.organisation, "kind": AidKind.GRANTED, "cents": 100_00}
+    entry, _other = (make.AidEntry(**granted, **about) for _each in range(2))
+
+    def settle(place, *, actor, now) -> None:
+        unused = unused_aid(place.id, actor=actor)
+        support.take_back_unused(unused, cents, reason="Left.", actor=actor, now=now)
+
+    part = deed(staff, ledger.take_back, entry, 60_00, reason="Too much.")
+    with pytest.raises(Mistake) if left else nullcontext():
+        overlap(part, deed(staff, settle, place), after=(audit, "record"))
+    assert session.scalar(select(func.sum(AidEntry.cents))) == left

@@ -35,7 +35,7 @@ from portal.programmes.mails import support as letters
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.queries.reminders import was_reminded
-from portal.programmes.queries.support import PlaceUse, UnusedAid
+from portal.programmes.queries.support import PlaceUse, UnusedAid, unused_aid
 from portal.programmes.rules.cohorts import not_in_cohort
 from portal.programmes.rules.support import SupportKind, share_out, support_lines, value_by_scheme
 
@@ -228,10 +228,14 @@ def take_back_unused(
 
     It is split over the grants by their unused parts, and any excess by what remains of them.
     """
-    participation, grants = unused.participation, unused.grants
+    participation = unused.participation
     lock(participation)
     if participation.aid_settled_at:
         raise Refused(ALREADY_ADJUSTED)
+    for each in unused.grants:
+        ledger.lock_scheme(each.entry.scheme)
+    unused = unused_aid(participation.id, actor=actor)  # staff may have taken back a part
+    grants = unused.grants
     if cents > unused.remaining_cents:
         raise Mistake("amount", TOO_MUCH)
     first = share_out(min(cents, unused.unused_cents), [each.unused for each in grants])
