@@ -291,17 +291,21 @@ def extend_deadline(request: FigureRequest, day: date) -> None:
 def count_as_during(participation: Participation, *, actor: Actor, now: datetime) -> None:
     """Relabel the requests since a company's end as `DURING`, and waive the unanswered ones.
 
-    Its cohort was extended: it is asked about the new end when that comes.
+    Its cohort was extended: it is asked about the new end when that comes. Each gets a month of
+    its own, or it would stand in the sums for what the company told earlier in that month.
     """
+    first = max(participation.joined_on, participation.cohort.starts_on)
+    earlier = queries.earlier_requests(participation)
+    months = max((each.months for each in earlier if each.moment is FigureMoment.DURING), default=0)
     requests = select(FigureRequest).where(
         FigureRequest.participation_id == participation.id,
         FigureRequest.moment.in_((FigureMoment.END, FigureMoment.AFTERWARDS)),
     )
-    for request in db.session.scalars(requests.with_for_update()):
+    for request in db.session.scalars(requests.order_by(FigureRequest.as_of).with_for_update()):
         if request.state in queries.UNANSWERED:
             waive(request, actor=actor, now=now)
-        request.moment = FigureMoment.DURING
-        request.months = (request.as_of - participation.joined_on).days // 30
+        months = max(months + 1, (request.as_of - first).days // 30)
+        request.moment, request.months = FigureMoment.DURING, months
 
 
 def record(
