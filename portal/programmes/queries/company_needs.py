@@ -50,6 +50,7 @@ from portal.models import (
 from portal.models.base import is_one_of
 from portal.platform import cluster, language
 from portal.programmes.audit_actions import FigureAction
+from portal.programmes.queries.mentorings import counts_for_mentoring
 from portal.programmes.rules.cohort_needs import SILENT_AFTER, Need, SignOfLife
 from portal.programmes.rules.cohorts import EDITABLE, PRESENT
 
@@ -221,7 +222,7 @@ def mentor_hours() -> Mapping[str, ColumnElement[int]]:
     agreed = select(func.sum(Mentoring.hours)).where(*going_on)
     together = (
         select(Mentoring.id)
-        .where(*going_on, Mentoring.mentor_id == MentorSession.mentor_id)
+        .where(*going_on, counts_for_mentoring())
         .correlate(Participation, MentorSession)
     )
     used = select(func.sum(MentorSession.minutes)).where(

@@ -4,8 +4,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, func, select
-from sqlalchemy.orm import joinedload
+from sqlalchemy import ColumnElement, Date, and_, exists, func, or_, select
+from sqlalchemy.orm import aliased, joinedload
 from sqlalchemy.orm.interfaces import ORMOption
 
 from portal.core.errors import present
@@ -24,6 +24,7 @@ from portal.programmes.queries.mentors import CONFIRMED, GOES_ON
 
 #: More than any company has, or any mentor follows.
 MOST = 200
+Earlier = aliased(Mentoring)
 
 
 def with_both_sides() -> Sequence[ORMOption]:
@@ -83,24 +84,40 @@ class MinutesSpent:
     unconfirmed: int = 0
 
 
+def counts_for_mentoring() -> ColumnElement[bool]:
+    """Return what is true of a session that takes from the hours of a mentoring.
+
+    One that has ended keeps what was held until then; the next one of the two gets the rest.
+    """
+    day = func.date(MentorSession.starts_at, type_=Date)
+    of_earlier = exists().where(
+        Earlier.participation_id == Mentoring.participation_id,
+        Earlier.mentor_id == Mentoring.mentor_id,
+        Earlier.id < Mentoring.id,
+        Earlier.ended_on >= day,
+    )
+    return and_(
+        Mentoring.participation_id == MentorSession.participation_id,
+        Mentoring.mentor_id == MentorSession.mentor_id,
+        or_(Mentoring.ended_on.is_(None), Mentoring.ended_on >= day),
+        ~of_earlier.correlate_except(Earlier),
+    )
+
+
 def minutes_spent(mentorings: Sequence[Mentoring]) -> Mapping[UUID, MinutesSpent]:
     """Return what was held of the hours that mentors agreed on with companies: one statement."""
     confirmed = CONFIRMED.label("confirmed")
     statement = (
-        select(
-            MentorSession.mentor_id, MentorSession.participation_id, confirmed,
-            func.sum(MentorSession.minutes),
-        )
+        select(Mentoring.id, confirmed, func.sum(MentorSession.minutes))
+        .join_from(Mentoring, MentorSession, counts_for_mentoring())
         .where(MentorSession.state == SessionState.HELD)
-        .where(MentorSession.participation_id.in_([each.participation_id for each in mentorings]))
-        .group_by(MentorSession.mentor_id, MentorSession.participation_id, confirmed)
-    )  # fmt: skip
-    totals = {(mentor, company, bool(both)): int(minutes)
-            for mentor, company, both, minutes in db.session.execute(statement)}  # fmt: skip
+        .where(Mentoring.id.in_([each.id for each in mentorings]))
+        .group_by(Mentoring.id, confirmed)
+    )
+    totals = {(id, bool(both)): int(minutes) for id, both, minutes in db.session.execute(statement)}
     return {
         each.id: MinutesSpent(
-            used=totals.get((each.mentor_id, each.participation_id, True), 0),
-            unconfirmed=totals.get((each.mentor_id, each.participation_id, False), 0),
+            used=totals.get((each.id, True), 0), unconfirmed=totals.get((each.id, False), 0)
         )
         for each in mentorings
     }

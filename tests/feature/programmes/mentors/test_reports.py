@@ -162,3 +162,24 @@ def test_a_company_never_reads_the_notes_for_staff(
         assert "We talked about prices." in page.text
         assert SECRET not in page.text
     assert not any(SECRET in mail for _to, mail in mails(session))
+
+
+@pytest.mark.both_databases
+def test_a_mentoring_that_has_ended_keeps_its_hours_and_the_next_one_begins_with_none(
+    browser, make, cohort, mentor, place, mentoring, team
+):
+    def hold(when, minutes):
+        make.MentorSession(
+            mentor=mentor, participation=place, state=SessionState.HELD, starts_at=when,
+            minutes=minutes, mentor_confirmed_at=when, company_confirmed_at=when,
+        )  # fmt: skip
+
+    hold(days(-10), 180)
+    mentoring.ended_on = days(-10).date()
+    hold(days(-5), 60)  # an office hour, which needs no mentoring
+    browser.sign_in(team)
+    assert used(browser, mentoring) == "3 of 10"
+    again = make.Mentoring(mentor=mentor, participation=place, hours=4, began_on=days(-3).date())
+    hold(days(-1), 60)
+    assert (used(browser, mentoring), used(browser, again)) == ("3 of 10", "2 of 4")
+    assert "2 of 4" in browser.get("programmes.cohort", id=cohort.id).text
