@@ -101,8 +101,8 @@ def visit_days(assessment: Assessment) -> tuple[date | None, date | None]:
     starts, ends = assessment.visit_starts_at, assessment.visit_ends_at
     if starts is None or ends is None:
         return None, None
-    noon = timedelta(hours=12)
-    return (starts + noon).date(), (ends - noon).date()
+    noon = timedelta(hours=12)  # midnight is on another day once the cluster has another zone
+    return own_day(starts + noon), own_day(ends - noon)
 
 
 def own_day(moment: datetime) -> date:

@@ -1,7 +1,6 @@
 """The archive of frozen evidence: pages that open without a network, and the documents."""
 
 from collections.abc import Iterator, Mapping
-from datetime import date
 from typing import Any
 
 from flask import current_app
@@ -9,6 +8,7 @@ from flask import current_app
 from portal.excellence.assessments import rules
 from portal.excellence.assessments.presentation.evidence import (
     all_evidence,
+    day_frozen,
     recommended_in,
     results_of,
 )
@@ -22,7 +22,7 @@ ENDINGS = {"en": ".html", "nb": ".nb.html"}
 
 def write_pages(assessment: Assessment, content: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     """Yield each page of the archive with its name, in both languages."""
-    served, frozen_on = cluster.profile(), content.get("frozen_on")
+    served = cluster.profile()
     for language in LANGUAGES:
         with in_language(language):
             evidence = all_evidence(content)
@@ -34,7 +34,7 @@ def write_pages(assessment: Assessment, content: Mapping[str, Any]) -> Iterator[
                 "assessment": assessment,
                 "visit": rules.visit_days(assessment),
                 "content": content,
-                "frozen_on": date.fromisoformat(frozen_on) if frozen_on else None,
+                "frozen_on": day_frozen(content),
                 "evidence": evidence,
                 "results": results_of(content),
                 "recommended": recommended_in(content),

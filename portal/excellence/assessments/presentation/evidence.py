@@ -115,6 +115,11 @@ def recommended_in(content: Mapping[str, Any]) -> Sequence[Recommendation]:
     ]
 
 
+def day_frozen(content: Mapping[str, Any]) -> date | None:
+    """Return the day that it was where the cluster was then; older packs do not say."""
+    return date.fromisoformat(content["frozen_on"]) if content.get("frozen_on") else None
+
+
 def results_of(content: Mapping[str, Any]) -> Sequence[tuple[str, Sequence[int]]]:
     """Return what the cluster did year by year, in words."""
     return [(language.translate(RESULTS[key]), row) for key, row in content["results"]["rows"]]

@@ -9,6 +9,7 @@ from portal.excellence.assessments.forms.experts import AskForm, ExpertScoreForm
 from portal.excellence.assessments.forms.preparation import FreezeForm
 from portal.excellence.assessments.presentation.evidence import (
     all_evidence,
+    day_frozen,
     evidence_of,
     recommended_in,
     results_of,
@@ -82,6 +83,8 @@ def pack(pack: AssessmentPack) -> ResponseReturnValue:
         "excellence/assessments/pack.html",
         pack=pack,
         assessment=assessment,
+        frozen_on=day_frozen(pack.content) or assessment.frozen_at,
+        last_day=rules.visit_days(assessment)[1],
         evidence=evidence,
         following=next(open_ones, None),
         results=results_of(pack.content),

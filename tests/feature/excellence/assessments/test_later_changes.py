@@ -1,0 +1,125 @@
+"""What the office changes later changes nothing of frozen evidence, or of a result."""
+
+from datetime import UTC, date, datetime
+from io import BytesIO
+
+import pytest
+from sqlalchemy import select
+
+from portal.excellence.indicators.queries import indicators as queries
+from portal.models import Assessment, EvidenceDocument
+from tests.feature.excellence.assessments.test_evidence import filed, work_off
+from tests.feature.excellence.assessments.test_results import report
+
+#: In London it is still the day before.
+FROZEN_AT = datetime(2026, 5, 11, 22, 30, tzinfo=UTC)
+VISIT = {"first": "2026-05-28", "last": "2026-05-29"}
+
+
+@pytest.fixture
+def move_to(browser, make):
+    """Give the cluster another time zone."""
+
+    def change(zone):
+        browser.sign_in(make.staff("administrator"))
+        browser.fill("site.edit_cluster", {"zone": zone})
+
+    return change
+
+
+@pytest.fixture
+def frozen(at, app, browser, session, make, office, indicators):
+    at(FROZEN_AT)
+    browser.sign_in(office)
+    first = indicators[0]
+    first.calculation, first.unit, first.minimum = "committed_share", "percent", 50_00
+    make.MembershipPeriod()
+    code = indicators[2].code
+    session.commit()
+    filed(app, office, code)
+    browser.press("assessments.index", "Begin to get ready")
+    assessment = session.scalars(select(Assessment)).one()
+    browser.fill("assessments.visit", VISIT, id=assessment.id)
+    browser.press("assessments.freeze", "Freeze the evidence", id=assessment.id)
+    work_off(app)
+    session.expire_all()
+    return assessment
+
+
+def reading_of(app, day):
+    """Return the value of the first indicator as of a day, with its list."""
+    with app.app_context():
+        reading = queries.reading("committed_share", day)
+        return reading.value, reading.listed
+
+
+def evidence_read_by(person, browser, assessment):
+    """Return the first pages of frozen evidence, and its archive."""
+    browser.sign_in(person)
+    pages = [browser.get("assessments.pack", id=assessment.id)]
+    for position in (1, 2, 3):
+        pages.append(browser.get("assessments.pack_question", id=assessment.id, position=position))
+    browser.get("files.show", id=assessment.pack_id)
+    return [page.select_one("main").text for page in pages], browser.response.data
+
+
+@pytest.mark.parametrize("zone", ["Europe/London", "America/Los_Angeles", "Pacific/Auckland"])
+def test_evidence_keeps_its_days_in_another_time_zone(browser, make, office, frozen, move_to, zone):
+    readers = office, make.AssessmentExpert(assessment=frozen).person
+    before = [evidence_read_by(each, browser, frozen) for each in readers]
+    move_to(zone)
+    assert [evidence_read_by(each, browser, frozen) for each in readers] == before
+
+
+@pytest.mark.parametrize("zone", ["Europe/Oslo", "Pacific/Honolulu", "Pacific/Auckland"])
+def test_a_visit_has_the_days_that_were_entered(browser, office, frozen, move_to, zone):
+    move_to(zone)
+    browser.sign_in(office)
+    browser.fill("assessments.visit", {"first": "2026-11-02", "last": "2026-11-03"}, id=frozen.id)
+    page = browser.get("assessments.visit", id=frozen.id)
+    assert [page.select_one(f"#{name}")["value"] for name in VISIT] == ["2026-11-02", "2026-11-03"]
+
+
+def test_evidence_and_result_outlast_aims_documents_and_the_set(
+    at, app, browser, session, make, office, indicators, frozen
+):
+    def read():
+        evidence = evidence_read_by(office, browser, frozen)
+        pages = (
+            browser.get(f"assessments.{name}", id=frozen.id) for name in ("assessment", "result")
+        )
+        stored = reading_of(app, date(2026, 6, 1))
+        return stored, evidence, [page.select_one("main").text for page in pages]
+
+    at(datetime(2026, 6, 10, 10, tzinfo=UTC))
+    browser.sign_in(office)
+    browser.fill(
+        "assessments.result", report(100) | {"missed": [str(indicators[0].id)]}, id=frozen.id
+    )
+    browser.get("site.desk")
+    before, first, document = read(), indicators[0], session.scalars(select(EvidenceDocument)).one()
+    browser.fill("label.edit_indicator", {"minimum": "10"}, id=first.id, expect=422)
+    browser.fill("label.edit_indicator", {"aim": "90", "calculation": ""}, id=first.id)
+    newer = {
+        "file": (BytesIO(b"%PDF-1.4 another plan"), "plan.pdf"),
+        "title": "New plan",
+        "due_on": "2028-01-01",
+    }
+    browser.fill("label.document", newer, id=document.id)
+    browser.send("label.remove_document", id=document.id)
+    sheet = {
+        "name": "Official",
+        "valid_from": "2026-06-01",
+        "language": "en",
+        "lines": "No;Indicator;Minimum\n1.1;Question 1;90 %\n1.3;Other;\n",
+    }
+    seen = browser.fill("label.bring_set", sheet, expect=200).select_one("input[name=seen]")[
+        "value"
+    ]
+    browser.fill("label.bring_set", sheet | {"seen": seen})
+    make.MembershipPeriod()
+    session.commit()
+    work_off(app)
+    browser.get("site.desk")
+    assert read() == before
+    assert reading_of(app, date(2026, 6, 10)) != before[0]
