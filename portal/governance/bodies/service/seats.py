@@ -200,13 +200,16 @@ def end_seat(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
 
 def ask_who_follows(seat: BodySeat) -> None:
     """Put an ending term back on the desk when its successor drops out."""
+    of_deputy = BodySeat.deputy_of_id.is_not(None)
     handed_on = select(BodySeat).where(
         BodySeat.body_id == seat.body_id,
         BodySeat.role == seat.role,
         BodySeat.ends_at == seat.starts_at,
         BodySeat.reason == HANDED_ON,
+        # A deputy's term ends with that of the seat, and for the same reason.
+        of_deputy if seat.deputy_of_id else ~of_deputy,
     )
-    for earlier in db.session.scalars(handed_on.limit(1)):
+    for earlier in db.session.scalars(handed_on.order_by(BodySeat.id).limit(1)):
         earlier.reason = ""
 
 

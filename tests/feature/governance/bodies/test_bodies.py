@@ -153,6 +153,7 @@ def test_a_deputy_or_a_member_takes_over_the_seat_of_somebody_else(office, sessi
     assert (last.person, last.role, last.deputy_of) == (deputy.person, SeatRole.CHAIR, None)
 
 
+@pytest.mark.both_databases
 def test_a_seat_that_was_ended_or_handed_on_by_mistake_is_given_again(office, session, make):
     seat = make.BodySeat(body=make.Body(slug="board"), person__name="Liv Moe")
     deputy = make.BodySeat(body=seat.body, deputy_of=seat).person
@@ -160,10 +161,12 @@ def test_a_seat_that_was_ended_or_handed_on_by_mistake_is_given_again(office, se
     office.fill("governance.appoint", {"email": seat.person.email}, slug="board")
     [again] = seats(session, ends_at=None, person_id=seat.person_id)
     assert [each.deputy_of for each in seats(session, ends_at=None, person_id=deputy.id)] == [again]
-    wrong = {"email": make.Person().email, "starts_on": f"{today() + timedelta(days=9)}"}
+    successor = make.Person()
+    wrong = {"email": successor.email, "starts_on": f"{today() + timedelta(days=9)}"}
     office.fill("governance.hand_on_seat", wrong, id=again.id)
     assert "The term of Liv Moe ends" not in office.get("site.desk").text
-    office.send("governance.end_seat", id=seats(session)[-2].id)
+    [mistake] = seats(session, person_id=successor.id)
+    office.send("governance.end_seat", id=mistake.id)
     assert "The term of Liv Moe ends" in office.get("site.desk").text
 
 
