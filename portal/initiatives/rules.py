@@ -72,8 +72,11 @@ def can_be_corrected(request: HelpRequest, noted_at: datetime | None, *, now: da
 def needs_signature(request: HelpRequest, quantity: int) -> bool:
     """Tell whether somebody who binds the company has to take what it is offered.
 
-    Whoever asked and may bind it took so many with the request, and no more.
+    Whoever asked and may bind it took so many with the request, and no more; nor aid, where the
+    offer became aid after they asked.
     """
+    if aid_of(request, quantity) and not request.declared:
+        return True
     costs = bool(request.price_ore or request.item.worth_ore)
     return costs and not (request.binding and quantity <= request.quantity)
 

@@ -17,7 +17,7 @@ from flask import Flask
 from portal import create_app
 from portal.core import clock
 from portal.extensions import db
-from portal.models import Application, AuditEvent, Base
+from portal.models import Application, AuditEvent, Base, HelpRequest, VatCode
 from portal.models.search import include_name
 from tests import factories
 from tests.support.databases import settings, temporary_database
@@ -264,3 +264,24 @@ def ended(session, *deeds, sent=True):
             )  # fmt: skip
             session.flush()
     return application.id
+
+
+def test_earlier_requests_for_help_take_tax_and_declaration_from_their_offers(migrated):
+    with migrated.app_context():
+        with sa.orm.Session(db.engine) as session, factories.filling(session):
+            factories.set_up()
+            aid = {"worth_ore": 2000_00, "scheme": factories.AidScheme()}
+            priced = factories.CatalogueItem(price_ore=900_00, vat_code=VatCode.LOW, **aid)
+            factories.HelpRequest(item=priced, price_ore=800_00, quantity=1)
+            factories.HelpRequest(item=priced, quantity=2)
+            factories.HelpRequest(quantity=3)
+            session.commit()
+        db.engine.dispose()
+    downgrade(migrated, "0104")
+    upgrade(migrated)
+    terms = sa.select(HelpRequest.vat_code, HelpRequest.declared).order_by(HelpRequest.quantity)
+    with migrated.app_context():
+        with db.engine.connect() as connection:
+            rows = connection.execute(terms).all()
+        db.engine.dispose()
+    assert rows == [(VatCode.LOW, True), (None, True), (None, False)]

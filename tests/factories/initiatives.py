@@ -78,6 +78,7 @@ class HelpRequest(base.Maker):
     asked_on = factory.LazyFunction(lambda: base.days(-2).date())
     due_on = factory.LazyFunction(lambda: base.days(5).date())
     binding = True
+    declared = factory.LazyAttribute(lambda request: request.item.scheme is not None)
     quantity = 3
     wish = "Help us sort our pictures."
     agreed = factory.LazyAttribute(

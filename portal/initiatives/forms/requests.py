@@ -21,7 +21,7 @@ from portal.platform.auth.who import current_actor, request_time
 from portal.platform.cluster import today
 from portal.platform.language import translate
 from portal.web.forms.fields import DayField, NewKey, Prose, WholeField
-from portal.web.forms.form import BlankForm, Form
+from portal.web.forms.form import BlankForm, Form, SeenVersion
 from portal.web.forms.words import WordField, choices
 
 TEXT = Length(max=3000, message=_("Write at most 3,000 characters."))
@@ -42,6 +42,7 @@ class AskForm(Form):
     """What a company needs."""
 
     key = NewKey()
+    seen_version = SeenVersion()
     organisation_id = SelectField(_("For which company?"))
     wish = Prose(
         _("What do you need it for?"),
@@ -57,6 +58,7 @@ class AskForm(Form):
         """Offer the organisations that somebody belongs to, the one they act for first."""
         actor = current_actor()
         form = cls()
+        form.seen_version.current = item.version
         if item.yearly:
             promised = catalogue.count_promised(item, year=today(now=request_time()).year)
             form.left = rules.left_of(item, promised=promised)
@@ -82,7 +84,22 @@ class AskForm(Form):
 
     def requested_help(self) -> RequestedHelp:
         """Return what is needed."""
-        return RequestedHelp(quantity=self.quantity.data, text=self.wish.data or "")
+        text, seen = self.wish.data or "", self.seen_version.data
+        return RequestedHelp(quantity=self.quantity.data, text=text, seen_version=seen)
+
+
+class TakeForm(Form):
+    """Taking an offer. Where it became aid after they asked, the company declares first."""
+
+    declares = declaration()
+
+    @classmethod
+    def about(cls, help_request: HelpRequest) -> Self:
+        """Ask nothing of a company that gets no aid, or has declared."""
+        form = cls()
+        if help_request.declared or not help_request.aid_ore:
+            del form.declares
+        return form
 
 
 def required_if_yes(form: Form, field: Field) -> None:

@@ -72,10 +72,11 @@ CONTRACT, ASKED_BY_US, ASKED_OF_US = "contract", "ours", "theirs"
 
 @dataclass(frozen=True, kw_only=True)
 class RequestedHelp:
-    """What a company asks for: how much, and for what."""
+    """What a company asks for: how much, for what, and which version of the offer it read."""
 
     quantity: int
     text: str
+    seen_version: int | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

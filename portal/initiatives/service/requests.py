@@ -35,6 +35,9 @@ from portal.platform.organisations import people_who_bind, require_unmerged
 from portal.platform.signals import GivenHelp
 
 ANSWERED = Sentence(N_("This request waits for no answer now."))
+CHANGED = Sentence(
+    N_("The offer was changed since you opened this page. Read it once more, then ask.")
+)
 NOT_YET = Sentence(N_("Note it when it was delivered."))
 TOO_EARLY = N_("This was agreed later, on %(day)s.")
 MORE_THAN_AGREED = N_("No more than %(agreed)s was agreed. For more, the company asks again.")
@@ -65,6 +68,8 @@ def ask(
     here = db.session.get(HelpRequest, key)
     if here := here or queries.same_request(item, organisation, requested, actor=actor, now=now):
         return here
+    if requested.seen_version not in {None, item.version}:
+        raise Mistake("seen_version", CHANGED)
     tier_id = catalogue_queries.tier_of(organisation.id, now=now)
     if reason := rules.missing_right(item, tier_id, company=organisation.display_name):
         raise Refused(reason)
@@ -73,7 +78,8 @@ def ask(
         id=key, item=item, organisation=organisation, asked_by_id=actor.id, asked_on=day,
         due_on=working_days_after(day, item.answer_days), quantity=requested.quantity,
         wish=requested.text, binding=actor.represents(organisation.id),
-        price_ore=item.price_ore, created_at=now,
+        declared=item.scheme_id is not None, price_ore=item.price_ore, vat_code=item.vat_code,
+        created_at=now,
     )  # fmt: skip
     db.session.add(request)
     record(HelpAction.ASKED, request, actor=actor, now=now)
@@ -149,11 +155,12 @@ def promise_aid(request: HelpRequest, *, offers: bool, actor: Actor, now: dateti
 
 
 def take(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
-    """Take what was offered, for the company."""
+    """Take what was offered, for the company; with aid, it has declared by then."""
     lock(request)
     if request.state is HelpState.OFFERED and (reason := missing_membership(request, now=now)):
         raise Refused(reason)
     step = HELP.make("take", request, actor=actor, now=now)
+    request.declared = request.declared or request.aid_ore > 0
     aid.grant(request, actor=actor, now=now)
     record(HelpAction.TAKEN, request, step, actor=actor, now=now)
     people = queries.people_who_answer(request, now=now)

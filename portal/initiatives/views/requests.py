@@ -14,6 +14,7 @@ from portal.initiatives.forms.requests import (
     DeliverForm,
     RateForm,
     ReplyForm,
+    TakeForm,
 )
 from portal.initiatives.queries import requests as queries
 from portal.initiatives.queries.requests import RequestFilter
@@ -51,7 +52,8 @@ def help_requests() -> ResponseReturnValue:
 @sees(on=queries.help_request)
 def help_request(help_request: HelpRequest) -> ResponseReturnValue:
     """Show how far a request is, and what is to be done."""
-    return render_request(help_request, ReplyForm.about())
+    asks = TakeForm if help_request.state is HelpState.OFFERED else ReplyForm
+    return render_request(help_request, asks.about(help_request))
 
 
 def is_shut(help_request: HelpRequest, move: str, form: Form) -> bool:
@@ -190,9 +192,11 @@ def reply(help_request: HelpRequest, form: ReplyForm) -> ResponseReturnValue:
 
 
 @bp.post("/requests/<uuid:id>/take")
-@allows(policy.binds, on=queries.help_request)
-def take(help_request: HelpRequest) -> ResponseReturnValue:
+@allows(policy.binds, on=queries.help_request, form=TakeForm)
+def take(help_request: HelpRequest, form: TakeForm) -> ResponseReturnValue:
     """Take what was offered."""
+    if not form.accepted:
+        return render_request(help_request, form)
     service.take(help_request, actor=current_actor(), now=request_time())
     flash(_("It is agreed. They get in touch with you."), "good")
     return back_to(help_request)

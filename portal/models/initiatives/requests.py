@@ -103,7 +103,8 @@ class HelpRequest(Row):
     """That a company asks for something of the catalogue, what it got, and how it liked that.
 
     There is an answer by `due_on`. `binding` says that whoever asked may bind the company: then a
-    yes needs no further word of theirs. `price_ore` is for one, as it was when they asked, and
+    yes needs no further word of theirs. `declared` says that the company confirmed that its aid
+    from others is listed. `price_ore` is for one, with its tax as it was when they asked, and
     `aid_ore` how much of all that was promised is aid. `agreed` and `delivered` count what
     `quantity` counts.
     """
@@ -141,10 +142,12 @@ class HelpRequest(Row):
     asked_on: Mapped[date]
     due_on: Mapped[date]
     binding: Mapped[bool] = mapped_column(default=False)
+    declared: Mapped[bool] = mapped_column(default=False)
     quantity: Mapped[int]
     wish: Mapped[str]
     state: Mapped[HelpState] = mapped_column(default=HelpState.ASKED)
     price_ore: Mapped[int | None]
+    vat_code: Mapped[VatCode | None]
     aid_ore: Mapped[int] = mapped_column(BigInteger, default=0)
     agreed: Mapped[int | None]
     agreed_on: Mapped[date | None]

@@ -203,6 +203,16 @@ class EditedVersion(DisplayValue, WholeField):
         return "" if self.data is None else str(self.data)
 
 
+class SeenVersion(EditedVersion):
+    """The version of the terms that somebody read before agreeing to them."""
+
+    current: int | None = None
+
+    def display_value(self) -> str:
+        """Show the version of the terms that stand on the page now."""
+        return "" if self.current is None else str(self.current)
+
+
 def earlier_version() -> int | None:
     """Return the number of the version from which somebody begins to write anew, if they do."""
     number = request.args.get("from", "")

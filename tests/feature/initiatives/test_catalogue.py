@@ -1,8 +1,13 @@
 """Other terms of an offer change nothing of what companies got."""
 
 import pytest
+from sqlalchemy import select
 
-from portal.models import HelpState, HelpUnit
+from portal.models import AidEntry, HelpRequest, HelpState, HelpUnit, VatCode
+from tests.feature.initiatives.request_steps import NOW, WISH, answer, ask, only
+from tests.support.browser import data_to_submit
+
+pytestmark = pytest.mark.usefixtures("that_day")
 
 
 @pytest.mark.parametrize("state", [HelpState.ASKED, HelpState.DELIVERED])
@@ -20,3 +25,40 @@ def test_the_unit_is_corrected_while_nobody_waits_for_it(browser, make, item, ex
     browser.sign_in(expert.person)
     browser.fill("initiatives.edit_item", {"unit": "places"}, id=item.id)
     assert item.unit is HelpUnit.PLACES
+
+
+def test_nobody_is_bound_to_a_price_that_they_have_not_seen(browser, make, session, member, item):
+    browser.sign_in(make.colleague(member[0], "administrator"), now=NOW)
+    free = data_to_submit(browser.get("initiatives.ask", id=item.id).select_one("main form"))
+    item.price_ore, item.vat_code = 900_00, VatCode.STANDARD
+    session.flush()
+    page = browser.send("initiatives.ask", free | WISH, id=item.id, expect=422)
+    assert "The offer was changed" in page.select_one(".errors").text
+    assert "NOK 900" in page.select_one(".lead").text
+    assert session.scalars(select(HelpRequest)).all() == []
+    browser.send("initiatives.ask", data_to_submit(page.select_one("main form")), id=item.id)
+    assert (only(session).price_ore, only(session).wish) == (900_00, WISH["wish"])
+
+
+def test_a_request_keeps_the_tax_of_its_day(browser, make, session, member, item):
+    item.price_ore, item.vat_code = 900_00, VatCode.STANDARD
+    ask(browser, make, member, item)
+    item.price_ore = item.vat_code = None
+    facts = browser.get("initiatives.help_request", id=only(session).id).select_one(".facts")
+    assert "NOK 900 an hour, excluding VAT (25" in " ".join(facts.text.split())
+
+
+def test_what_became_aid_after_they_asked_is_declared_and_taken(
+    browser, make, session, member, item, expert, request
+):
+    ask(browser, make, member, item)
+    request.getfixturevalue("aid")
+    asked = only(session)
+    answer(browser, asked, expert.person)
+    assert (asked.state, session.scalars(select(AidEntry)).all()) == (HelpState.OFFERED, [])
+    browser.sign_in(asked.asked_by, now=NOW)
+    page = browser.press("initiatives.help_request", "Take it", id=asked.id, expect=422)
+    assert "List it first" in page.select_one("#declares-error").text
+    browser.fill("initiatives.help_request", {"declares": "y"}, id=asked.id)
+    assert (asked.state, asked.declared) == (HelpState.AGREED, True)
+    assert session.scalars(select(AidEntry.cents)).all() == [1000_00]
