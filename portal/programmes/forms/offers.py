@@ -3,8 +3,8 @@
 from typing import Self
 
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField
-from wtforms.validators import DataRequired, InputRequired, Length
+from wtforms import BooleanField, Field
+from wtforms.validators import DataRequired, InputRequired, Length, ValidationError
 
 from portal.aid.forms import declaration
 from portal.models import Application, Offer, Participation
@@ -13,10 +13,11 @@ from portal.platform.language import say
 from portal.programmes.queries.offers import next_on_waiting_list
 from portal.programmes.rules import offers as rules
 from portal.web.forms.fields import Prose, Trimmed
-from portal.web.forms.form import BlankForm, Form
+from portal.web.forms.form import BlankForm, Form, SeenVersion
 from portal.web.forms.reasons import ReasonInBothLanguages
 
 SHORT = Length(max=1000, message=_("Write at most 1,000 characters."))
+CHANGED = _("The agreement was changed since you opened this page. Read it once more, then sign.")
 
 
 class AcceptForm(Form):
@@ -35,14 +36,22 @@ class AcceptForm(Form):
         validators=[InputRequired(_("Read the agreement and accept it, or decline the offer."))],
     )
     declares = declaration()
+    seen_version = SeenVersion()
 
     @classmethod
     def about(cls, subject: Offer | Participation) -> Self:
         """Begin with the name of whoever is asking; only who gets aid has to tell of other aid."""
         form = cls(data={"name": current_actor().name})
+        form.seen_version.current = subject.agreement.number if subject.agreement else None
         if not (subject.agreement and subject.agreement.support):
             del form.declares
         return form
+
+    def validate_seen_version(self, field: Field) -> None:
+        """Refuse a signature under another version than the one that was read."""
+        if field.data not in {None, field.current}:
+            self.agrees.data = False
+            raise ValidationError(str(CHANGED))
 
 
 class DeclineForm(BlankForm):

@@ -17,6 +17,7 @@ from portal.models import (
 )
 from tests.feature.programmes.offers.records import BEFORE, ENDS
 from tests.feature.programmes.records import actions, adds_up, mails
+from tests.support.browser import data_to_submit
 
 
 def test_a_representative_reads_the_agreement_and_signs_it(
@@ -188,3 +189,25 @@ def test_the_offer_to_ones_own_company_is_not_on_the_desk_as_that_of_the_team(
     browser.get("programmes.assess", id=application.id, expect=403)
     page = browser.get("site.desk")
     assert not page.select(f"a[href='{browser.address('programmes.assess', id=application.id)}']")
+
+
+def test_nobody_signs_another_agreement_than_they_read(
+    browser, session, make, call, offer, application, founder, at
+):
+    at(BEFORE)
+    browser.sign_in(founder, now=BEFORE)
+    page = browser.get("programmes.accept_offer", id=application.id)
+    signature = data_to_submit(page.select_one("main form")) | {"agrees": "y"}
+    offer.state, offer.answered_at = OfferState.REVOKED, BEFORE
+    session.flush()
+    harder = make.Agreement(cohort_id=call.cohort_id, number=2, text_en="We take a tenth.")
+    new = make.Offer(application=application, agreement=harder, offered_at=BEFORE, expires_at=ENDS)
+
+    page = browser.send("programmes.accept_offer", signature, id=application.id, expect=422)
+    assert "The agreement was changed" in page.select_one(".errors").text
+    assert "We take a tenth." in page.text
+    assert new.state is OfferState.OPEN
+    again = data_to_submit(page.select_one("main form"))
+    assert "agrees" not in again
+    browser.send("programmes.accept_offer", again | {"agrees": "y"}, id=application.id)
+    assert new.state is OfferState.ACCEPTED
