@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import UTC, datetime
 from typing import Any, ClassVar, Self
 
 from flask import request
@@ -371,3 +372,9 @@ class HandOverForm(BlankForm):
         super().read()
         if self.accepted:
             throttle.hit(HANDED_OVER, "figures", str(self.figure_request.id))
+
+
+def read_shown_at() -> datetime | None:
+    """Return when the page was drawn from which staff accept figures, if its button says so."""
+    moment = request.form.get("shown_at", type=datetime.fromisoformat)
+    return moment and moment.replace(tzinfo=moment.tzinfo or UTC)

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from sqlalchemy import select
 
-from portal.core.errors import Mistake
+from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import (
@@ -40,6 +40,9 @@ from portal.programmes.workflow import FIGURES
 
 #: So many are accepted with one button.
 MOST_AT_ONCE = 500
+CHANGED = Sentence(
+    N_("The company changed its figures since you opened this page. Read them once more.")
+)
 WHAT = Sentence(N_("Write what you want to know."))
 
 
@@ -118,17 +121,28 @@ def ask_company(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
         ask_elsewhere(request, now=now)
 
 
-def accept(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
-    """Accept the figures of a company."""
+def accept(
+    request: FigureRequest, *, shown_at: datetime | None = None, actor: Actor, now: datetime
+) -> None:
+    """Accept the figures of a company, unless it changed them after they were shown."""
     lock(request)
+    if is_answered_since(request, shown_at):
+        raise Refused(CHANGED)
     FIGURES.make("accept", request, actor=actor, now=now)
     request.accepted_at, request.accepted_by_id = now, actor.id
     request.question = request.contact_email = ""
     record(FigureAction.ACCEPTED, request, actor=actor, now=now)
 
 
-def accept_all(cohort: Cohort, *, actor: Actor, now: datetime) -> int:
-    """Accept all figures of a cohort that wait for it, but those of people's own companies."""
+def is_answered_since(request: FigureRequest, moment: datetime | None) -> bool:
+    """Tell whether the last answer came after a moment."""
+    return bool(moment and request.answered_at and request.answered_at > moment)
+
+
+def accept_all(
+    cohort: Cohort, *, shown_at: datetime | None = None, actor: Actor, now: datetime
+) -> int:
+    """Accept the figures of a cohort that waited when it was shown, but not one's own company's."""
     unread = (
         select(FigureRequest)
         .join(FigureRequest.participation)
@@ -137,9 +151,10 @@ def accept_all(cohort: Cohort, *, actor: Actor, now: datetime) -> int:
         .where(actor.is_outside(FigureRequest.organisation_id))
         .order_by(FigureRequest.id)
     )
-    requests = db.session.scalars(unread.limit(MOST_AT_ONCE)).all()
+    waiting = db.session.scalars(unread.limit(MOST_AT_ONCE))
+    requests = [each for each in waiting if not is_answered_since(each, shown_at)]
     for request in requests:
-        accept(request, actor=actor, now=now)
+        accept(request, shown_at=shown_at, actor=actor, now=now)
     return len(requests)
 
 

@@ -17,6 +17,7 @@ from portal.programmes.forms.figures import (
     HandOverForm,
     QuestionForm,
     WaiveFiguresForm,
+    read_shown_at,
 )
 from portal.programmes.presentation.figures import write_source
 from portal.programmes.queries import figure_requests as queries
@@ -115,8 +116,11 @@ def figure_request(sheet: FigureSheet) -> ResponseReturnValue:
 @allows(policy.checks_figures, on=queries.request_to_move)
 def move_figures(moved: queries.RequestMove) -> ResponseReturnValue:
     """Accept what a company told, or ask it again."""
-    action = service.accept if moved.move == "accept" else service.ask_company
-    action(moved.request, actor=current_actor(), now=request_time())
+    actor, now = current_actor(), request_time()
+    if moved.move == "accept":
+        service.accept(moved.request, shown_at=read_shown_at(), actor=actor, now=now)
+    else:
+        service.ask_company(moved.request, actor=actor, now=now)
     flash(_("Saved."))
     return redirect(url_for(".figure_request", id=moved.request.id))
 

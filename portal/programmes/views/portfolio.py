@@ -21,6 +21,7 @@ from portal.models import (
 from portal.platform import cluster
 from portal.platform.language import says
 from portal.programmes import policy
+from portal.programmes.forms.figures import read_shown_at
 from portal.programmes.presentation.figures import describe_change, describe_missing, name_time
 from portal.programmes.queries import portfolio as queries
 from portal.programmes.queries import programmes as programme_queries
@@ -85,7 +86,8 @@ def portfolio_page(scope: Scope, *, export: str) -> ResponseReturnValue:
 @allows(policy.runs, on=programme_queries.cohort)
 def accept_all_figures(cohort: Cohort) -> ResponseReturnValue:
     """Accept everything that the companies of a cohort told."""
-    number = figure_answers.accept_all(cohort, actor=current_actor(), now=request_time())
+    actor, now = current_actor(), request_time()
+    number = figure_answers.accept_all(cohort, shown_at=read_shown_at(), actor=actor, now=now)
     flash(_("Accepted: %(number)s.", number=number))
     return redirect(url_for(".cohort_figures", id=cohort.id))
 

@@ -1,0 +1,48 @@
+"""Staff accept the figures that their page showed, not those that came while it was open."""
+
+from datetime import timedelta
+
+import pytest
+
+from portal.models import FigureRequestState
+from tests.feature.programmes.figures.conftest import FIRST
+from tests.support.browser import data_to_submit
+
+
+@pytest.fixture
+def changed_after(at, browser, figure_request, link, team):
+    """Open a page on 3 employees, and let the company say 4; return what its button sends."""
+
+    def open_page(endpoint, **values):
+        browser.fill("figures.answer", {"figure_employees": "3"}, token=link)
+        browser.sign_in(team)
+        button = data_to_submit(browser.get(endpoint, **values).select_one("form[action$=accept]"))
+        at(FIRST + timedelta(minutes=5))
+        browser.fill("figures.answer", {"figure_employees": "4"}, token=link, correct="1")
+        return button
+
+    return open_page
+
+
+def test_figures_that_were_changed_meanwhile_are_read_again(browser, figure_request, changed_after):
+    of = {"id": figure_request.id}
+    button = changed_after("programmes.figure_request", **of)
+    page = browser.send("programmes.move_figures", button, move="accept", expect=409, **of)
+    assert "changed its figures" in page.text
+    assert figure_request.state is FigureRequestState.ANSWERED
+    browser.press("programmes.figure_request", "Accept the figures", **of)
+    assert figure_request.state is FigureRequestState.ACCEPTED
+
+
+def test_accepting_all_leaves_what_came_meanwhile(browser, cohort, figure_request, changed_after):
+    button = changed_after("programmes.cohort_figures", id=cohort.id)
+    browser.send("programmes.accept_all_figures", button, id=cohort.id)
+    assert figure_request.state is FigureRequestState.ANSWERED
+    browser.press("programmes.cohort_figures", "Accept all that wait: 1", id=cohort.id)
+    assert figure_request.state is FigureRequestState.ACCEPTED
+
+
+@pytest.mark.parametrize("typed", ["", "soon", "0001-01-01T00:00+23:00", "9999-12-31"])
+def test_a_moment_that_no_page_wrote_is_no_error(browser, cohort, team, changed_after, typed):
+    changed_after("programmes.cohort_figures", id=cohort.id)
+    browser.send("programmes.accept_all_figures", {"shown_at": typed}, id=cohort.id, expect=302)
