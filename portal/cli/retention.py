@@ -6,8 +6,7 @@ from flask.cli import with_appcontext
 from portal.core import clock
 from portal.extensions import db
 from portal.members.privacy import retention_runs
-from portal.members.privacy.retention import rule as rule_retention
-from portal.members.privacy.retention import rules
+from portal.members.privacy.retention import batches, rules
 from portal.models import PORTAL, RetentionRun
 from portal.platform.database import transaction
 from portal.platform.language import translate
@@ -33,7 +32,7 @@ def retention(*, clear: bool, chosen: tuple[str, ...]) -> None:
         now = clock.now()
         for key in keys:
             rule = rules.BY_KEY[key]
-            click.echo(f"{rule_retention.count(rule, now=now):>8}  {key}: {translate(rule.label)}")
+            click.echo(f"{batches.count(rule, now=now):>8}  {key}: {translate(rule.label)}")
     click.echo("Nothing was cleared. To clear it, add --clear.")
 
 

@@ -7,7 +7,7 @@ from portal.core import clock
 from portal.extensions import db
 from portal.members.memberships.service import application_review, enquiries
 from portal.members.privacy import inactive_accounts
-from portal.members.privacy.retention.rule import clear_batch
+from portal.members.privacy.retention.batches import clear_batch
 from portal.members.privacy.retention.rules import BY_KEY
 from portal.models import MembershipApplication, MembershipEnquiry, Person, PersonState, Reminder
 from portal.platform.auth import sessions

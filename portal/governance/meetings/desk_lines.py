@@ -1,7 +1,7 @@
 """What waits about meetings and resolutions: to do, to read, to approve, to answer, to write."""
 
-from collections.abc import Callable
 from datetime import date, datetime, timedelta
+from functools import partial
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, String, case, cast, exists, extract, func, select
@@ -55,29 +55,35 @@ def init_app() -> None:
         DeskLineKind(key="follow_up", rows=follow_ups, line=follow_up),
         DeskLineKind(key="left_follow_up", rows=left_follow_ups, line=left_follow_up),
         DeskLineKind(key="meeting", rows=meetings_to_come, line=meeting_to_come),
-        DeskLineKind(key="meeting_now", rows=meetings_under_way, line=line(
+        DeskLineKind(key="meeting_now", rows=meetings_under_way, line=partial(
+            make_line,
             N_("Under way: %(title)s"), N_("Here are the agenda, the papers and the link."),
             "governance.meeting", over=True, waits=False,
         )),
         DeskLineKind(key="minutes", rows=minutes_to_approve, line=minutes_that_wait),
-        DeskLineKind(key="written", rows=proposals_to_answer, line=line(
+        DeskLineKind(key="written", rows=proposals_to_answer, line=partial(
+            make_line,
             N_("Answer in writing: %(title)s"), N_("Your vote is asked for."),
             "governance.procedure",
         )),
-        DeskLineKind(key="uncounted", rows=proposals_to_count, line=line(
+        DeskLineKind(key="uncounted", rows=proposals_to_count, line=partial(
+            make_line,
             N_("Count the answers: %(title)s"),
             N_("Another resolution took the place of the one that it was to replace."),
             "governance.procedure", over=True,
         )),
-        DeskLineKind(key="unwritten", rows=meetings_without_minutes, line=line(
+        DeskLineKind(key="unwritten", rows=meetings_without_minutes, line=partial(
+            make_line,
             N_("Write the minutes: %(title)s"), N_("Say who came, and what was said."),
             "governance.meeting", over=True,
         )),
-        DeskLineKind(key="correction", rows=minutes_to_correct, line=line(
+        DeskLineKind(key="correction", rows=minutes_to_correct, line=partial(
+            make_line,
             N_("Correct the minutes: %(title)s"), N_("Somebody who was there asks for it."),
             "governance.minutes", over=True,
         )),
-        DeskLineKind(key="silence", rows=minutes_to_finalise, line=line(
+        DeskLineKind(key="silence", rows=minutes_to_finalise, line=partial(
+            make_line,
             N_("Close the approval: %(title)s"),
             N_("Everybody had a week to read the minutes. Silence is consent."),
             "governance.minutes", over=True,
@@ -85,11 +91,11 @@ def init_app() -> None:
     )  # fmt: skip
 
 
-def line(
-    title: str, why: str, endpoint: str, *, over: bool = False, waits: bool = True
-) -> Callable[[DeskRow], Line]:
-    """Return a function that makes a desk line of a row; with `over`, its moment is past."""
-    return lambda row: Line(
+def make_line(
+    title: str, why: str, endpoint: str, row: DeskRow, *, over: bool = False, waits: bool = True
+) -> Line:
+    """Make a desk line of a row; with `over`, its moment is past."""
+    return Line(
         title=Sentence(title, {"title": row.text}),
         why=Sentence(why),
         endpoint=endpoint,
@@ -183,7 +189,7 @@ def meeting_to_come(row: DeskRow) -> Line:
     """Point to a meeting, and ask those who have not answered whether they come."""
     read = N_("You have said whether you come. Here are the agenda and the papers.")
     why = read if row.number else N_("Read the papers, and say whether you come.")
-    return line(N_("Meeting: %(title)s"), why, "governance.meeting", waits=False)(row)
+    return make_line(N_("Meeting: %(title)s"), why, "governance.meeting", row, waits=False)
 
 
 def meetings_under_way(*, actor: Actor, now: datetime) -> DeskQuery | None:
@@ -234,7 +240,9 @@ def minutes_to_approve(*, actor: Actor, now: datetime) -> DeskQuery | None:
 def minutes_that_wait(row: DeskRow) -> Line:
     """Point to minutes that wait to be approved."""
     why = N_("You were there.") if row.number else N_("Your organisation was there.")
-    return line(N_("Approve the minutes: %(title)s"), why, "governance.minutes", over=True)(row)
+    return make_line(
+        N_("Approve the minutes: %(title)s"), why, "governance.minutes", row, over=True
+    )
 
 
 def proposals_to_answer(*, actor: Actor, now: datetime) -> DeskQuery | None:

@@ -9,7 +9,7 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts.policy import administrator
 from portal.members.privacy.audit_actions import PrivacyAction
-from portal.members.privacy.retention.rule import clear_batch, count
+from portal.members.privacy.retention.batches import clear_batch, count
 from portal.members.privacy.retention.rules import BY_KEY, NIGHTLY, RULES
 from portal.members.privacy.workflow import CLEARING
 from portal.models import PORTAL, Actor, RetentionRun, RunState

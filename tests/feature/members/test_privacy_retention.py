@@ -8,7 +8,7 @@ from sqlalchemy import func, select
 
 from portal.core import clock
 from portal.members.privacy import retention_runs
-from portal.members.privacy.retention import rule as rule_retention
+from portal.members.privacy.retention import batches
 from portal.members.privacy.retention import rules as rules_retention
 from portal.models import (
     ContactNote,
@@ -90,7 +90,7 @@ def test_every_rule_is_known_and_only_the_harmless_run_at_night():
 @pytest.mark.both_databases
 def test_every_rule_can_lock_what_it_lists(app):
     with app.app_context(), transaction():
-        cleared = [rule_retention.clear_batch(each, now=ago(0)) for each in rules_retention.RULES]
+        cleared = [batches.clear_batch(each, now=ago(0)) for each in rules_retention.RULES]
     assert cleared == [0] * len(RULES)
 
 
@@ -187,7 +187,7 @@ def test_nothing_is_cleared_before_somebody_says_so(app, admin, session, make):
 def test_a_clearing_that_was_cut_short_goes_on_where_it_stopped(
     app, admin, session, make, monkeypatch
 ):
-    monkeypatch.setattr(rule_retention, "BATCH", 2)
+    monkeypatch.setattr(batches, "BATCH", 2)
     for _ in range(5):
         make.LoginSession(ended_at=ago(100), end_reason="ended")
     session.commit()
@@ -230,7 +230,7 @@ def test_who_is_cleared_after_a_long_silence_is_not_told_that_they_asked(
     clear(app, admin, session, "dormant")
     at(clock.now() + timedelta(days=61))
     with app.app_context(), transaction():
-        rule_retention.clear_batch(rules_retention.BY_KEY["dormant_unanswered"], now=clock.now())
+        batches.clear_batch(rules_retention.BY_KEY["dormant_unanswered"], now=clock.now())
     [farewell] = letters("silent@example.org")
     assert "you asked us" not in farewell.text
     assert "more than two years" in farewell.text

@@ -6,7 +6,7 @@ from datetime import UTC, date, datetime
 import pytest
 from sqlalchemy import select
 
-from portal.members.privacy.retention import rule
+from portal.members.privacy.retention import batches
 from portal.members.privacy.retention.rules import BY_KEY
 from portal.models import Cluster
 from portal.platform.database import transaction
@@ -78,7 +78,7 @@ def test_totals_are_told_and_left_out_as_before_once_lists_are_cleared(
     assert (jobs_in(browser, spring), jobs_in(browser, later)) == ([6, 9], told)
     session.commit()
     with app.app_context(), transaction():
-        assert rule.clear_batch(BY_KEY["report_lists"], now=TEN_YEARS_LATER)
+        assert batches.clear_batch(BY_KEY["report_lists"], now=TEN_YEARS_LATER)
     assert (jobs_in(browser, spring), jobs_in(browser, later)) == ([6, 9], told)
 
 
@@ -103,7 +103,7 @@ def test_a_company_leaves_the_lists_of_figures_when_its_start_is_cleared(
     assert "[7700, 8000]" in json.dumps(report.content)
     session.commit()
     with app.app_context(), transaction():
-        assert rule.clear_batch(BY_KEY["figures"], now=TEN_YEARS_LATER) == 1
+        assert batches.clear_batch(BY_KEY["figures"], now=TEN_YEARS_LATER) == 1
     page = browser.get("programmes.funder_report", id=report.id)
     figures = page.select_one("[aria-labelledby=figures]")
     assert [row.select("td")[2].text for row in figures.select("tbody tr")] == ["2"] * 3

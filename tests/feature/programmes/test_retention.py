@@ -7,7 +7,7 @@ from sqlalchemy import func, select
 
 from portal.core import clock
 from portal.core.dates import months_after
-from portal.members.privacy.retention import rule
+from portal.members.privacy.retention import batches
 from portal.members.privacy.retention.rules import BY_KEY
 from portal.models import (
     Answer,
@@ -53,7 +53,7 @@ def clear(app, *, later=AFTER_A_YEAR):
     now = clock.now() + later
     with app.app_context():
         with transaction():
-            done = rule.clear_batch(BY_KEY["programme_applications"], now=now)
+            done = batches.clear_batch(BY_KEY["programme_applications"], now=now)
         while jobs.run_one():
             pass
     return done

@@ -10,6 +10,15 @@ from portal.core.wording import N_
 from portal.extensions import db
 from portal.members.imports import service
 from portal.members.privacy import data_exports, inactive_accounts
+from portal.members.privacy.retention.batches import (
+    NOT_NEEDED,
+    Rule,
+    due_selector,
+    empty,
+    expiring_rows,
+    older_than,
+    remove,
+)
 from portal.members.privacy.retention.guests import (
     forget_guests,
     forget_unconfirmed,
@@ -23,15 +32,6 @@ from portal.members.privacy.retention.programme_results import (
     HAS_LISTS,
     clear_lists,
     remove_figures,
-)
-from portal.members.privacy.retention.rule import (
-    NOT_NEEDED,
-    Rule,
-    due_selector,
-    empty,
-    expiring_rows,
-    older_than,
-    remove,
 )
 from portal.models import (
     AddressClaim,

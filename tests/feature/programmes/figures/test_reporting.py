@@ -6,7 +6,7 @@ from datetime import UTC, date, datetime
 import pytest
 from sqlalchemy import select
 
-from portal.members.privacy.retention import rule
+from portal.members.privacy.retention import batches
 from portal.members.privacy.retention.rules import BY_KEY
 from portal.models import (
     Application,
@@ -318,7 +318,9 @@ def test_applicants_who_were_turned_down_are_asked_yearly_also_once_they_are_cle
     at(datetime(2027, 3, 5, 9, tzinfo=UTC))
     with app.app_context(), transaction():
         assert (
-            rule.clear_batch(BY_KEY["programme_applications"], now=datetime(2027, 3, 5, tzinfo=UTC))
+            batches.clear_batch(
+                BY_KEY["programme_applications"], now=datetime(2027, 3, 5, tzinfo=UTC)
+            )
             == 2
         )
     run_jobs()
