@@ -308,3 +308,11 @@ def test_the_letter_speaks_norwegian(browser, session, actions):
         "Bekreft at du kommer på «Åpen kveld»",
         "Du har fått plass på «Åpen kveld»",
     ]
+
+
+def test_the_link_shows_the_price_of_the_day_of_registering(browser, session, actions, ticket):
+    ask(browser)
+    path = link(session)
+    press(browser, path, "confirm")
+    ticket.price_ore, ticket.vat_code = 450_000, "standard"
+    assert "Guest · Free" in browser.open("GET", path).main.text
