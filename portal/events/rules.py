@@ -239,7 +239,7 @@ def too_old(pending: UnconfirmedRegistration, *, now: datetime) -> Sentence | No
     if now >= pending.expires_at:
         return Sentence(N_("This link is too old. Register again, and we send you a new one."))
     ticket = pending.ticket
-    if not (pending.event.open_to_all and ticket.on_sale and not ticket.members_only):
+    if not (pending.event.open_to_all and ticket.on_sale and for_anybody(ticket)):
         return Sentence(N_("This ticket is not given out any more. See what there is now."))
     return None
 

@@ -316,3 +316,11 @@ def test_the_link_shows_the_price_of_the_day_of_registering(browser, session, ac
     press(browser, path, "confirm")
     ticket.price_ore, ticket.vat_code = 450_000, "standard"
     assert "Guest · Free" in browser.open("GET", path).main.text
+
+
+def test_a_link_promises_no_place_once_its_ticket_has_a_price(browser, session, actions, ticket):
+    ask(browser)
+    ticket.price_ore, ticket.vat_code = 450_000, "standard"
+    page = browser.open("GET", link(session))
+    assert "This ticket is not given out any more." in page.main.text
+    assert not page.select("main form")
