@@ -6,6 +6,7 @@ from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import select
+from uuid_utils.compat import uuid7
 
 from portal.core.addresses import email_address
 from portal.core.errors import Mistake, NotAllowed, Refused
@@ -30,6 +31,7 @@ from portal.models import (
     Event,
     FormerDelegate,
     PersonState,
+    Registration,
     TicketType,
 )
 from portal.platform import mail
@@ -306,7 +308,26 @@ def save_reference(delegate: Delegate, ticket: TicketType, reference: str) -> No
     reference = reference.strip() or registration.purchase_reference
     if ticket.needs_purchase_reference:
         registrations.require_reference(reference)
-    registration.purchase_reference = reference
+    others_pay = any(each.price_ore for each in registration.delegates if each is not delegate)
+    if others_pay and reference != registration.purchase_reference:
+        delegate.registration = copy_registration(registration)  # their invoice keeps its reference
+    delegate.registration.purchase_reference = reference
+
+
+def copy_registration(registration: Registration) -> Registration:
+    """Return a registration made by the same person at the same time, with nobody in it yet."""
+    copy = Registration(
+        event_id=registration.event_id,
+        organisation=registration.organisation,
+        registered_by=registration.registered_by,
+        created_at=registration.created_at,
+        client_token=f"copied:{uuid7()}",
+        note=registration.note,
+        language=registration.language,
+    )
+    db.session.add(copy)
+    db.session.flush()
+    return copy
 
 
 def reinstate(

@@ -181,3 +181,23 @@ def test_who_is_registered_again_is_written_to_in_the_language_of_before(
     actions(delegates.reinstate, ola, by=staff)
     first, _cancelled, again = actions.letters_to(ola.email)
     assert again == first
+
+
+def test_a_reference_for_a_new_ticket_is_not_put_on_the_invoice_of_colleagues(
+    actions, make, event, company, coordinator
+):
+    stand, dear = (make.ticket(event, 3, price_ore=ore, vat_code="zero") for ore in (100, 900))
+    ola, liv = actions.register(
+        stand, "Ola Vik", "Liv Dal", by=coordinator, organisation=company,
+        purchase_reference="PO 1", note="No nuts",
+    )  # fmt: skip
+    actions(delegates.change_ticket, ola, dear.id, by=coordinator, purchase_reference="PO 2")
+    his, hers = ola.registration, liv.registration
+    assert (his.purchase_reference, hers.purchase_reference) == ("PO 2", "PO 1")
+    for name in ("organisation_id", "registered_by_id", "created_at", "note", "language"):
+        assert getattr(his, name) == getattr(hers, name)
+    for ticket, reference in ((stand, "PO 3"), (dear, "")):
+        actions(
+            delegates.change_ticket, ola, ticket.id, by=coordinator, purchase_reference=reference
+        )
+        assert (ola.registration, his.purchase_reference) == (his, "PO 3")
