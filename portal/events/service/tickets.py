@@ -20,6 +20,7 @@ from portal.extensions import db
 from portal.models import (
     Actor,
     Delegate,
+    DelegateHistory,
     Event,
     EventState,
     Quota,
@@ -241,7 +242,11 @@ def is_needed(quota: Quota) -> bool:
 
 def was_given_out(ticket: TicketType) -> bool:
     """Tell whether anybody has, or ever had, a kind of ticket."""
-    return bool(db.session.scalar(select(exists().where(Delegate.ticket_id == ticket.id))))
+    has = exists().where(Delegate.ticket_id == ticket.id)
+    had = exists().where(
+        DelegateHistory.event_id == ticket.event_id, DelegateHistory.ticket_id == ticket.id
+    )
+    return bool(db.session.scalar(select(has | had)))
 
 
 def lock_for_editing(event: Event, *, actor: Actor, now: datetime) -> None:

@@ -330,3 +330,17 @@ def test_whoever_registered_them_reads_it_too_once(
     for letter in letters.values():
         assert "<strong>your pass</strong>" in letter.html
         assert letter.written_by_id == staff.id
+
+
+@pytest.mark.both_databases
+def test_a_ticket_that_was_changed_for_another_was_given_out(
+    actions, make, event, ticket, company, coordinator, staff
+):
+    other = make.ticket(event, 2)
+    [ola] = actions.register(ticket, "Ola Vik", by=coordinator, organisation=company)
+    actions(delegates.change_ticket, ola, other.id, by=coordinator)
+    with pytest.raises(Refused, match="off sale"):
+        actions(tickets.remove_ticket, ticket, by=staff)
+    elsewhere = TicketTerms(name_en="Stand", name_nb="Stand", quota_ids=(other.quotas[0].id,))
+    with pytest.raises(Mistake, match="Make another one"):
+        actions(tickets.edit_ticket, ticket, elsewhere, version=ticket.version, by=staff)
