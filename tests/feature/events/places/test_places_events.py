@@ -344,3 +344,14 @@ def test_a_ticket_that_was_changed_for_another_was_given_out(
     elsewhere = TicketTerms(name_en="Stand", name_nb="Stand", quota_ids=(other.quotas[0].id,))
     with pytest.raises(Mistake, match="Make another one"):
         actions(tickets.edit_ticket, ticket, elsewhere, version=ticket.version, by=staff)
+
+
+def test_calendars_learn_of_dates_that_changed_while_it_was_unpublished(
+    actions, event, ticket, staff
+):
+    known = event.sequence
+    actions(service.unpublish_event, event, by=staff)
+    later = terms(event, starts_at=event.starts_at + timedelta(days=1))
+    actions(service.edit_event, event, later, version=event.version, by=staff)
+    actions(service.publish_event, event, by=staff)
+    assert event.sequence > known
