@@ -298,10 +298,12 @@ def move_deadline(until: datetime, event: Event, to: Relocation, *, now: datetim
     """Return a deadline moved by as many days as its event.
 
     One that would be past by that stays as it is, or is when the event begins if that is earlier.
+    One that was before the event stays before it, whatever its new hour or zone.
     """
     by = day_of(to.starts_at, to.zone) - day_of(event.starts_at, event.zone)
     moved = shift(until, by, zone=event.zone)
-    return min(until, to.starts_at) if moved <= now < until else min(moved, to.ends_at)
+    latest = to.starts_at if until <= event.starts_at else to.ends_at
+    return min(until, to.starts_at) if moved <= now < until else min(moved, latest)
 
 
 def cancel_event(

@@ -355,3 +355,16 @@ def test_calendars_learn_of_dates_that_changed_while_it_was_unpublished(
     actions(service.edit_event, event, later, version=event.version, by=staff)
     actions(service.publish_event, event, by=staff)
     assert event.sequence > known
+
+
+@pytest.mark.parametrize(
+    ("hours", "where"), [(5, {}), (8, {"zone": "Asia/Tokyo", "place": "Tokyo", "country": "JP"})]
+)
+def test_a_deadline_before_an_event_stays_before_it(actions, event, staff, session, hours, where):
+    event.starts_at = event.starts_at.replace(hour=13)
+    event.registration_closes_at = event.offers_end_at = event.starts_at
+    session.commit()
+    starts = event.starts_at - timedelta(hours=hours)
+    to = moved(event, starts_at=starts, **where)
+    actions(service.move_event, event, to, reason="Hall", version=event.version, by=staff)
+    assert (event.registration_closes_at, event.offers_end_at) == (starts, starts)
