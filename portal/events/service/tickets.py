@@ -21,6 +21,7 @@ from portal.models import (
     Actor,
     Delegate,
     DelegateHistory,
+    DelegateState,
     Event,
     EventState,
     Quota,
@@ -43,6 +44,9 @@ NO_PRICE = Sentence(N_("Only a ticket with a price asks for a purchase reference
 TOO_FEW = Sentence(N_("More places are held than that. Choose a higher number."))
 NO_BASIS = Sentence(N_("Choose the legal basis on which this is aid."))
 HAS_AID = Sentence(N_("Companies got aid with this ticket. Make another one without."))
+AID_AWAITED = Sentence(
+    N_("Companies wait for a place with this ticket. Make another one for other aid.")
+)
 LAST = Sentence(N_("A published event keeps at least one ticket."))
 
 
@@ -192,8 +196,7 @@ def edit_ticket(
         if was_given_out(ticket):
             raise Mistake("quota_ids", FIXED)
         ticket.quotas = quotas
-    if ticket.aid_ore and not terms.aid_ore and was_given_out(ticket):
-        raise Mistake("aid_ore", HAS_AID)
+    check_aid(ticket, terms)
     for name, value in terms.columns().items():
         setattr(ticket, name, value)
     record_change(EventAction.TICKET_EDITED, event, part=terms, actor=actor, now=now)
@@ -267,6 +270,26 @@ def check_price(terms: TicketTerms) -> None:
         raise Mistake("aid_basis", NO_BASIS)
     if not terms.quota_ids:
         raise Mistake("quota_ids", NO_QUOTA)
+
+
+def check_aid(ticket: TicketType, terms: TicketTerms) -> None:
+    """Require that aid stays what companies asked for: it is granted as the ticket says then."""
+    if ticket.aid_ore and not terms.aid_ore and was_given_out(ticket):
+        raise Mistake("aid_ore", HAS_AID)
+    changed = (ticket.aid_ore, ticket.aid_scheme_id) != (terms.aid_ore, terms.aid_scheme_id)
+    if changed and is_awaited(ticket):
+        raise Mistake("aid_ore", AID_AWAITED)
+
+
+def is_awaited(ticket: TicketType) -> bool:
+    """Tell whether a company has asked for a place with a ticket, and may still get it."""
+    undecided = (DelegateState.REQUESTED, DelegateState.WAITLISTED, DelegateState.OFFERED)
+    awaited = exists().where(
+        Delegate.ticket_id == ticket.id,
+        Delegate.state.in_(undecided),
+        Delegate.organisation_id.is_not(None),
+    )
+    return bool(db.session.scalar(select(awaited)))
 
 
 def chosen_quotas(event: Event, ids: tuple[UUID, ...]) -> list[Quota]:

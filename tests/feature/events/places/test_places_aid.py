@@ -4,8 +4,9 @@ import pytest
 from sqlalchemy import func, select
 
 from portal.core import clock
-from portal.core.errors import Refused
-from portal.events.service import delegates
+from portal.core.errors import Mistake, Refused
+from portal.events.service import delegates, tickets
+from portal.events.service.tickets import TicketTerms
 from portal.models import AidEntry, AidHold, AidKind, ExchangeRate
 
 
@@ -88,3 +89,40 @@ def test_a_place_is_offered_though_its_aid_does_not_fit_yet(
     assert session.scalar(select(AidHold.cents)) is None
     with pytest.raises(Refused, match="has room for"):
         actions(delegates.accept, liv, by=coordinator)
+
+
+def edit(actions, ticket, by, **more):
+    kept = {"aid_ore": ticket.aid_ore, "aid_scheme_id": ticket.aid_scheme_id}
+    quota_ids = tuple(quota.id for quota in ticket.quotas)
+    terms = TicketTerms(name_en="Stand", name_nb="Stand", quota_ids=quota_ids, **(kept | more))
+    actions(tickets.edit_ticket, ticket, terms, version=ticket.version, by=by)
+
+
+def test_an_offered_place_is_granted_with_the_aid_that_was_held(
+    actions, make, session, event, scheme, known, company, coordinator, staff
+):
+    stand = make.ticket(event, 1, aid_ore=20_000_00, aid_scheme=scheme)
+    first = make.delegate(stand)
+    [liv] = actions.register(stand, "Liv Dal", by=coordinator, organisation=company)
+    actions(delegates.cancel, first, reason="He is ill.", by=staff)
+    for other in ({"aid_ore": 40_000_00}, {"aid_scheme_id": make.AidScheme(key="other").id}):
+        with pytest.raises(Mistake, match="Companies wait"):
+            edit(actions, stand, staff, **other)
+    edit(actions, stand, staff, on_sale=False)
+    actions(delegates.accept, liv, by=coordinator)
+    edit(actions, stand, staff, aid_ore=40_000_00)
+    assert granted(session, company) == 2_000_00
+
+
+@pytest.mark.parametrize("state", ["requested", "waitlisted"])
+def test_a_ticket_does_not_become_aid_to_who_declared_nothing(
+    actions, make, event, scheme, staff, state
+):
+    plain = make.ticket(event, 0)
+    make.guest(plain, state)
+    waiter = make.delegate(plain, state)
+    aid = {"aid_ore": 20_000_00, "aid_scheme_id": scheme.id}
+    with pytest.raises(Mistake, match="Companies wait"):
+        edit(actions, plain, staff, **aid)
+    actions(delegates.withdraw, waiter, by=staff)
+    edit(actions, plain, staff, **aid)
