@@ -6,7 +6,7 @@ from datetime import datetime
 from enum import StrEnum
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, func, or_, select
+from sqlalchemy import ColumnElement, Select, func, or_, select
 
 from portal.extensions import db
 from portal.models import (
@@ -77,7 +77,7 @@ def withheld_tickets(
     return for_members
 
 
-def is_of(ids: Collection[UUID]) -> ColumnElement[bool]:
+def is_of(ids: Collection[UUID] | Select[UUID | None]) -> ColumnElement[bool]:
     """Return the condition for the delegates of some organisations.
 
     Those of an organisation that was merged into one of them, and could not move, count too.
@@ -101,12 +101,13 @@ def with_maximum(event: Event, ids: Collection[UUID]) -> set[UUID]:
 
 
 def active_by_ticket(event_id: UUID, organisation_id: UUID) -> Counter[UUID]:
-    """Count an organisation's active delegates at an event by ticket."""
+    """Count an organisation's active delegates at an event by ticket; after a merge, of both."""
+    survivor = select(COUNTS_FOR).where(Organisation.id == organisation_id).correlate(None)
     query = (
         select(Delegate.ticket_id, func.count())
         .where(
             Delegate.event_id == event_id,
-            is_of([organisation_id]),
+            is_of(survivor),
             Delegate.state.in_(ACTIVE_STATES),
         )
         .group_by(Delegate.ticket_id)

@@ -201,3 +201,17 @@ def test_a_reference_for_a_new_ticket_is_not_put_on_the_invoice_of_colleagues(
             delegates.change_ticket, ola, ticket.id, by=coordinator, purchase_reference=reference
         )
         assert (ola.registration, his.purchase_reference) == (his, "PO 3")
+
+
+def test_places_that_stayed_behind_in_a_merge_count_with_those_of_the_survivor(
+    actions, make, event, company, staff
+):
+    stand, plain = make.ticket(event, 9, max_per_organisation=1), make.ticket(event, 9)
+    merged = make.Organisation(merged_into_id=company.id)
+    make.delegate(stand, organisation=company)
+    ended = make.delegate(stand, "cancelled", organisation=merged)
+    visitor = make.delegate(plain, organisation=merged)
+    with pytest.raises(Mistake, match="at most"):
+        actions(delegates.reinstate, ended, by=staff)
+    with pytest.raises(Mistake, match="at most"):
+        actions(delegates.change_ticket, visitor, stand.id, by=staff)
