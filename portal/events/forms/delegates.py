@@ -22,6 +22,7 @@ from portal.events.forms.fields import (
     NO_ADDRESS,
     NO_NAME,
     OFF,
+    PricesShown,
     colleague_choices,
     email_field,
     ticket_choices,
@@ -137,6 +138,7 @@ class ChangeTicketForm(Form):
         validators=[LINE],
     )
     declares = BooleanField(ALL_LISTED)
+    prices = PricesShown()
     aided: Collection[str] = ()
 
     @classmethod
@@ -150,6 +152,7 @@ class ChangeTicketForm(Form):
             for ticket in withheld_tickets(event, others, id, now=now):
                 del others[ticket]
         form.ticket_id.choices = ticket_choices(others, every=every)
+        form.prices.tickets = tuple(others)
         if not any(ticket.price_ore for ticket in others):
             del form.purchase_reference
         aided = [ticket for ticket in others if ticket.aid_ore and delegate.organisation_id]
@@ -161,8 +164,11 @@ class ChangeTicketForm(Form):
         return form
 
     def read(self) -> None:
-        """Ask the company to declare other aid before it gets a place that is aid."""
+        """Require that the price was shown, and that other aid is declared where a place is aid."""
         super().read()
+        if outdated := self.prices.why_outdated(self.ticket_id.data):
+            self.ticket_id.errors = [language.say(outdated)]
+            self.accepted = False
         if self.ticket_id.data in self.aided and not self.declares.data:
             self.declares.errors = [LIST_FIRST]
             self.accepted = False

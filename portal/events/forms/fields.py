@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from flask_babel import lazy_gettext as _
-from wtforms import EmailField
+from wtforms import EmailField, HiddenField
 from wtforms.fields import SelectChoice
 from wtforms.validators import Email, Length
 
@@ -15,7 +15,7 @@ from portal.events.queries.registrations import Colleague
 from portal.events.queries.tickets import Availability
 from portal.models import TicketType
 from portal.platform import language
-from portal.web.forms.fields import Label, Validator
+from portal.web.forms.fields import DisplayValue, Label, Validator
 
 LINE = Length(max=120, message=_("Write at most 120 characters."))
 ADDRESS = Email(_("Write a whole e-mail address, such as name@example.org."), allow_smtputf8=False)
@@ -25,6 +25,29 @@ OFF = {"autocomplete": "off"}
 NO_NAME = Sentence(N_("Write the name."))
 NO_ADDRESS = Sentence(N_("Write the e-mail address."))
 NO_TICKET = Sentence(N_("Choose a ticket."))
+NEW_PRICE = N_("The price has changed since you opened this page. Now: %(price)s.")
+
+
+class PricesShown(DisplayValue, HiddenField):  # type: ignore[misc]  # WTForms has no type hints
+    """What tickets cost when the page was opened: nobody takes one at a price they did not see."""
+
+    tickets: Sequence[TicketType] = ()
+
+    def display_value(self) -> str:
+        """Note the prices that are on the screen now."""
+        return " ".join(map(price_key, self.tickets))
+
+    def why_outdated(self, ticket_id: str) -> Sentence | None:
+        """Say that the chosen ticket has another price than the page showed."""
+        ticket = next((each for each in self.tickets if str(each.id) == ticket_id), None)
+        if ticket and self.data and price_key(ticket) not in self.data.split():
+            return Sentence(NEW_PRICE, {"price": price(ticket)})
+        return None
+
+
+def price_key(ticket: TicketType) -> str:
+    """Return a ticket with its price as one word."""
+    return f"{ticket.id.hex}:{ticket.price_ore or ''}:{ticket.vat_code or ''}"
 
 
 def email_field(label: Label, *validators: Validator, **more: Any) -> EmailField:

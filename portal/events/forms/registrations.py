@@ -28,6 +28,7 @@ from portal.events.forms.fields import (
     NO_NAME,
     NO_TICKET,
     OFF,
+    PricesShown,
     colleague_choices,
     email_field,
     ticket_choices,
@@ -64,6 +65,7 @@ class PeopleForm(Form):
         ]
     )
     rows = HiddenField()
+    prices = PricesShown()
     purchase_reference = Trimmed(
         _("Purchase reference"),
         description=_("Stands on the invoice: an order number or whoever approved it."),
@@ -111,7 +113,7 @@ class PeopleForm(Form):
         if aided:
             form["declares"].description = name_aided(aided)
         form.number, form.rows.data, form.tickets = number, str(number), tuple(tickets)
-        form.withheld = withheld
+        form.withheld, form.prices.tickets = withheld, form.tickets
         form.colleagues = {str(each.id): each for each in people}
         form.filled = []
         form.reference_required = any(ticket.needs_purchase_reference for ticket in tickets)
@@ -170,6 +172,8 @@ class PeopleForm(Form):
             self.add_error(0, "who" if self.field(0, "who") is not None else "name", NOBODY)
         for row in self.filled:
             self.check(row)
+            if outdated := self.prices.why_outdated(self.answer(row, "ticket_id")):
+                self.add_error(row, "ticket_id", outdated)
         if self.brings_aid() and not self["declares"].data:
             self["declares"].errors = [self.undeclared]
             self.accepted = False

@@ -1,0 +1,51 @@
+"""A ticket is taken at the price that the form showed."""
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import Delegate
+from tests.feature.events.registering.conftest import row_fields
+from tests.support.browser import filled_in
+
+FORM = "main form[method=post]"
+CHANGED = "The price has changed since you opened this page."
+
+
+@pytest.fixture
+def stand(make, event):
+    return make.ticket(event, 3, price_ore=450_000, vat_code="exempt")
+
+
+@pytest.mark.parametrize(("name", "value"), [("price_ore", 900_000), ("vat_code", "standard")])
+def test_a_price_that_changed_is_shown_before_anybody_is_registered(
+    browser, session, boss, stand, name, value
+):
+    opened = filled_in(browser.get("events.register", slug="ibc").select_one(FORM))
+    setattr(stand, name, value)
+    anna = row_fields(0, "Anna", "anna@nordlys.no")
+    page = browser.send("events.register", opened | anna, expect=422, slug="ibc")
+    assert CHANGED in page.main.text
+    assert session.scalar(select(Delegate)) is None
+    browser.send("events.register", filled_in(page.select_one(FORM)), slug="ibc")
+    assert getattr(session.scalar(select(Delegate)), name) == value
+
+
+def test_nor_is_a_ticket_changed_for_one_that_became_dearer(
+    browser, make, boss, company, ticket, stand
+):
+    place = make.delegate(ticket, organisation=company)
+    opened = filled_in(browser.get("events.change_ticket", id=place.id).select_one(FORM))
+    stand.price_ore = 900_000
+    page = browser.send("events.change_ticket", opened, expect=422, id=place.id)
+    assert CHANGED in page.main.text
+    assert "NOK 9,000" in page.select_one("#ticket_id-error").text
+    assert place.ticket is ticket
+    browser.send("events.change_ticket", filled_in(page.select_one(FORM)), id=place.id)
+    assert place.price_ore == 900_000
+
+
+def test_the_price_of_a_ticket_that_was_not_chosen_holds_nobody_up(browser, boss, ticket, stand):
+    opened = filled_in(browser.get("events.register", slug="ibc").select_one(FORM))
+    stand.price_ore = 900_000
+    anna = row_fields(0, "Anna", "anna@nordlys.no", ticket_id=str(ticket.id))
+    browser.send("events.register", opened | anna, slug="ibc")
