@@ -90,29 +90,32 @@ def statement(spans: Sequence[Span], today: date) -> Any:
         and_(HelpRequest.state == HelpState.DELIVERED, within(HelpRequest.delivered_on, span))
         for span in spans
     ]
-    companies = select_yearly_counts("companies_at_fairs", Registration.organisation_id, came)
+    # What both had at one fair, or in one cohort, stays with an organisation that is merged away.
+    company = func.coalesce(Organisation.merged_into_id, Organisation.id)
     return union_all(
         select_yearly_counts("members", Organisation.id, [is_member(day) for day in days]),
-        select_yearly_counts("programmes", Participation.organisation_id, began)
+        select_yearly_counts("programmes", company, began)
+        .join_from(Participation, Participation.organisation)
         .join(Participation.cohort)
         .where(*has_begun()),
         select_yearly_counts("fairs", Event.id, took_place),
-        companies.join(Delegate, Delegate.registration_id == Registration.id).join(
-            Event, Event.id == Registration.event_id
-        ),
+        select_yearly_counts("companies_at_fairs", company, came)
+        .join_from(Registration, Registration.organisation)
+        .join(Delegate, Delegate.registration_id == Registration.id)
+        .join(Event, Event.id == Registration.event_id),
         select_yearly_counts("initiatives", Initiative.id, [is_under_way(span) for span in spans]),
         select_yearly_counts("help", HelpRequest.id, helped)
-        .join(HelpRequest.item)
+        .join_from(HelpRequest, HelpRequest.item)
         .where(CatalogueItem.initiative_id.is_not(None)),
     )
 
 
 def select_yearly_counts(
-    key: str, column: InstrumentedAttribute[UUID | None], conditions: Sequence[ColumnElement[bool]]
+    key: str, counted: SQLColumnExpression[UUID | None], conditions: Sequence[ColumnElement[bool]]
 ) -> Numbers:
     """Select how many different things there are of each year."""
-    numbers = (func.count(distinct(case((each, column)))) for each in conditions)
-    return select(literal(key), *numbers).select_from(column.class_)
+    numbers = (func.count(distinct(case((each, counted)))) for each in conditions)
+    return select(literal(key), *numbers)
 
 
 def is_member(day: date) -> ColumnElement[bool]:

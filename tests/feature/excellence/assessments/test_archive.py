@@ -93,3 +93,16 @@ def test_a_company_counts_from_its_cohorts_first_day_and_not_where_it_never_bega
     session.commit()
     with app.test_request_context():
         assert results_by_year(days(0).date()) == {"years": [2026], "rows": [["programmes", [1]]]}
+
+
+def test_two_organisations_that_were_merged_count_as_one_company(app, session, make):
+    kept = make.Organisation()
+    cohort, fair = make.Cohort(starts_on=days(-1).date()), make.Event(past=True)
+    ticket = make.ticket(fair, 9)
+    for company in (kept, make.Organisation(merged_into_id=kept.id)):
+        make.Participation(organisation=company, cohort=cohort, state="active")
+        make.delegate(ticket, organisation=company)
+    session.commit()
+    with app.test_request_context():
+        rows = dict(results_by_year(days(0).date())["rows"])
+    assert (rows["programmes"], rows["companies_at_fairs"]) == ([1], [1])
