@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import Row, or_, select
+from sqlalchemy import Row, func, or_, select
 from sqlalchemy.orm import joinedload, selectinload
 
 from portal.core.alphabet import organisation_key
@@ -13,7 +13,6 @@ from portal.core.errors import present
 from portal.extensions import db
 from portal.models import (
     Actor,
-    Affiliation,
     Article,
     ArticlePhase,
     ArticleRevision,
@@ -134,13 +133,17 @@ def version(article: Article, number: int) -> ArticleRevision:
 
 def version_of_proposer(article: Article) -> ArticleRevision:
     """Return what its proposer or a representative wrote last, whatever the editors made of it."""
-    by = ArticleRevision.by_id
-    colleagues = select(Affiliation.person_id).filter_by(organisation_id=article.proposed_for_id)
-    by_colleague = by.in_(colleagues) & by.not_in(select(StaffGrant.person_id))
-    theirs = select(ArticleRevision).where(
-        ArticleRevision.article_id == article.id, (by == article.author_id) | by_colleague
+    # Each edit of a proposal is one version, and editors write only after the last of them.
+    edits = select(func.count()).where(
+        AuditEvent.subject_type == Article.__tablename__,
+        AuditEvent.subject_id == article.id,
+        AuditEvent.action == NewsAction.PROPOSAL_EDITED.value,
     )
-    return present(db.session.scalar(theirs.order_by(ArticleRevision.number.desc()).limit(1)))
+    theirs = select(ArticleRevision).where(
+        ArticleRevision.article_id == article.id,
+        ArticleRevision.number == edits.scalar_subquery() + 1,
+    )
+    return present(db.session.scalar(theirs))
 
 
 def revision(id: UUID, number: int, *, actor: Actor) -> ArticleRevision:

@@ -231,3 +231,26 @@ def test_what_a_representative_changed_is_what_was_sent(ours, theirs, make, memb
     theirs.press("news.article", "Take it up", id=proposal.id)
     theirs.fill("news.edit_text", {"body": "Unpolished words."}, id=proposal.id)
     assert "In Rotterdam." in ours.get("news.proposal", id=proposal.id).text
+
+
+def test_what_was_sent_stays_whoever_joins_the_staff(ours, theirs, make, member, proposal):
+    chair = make.colleague(member, "representative")
+    ours.sign_in(chair)
+    ours.fill("news.edit_proposal", {"body": "In Rotterdam."}, id=proposal.id)
+    theirs.press("news.article", "Take it up", id=proposal.id)
+    make.StaffGrant(person=chair, role="events")
+    ours.sign_in(make.colleague(member))
+    assert "In Rotterdam." in ours.get("news.proposal", id=proposal.id).text
+
+
+def test_what_a_proposer_writes_as_an_editor_is_not_what_was_sent(
+    theirs, make, member, editor, session
+):
+    make.Affiliation(person=editor, organisation=member)
+    theirs.fill("news.propose", WORDS)
+    id = session.scalar(select(Article.id))
+    theirs.press("news.article", "Take it up", id=id)
+    theirs.fill("news.edit_text", {"body": "Unpolished words."}, id=id)
+    theirs.sign_in(make.colleague(member))
+    page = theirs.get("news.proposal", id=id).text
+    assert ("In Amsterdam." in page, "Unpolished words." in page) == (True, False)
