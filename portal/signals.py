@@ -10,6 +10,7 @@ from portal.governance.votes.service import deputies
 from portal.initiatives.service import initiatives
 from portal.members.memberships.service import benefits
 from portal.members.organisations.service import successions
+from portal.news.service import articles
 from portal.platform import signals
 from portal.programmes.service import (
     cohort_endings,
@@ -52,6 +53,7 @@ def init_app() -> None:
         signals.ORGANISATION_MERGED,
         cohort_endings.end_places_of_duplicate,
         withdrawal.end_applications_of_duplicate,
+        articles.note_merge,
     )
     hook_into(signals.REPORT_LISTS_EXPIRED, funder_reports.freeze_disclosure)
     hook_into(signals.SEAT_GIVEN, meetings.call_newcomer)

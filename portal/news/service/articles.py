@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
+from sqlalchemy import select, update
 from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, Refused
@@ -20,6 +21,7 @@ from portal.models import (
     Audience,
     Organisation,
     Tag,
+    article_organisation,
 )
 from portal.news import rules
 from portal.news.audit_actions import NewsAction
@@ -227,3 +229,13 @@ def note_change(article: Article, *, was_public: bool, now: datetime) -> None:
     """Record the time of a change to what the public sees, if there was one."""
     if was_public or rules.is_public(article, now=now):
         article.changed_at = now
+
+
+def note_merge(organisation_id: UUID, *, now: datetime) -> None:
+    """Mark the public stories of who took in an organisation as changed: its feed has grown."""
+    survivor = select(Organisation.merged_into_id).where(Organisation.id == organisation_id)
+    link = article_organisation.c
+    about = select(link.article_id).where(link.organisation_id.in_(survivor))
+    public = Article.is_out(now=now), Article.audience == Audience.PUBLIC
+    mark_changed = update(Article).where(Article.id.in_(about), *public).values(changed_at=now)
+    db.session.execute(mark_changed, execution_options={"synchronize_session": False})

@@ -6,9 +6,9 @@ from xml.etree import ElementTree
 
 import feedparser
 import pytest
-from sqlalchemy import update
+from sqlalchemy import select, update
 
-from portal.models import Affiliation, Audience
+from portal.models import Affiliation, Audience, MergeRecord
 from portal.platform import tokens
 from tests.factories.members import LONG_AGO
 
@@ -284,3 +284,21 @@ def test_a_new_secret_takes_the_place_of_the_old_and_is_shown_once(get, browser,
     assert get(atom.removeprefix("http://127.0.0.1:8000")).status_code == 200
     browser.press("news.own_feed", "End the private feed")
     assert get(atom.removeprefix("http://127.0.0.1:8000")).status_code == 404
+
+
+@pytest.mark.usefixtures("noon")
+def test_stories_that_a_merge_brings_reach_who_asks_by_date(get, at, browser, make, session, ferry):
+    film = make.Organisation()
+    make.story(title="A film", organisations=[film], published_at=NOON - timedelta(days=2))
+    first = get("/news/members/fjord-media/feed.json")
+    at(NOON + timedelta(hours=1))
+    browser.sign_in(make.staff("membership"))
+    answers = {"called": "fjord-media", "reason": "One took over the other.", "took_over": "y"}
+    browser.fill("members.merge_organisation", answers, slug=film.slug)
+    browser.sign_in(make.staff("membership"))
+    browser.send("members.approve_merge", id=session.scalar(select(MergeRecord.id)))
+    browser.sign_out()
+    since = first.headers["Last-Modified"]
+    again = get("/news/members/fjord-media/feed.json", If_Modified_Since=since)
+    assert again.status_code == 200
+    assert "A film" in again.text
