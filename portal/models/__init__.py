@@ -182,6 +182,7 @@ from portal.models.members.membership_changes import (
     TierRequestState as TierRequestState,
     TierRequestTakes as TierRequestTakes,
     VotesCounted as VotesCounted,
+    members_on as members_on,
     was_suspended as was_suspended,
 )
 from portal.models.members.benefits import (
@@ -239,7 +240,6 @@ from portal.models.members.membership import (
     MembershipEnquiry as MembershipEnquiry,
     MembershipPeriod as MembershipPeriod,
     MembershipTier as MembershipTier,
-    members_on as members_on,
 )
 from portal.models.members.merges import (
     MergeRecord as MergeRecord,

@@ -179,14 +179,6 @@ def counts_now(
     )
 
 
-def members_on(today: date, grace_since: date) -> Select[UUID]:
-    """Select the organisations that are members on a day, as the register counts them.
-
-    Whose period and days of grace are over has left, also where nobody entered a last day.
-    """
-    return select(Membership.organisation_id).where(*counts_now(today, grace_since))
-
-
 def is_latest(today: date) -> ColumnElement[bool]:
     """Return what is true of the latest period that began: who changed tier has the new one."""
     newer = exists().where(

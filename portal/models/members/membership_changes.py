@@ -23,7 +23,7 @@ from portal.core.vocabulary import Word
 from portal.core.wording import N_
 from portal.models.actor import Actor
 from portal.models.base import Base, Row, WithReason, append_only
-from portal.models.members.membership import Membership, MembershipTier
+from portal.models.members.membership import Membership, MembershipTier, counts_now
 from portal.models.members.people import Person
 from portal.models.members.words import StaffRole
 
@@ -128,6 +128,15 @@ def was_suspended(today: ColumnElement[date] | date) -> ColumnElement[bool]:
         FormerSuspension.from_on <= today,
         FormerSuspension.to_on > today,
     )
+
+
+def members_on(today: date, grace_since: date) -> Select[UUID]:
+    """Select the organisations that are members on a day, as the register counts them.
+
+    Whose period and days of grace are over has left, also where nobody entered a last day.
+    """
+    counts = (*counts_now(today, grace_since), ~was_suspended(today))
+    return select(Membership.organisation_id).where(*counts)
 
 
 class MembershipNotice(Base):

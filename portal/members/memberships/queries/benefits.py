@@ -21,6 +21,7 @@ from sqlalchemy.orm import aliased, joinedload, selectinload
 
 from portal.core.errors import present
 from portal.extensions import db
+from portal.members.memberships.queries.status_changes import former_suspensions
 from portal.members.memberships.rules import periods
 from portal.members.organisations.rules import memberships
 from portal.models import (
@@ -171,11 +172,8 @@ def promised_benefit(
     )
     whole = statement.options(selectinload(Membership.periods), joinedload(Membership.organisation))
     for membership in db.session.scalars(whole):
-        status = memberships.status(
-            membership, membership.periods, today=day, grace=cluster.grace()
-        )
         period = periods.period_on(membership.periods, day)
-        if period is None or status not in memberships.COUNTS:
+        if period is None or not counted_on(membership, day):
             continue
         brought = select(Benefit).where(
             Benefit.tier_id == period.tier_id, Benefit.key == key, is_promised(day)
@@ -183,6 +181,15 @@ def promised_benefit(
         if benefit := db.session.scalar(brought):
             return membership, benefit
     return None
+
+
+def counted_on(membership: Membership, day: date) -> bool:
+    """Tell whether a membership counted on a day, which may lie in an earlier suspension."""
+    former = former_suspensions([membership.id])
+    status = memberships.status(
+        membership, membership.periods, today=day, grace=cluster.grace(), former=former
+    )
+    return status in memberships.COUNTS
 
 
 def used_quantity(membership: Membership, benefit: Benefit, *, day: date) -> int:

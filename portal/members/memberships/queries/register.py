@@ -85,7 +85,10 @@ def statuses(show: str) -> tuple[str, ...]:
 def select_members(day: date, status_values: tuple[str, ...], code: str) -> AnySelect:
     """Select memberships that were there on a day: begun, or approved to begin later."""
     today, grace_since = day_literal(day), day_literal(day - cluster.grace())
-    status = status_on(today, grace_since)
+    status = status_on(today, grace_since, over_at=end_of_day(day))
+    is_cut_short = (Membership.ends_on > ShownPeriod.from_on) & (
+        Membership.ends_on < ShownPeriod.to_on
+    )
     rows = (
         select(
             Membership.id,
@@ -95,7 +98,7 @@ def select_members(day: date, status_values: tuple[str, ...], code: str) -> AnyS
             MembershipTier.name_en,
             MembershipTier.name_nb,
             ShownPeriod.from_on,
-            ShownPeriod.to_on,
+            case((is_cut_short, Membership.ends_on), else_=ShownPeriod.to_on).label("to_on"),
             status.label("status"),
         )
         .join(Organisation, Organisation.id == Membership.organisation_id)
@@ -127,9 +130,14 @@ def is_registered(today: ColumnElement[date], *, over_at: datetime) -> ColumnEle
 
 
 def shown_period(today: ColumnElement[date]) -> ColumnElement[UUID]:
-    """Select the period that says how a membership stood: the latest begun, else the first."""
+    """Select the period that says how a membership stood: the latest begun, else the first.
+
+    One that lies after the end of the membership never began.
+    """
     latest = select(BegunPeriod.id).where(
-        BegunPeriod.membership_id == Membership.id, BegunPeriod.from_on <= today
+        BegunPeriod.membership_id == Membership.id,
+        BegunPeriod.from_on <= today,
+        or_(Membership.ends_on.is_(None), BegunPeriod.from_on < Membership.ends_on),
     )
     earliest = select(FirstPeriod.id).where(FirstPeriod.membership_id == Membership.id)
     return func.coalesce(
@@ -143,10 +151,14 @@ def first_for_membership(rows: Select[UUID]) -> ScalarSelect[UUID]:
     return rows.limit(1).correlate(Membership).scalar_subquery()
 
 
-def status_on(today: ColumnElement[date], grace_since: ColumnElement[date]) -> ColumnElement[str]:
-    """Return how a membership stood on a day: what the rule `memberships.status` says."""
+def status_on(
+    today: ColumnElement[date], grace_since: ColumnElement[date], *, over_at: datetime
+) -> ColumnElement[str]:
+    """Return how a membership stood on a day: what the rule `memberships.status` said then."""
     goes_on = exists().where(
-        OtherPeriod.membership_id == Membership.id, OtherPeriod.from_on > today
+        OtherPeriod.membership_id == Membership.id,
+        OtherPeriod.from_on > today,
+        OtherPeriod.created_at < over_at,  # until it was known to come back, it had lapsed
     )
     ended = Membership.ends_on <= today
     suspended = (Membership.suspended_from <= today) & or_(

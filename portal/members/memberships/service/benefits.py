@@ -16,7 +16,6 @@ from portal.members.memberships.audit_actions import MembershipAction
 from portal.members.memberships.queries import benefits
 from portal.members.memberships.rules import periods
 from portal.members.memberships.service.memberships import lock_membership
-from portal.members.organisations.rules import memberships
 from portal.models import Actor, Benefit, BenefitUse, BenefitYear, Membership, MembershipTier
 from portal.platform import audit, cluster
 from portal.platform.audit import About
@@ -203,10 +202,7 @@ def require_right_to_benefit(
     """Refuse a day on which the member had no right to this benefit."""
     if use.used_on > cluster.today(now=now):
         raise Mistake("used_on", NOT_YET)
-    status = memberships.status(
-        membership, membership.periods, today=use.used_on, grace=cluster.grace()
-    )
-    if status not in memberships.COUNTS:
+    if not benefits.counted_on(membership, use.used_on):
         raise Mistake("used_on", NO_MEMBER)
     period = periods.period_on(membership.periods, use.used_on)
     if period is None or period.tier_id != benefit.tier_id:

@@ -137,7 +137,9 @@ def random_membership(make, tier, chance, number):
     day = FIRST + timedelta(days=chance.randrange(-50, 400))
     for _ in range(chance.randrange(1, 4)):
         after = day + timedelta(days=chance.randrange(1, 400))
-        make.MembershipPeriod(membership=row, tier=tier, from_on=day, to_on=after)
+        make.MembershipPeriod(
+            membership=row, tier=tier, from_on=day, to_on=after, created_at=row.approved_at
+        )
         day = after + timedelta(days=chance.choice([0, 0, 1, 59, 60, 61, 200]))
     if chance.random() < 0.4:
         row.suspended_from = FIRST + timedelta(days=chance.randrange(900))
