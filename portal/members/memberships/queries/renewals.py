@@ -142,7 +142,9 @@ def runs(mark: str | None, *, actor: Actor) -> PageOfRows:
     return page(rows, order, mark)
 
 
-def price_in(band: ColumnElement[str], part: InstrumentedAttribute[T]) -> ScalarSelect[T]:
+def price_in(
+    band: ColumnElement[str], part: InstrumentedAttribute[T], *only: ColumnElement[bool]
+) -> ScalarSelect[T]:
     """Return a part of the price of a band on the first day of a line, if there is a price."""
     return (
         select(part)
@@ -151,6 +153,7 @@ def price_in(band: ColumnElement[str], part: InstrumentedAttribute[T]) -> Scalar
             type_coerce(TierPrice.band, String) == band,
             TierPrice.from_on <= RenewalLine.from_on,
             or_(TierPrice.to_on.is_(None), TierPrice.to_on > RenewalLine.from_on),
+            *only,
         )
         .limit(1)
         .correlate(RenewalLine, Organisation)
@@ -159,18 +162,22 @@ def price_in(band: ColumnElement[str], part: InstrumentedAttribute[T]) -> Scalar
 
 
 def price_of_line(
-    stored: InstrumentedAttribute[T | None], part: InstrumentedAttribute[T]
+    stored: InstrumentedAttribute[T | None],
+    part: InstrumentedAttribute[T],
+    *only: ColumnElement[bool],
 ) -> ColumnElement[T | None]:
     """Return a part of what a line costs: as the member was told, or as it is until then.
 
     A price for the size of an organisation goes before one for any size.
     """
-    own = price_in(type_coerce(Organisation.size, String), part)
-    return func.coalesce(stored, own, price_in(literal(PriceBand.ANY.value), part))
+    own = price_in(type_coerce(Organisation.size, String), part, *only)
+    return func.coalesce(stored, own, price_in(literal(PriceBand.ANY.value), part, *only))
 
 
 def select_lines(run: RenewalRun, show: str) -> AnySelect:
     """Select the lines of a run, perhaps those of one verdict or outcome alone."""
+    # Nobody was told a price that was entered after the run.
+    known = [TierPrice.created_at <= run.finished_at] if run.finished_at else []
     rows = (
         select(
             RenewalLine.id,
@@ -186,8 +193,8 @@ def select_lines(run: RenewalRun, show: str) -> AnySelect:
             Organisation.number.label("organisation_number"),
             MembershipTier.name_en,
             MembershipTier.name_nb,
-            price_of_line(RenewalLine.price_ore, TierPrice.price_ore).label("price_ore"),
-            price_of_line(RenewalLine.vat_code, TierPrice.vat_code).label("vat_code"),
+            price_of_line(RenewalLine.price_ore, TierPrice.price_ore, *known).label("price_ore"),
+            price_of_line(RenewalLine.vat_code, TierPrice.vat_code, *known).label("vat_code"),
         )
         .join(Organisation, Organisation.id == RenewalLine.organisation_id)
         .join(MembershipTier, MembershipTier.id == RenewalLine.tier_id)

@@ -30,4 +30,7 @@ def change_to_take_back(
         return None
     first, former = last.details["from_on"], last.details["former"]
     changed = {str(period.from_on) for period in periods if str(period.from_on) >= first}
-    return last if changed <= {first, *former} else None
+    entered_anew = any(
+        str(each.from_on) in former and each.created_at > last.at for each in periods
+    )
+    return last if changed <= {first, *former} and not entered_anew else None

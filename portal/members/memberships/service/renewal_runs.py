@@ -110,6 +110,7 @@ def renew(
         if last_periods.get(line.membership_id) == (line.from_on, line.tier_id)
         and members[line.membership_id].organisation_id == line.organisation_id
         and still_fits(members[line.membership_id], today=today, to_on=line.to_on)
+        and is_whole_or_last(line, members[line.membership_id], tiers[line.tier_id])
         and companies[line.organisation_id].confirmed_at is not None
     ]
     db.session.add_all(period(line, now=now) for line in good)
@@ -145,6 +146,12 @@ def still_fits(membership: Membership, *, today: date, to_on: date = date.max) -
     """Tell whether a membership may still be renewed up to a day, as the preview said."""
     lasts = membership.ends_on is None or membership.ends_on >= to_on
     return lasts and not memberships_rules.is_suspended(membership, today=today)
+
+
+def is_whole_or_last(line: RenewalLine, membership: Membership, tier: MembershipTier) -> bool:
+    """Tell whether a line gives what its price is for: a whole period, or all up to the end."""
+    _first, after = memberships_rules.next_span(line.from_on, tier.year)
+    return line.to_on in (after, membership.ends_on)
 
 
 def period(line: RenewalLine, *, now: datetime) -> MembershipPeriod:
