@@ -6,7 +6,7 @@ from uuid import UUID
 from flask import request
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, EmailField, RadioField, SelectField
+from wtforms import BooleanField, EmailField, HiddenField, RadioField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import Email, InputRequired, Length, Optional
 
@@ -163,6 +163,7 @@ def tier_with_price(tier: MembershipTier, offers: prices.TierOffers, size: SizeC
 class SendForm(BlankForm):
     """Submit the application and accept the terms."""
 
+    shown = HiddenField()
     accepts = BooleanField(
         _("I may bind the organisation, and we accept the terms of membership"),
         [InputRequired(_("Accept the terms, or ask us first."))],

@@ -140,6 +140,10 @@ class TierForm(Form):
         _("Place in the list"),
         [InputRequired(_("Write a number.")), NumberRange(min=1, max=99)],
         default=1,
+        description=_(
+            "1 is the highest. Members read the news for every kind in the same place or further"
+            " down, also what is published already."
+        ),
     )
     about_en = text_field(
         _("Who it is for, in English"),

@@ -55,19 +55,30 @@ class AskForm(Form):
         form.every_tier = [t for t in tiers.tiers() if t.open_to_apply or t.id == present]
         form.begins_on = periods.changes_on(membership.periods, today=today, grace=cluster.grace())
         costs = tier_requests.prices(membership.organisation, day=form.begins_on)
+        running = periods.period_covering(membership.periods, today)
+        at_once = tier_requests.prices(membership.organisation, day=today) if running else costs
         form.tier.choices = [
-            SelectChoice(str(tier.id), tier_with_price(tier, costs.get(tier.id)))
+            SelectChoice(
+                str(tier.id), form.label_of(tier, at_once.get(tier.id), costs.get(tier.id))
+            )
             for tier in form.every_tier
         ]
-        form.takes.choices = list(
-            form.moments(running=periods.period_covering(membership.periods, today))
-        )
+        form.takes.choices = list(form.moments(running=running))
         if not form.is_submitted():
             form.tier.data = str(present) if present else None
             form.takes.data = TierRequestTakes.NEXT_PERIOD
         return form
 
     every_tier: Sequence[MembershipTier] = ()
+
+    def label_of(self, tier: MembershipTier, at_once: int | None, next_period: int | None) -> str:
+        """Name a kind with its price; with both, where the next period has another."""
+        label = tier_with_price(tier, at_once)
+        if next_period == at_once:
+            return label
+        cost = gettext("Ask us about the price.") if next_period is None else cost_of(next_period)
+        later = gettext("From %(day)s: %(amount)s", day=day(self.begins_on), amount=cost)
+        return f"{label} · {later}"
 
     def moments(self, *, running: object) -> Iterator[SelectChoice]:
         """Yield the choices for the start: at once only where a period runs."""
@@ -95,7 +106,10 @@ class AskForm(Form):
 def tier_with_price(tier: MembershipTier, price_ore: int | None) -> str:
     """Name a kind with what a year of it costs."""
     name = says(tier, "name")
-    if price_ore is None:
-        return name
+    return name if price_ore is None else f"{name} · {cost_of(price_ore)}"
+
+
+def cost_of(price_ore: int) -> str:
+    """Say what a year costs."""
     cost = gettext("%(amount)s a year", amount=amount(price_ore)) if price_ore else _("Free")
-    return f"{name} · {cost}"
+    return str(cost)

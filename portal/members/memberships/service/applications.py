@@ -2,6 +2,8 @@
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from hashlib import sha256
+from uuid import UUID
 
 from sqlalchemy import select
 
@@ -13,6 +15,7 @@ from portal.members.memberships.audit_actions import MembershipApplicationAction
 from portal.members.memberships.mails import applications as applications_mails
 from portal.members.memberships.queries import applications as applications_queries
 from portal.members.memberships.queries import prices
+from portal.members.memberships.queries import terms as terms_queries
 from portal.members.memberships.rules import applications as applications_rules
 from portal.members.memberships.service.application_steps import (
     applicant_recipients,
@@ -35,8 +38,10 @@ from portal.models import (
     Membership,
     MembershipApplication,
     MembershipStatus,
+    MembershipTerms,
     MembershipTier,
     Organisation,
+    TierPrice,
 )
 from portal.platform import audit, cluster, mail
 from portal.platform.cluster import today
@@ -55,6 +60,10 @@ COUNTS = (
     MembershipStatus.SUSPENDED,
 )
 NOT_A_DRAFT = Sentence(N_("This application was sent already, and is not changed any more."))
+OTHER_OFFER = Sentence(
+    N_("The kind of membership, its price or the terms have changed since you opened this page."
+       " Read them once more before you send it.")
+)  # fmt: skip
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -65,6 +74,34 @@ class Draft:
     why: str = ""
     billing_email: str = ""
     invoice_reference: str = ""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Offer:
+    """What is accepted by sending an application. `revision_id` is of the terms of use."""
+
+    tier_id: UUID
+    price: TierPrice | None
+    terms: MembershipTerms
+    revision_id: UUID | None
+
+    @property
+    def mark(self) -> str:
+        """A text that differs as soon as anything does that the applicant reads of it."""
+        price = self.price and (self.price.price_ore, self.price.vat_code.value)
+        leaving = self.terms.resignation.value, self.terms.notice_months, self.terms.grace_days
+        return sha256(f"{self.tier_id} {price} {leaving} {self.revision_id}".encode()).hexdigest()
+
+
+def offer_to(row: MembershipApplication, *, now: datetime) -> Offer:
+    """Return what would be accepted by sending an application now."""
+    listed, size = prices.prices_of(row.tier_id), row.organisation.size
+    return Offer(
+        tier_id=row.tier_id,
+        price=applications_rules.price_for(listed, size, today=today(now=now)),
+        terms=terms_queries.terms(),
+        revision_id=applications_queries.terms_in_force(),
+    )
 
 
 def begin(
@@ -142,14 +179,20 @@ def stored_draft(row: MembershipApplication) -> dict[str, str]:
     }
 
 
-def submit(row: MembershipApplication, *, actor: Actor, now: datetime) -> None:
-    """Send an application: what it costs and by when there is an answer is fixed with it."""
+def submit(
+    row: MembershipApplication, *, shown: str | None = None, actor: Actor, now: datetime
+) -> None:
+    """Send an application: what it costs and by when there is an answer is fixed with it.
+
+    `shown` is the mark of the offer that was read.
+    """
     lock_application(row)
     require_no_membership(row.organisation, actor=actor, now=now)
     seats.require_seats_for_people(row.organisation_id, row.tier)
-    promise, day = prices.promise(), today(now=now)
-    size, terms = row.organisation.size, present(applications_queries.terms_in_force())
-    price = applications_rules.price_for(prices.prices_of(row.tier_id), size, today=day)
+    promise, day, offer = prices.promise(), today(now=now), offer_to(row, now=now)
+    if shown not in (None, offer.mark):
+        raise Mistake("accepts", OTHER_OFFER)
+    size, price, terms = row.organisation.size, offer.price, present(offer.revision_id)
     number = take_next_number(f"joining:{day.year}")
     step = JOINING.make("submit", row, actor=actor, now=now)
     row.reference = f"JOIN-{day.year}-{number:04}"

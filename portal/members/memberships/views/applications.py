@@ -18,7 +18,6 @@ from portal.members.memberships.forms.applications import (
 )
 from portal.members.memberships.queries import applications as applications_queries
 from portal.members.memberships.queries import prices as prices_queries
-from portal.members.memberships.queries import terms as terms_queries
 from portal.members.memberships.queries.applications import queue_position
 from portal.members.memberships.queries.tiers import tier
 from portal.members.memberships.rules import applications as applications_rules
@@ -90,10 +89,11 @@ def price_of(row: MembershipApplication) -> MembershipApplication | TierPrice | 
 def period_of(row: MembershipApplication) -> tuple[date, date]:
     """Return what the first price pays for: the first period, or the one that would begin today."""
     if row.membership and row.decided_at:
-        approved_on = today(now=row.decided_at)
-        for period in row.membership.periods:  # a member who came back has earlier ones
+        approved_on, periods = today(now=row.decided_at), row.membership.periods
+        for period in periods:  # a member who came back has earlier ones
             if period.to_on > approved_on:
-                return period.from_on, period.to_on
+                parts = [each for each in periods if each.year_from_on == period.year_from_on]
+                return parts[0].from_on, parts[-1].to_on  # a change of kind splits it
     return applications_rules.first_period(row.tier.year, today(now=request_time()))
 
 
@@ -117,19 +117,27 @@ def edit_joining(row: MembershipApplication, form: DraftForm) -> ResponseReturnV
 def send_joining(row: MembershipApplication, form: SendForm) -> ResponseReturnValue:
     """Look a draft over with its price, and send it."""
     if form.accepted:
-        applications_service.submit(row, actor=current_actor(), now=request_time())
+        shown = form.shown.data or None
+        applications_service.submit(row, shown=shown, actor=current_actor(), now=request_time())
         flash(_("Your application is here. An e-mail confirms it."))
         return redirect(url_for(".joining", id=row.id))
     if row.state is not JoiningState.DRAFT:
         return redirect(url_for(".joining", id=row.id))
+    return show_offer(row, form)
+
+
+def show_offer(row: MembershipApplication, form: SendForm) -> ResponseReturnValue:
+    """Show what is accepted by sending a draft, and let the form remember it."""
+    offer = applications_service.offer_to(row, now=request_time())
+    form.shown.data = offer.mark
     return form.page(
         "members/applications/send.html",
         row=row,
         lacks=applications_rules.missing_answers(row),
-        price=price_of(row),
+        price=offer.price,
         period=period_of(row),
         promise=prices_queries.promise(),
-        terms=terms_queries.terms(),
+        terms=offer.terms,
     )
 
 

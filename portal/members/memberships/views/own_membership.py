@@ -12,11 +12,16 @@ from portal.members.blueprint import bp
 from portal.members.memberships import policy as memberships_policy
 from portal.members.memberships.forms.applications import InvoicesForm
 from portal.members.memberships.forms.own_membership import AskForm, ResignForm
-from portal.members.memberships.queries import benefits, exclusions, prices, tier_changes, tiers
+from portal.members.memberships.queries import (
+    benefits,
+    exclusions,
+    period_prices,
+    tier_changes,
+    tiers,
+)
 from portal.members.memberships.queries import terms as terms_queries
 from portal.members.memberships.queries import tier_requests as tier_requests_queries
 from portal.members.memberships.rules import periods
-from portal.members.memberships.rules.applications import price_for
 from portal.members.memberships.service import memberships as memberships_service
 from portal.members.memberships.service import resignations
 from portal.members.memberships.service import tier_requests as tier_requests_service
@@ -25,10 +30,8 @@ from portal.members.organisations.queries import organisations
 from portal.members.organisations.rules import memberships
 from portal.models import (
     Membership,
-    MembershipPeriod,
     MembershipStatus,
     Organisation,
-    TierPrice,
     TierRequest,
 )
 from portal.platform import cluster
@@ -72,7 +75,7 @@ def dates(row: Membership, *, status: MembershipStatus | None) -> dict[str, obje
         "today": today,
         "soon_over": over if today < over <= today + memberships.RENEWAL_NOTICE else None,
         "current": current,
-        "price": current and price_on(row, current, today),
+        "price": current and period_prices.price_of(row, current, today=today),
         "since": min((period.from_on for period in row.periods), default=None),
         "lapses_on": lapses,
         "entered": memberships.period_to_take_back(row.periods, now=request_time()),
@@ -81,11 +84,6 @@ def dates(row: Membership, *, status: MembershipStatus | None) -> dict[str, obje
         "used": benefits.ledger(row, request.args.get("mark")),
         "exclusion": exclusions.waiting_exclusion(row, actor=current_actor()),
     }
-
-
-def price_on(row: Membership, period: MembershipPeriod, day: date) -> TierPrice | None:
-    """Return what a year of the kind of a period costs a member on a day, if that is set."""
-    return price_for(prices.prices_of(period.tier_id), row.organisation.size, today=day)
 
 
 def benefits_on(row: Membership, day: date) -> Sequence[object]:

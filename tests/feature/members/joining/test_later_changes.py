@@ -1,0 +1,69 @@
+"""An application is sent for what was on the screen, and stays what it was approved as."""
+
+from datetime import date
+
+import pytest
+from sqlalchemy import select, update
+
+from portal.models import JoiningState, Page, SizeClass, TierPrice, VatCode
+from tests.support.browser import filled_in
+
+
+@pytest.fixture(autouse=True)
+def _today(time_machine):
+    time_machine.move_to("2026-06-10T09:00:00+02:00", tick=False)
+
+
+@pytest.mark.parametrize("changed", ["price", "vat", "kind", "terms of use", "notice"])
+def test_nothing_is_accepted_that_changed_since_it_was_read(
+    browser, session, make, firm, founder, tier, changed
+):
+    row = make.MembershipApplication(organisation=firm, applicant=founder, tier=tier)
+    browser.sign_in(founder)
+    page = browser.get("members.send_joining", id=row.id)
+    answers = filled_in(page.select_one("main form")) | {"accepts": "y"}
+    if changed == "price":
+        session.execute(update(TierPrice).values(price_ore=2_000_000))
+    elif changed == "vat":
+        session.execute(update(TierPrice).values(vat_code="zero"))
+    elif changed == "kind":
+        row.tier = make.TierPrice().tier
+    elif changed == "notice":
+        make.MembershipTerms(resignation="notice", notice_months=12)
+    else:
+        terms = session.scalar(select(Page).where(Page.key == "terms"))
+        terms.revision_id = make.PageRevision().id
+    page = browser.send("members.send_joining", answers, expect=422, id=row.id)
+    assert "changed since you opened this page" in page.select_one("#accepts-error").text
+    assert row.state is JoiningState.DRAFT
+    again = filled_in(page.select_one("main form")) | {"accepts": "y"}
+    browser.send("members.send_joining", again, id=row.id)
+    assert row.state is JoiningState.SUBMITTED
+
+
+@pytest.mark.both_databases
+def test_a_new_member_reads_the_price_for_which_it_applied(
+    browser, session, make, submission, staff, firm, tier
+):
+    submission.price_ore, submission.vat_code = 1_200_000, VatCode.STANDARD
+    session.execute(update(TierPrice).values(to_on=date(2026, 6, 11)))
+    make.TierPrice(tier=tier, from_on=date(2026, 6, 11), price_ore=2_000_000)
+    browser.sign_in(staff)
+    browser.fill("members.approve_joining", {"from_on": "2026-07-01"}, id=submission.id)
+    make.TierPrice(tier=tier, band="large", price_ore=9_000_000)
+    firm.size = SizeClass.LARGE
+    assert "12,000" in browser.get("members.membership", slug=firm.slug).main.text
+
+
+def test_a_change_of_kind_does_not_shorten_what_the_first_price_paid_for(
+    browser, make, submission, staff, founder, firm
+):
+    submission.price_ore, submission.vat_code = 1_200_000, VatCode.STANDARD
+    silver = make.TierPrice(price_ore=500_000).tier
+    browser.sign_in(staff)
+    browser.fill("members.approve_joining", id=submission.id)
+    answers = {"tier": str(silver.id), "from_on": "2026-09-01"}
+    browser.fill("members.change_tier", answers, slug=firm.slug)
+    browser.sign_in(founder)
+    page = browser.get("members.joining", id=submission.id).main.text
+    assert "That pays for 10 June 2026 to 31 December 2026." in page
