@@ -77,7 +77,7 @@ class Draft:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Offer:
+class JoiningOffer:
     """What is accepted by sending an application. `revision_id` is of the terms of use."""
 
     tier_id: UUID
@@ -93,10 +93,10 @@ class Offer:
         return sha256(f"{self.tier_id} {price} {leaving} {self.revision_id}".encode()).hexdigest()
 
 
-def offer_to(row: MembershipApplication, *, now: datetime) -> Offer:
+def offer_to(row: MembershipApplication, *, now: datetime) -> JoiningOffer:
     """Return what would be accepted by sending an application now."""
     listed, size = prices.prices_of(row.tier_id), row.organisation.size
-    return Offer(
+    return JoiningOffer(
         tier_id=row.tier_id,
         price=applications_rules.price_for(listed, size, today=today(now=now)),
         terms=terms_queries.terms(),
