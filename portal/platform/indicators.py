@@ -38,7 +38,7 @@ class AsOf:
         return AsOf(
             now=self.now - (self.today - self.year_ago),
             today=self.year_ago,
-            grace_since=months_after(self.grace_since, -12),
+            grace_since=self.year_ago - (self.today - self.grace_since),
         )
 
     def day(self, moment: datetime) -> date:
