@@ -58,41 +58,41 @@ def init_app() -> None:
         DeskLineKind(key="meeting_now", rows=meetings_under_way, line=partial(
             make_line,
             N_("Under way: %(title)s"), N_("Here are the agenda, the papers and the link."),
-            "governance.meeting", over=True, waits=False,
+            endpoint="governance.meeting", over=True, waits=False,
         )),
         DeskLineKind(key="minutes", rows=minutes_to_approve, line=minutes_that_wait),
         DeskLineKind(key="written", rows=proposals_to_answer, line=partial(
             make_line,
             N_("Answer in writing: %(title)s"), N_("Your vote is asked for."),
-            "governance.procedure",
+            endpoint="governance.procedure",
         )),
         DeskLineKind(key="uncounted", rows=proposals_to_count, line=partial(
             make_line,
             N_("Count the answers: %(title)s"),
             N_("Another resolution took the place of the one that it was to replace."),
-            "governance.procedure", over=True,
+            endpoint="governance.procedure", over=True,
         )),
         DeskLineKind(key="unwritten", rows=meetings_without_minutes, line=partial(
             make_line,
             N_("Write the minutes: %(title)s"), N_("Say who came, and what was said."),
-            "governance.meeting", over=True,
+            endpoint="governance.meeting", over=True,
         )),
         DeskLineKind(key="correction", rows=minutes_to_correct, line=partial(
             make_line,
             N_("Correct the minutes: %(title)s"), N_("Somebody who was there asks for it."),
-            "governance.minutes", over=True,
+            endpoint="governance.minutes", over=True,
         )),
         DeskLineKind(key="silence", rows=minutes_to_finalise, line=partial(
             make_line,
             N_("Close the approval: %(title)s"),
             N_("Everybody had a week to read the minutes. Silence is consent."),
-            "governance.minutes", over=True,
+            endpoint="governance.minutes", over=True,
         )),
     )  # fmt: skip
 
 
 def make_line(
-    title: str, why: str, endpoint: str, row: DeskRow, *, over: bool = False, waits: bool = True
+    title: str, why: str, row: DeskRow, *, endpoint: str, over: bool = False, waits: bool = True
 ) -> Line:
     """Make a desk line of a row; with `over`, its moment is past."""
     return Line(
@@ -189,7 +189,7 @@ def meeting_to_come(row: DeskRow) -> Line:
     """Point to a meeting, and ask those who have not answered whether they come."""
     read = N_("You have said whether you come. Here are the agenda and the papers.")
     why = read if row.number else N_("Read the papers, and say whether you come.")
-    return make_line(N_("Meeting: %(title)s"), why, "governance.meeting", row, waits=False)
+    return make_line(N_("Meeting: %(title)s"), why, row, endpoint="governance.meeting", waits=False)
 
 
 def meetings_under_way(*, actor: Actor, now: datetime) -> DeskQuery | None:
@@ -241,7 +241,7 @@ def minutes_that_wait(row: DeskRow) -> Line:
     """Point to minutes that wait to be approved."""
     why = N_("You were there.") if row.number else N_("Your organisation was there.")
     return make_line(
-        N_("Approve the minutes: %(title)s"), why, "governance.minutes", row, over=True
+        N_("Approve the minutes: %(title)s"), why, row, endpoint="governance.minutes", over=True
     )
 
 
