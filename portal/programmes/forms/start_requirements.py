@@ -18,15 +18,21 @@ from portal.web.forms.words import WordField, choices
 LINE = Length(max=160, message=_("Write at most 160 characters."))
 
 
-class RequirementFields(Form):
-    """What companies owe, and what staff call it."""
-
-    rule = SelectField(
+def rule_field(description: str = "") -> SelectField:
+    """Ask what companies owe."""
+    return SelectField(
         _("What do companies owe?"),
+        description=description,
         coerce=WordField(StartRule),
         choices=lambda: choices(StartRule),
         validators=[InputRequired(_("Choose one."))],
     )
+
+
+class RequirementFields(Form):
+    """What companies owe, and what staff call it."""
+
+    rule = rule_field()
     title_en = Trimmed(
         _("In your words, in English"),
         description=_("Left empty, it is called as above."),
@@ -56,6 +62,8 @@ class AddRequirementForm(RequirementFields):
 
 class EditRequirementForm(Edited, RequirementFields):
     """Edit a start requirement."""
+
+    rule = rule_field(_("If you choose another, what was ticked or waived for this goes."))
 
 
 class StartItemForm(Form):

@@ -72,12 +72,14 @@ def edit_requirement(
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Change what companies owe at the start, or its words."""
+    """Change what companies owe at the start, or its words. Another rule begins without ticks."""
     programme = programme_of(requirement, actor=actor)
     theirs = {name: getattr(requirement, name) for name in asdict(words)}
     require_version(requirement, version, theirs=theirs)
     others = [each for each in queries.requirements(programme.id) if each is not requirement]
     require_sense(words, [each.rule for each in others])
+    if words.rule is not requirement.rule:
+        remove_checks(requirement)
     for name, value in asdict(words).items():
         setattr(requirement, name, value)
     audit.record(ProgrammeAction.START_CHANGED, programme, actor=actor, now=now)
@@ -102,9 +104,13 @@ def remove_requirement(requirement: StartRequirement, *, actor: Actor, now: date
     """Remove a start requirement with its checks."""
     programme = programme_of(requirement, actor=actor)
     audit.record(ProgrammeAction.START_CHANGED, programme, actor=actor, now=now)
-    checks = delete(StartCheck).where(StartCheck.requirement_id == requirement.id)
-    db.session.execute(checks)
+    remove_checks(requirement)
     db.session.delete(requirement)
+
+
+def remove_checks(requirement: StartRequirement) -> None:
+    """Remove what was ticked or waived for a requirement; the audit lines stay."""
+    db.session.execute(delete(StartCheck).where(StartCheck.requirement_id == requirement.id))
 
 
 def programme_of(requirement: StartRequirement, *, actor: Actor) -> Programme:

@@ -150,3 +150,23 @@ def test_nobody_owes_figures_that_the_programme_does_not_ask_for(
     make.PlannedFigure(programme=cohort.programme, at_start=True)
     page = browser.get("programmes.participation", id=place.id)
     assert list(lines(page).values()) == ["Missing"]
+
+
+@pytest.mark.parametrize(
+    ("change", "stands"),
+    [({"title_en": "The key"}, "Waived"), ({"rule": "milestone"}, "Missing")],
+)
+def test_a_tick_outlasts_other_words_but_not_another_rule(
+    browser, make, team, cohort, place, change, stands
+):
+    own = {"programme_id": cohort.programme_id, "rule": StartRule.OTHER}
+    key, badge = (make.StartRequirement(title_en=title, **own) for title in ("A key", "A badge"))
+    browser.sign_in(team)
+    waived = {"answer": "waived", "waived_because": "They work from home."}
+    for each in (key, badge):
+        browser.fill("programmes.settle_start", waived, id=place.id, requirement_id=each.id)
+    page = browser.get("programmes.edit_start_requirement", id=key.id)
+    assert "If you choose another, what was ticked or waived for this goes." in page.text
+    browser.fill("programmes.edit_start_requirement", change, id=key.id)
+    page = browser.get("programmes.participation", id=place.id)
+    assert list(lines(page).values()) == [stands, "Waived"]
