@@ -10,6 +10,7 @@ from icalendar import Calendar
 from sqlalchemy import select, update
 
 from portal.core.wording import N_, Sentence
+from portal.members.accounts.mails.accounts import password_changed
 from portal.models import Cluster, Job, OutgoingMail
 from portal.platform import jobs, mail
 from portal.platform.calendar import CalendarEntry
@@ -97,6 +98,21 @@ def test_what_somebody_wrote_is_shown_as_on_pages_and_answered_to_them(app, sess
     assert 'href="https://fair.example/plan"' in html
     text = message.get_body(["plain"]).get_content()
     assert "Bring your pass, see the plan (https://fair.example/plan)." in text
+
+
+def test_a_warning_that_waits_reaches_an_account_that_was_blocked_since(
+    app, browser, session, make, postbox
+):
+    kari, admin = make.Person(), make.staff("administrator")
+    session.commit()
+    with app.test_request_context(), transaction():
+        mail.queue(password_changed(kari))
+    session.rollback()
+    browser.sign_in(admin)
+    browser.send("members.run_account", id=kari.id, move="block")
+    with app.app_context():
+        jobs.drain()
+    assert [message["Subject"] for message in postbox.taken] == ["Your password was changed"]
 
 
 def test_a_written_link_to_a_page_of_ours_leads_there_from_a_letter(inside):
