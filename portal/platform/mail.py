@@ -1,5 +1,6 @@
 """Mail that leaves after the work is saved: a letter is a row, and so is the job that sends it."""
 
+import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -18,6 +19,7 @@ from uuid_utils.compat import uuid7
 
 from portal.config.addresses import ascii_host
 from portal.core import clock
+from portal.core.addresses import is_web_address
 from portal.core.legible import legible
 from portal.core.wording import Bilingual, Sentence
 from portal.extensions import db
@@ -39,6 +41,8 @@ HELD_BACK = "held back"
 NO_ADDRESS = "portal@localhost"
 #: Words, and the address under our own roof to which they lead.
 Link = tuple[Sentence, str]
+#: What may be a web address in a line, without the marks of the sentence behind it.
+ADDRESS = re.compile(r"""(https?://[^\s<>"]*[^\s<>"'’”».,;:!?)])""")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -50,6 +54,7 @@ class Letter:
     `urgent` is for what somebody waits for at the screen: it goes before all others.
     `prose` is what `written_by_id` wrote with a few marks, as pages show it; answers go to them.
     `entry` is a time that the reader's calendar takes in, moves or strikes out by itself.
+    `place` is where people meet: its web addresses are links where a paragraph prints them.
     `farewell` is the one letter that goes to somebody who is erased.
     """
 
@@ -67,6 +72,7 @@ class Letter:
     prose: str = ""
     written_by_id: UUID | None = None
     entry: CalendarEntry | None = None
+    place: str = ""
     farewell: bool = False
 
 
@@ -136,6 +142,8 @@ def render_letter(letter: Letter, sender: cluster.Profile | None) -> OutgoingMai
     subject = say(letter.subject)
     context = {
         "paragraphs": [say_paragraph(each) for each in letter.paragraphs],
+        "split_at_addresses": ADDRESS.split,
+        "links_to_join": set(filter(is_web_address, ADDRESS.findall(letter.place))),
         "button": letter.button and (say(letter.button[0]), letter.button[1]),
         "prose": letter.prose.replace("](/", f"]({link('/')}"),  # in a letter, a path leads nowhere
         "why": letter.why and say(letter.why),

@@ -49,6 +49,7 @@ def letters(session: CohortSession, people: Iterable[Person], words: Words) -> S
             button=(Sentence(N_("Open the session")), entry.url),
             why=Sentence(TAKES_PART, values),
             entry=entry,
+            place=session.place,
         )
         for person in people
     ]

@@ -63,14 +63,14 @@ def time_taken(
         *(
             Letter(
                 **mail.to(person), subject=subject, paragraphs=paragraphs, button=theirs,
-                why=Sentence(BELONGING, values),
+                why=Sentence(BELONGING, values), place=time.place,
             )
             for person in people
         ),
         *(
             Letter(
                 **mail.to(person), subject=subject, paragraphs=paragraphs, button=ours,
-                why=why_contact(call, person),
+                why=why_contact(call, person), place=time.place,
             )
             for person in team
         ),

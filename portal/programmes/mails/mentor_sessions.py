@@ -86,6 +86,7 @@ def letters(
             button=(Sentence(N_("Open the page")), mail.link(f"/mentors/sessions/{session.id}")),
             why=MENTOR if person.id == session.mentor.person_id else Sentence(COMPANY, values),
             entry=entry_for(session, person),
+            place=session.place,
         )
         for person in people
     ]

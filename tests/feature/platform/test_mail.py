@@ -6,6 +6,7 @@ from email import message_from_bytes, policy
 
 import pytest
 from aiosmtpd.controller import Controller
+from bs4 import BeautifulSoup
 from icalendar import Calendar
 from sqlalchemy import select, update
 
@@ -217,3 +218,23 @@ def test_the_words_of_a_secret_letter_are_not_kept_once_it_is_sent(
     assert (row.recipient, row.subject) == ("kari@example.org", "A letter to Kari <b>")
     assert row.message_id == postbox.taken[0]["Message-ID"]
     assert "Then this." in postbox.taken[0].get_body(["plain"]).get_content()
+
+
+@pytest.mark.parametrize(
+    ("place", "links"),
+    [
+        ("https://video.example/a?b=1&c=%40", ["https://video.example/a?b=1&c=%40"]),
+        ("Room 2 (or http://video.example/ola).", ["http://video.example/ola"]),
+        ('https://video.example/"><b>bold</b>', ["https://video.example/"]),
+        ("https://cluster.example@other.example/", []),
+        ("javascript:alert(1) www.video.example ola@video.example https://", []),
+    ],
+)
+def test_a_web_address_in_the_place_is_a_link_and_all_else_stays_text(inside, place, links):
+    said = [f"Where: {place}", "See https://video.example/another."]
+    paragraphs = tuple(Sentence("%(words)s", {"words": words}) for words in said)
+    row = mail.render_letter(letter(paragraphs=paragraphs, place=place, button=None), None)
+    html = BeautifulSoup(row.html, "html.parser")
+    assert [(a["href"], a.text) for a in html.select("a")] == [(each, each) for each in links]
+    assert [each.text for each in html.select(".said")] == said
+    assert row.text.startswith("\n\n".join(said))

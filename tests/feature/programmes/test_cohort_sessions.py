@@ -103,6 +103,13 @@ def test_a_link_to_join_is_pressed_on_the_page_and_the_rest_stays_text(
     assert lead.text.endswith("<b>Loft</b> or https://meet.example/0000000...")
 
 
+def test_a_link_to_join_is_pressed_in_the_letter(browser, session, team, cohort, place):
+    browser.sign_in(team)
+    online = ANSWERS | {"place": "https://video.example/a"}
+    browser.fill("programmes.plan_cohort_session", online, id=cohort.id)
+    assert '<a href="https://video.example/a">' in session.scalar(select(OutgoingMail.html))
+
+
 def test_nobody_is_said_to_be_told_or_ticked_where_no_company_is(
     browser, session, make, team, cohort
 ):

@@ -93,6 +93,17 @@ def test_hours_that_cannot_be_opened_are_told_at_the_field(browser, session, men
             assert sessions(session) == []
 
 
+def test_the_link_to_a_video_meeting_is_pressed_in_the_letters(
+    browser, session, free, place, founder
+):
+    free.place = "Room 2, or https://video.example/a"
+    browser.sign_in(founder)
+    browser.fill("mentors.book", {"topic": "See https://firm.example"}, id=free.id)
+    html = "".join(session.scalars(select(OutgoingMail.html)))
+    assert html.count('<a href="https://video.example/a">') == 2
+    assert 'href="https://firm.example' not in html
+
+
 def test_a_company_books_a_time_and_both_sides_are_told(
     browser, make, session, free, mentor, place, founder, ola
 ):

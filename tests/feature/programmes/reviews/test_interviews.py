@@ -39,6 +39,17 @@ def test_a_time_is_taken_and_changed(browser, session, invited):
     assert any("We talk on" in subject for subject in letters)
 
 
+def test_a_link_to_the_talk_is_pressed_in_the_letters(browser, session, team, invited):
+    [(application, founder), _other] = invited
+    time = session.scalars(select(InterviewTime)).first()
+    time.place, application.call.contact = "https://video.example/a", team
+    browser.sign_in(founder)
+    browser.fill("programmes.take_interview_time", {"time_id": time.id}, id=application.id)
+    linked = OutgoingMail.html.contains('<a href="https://video.example/a">')
+    readers = session.scalars(select(OutgoingMail.person_id).where(linked))
+    assert set(readers) == {founder.id, team.id}
+
+
 def test_times_that_are_sent_twice_are_offered_once(browser, session, read, invited):
     browser.send("programmes.interview_times", TIMES | {"number": "3"}, id=read.stage.id)
     starts = session.scalars(select(InterviewTime.starts_at)).all()
