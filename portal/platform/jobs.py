@@ -157,6 +157,8 @@ def run(claimed: ClaimedJob) -> None:
     started = time.monotonic()
     cluster.forget()  # a worker lives long, and staff may have renamed the cluster since
     try:
+        with transaction(writing=False):
+            cluster.profile()  # which sets the zone that the job counts its days in
         REGISTRY[claimed.name](**claimed.arguments)
     except Postponed as postponed:
         log.warning("job %s waits: %s", claimed.name, postponed)

@@ -3,11 +3,11 @@
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import select, update
 
 from portal.extensions import db
-from portal.models import Heartbeat, Job
-from portal.platform import jobs
+from portal.models import Cluster, Heartbeat, Job
+from portal.platform import jobs, language
 from portal.platform.database import transaction
 
 NOON = datetime(2026, 6, 1, 12, tzinfo=UTC)
@@ -166,3 +166,14 @@ def test_a_worker_that_is_not_heard_of_is_taken_for_dead(inside, session, at):
         assert jobs.is_alive(now=NOON + timedelta(seconds=59))
         assert not jobs.is_alive(now=NOON + timedelta(seconds=60))
     assert len(session.scalars(select(Heartbeat)).all()) == 1
+
+
+def test_a_job_goes_by_the_zone_that_the_cluster_has_now(inside, session, monkeypatch):
+    seen, zones = [], ["Europe/London", "Pacific/Auckland"]
+    monkeypatch.setitem(jobs.REGISTRY, "note", lambda *, word: seen.append(language.zone()))
+    for zone in zones:
+        session.execute(update(Cluster).values(zone=zone))
+        session.commit()
+        ask(zone)
+        jobs.drain()
+    assert seen == zones
