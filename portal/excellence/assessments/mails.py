@@ -43,7 +43,7 @@ def task_taken(task: AssessmentTask, former: Person) -> Letter:
 def freeze_soon(assessment: Assessment, person: Person) -> Letter:
     """Remind the office that the evidence is to be frozen."""
     starts = assessment.visit_starts_at
-    values = {"day": starts and rules.own_day(starts)}
+    values = {"day": starts and rules.first_day(starts)}
     return Letter(
         **mail.to(person),
         subject=Sentence(N_("Freeze the evidence for the experts this week")),

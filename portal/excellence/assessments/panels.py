@@ -112,6 +112,7 @@ def line_of(row: ResultRow) -> Line:
     values = {"title": row.title, "day": row.day, "at": row.at and rules.own_day(row.at)}
     due = rules.midnight(row.day + timedelta(days=1)) if row.day else None
     if row.kind == "freeze":
+        values["at"] = rules.first_day(row.at)
         due = rules.midnight(rules.last_day_to_freeze(row.at) + timedelta(days=1))
     elif row.kind == "question":
         due = row.at

@@ -11,6 +11,9 @@ from portal.platform import language
 
 #: Evidence is frozen so long before a visit: at the earliest, and better not later.
 FREEZE_FROM, FREEZE_BY = timedelta(days=21), timedelta(days=14)
+#: A visit is kept from midnight to midnight, which lie on other days once the cluster has another
+#: zone. Its days are read at noon.
+NOON = timedelta(hours=12)
 #: To get ready takes some months, so a renewal is on the desk so long before a certificate ends.
 RENEWAL = timedelta(days=270)
 #: Where nobody entered until when, a certificate can be renewed for so long after it ended.
@@ -65,13 +68,18 @@ def not_freezable(assessment: Assessment, *, now: datetime) -> Sentence | None:
         return NO_VISIT
     if ends <= now:
         return VISIT_OVER
-    first = own_day(starts) - FREEZE_FROM
+    first = first_day(starts) - FREEZE_FROM
     return Sentence(TOO_EARLY, {"day": first}) if own_day(now) < first else None
+
+
+def freezable_before(now: datetime) -> datetime:
+    """Return before which moment a visit begins whose evidence can be frozen today."""
+    return midnight(own_day(now) + FREEZE_FROM + timedelta(days=1)) - NOON
 
 
 def last_day_to_freeze(visit_starts_at: datetime) -> date:
     """Return the day by which evidence should be frozen. Later it still can be."""
-    return own_day(visit_starts_at) - FREEZE_BY
+    return first_day(visit_starts_at) - FREEZE_BY
 
 
 def late_to_freeze(assessment: Assessment, *, now: datetime) -> Sentence | None:
@@ -88,6 +96,7 @@ def is_old(assessment: Assessment, *, now: datetime) -> bool:
     if frozen is None or starts is None or starts <= now:
         return False
     is_frozen = assessment.state is AssessmentState.FROZEN
+    # Not `first_day`: in another zone both moments have moved, and must be read alike.
     return is_frozen and own_day(frozen) < own_day(starts) - FREEZE_FROM
 
 
@@ -101,8 +110,12 @@ def visit_days(assessment: Assessment) -> tuple[date | None, date | None]:
     starts, ends = assessment.visit_starts_at, assessment.visit_ends_at
     if starts is None or ends is None:
         return None, None
-    noon = timedelta(hours=12)  # midnight is on another day once the cluster has another zone
-    return own_day(starts + noon), own_day(ends - noon)
+    return first_day(starts), own_day(ends - NOON)
+
+
+def first_day(visit_starts_at: datetime) -> date:
+    """Return the day that was entered as the first of a visit."""
+    return own_day(visit_starts_at + NOON)
 
 
 def own_day(moment: datetime) -> date:

@@ -136,6 +136,7 @@ def question_context(score: AssessmentScore) -> dict[str, object]:
         "documents": queries.documents(score.assessment, score.indicator_id),
         "filed": queries.filed_documents([score.indicator]),
         "tasks": queries.tasks(score.assessment, score.indicator_id),
+        "visit_days": rules.visit_days,
     }
 
 

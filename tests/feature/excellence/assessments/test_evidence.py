@@ -178,7 +178,7 @@ def test_who_freezes_evidence_late_and_for_nobody_reads_what_is_left_to_do(brows
 
 @pytest.mark.parametrize(("days_left", "is_late"), [(14, False), (13, True)])
 def test_who_freezes_late_is_told_so_on_the_form(browser, ready, days_left, is_late):
-    ready.visit_starts_at = days(days_left)
+    ready.visit_starts_at = days(days_left).replace(hour=0, minute=0)
     page = browser.get("assessments.freeze", id=ready.id)
     assert ("This is late: the evidence was to be frozen by" in page.text) is is_late
     browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)

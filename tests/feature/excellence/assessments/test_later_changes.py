@@ -2,12 +2,15 @@
 
 from datetime import UTC, date, datetime
 from io import BytesIO
+from zoneinfo import ZoneInfo
 
 import pytest
 from sqlalchemy import select
 
 from portal.excellence.indicators.queries import indicators as queries
-from portal.models import Assessment, EvidenceDocument
+from portal.models import Assessment, AssessmentScore, EvidenceDocument, OutgoingMail
+from portal.platform import jobs
+from portal.platform.database import transaction
 from tests.feature.excellence.assessments.test_evidence import filed, work_off
 from tests.feature.excellence.assessments.test_results import report
 
@@ -78,6 +81,62 @@ def test_a_visit_has_the_days_that_were_entered(browser, office, frozen, move_to
     browser.fill("assessments.visit", {"first": "2026-11-02", "last": "2026-11-03"}, id=frozen.id)
     page = browser.get("assessments.visit", id=frozen.id)
     assert [page.select_one(f"#{name}")["value"] for name in VISIT] == ["2026-11-02", "2026-11-03"]
+
+
+@pytest.mark.parametrize(
+    "zone", ["Europe/Oslo", "Europe/London", "America/Los_Angeles", "Pacific/Auckland"]
+)
+def test_the_time_to_freeze_begins_three_weeks_before_the_day_that_was_entered(
+    at, app, browser, session, office, indicators, move_to, zone
+):
+    def asked_at(*clock):
+        """Return whether the desk asks, whether it can be done, and the letters."""
+        at(datetime(2026, 3, *clock, tzinfo=ZoneInfo(zone)).astimezone(UTC))
+        browser.sign_in(office)
+        desk = browser.get("site.desk").text
+        page = browser.get("assessments.freeze", id=assessment.id).text
+        with app.app_context(), transaction():
+            jobs.enqueue("assessments.remind")
+        work_off(app)
+        session.rollback()
+        letters = session.scalars(select(OutgoingMail.text).filter_by(person_id=office.id))
+        on_desk, *in_letters = ("on 14 April" in " ".join(e.split()) for e in (desk, *letters))
+        return on_desk, "Freeze the evidence on" not in page, in_letters
+
+    at(datetime(2026, 3, 1, tzinfo=UTC))  # the clocks are put forward before the visit
+    browser.sign_in(office)
+    browser.press("assessments.index", "Begin to get ready")
+    assessment = session.scalars(select(Assessment)).one()
+    visit = {"first": "2026-04-14", "last": "2026-04-15"}
+    browser.fill("assessments.visit", visit, id=assessment.id)
+    move_to(zone)
+    assert asked_at(23, 23, 30) == (False, False, [])
+    assert asked_at(24, 0, 30) == (True, True, [True])
+    page = browser.get("assessments.assessment", id=assessment.id)
+    assert "Freeze the evidence by 31 March 2026." in page.text
+
+
+def test_the_last_visit_keeps_its_day_further_west(at, browser, session, office, frozen, move_to):
+    for score in session.scalars(select(AssessmentScore)):
+        score.own_note = "Ask Tor."
+    at(datetime(2026, 6, 10, 10, tzinfo=UTC))
+    browser.sign_in(office)
+    browser.fill("assessments.result", report(100), id=frozen.id)
+    move_to("Europe/London")
+    browser.sign_in(office)
+    browser.press("assessments.index", "Begin to get ready")
+    newer = session.scalars(select(Assessment).where(Assessment.id != frozen.id)).one()
+    page = browser.get("assessments.question", id=newer.id, position=1)
+    assert "for the visit on 28 May 2026" in page.text
+
+
+def test_evidence_frozen_in_the_first_hour_is_not_old_further_west(
+    browser, office, frozen, move_to
+):
+    browser.fill("assessments.visit", {"first": "2026-06-02", "last": "2026-06-03"}, id=frozen.id)
+    move_to("Europe/London")
+    browser.sign_in(office)
+    assert "The evidence is old" not in browser.get("assessments.assessment", id=frozen.id).text
 
 
 def test_evidence_and_result_outlast_aims_documents_and_the_set(
