@@ -7,7 +7,7 @@ from uuid import UUID
 from zoneinfo import ZoneInfo
 
 from flask import g
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Date, SQLColumnExpression, func, select
 
 from portal.models import GRACE, Cluster, MembershipTerms
 from portal.platform.database import read_columns
@@ -70,10 +70,20 @@ def grace() -> timedelta:
     return timedelta(days=cluster.grace_days) if cluster else GRACE
 
 
+def zone() -> str:
+    """Return the zone whose midnight begins the cluster's days."""
+    cluster = profile()
+    return cluster.zone if cluster else "Europe/Oslo"
+
+
 def today(*, now: datetime) -> date:
     """Return the day it is where the cluster is."""
-    cluster = profile()
-    return now.astimezone(ZoneInfo(cluster.zone if cluster else "Europe/Oslo")).date()
+    return now.astimezone(ZoneInfo(zone())).date()
+
+
+def day_of(moment: SQLColumnExpression[datetime | None]) -> ColumnElement[date]:
+    """Return, for a statement, on which day a stored moment lies where the cluster is."""
+    return func.date(func.timezone(zone(), moment), type_=Date)
 
 
 def counting_days(*, now: datetime) -> tuple[date, date]:

@@ -1,7 +1,9 @@
 """How transactions begin on SQLite: readers never wait, and writers wait a few seconds at most."""
 
 import sqlite3
+from datetime import UTC, datetime
 from time import monotonic
+from zoneinfo import ZoneInfo
 
 from sqlalchemy import Connection, Engine, event
 from sqlalchemy.exc import OperationalError
@@ -22,6 +24,15 @@ def connect(connection: sqlite3.Connection, _record: object) -> None:
     connection.execute("PRAGMA journal_mode = WAL")
     connection.execute("PRAGMA synchronous = NORMAL")
     connection.execute("PRAGMA foreign_keys = ON")
+    connection.create_function("timezone", 2, timezone, deterministic=True)
+
+
+def timezone(zone: str, moment: str | None) -> str | None:
+    """Return what the clock shows in a zone at a stored moment, as PostgreSQL's function does."""
+    if moment is None:
+        return None
+    local = datetime.fromisoformat(moment).replace(tzinfo=UTC).astimezone(ZoneInfo(zone))
+    return local.replace(tzinfo=None).isoformat(" ")
 
 
 def begin(connection: Connection) -> None:

@@ -10,7 +10,7 @@ from wtforms.validators import DataRequired, InputRequired, Length, NumberRange,
 
 from portal.core.wording import Bilingual
 from portal.models import Cohort, Programme
-from portal.platform import language
+from portal.platform import cluster, language
 from portal.platform.auth.who import current_actor, request_time
 from portal.programmes.forms.programmes import as_id
 from portal.programmes.queries import cohort_companies as queries
@@ -120,7 +120,7 @@ class GiveMilestoneForm(ChosenCompaniesForm):
             SelectChoice(each.id, f"{each.title}, {language.day(day)}") for each, day in templates
         ]
         if not self.is_submitted() or TICKED in request.form:
-            today = request_time().date()
+            today = cluster.today(now=request_time())
             self.template_ids.data = [each.id for each, day in templates if day >= today]
 
 

@@ -10,6 +10,7 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, Length, Optional
 
 from portal.models import Cohort, Milestone, Participation, Person
+from portal.platform import cluster
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import localized_text
 from portal.platform.organisations import people_of
@@ -45,7 +46,7 @@ class AdmitForm(ReasonInBothLanguages, ForOrganisationForm):
     @classmethod
     def about(cls, *subjects: Cohort, **_kwargs: object) -> Self:
         """Propose today, and ask for the day only where the cohort has begun before."""
-        cohort, today = subjects[0], request_time().date()
+        cohort, today = subjects[0], cluster.today(now=request_time())
         form = cls(data={"joined_on": today})
         if cohort.starts_on >= today:
             del form.joined_on

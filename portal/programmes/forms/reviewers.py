@@ -10,6 +10,7 @@ from wtforms.validators import ValidationError
 
 from portal.core.addresses import email_address, name_beside, split_people
 from portal.models import CallStage
+from portal.platform import cluster
 from portal.platform.newcomers import InvitedPerson
 from portal.programmes.forms.decisions import TEXT
 from portal.programmes.forms.programmes import as_id
@@ -46,7 +47,7 @@ class AskReviewersForm(Form):
         form = cls()
         form.former_reviewers = queries.earlier_reviewers(stage)
         form.earlier.choices = [
-            SelectChoice(row.id, f"{row.name} ({row.asked_at.year})")
+            SelectChoice(row.id, f"{row.name} ({cluster.today(now=row.asked_at).year})")
             for row in form.former_reviewers
             if not row.asked
         ]

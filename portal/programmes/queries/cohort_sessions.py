@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import Date, exists, func, or_, select
+from sqlalchemy import exists, func, or_, select
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
@@ -21,7 +21,7 @@ from portal.models import (
     Person,
     StaffRole,
 )
-from portal.platform.cluster import today
+from portal.platform.cluster import day_of, today
 from portal.programmes.queries.cohort_companies import MOST
 from portal.programmes.queries.mentor_sessions import LOOK_BACK
 from portal.programmes.queries.programmes import select_programme_team
@@ -117,7 +117,7 @@ def select_unticked_sessions(actor: Actor, *, now: datetime) -> AnySelect | None
         return None
     somebody_was_in = exists().where(
         Participation.cohort_id == CohortSession.cohort_id,
-        Participation.joined_on <= func.date(CohortSession.starts_at, type_=Date),
+        Participation.joined_on <= day_of(CohortSession.starts_at),
     )
     return (
         select(

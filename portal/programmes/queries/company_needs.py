@@ -4,9 +4,8 @@ The reasons in words are those of `rules.cohort_needs`; both say the same of eve
 """
 
 from collections.abc import Mapping
-from datetime import UTC, date, datetime, time, timedelta
+from datetime import UTC, date, datetime
 from typing import Any
-from zoneinfo import ZoneInfo
 
 from sqlalchemy import (
     ColumnElement,
@@ -48,7 +47,7 @@ from portal.models import (
     SessionState,
 )
 from portal.models.base import is_one_of
-from portal.platform import cluster, language
+from portal.platform import cluster
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.queries.mentorings import counts_for_mentoring
 from portal.programmes.rules.cohort_needs import SILENT_AFTER, Need, SignOfLife
@@ -122,7 +121,7 @@ def closed_since() -> ColumnElement[date]:
         FigureRequest.participation_id == Participation.id,
         is_one_of(FigureRequest.fate, [CompanyFate.CLOSED]),
     )
-    asked_on = func.date(CompanyRecord.asked_at, type_=Date)
+    asked_on = cluster.day_of(CompanyRecord.asked_at)
     by_register = select(func.coalesce(CompanyRecord.deleted_on, asked_on)).where(
         CompanyRecord.organisation_id == Organisation.id,
         or_(CompanyRecord.bankrupt, CompanyRecord.deleted_on.is_not(None)),
@@ -196,24 +195,11 @@ def silent_since(last: date, *, actor: Actor) -> ColumnElement[date]:
         select(latest(moments).label("at")).correlate(Participation) for moments in by_sign.values()
     ]
     last_moment = func.max(union_all(*each_latest).subquery().c.at)
-    days = [select(latest(talks).label("day")), select(day_near(last_moment, last).label("day"))]
+    days = [select(latest(talks).label("day")), select(cluster.day_of(last_moment).label("day"))]
     began = [select(day.label("day")) for day in (Participation.joined_on, Cohort.starts_on)]
     heard = union_all(*(each.correlate(Participation, Cohort) for each in [*days, *began]))
     heard_on = func.max(heard.subquery().c.day)
     return select(heard_on).having(heard_on <= last).scalar_subquery()
-
-
-def day_near(moment: ColumnElement[datetime], last: date) -> ColumnElement[date]:
-    """Return the day of a moment for comparing it with `last` in the cluster's zone.
-
-    SQLite knows no zones. Later days count as the next one; earlier ones, which only sort, are UTC.
-    """
-    zone, next_day = ZoneInfo(language.zone()), last + timedelta(days=1)
-    from_day = [
-        (moment >= datetime.combine(day, time(), zone), literal(day, Date))
-        for day in (next_day, last)
-    ]
-    return case(*from_day, else_=func.date(moment, type_=Date))
 
 
 def mentor_hours() -> Mapping[str, ColumnElement[int]]:

@@ -45,6 +45,7 @@ from portal.models.base import is_one_of
 from portal.models.programmes.cohorts import never_began
 from portal.platform import cluster, tokens
 from portal.platform.auth.who import request_time
+from portal.platform.cluster import today
 from portal.platform.organisations import people_of, people_who_bind
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.rules import figure_times as times
@@ -211,7 +212,7 @@ def earlier_requests(place: Participation | Application) -> Sequence[ResultRow]:
 
 def end_reported_elsewhere(place: Participation | Application) -> CompanyFate | None:
     """Return that a company closed or was sold, if its last answer since it joined says so."""
-    came_on = place.joined_on if isinstance(place, Participation) else place.created_at.date()
+    came_on = place.joined_on if isinstance(place, Participation) else today(now=place.created_at)
     last = (
         select(FigureRequest.fate)
         .where(

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Date, and_, exists, func, or_, select
+from sqlalchemy import ColumnElement, and_, exists, func, or_, select
 from sqlalchemy.orm import aliased, joinedload
 from sqlalchemy.orm.interfaces import ORMOption
 
@@ -20,6 +20,7 @@ from portal.models import (
     Participation,
     SessionState,
 )
+from portal.platform import cluster
 from portal.programmes.queries.mentors import CONFIRMED, GOES_ON
 
 #: More than any company has, or any mentor follows.
@@ -89,7 +90,7 @@ def counts_for_mentoring() -> ColumnElement[bool]:
 
     One that has ended keeps what was held until then; the next one of the two gets the rest.
     """
-    day = func.date(MentorSession.starts_at, type_=Date)
+    day = cluster.day_of(MentorSession.starts_at)
     of_earlier = exists().where(
         Earlier.participation_id == Mentoring.participation_id,
         Earlier.mentor_id == Mentoring.mentor_id,

@@ -79,13 +79,14 @@ def employees(record: CompanyRecord | None, *, as_of: date) -> RegisterFigure | 
     """Return how many work there, if the register says it. Fewer than five are no number."""
     if record is None or record.asked_at is None:
         return None
-    if abs(record.asked_at.date() - as_of) > RECORD_COUNTS:
+    asked_on = language.day_of(record.asked_at, language.zone())
+    if abs(asked_on - as_of) > RECORD_COUNTS:
         return None
     if record.few_employees:
         return RegisterFigure(hint=Sentence(FEW, {"register": COMPANIES}))
     if record.employees is None:
         return None
-    source = f"{COMPANIES} {language.day_of(record.asked_at, language.zone())}"
+    source = f"{COMPANIES} {asked_on}"
     return RegisterFigure(hundredths=record.employees * 100, source=source, label=COMPANIES)
 
 
