@@ -159,6 +159,7 @@ def letters(
             **newcomers.lead_to(person, page, label, now=now),
             why=Sentence(WHY, values),
             entry=entry_for(meeting, person),
+            place=f"{meeting.place} {meeting.link}",
         )
         for person in people
     ]
