@@ -21,6 +21,7 @@ from portal.models import (
 )
 from portal.programmes.presentation.figures import write_figure, write_month
 from portal.programmes.queries.figure_requests import UNANSWERED, link_token
+from portal.programmes.queries.portfolio_scope import is_second_place
 from portal.programmes.rules.portfolio import find_middle_half
 
 #: So many points of a curve are shown, the newest.
@@ -113,6 +114,7 @@ def values_of_others(
         .join(FigureRequest.values)
         .where(
             Participation.cohort_id == place.cohort_id,
+            ~is_second_place(),
             FigureRequest.moment == request.moment,
             FigureRequest.months == request.months,
             FigureRequest.state.in_(REPORTED),

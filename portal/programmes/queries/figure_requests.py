@@ -31,6 +31,8 @@ from portal.models import (
     FigureRequest,
     FigureRequestState,
     FigureValue,
+    MergeRecord,
+    MergeState,
     Organisation,
     Participation,
     Person,
@@ -211,7 +213,15 @@ def earlier_requests(place: Participation | Application) -> Sequence[ResultRow]:
 
 
 def end_reported_elsewhere(place: Participation | Application) -> CompanyFate | None:
-    """Return that a company closed or was sold, if its last answer since it joined says so."""
+    """Return that a company closed or was sold, if its last answer since it joined says so.
+
+    An answer from before a merge may be that of the company that it bought.
+    """
+    merged_since = exists().where(
+        MergeRecord.kept_organisation_id == place.organisation_id,
+        MergeRecord.state == MergeState.DONE,
+        MergeRecord.answered_at >= FigureRequest.answered_at,
+    )
     came_on = place.joined_on if isinstance(place, Participation) else today(now=place.created_at)
     last = (
         select(FigureRequest.fate)
@@ -219,6 +229,7 @@ def end_reported_elsewhere(place: Participation | Application) -> CompanyFate | 
             FigureRequest.organisation_id == place.organisation_id,
             FigureRequest.as_of >= came_on,
             FigureRequest.answered_at.is_not(None),
+            ~merged_since,
         )
         .order_by(FigureRequest.answered_at.desc())
         .limit(1)

@@ -6,7 +6,7 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import or_, select
 
 from portal.extensions import db
 from portal.models import (
@@ -22,6 +22,7 @@ from portal.models import (
 )
 from portal.programmes.queries.company_needs import first_day_in_cohort
 from portal.programmes.queries.figure_requests import figure_request, request_by_link
+from portal.programmes.queries.portfolio_scope import is_second_place
 from portal.programmes.queries.register_figures import record_to_use, register_figures
 from portal.programmes.rules.figure_times import ANSWER_WITHIN, is_same_time
 from portal.programmes.rules.register_figures import RegisterFigure, closure_figure
@@ -172,6 +173,7 @@ def reported_values(request: FigureRequest) -> Sequence[ReportedValue]:
             FigureRequest.organisation_id == request.organisation_id,
             FigureRequest.id != request.id,
             FigureRequest.as_of <= request.as_of + ANSWER_WITHIN,
+            or_(Participation.id == request.participation_id, ~is_second_place()),
         )
         .order_by(FigureRequest.as_of, FigureRequest.id, FigureValue.number)
     )  # fmt: skip

@@ -30,6 +30,7 @@ from portal.programmes.queries.portfolio_changes import select_starts_and_nows, 
 from portal.programmes.queries.portfolio_scope import (
     Scope,
     is_in_scope,
+    is_of_any_place,
     is_of_participant,
     valid_hundredths,
 )
@@ -96,16 +97,18 @@ def request_times(scope: Scope, *, actor: Actor) -> ReportingTimes:
     """Return when the participants of a cohort or a programme were asked."""
     answered_on = case((FigureRequest.state.not_in(UNANSWERED), FigureRequest.as_of))
     unread = func.count().filter(FigureRequest.state == FigureRequestState.ANSWERED)
+    counting = func.count().filter(is_of_participant(scope))
     columns = FigureRequest.moment, FigureRequest.months
     statement = (
         FigureRequest.visible_to(actor)
-        .where(is_of_participant(scope))
+        .where(is_of_any_place(scope))
         .with_only_columns(*columns, func.max(answered_on).label("day"), unread.label("unread"))
+        .add_columns(counting.label("counting"))
         .group_by(*columns)
         .limit(MOST_TIMES)
     )
     rows = db.session.execute(statement).all()
-    days = {Time(row.moment, row.months): row.day or date.min for row in rows}
+    days = {Time(row.moment, row.months): row.day or date.min for row in rows if row.counting}
     in_order = sorted(days, key=lambda time: (ORDER.index(time.moment), time.months))
     latest = max(in_order, key=lambda time: days[time], default=None)
     return ReportingTimes(in_order, latest, sum(row.unread for row in rows))

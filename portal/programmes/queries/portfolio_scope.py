@@ -13,6 +13,7 @@ from sqlalchemy import (
     or_,
     select,
 )
+from sqlalchemy.orm import aliased
 
 from portal.models import (
     Application,
@@ -24,11 +25,28 @@ from portal.models import (
     FigureRequestState,
     FigureSource,
     FigureValue,
+    Organisation,
     Participation,
     Programme,
 )
 
 Scope = Cohort | Programme
+Merged, Kept, KeptRequest = aliased(Organisation), aliased(Participation), aliased(FigureRequest)
+
+
+def is_second_place() -> ColumnElement[bool]:
+    """Return what is true of a merged company's place where the kept one told figures itself.
+
+    Its requests moved to the kept one, and would be read as a part of that one's series.
+    """
+    kept_answers = (
+        select(KeptRequest.id)
+        .join_from(Merged, Kept, Kept.organisation_id == Merged.merged_into_id)
+        .join(KeptRequest, KeptRequest.participation_id == Kept.id)
+        .where(Merged.id == Participation.organisation_id)
+        .where(Kept.cohort_id == Participation.cohort_id, KeptRequest.answered_at.is_not(None))
+    )
+    return kept_answers.correlate(Participation).exists()
 
 
 def is_participation_in(scope: Scope) -> ColumnElement[bool]:
@@ -39,8 +57,8 @@ def is_participation_in(scope: Scope) -> ColumnElement[bool]:
 
 
 def select_participations(scope: Scope) -> Select[UUID]:
-    """Select the participations in a cohort or a programme."""
-    return select(Participation.id).where(is_participation_in(scope))
+    """Select the participations in a cohort or a programme whose figures count."""
+    return select(Participation.id).where(is_participation_in(scope), ~is_second_place())
 
 
 def select_applications(scope: Scope) -> Select[UUID]:
@@ -56,6 +74,12 @@ def is_of_participant(scope: Scope) -> ColumnElement[bool]:
     return FigureRequest.participation_id.in_(select_participations(scope))
 
 
+def is_of_any_place(scope: Scope) -> ColumnElement[bool]:
+    """Return the same, with the requests of second places, which count in no sum."""
+    places = select(Participation.id).where(is_participation_in(scope))
+    return FigureRequest.participation_id.in_(places)
+
+
 def is_of_applicant(scope: Scope) -> ColumnElement[bool]:
     """Return what is true of requests to applicants who were turned down."""
     return FigureRequest.application_id.in_(select_applications(scope))
@@ -63,7 +87,7 @@ def is_of_applicant(scope: Scope) -> ColumnElement[bool]:
 
 def is_in_scope(scope: Scope) -> ColumnElement[bool]:
     """Return what is true of all requests of a cohort or a programme."""
-    return or_(is_of_participant(scope), is_of_applicant(scope))
+    return or_(is_of_any_place(scope), is_of_applicant(scope))
 
 
 def current_value(

@@ -1,0 +1,112 @@
+"""The figures of a company that another has become a part of."""
+
+from datetime import UTC, date, datetime
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import FigureRequest
+from portal.programmes.queries.figure_curves import values_of_others
+from portal.programmes.queries.figure_sheets import reported_values
+from tests.feature.governance.merges import merge_organisations
+from tests.feature.programmes.figures.test_portfolio import cells, change_of
+
+pytestmark = pytest.mark.both_databases
+TIMES = (("start", date(2026, 3, 2)), ("end", date(2026, 8, 31)))
+
+
+@pytest.fixture
+def tell(make, cohort, employees):
+    """Put down the jobs of a new company at the start and at the end. None is no answer."""
+
+    def put(*jobs):
+        cohort.held += 1
+        place = make.Participation(cohort=cohort, state="active", joined_on=date(2026, 3, 2))
+        for (moment, day), number in zip(TIMES, jobs, strict=False):
+            request = make.FigureRequest(
+                participation=place, moment=moment, as_of=day, due_on=day, figures=[employees]
+            )
+            if number is not None:
+                request.answered_at, request.state = datetime(2026, 9, 1, tzinfo=UTC), "answered"
+                make.FigureValue(request=request, figure=employees, hundredths=number * 100)
+        return place
+
+    return put
+
+
+@pytest.fixture
+def merge(app, session, make):
+    def done(kept, lost):
+        merge_organisations(app, session, make, kept.organisation, lost.organisation)
+        session.expire_all()
+
+    return done
+
+
+@pytest.mark.parametrize("last", [3, None])
+def test_the_portfolio_does_not_go_from_the_start_of_one_to_the_end_of_the_other(
+    browser, team, cohort, tell, merge, later, last
+):
+    kept, lost = tell(20, 25), tell(2, last)
+    later(2026, 9, 10)
+    merge(kept, lost)
+    assert change_of(browser, team, cohort) == "1 of 1 company: 20 → 25 jobs"
+    page = browser.get("programmes.cohort_figures", id=cohort.id)
+    assert cells(page, "At the end") == ["Employees", "25", "25", "1 of 1"]
+
+
+def test_what_the_one_that_went_told_counts_where_the_other_told_nothing(
+    browser, team, cohort, tell, merge, later
+):
+    kept, lost = tell(), tell(2, 3)
+    later(2026, 9, 10)
+    merge(kept, lost)
+    assert change_of(browser, team, cohort) == "1 of 1 company: 2 → 3 jobs"
+
+
+def test_its_answers_are_still_accepted_and_in_the_file(browser, team, cohort, tell, merge, later):
+    kept, lost = tell(20), tell(2, 3)
+    later(2026, 9, 10)
+    merge(kept, lost)
+    browser.sign_in(team)
+    page = browser.get("programmes.cohort_figures", id=cohort.id)
+    assert "Accept all that wait: 3" in page.text
+    assert cells(page, "At the start") == ["Employees", "20", "20", "1 of 1"]
+    browser.get("programmes.export_cohort_figures", id=cohort.id, kind="csv")
+    assert len(browser.response.text.splitlines()) == 4
+
+
+def test_the_form_does_not_offer_the_jobs_of_the_one_that_went(app, session, tell, merge, later):
+    kept, lost = tell(20, None), tell(2, 3)
+    later(2026, 9, 10)
+    merge(kept, lost)
+    owed = session.scalars(select(FigureRequest).filter_by(state="open")).one()
+    with app.app_context():
+        assert [row.hundredths for row in reported_values(owed)] == [20_00]
+
+
+def test_the_two_are_one_of_the_others_in_a_range(app, session, tell, merge, later, employees):
+    kept, lost, reader = tell(20), tell(2), tell(7)
+    later(2026, 9, 10)
+    merge(kept, lost)
+    own = session.scalars(select(FigureRequest).filter_by(participation=reader)).one()
+    with app.app_context():
+        others = values_of_others(reader, own, own={reader.organisation_id})
+    assert others == {employees.id: [20_00]}
+
+
+@pytest.mark.parametrize(("told_on", "state"), [((2026, 5, 1), "open"), ((2026, 7, 1), "waived")])
+def test_the_buyer_is_asked_still_when_the_one_that_went_said_that_it_was_sold(
+    session, make, place, merge, later, run_jobs, told_on, state
+):
+    lost = make.Participation(state="active", joined_on=date(2026, 3, 2))
+    make.FigureRequest(
+        participation=lost, as_of=date(2026, 4, 1), state="accepted", fate="sold",
+        answered_at=datetime(*told_on, tzinfo=UTC),
+    )  # fmt: skip
+    later(2026, 6, 1)
+    merge(place, lost)
+    later(2026, 8, 31)
+    run_jobs()
+    asked = session.scalars(select(FigureRequest).filter_by(participation=place)).one()
+    assert asked.state == state
