@@ -10,6 +10,7 @@ from portal.governance.strategy import jobs
 from portal.models import OutgoingMail
 from tests.factories.base import days
 from tests.factories.members import today
+from tests.feature.governance.merges import merge_organisations
 from tests.support.statements import recorded_statements
 
 pytestmark = pytest.mark.both_databases
@@ -87,3 +88,23 @@ def test_who_gave_a_thought_hears_why_it_was_not_taken_up(app, browser, session,
     session.rollback()
     letter = session.scalars(select(OutgoingMail).filter_by(person_id=voice.author_id)).one()
     assert "Not taken up. No room." in letter.text
+
+
+@pytest.mark.parametrize(
+    ("last_day", "sent", "turnout"),
+    [(0, False, "1 of 1"), (0, True, "2 of 2"), (-1, False, "1 of 2")],
+)
+def test_a_merged_member_that_can_answer_no_more_is_not_waited_for(
+    app, browser, make, session, last_day, sent, turnout
+):
+    consultation = make.Consultation(closes_on=today() + timedelta(days=last_day))
+    kept, lost = (
+        make.ConsultationResponse(consultation=consultation, sent_at=sent_at)
+        for sent_at in (days(-2), days(-2) if sent else None)
+    )
+    make.ConsultationAnswer(
+        response=lost, question=make.ConsultationQuestion(consultation=consultation)
+    )
+    merge_organisations(app, session, make, kept.organisation, lost.organisation)
+    browser.sign_in(make.staff("membership"))
+    assert turnout in browser.get("governance.consultation", id=consultation.id).text
