@@ -55,6 +55,7 @@ def init_app() -> None:
         cohort_endings.end_places_of_duplicate,
         withdrawal.end_applications_of_duplicate,
         articles.note_merge,
+        cohorts.end_waits_of_survivor,
         responses.drop_unsent_of_duplicate,
     )
     hook_into(signals.REPORT_LISTS_EXPIRED, funder_reports.freeze_disclosure)

@@ -273,11 +273,18 @@ def last_departure(participation: Participation) -> AuditEvent | None:
 
 
 def ended_with(cohort: Cohort, ending: AuditEvent | None) -> Sequence[AuditEvent]:
-    """Return the audit events of all that ended together with a cohort."""
+    """Return the audit events of all that ended together with a cohort and can come back.
+
+    A place that stayed with a merged company cannot.
+    """
     if ending is None:
         return []
     calls = select(Call.id).where(Call.cohort_id == cohort.id)
-    participations = select(Participation.id).where(Participation.cohort_id == cohort.id)
+    participations = (
+        select(Participation.id)
+        .join(Participation.organisation)
+        .where(Participation.cohort_id == cohort.id, Organisation.merged_into_id.is_(None))
+    )
     subjects = (
         (Call, calls),
         (Application, select(Application.id).where(Application.call_id.in_(calls))),

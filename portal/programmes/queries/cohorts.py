@@ -148,6 +148,7 @@ def with_cohort_and_company() -> Sequence[ORMOption]:
         joinedload(Participation.organisation),
         joinedload(Participation.responsible),
         joinedload(Participation.next_programme),
+        joinedload(Participation.application),
     )
 
 

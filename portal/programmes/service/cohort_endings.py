@@ -40,7 +40,7 @@ from portal.programmes.audit_actions import (
 from portal.programmes.mails import cohort_endings as letters
 from portal.programmes.queries import cohort_endings as queries
 from portal.programmes.queries import cohort_sessions as session_queries
-from portal.programmes.queries.applications import applicants_to_notify
+from portal.programmes.queries.applications import applicants_to_notify, live_application
 from portal.programmes.queries.cohorts import company_to_notify, lock_cohort, why_it_joined
 from portal.programmes.queries.decisions import lock_pending_decision
 from portal.programmes.queries.offers import lock_open_offer
@@ -248,7 +248,8 @@ def reinstate_all(
     ended: Sequence[AuditEvent], *, reason: Quotation | str, actor: Actor, now: datetime
 ) -> None:
     """Bring back what ended with a cohort, with more time for what came due meanwhile."""
-    for event in ended:
+    drafts_last = sorted(ended, key=lambda event: event.before == ApplicationState.DRAFT.value)
+    for event in drafts_last:  # of two applications of one company, one that was sent goes on
         kind, bring_back = REINSTATED[event.subject_type]
         row = db.session.get_one(kind, event.subject_id)
         lock(row)
@@ -351,6 +352,8 @@ def reinstate_application(
     now: datetime,
 ) -> None:
     """Let an application go on as it was; who had an offer or waited for one is assessed again."""
+    if live_application(application.call, application.organisation_id):
+        return  # two applicants were merged since
     was_promised = event.before in {state.value for state in queries.PROMISED}
     before = ApplicationState.IN_REVIEW.value if was_promised else event.before or ""
     move = "end_unsent" if before == ApplicationState.DRAFT.value else "end_unanswered"

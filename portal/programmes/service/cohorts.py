@@ -150,6 +150,15 @@ def end_other_waits(applications: Iterable[Application], *, actor: Actor, now: d
         audit.record(action, application, actor=actor, now=now, about=about)
 
 
+def end_waits_of_survivor(organisation_id: UUID, *, now: datetime) -> None:
+    """Let the company that this one was merged into wait for no cohort in which it has a place."""
+    survivor_id = db.session.get_one(Organisation, organisation_id).merged_into_id
+    places_held = select(Participation).filter_by(organisation_id=survivor_id, left_on=None)
+    for place in db.session.scalars(places_held.order_by(Participation.id)).all():
+        waiting = queries.lock_waiting_applications(place.cohort_id, place.organisation_id)
+        end_other_waits(waiting, actor=PORTAL, now=now)
+
+
 def name_responsible(
     participation: Participation, person_id: UUID, *, actor: Actor, now: datetime
 ) -> None:
