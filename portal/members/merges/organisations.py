@@ -22,6 +22,7 @@ from portal.models import (
     ACTIVE_STATES,
     LIVE_STATES,
     Actor,
+    AidHistory,
     Application,
     ApplicationState,
     Ballot,
@@ -107,6 +108,18 @@ def have_own_numbers(survivor: Organisation, duplicate: Organisation) -> bool:
     return bool(survivor.number and duplicate.number) and own[0] != own[1]
 
 
+def reopens_aid_history(survivor: Organisation, duplicate: Organisation) -> bool:
+    """Tell whether the survivor's earlier aid is confirmed, and that of a company it buys is not.
+
+    All earlier aid of both counts after a merger (Regulation 2023/2831, article 3(8)).
+    """
+    known = select(AidHistory.organisation_id).where(
+        AidHistory.organisation_id.in_((survivor.id, duplicate.id))
+    )
+    only_survivor = db.session.scalars(known).all() == [survivor.id]
+    return only_survivor and have_own_numbers(survivor, duplicate)
+
+
 def merge(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now: datetime) -> None:
     """Merge the duplicate into the survivor. The caller checks rights."""
     mail.queue(
@@ -121,6 +134,8 @@ def merge(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now:
     replace(duplicate, actor=actor, now=now)
     successions.cancel_successions(Succession.organisation_id == duplicate.id, actor=actor, now=now)
     unite_partners(survivor, duplicate)
+    if reopens_aid_history(survivor, duplicate):
+        db.session.execute(delete(AidHistory).where(AidHistory.organisation_id == survivor.id))
     move_rows(survivor, duplicate)
     lapse_second_votes(survivor, duplicate, now=now)
     duplicate.merged_into_id, duplicate.listed = survivor.id, False

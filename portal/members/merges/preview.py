@@ -12,6 +12,7 @@ from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
 from portal.members.merges.organisations import (
     have_own_numbers,
+    reopens_aid_history,
     rows_that_stay,
     second_membership,
     select_ending_applications,
@@ -96,6 +97,8 @@ def clashes_of_organisations(
     yield {"what": "places_end", "number": db.session.scalar(places)}
     votes = db.session.scalars(select_lapsing_votes(survivor, duplicate, now=now)).all()
     yield {"what": "votes_lapse", "number": len(votes)}
+    if reopens_aid_history(survivor, duplicate):
+        yield {"what": "aid_unknown"}
     if have_own_numbers(survivor, duplicate):
         yield {"what": "number_stays", "number": duplicate.number}
     elif duplicate.number and not survivor.number:
@@ -165,6 +168,9 @@ CLASH_TEXTS: Mapping[str, str] = {
                      " cohort, or was: %(number)s."),
     "votes_lapse": N_("Open votes of members in which an unused vote lapses, since the two have"
                       " one between them: %(number)s."),
+    "aid_unknown": N_("Nobody has confirmed what aid the one that goes was given before. That"
+                      " counts for the one that is kept, which is granted nothing until it is"
+                      " confirmed."),
     "number_moves": N_("The number %(number)s goes along: the one that is kept has none."),
     "number_stays": N_("The number %(number)s stays with the row that goes, so that nobody"
                        " registers it again."),
