@@ -72,7 +72,7 @@ def not_freezable(assessment: Assessment, *, now: datetime) -> Sentence | None:
     return Sentence(TOO_EARLY, {"day": first}) if own_day(now) < first else None
 
 
-def freezable_before(now: datetime) -> datetime:
+def freezable_before(*, now: datetime) -> datetime:
     """Return before which moment a visit begins whose evidence can be frozen today."""
     return midnight(own_day(now) + FREEZE_FROM + timedelta(days=1)) - NOON
 

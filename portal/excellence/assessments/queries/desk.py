@@ -100,7 +100,7 @@ def office_parts(*, now: datetime) -> Iterator[AnySelect]:
         literal("freeze"), Assessment.id, literal(""), no_day, Assessment.visit_starts_at
     ).where(
         Assessment.state == AssessmentState.PREPARING,
-        Assessment.visit_starts_at < rules.freezable_before(now),
+        Assessment.visit_starts_at < rules.freezable_before(now=now),
         Assessment.visit_ends_at > now,
     )
     starts, ends = Assessment.visit_starts_at, Assessment.visit_ends_at

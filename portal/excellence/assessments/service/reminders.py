@@ -19,7 +19,7 @@ def remind_to_freeze(*, now: datetime) -> None:
     before = exists().where(Reminder.subject_id == Assessment.id, Reminder.rule == FREEZE)
     due = select(Assessment).where(
         Assessment.state.in_((AssessmentState.PREPARING, AssessmentState.FROZEN)),
-        Assessment.visit_starts_at < rules.freezable_before(now),
+        Assessment.visit_starts_at < rules.freezable_before(now=now),
         Assessment.visit_ends_at > now,
         ~before,
     )
