@@ -31,6 +31,7 @@ from portal.models import (
 )
 from portal.platform import audit, mail
 from portal.platform.locks import lock
+from portal.platform.versions import bump_version
 
 NOT_NOW = Sentence(N_("You can answer from when the meeting is called until it begins."))
 NO_SEAT = Sentence(N_("Choose somebody who has a seat in the body."))
@@ -65,6 +66,10 @@ def save_answer(
     before = queries.people_to_call(meeting, now=now)
     save_presence(meeting, place, presence)
     invitees = queries.people_to_call(meeting, now=now)
+    if invitees != before:  # a calendar ignores an entry that is no newer than the one it has
+        meeting.changed_at = now
+        bump_version(meeting)
+        db.session.flush()
     deputies = [person for person in invitees if person not in before]
     mail.queue(*letters.invitation_letters(meeting, deputies, now=now))
     release_deputies(meeting, before, now=now)

@@ -5,7 +5,7 @@ from datetime import datetime
 from functools import partial
 from uuid import UUID
 
-from sqlalchemy import Select, select
+from sqlalchemy import Select, delete, select
 
 from portal.core.errors import present
 from portal.extensions import db
@@ -17,7 +17,15 @@ from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries.approval import select_people_to_approve
 from portal.governance.meetings.queries.members import of_members
 from portal.governance.meetings.queries.minutes import latest_minutes
-from portal.models import AgendaItem, BodyMeeting, BodyMeetingState, Person, Reminder
+from portal.models import (
+    AgendaItem,
+    BodyMeeting,
+    BodyMeetingState,
+    BodySeat,
+    MeetingAttendance,
+    Person,
+    Reminder,
+)
 from portal.platform import jobs, mail
 from portal.platform.mail import Letter
 
@@ -70,13 +78,33 @@ def write_later(meeting: BodyMeeting, news: str) -> None:
     jobs.enqueue(WRITE, arguments)
 
 
+def call_rule(meeting: BodyMeeting) -> str:
+    """Return under which rule it is kept who was called to a meeting."""
+    return f"called:{meeting.id}"
+
+
 def call(meeting: BodyMeeting, people: Iterable[Person], *, now: datetime) -> None:
     """Call people to a meeting, each once: also whoever has another seat or term since."""
-    rule = f"called:{meeting.id}"
+    rule = call_rule(meeting)
     notified_ids = set(db.session.scalars(select(Reminder.subject_id).where(Reminder.rule == rule)))
     new = [person for person in people if person.id not in notified_ids]
     db.session.add_all(Reminder(subject_id=each.id, rule=rule, sent_at=now) for each in new)
     mail.queue(*mails.invitation_letters(meeting, new, now=now))
+
+
+def forget_former_holders(meeting: BodyMeeting, *, now: datetime) -> None:
+    """Forget the call and the answer of whoever has no seat, and so misses a change.
+
+    Should they get one again, they are called anew.
+    """
+    seated = [place.seat.person_id for place in queries.places(meeting, now=now)]
+    calls = delete(Reminder).where(Reminder.rule == call_rule(meeting))
+    db.session.execute(calls.where(Reminder.subject_id.not_in(seated)))
+    former = select(BodySeat.id).where(
+        BodySeat.body_id == meeting.body_id, BodySeat.person_id.not_in(seated)
+    )
+    answers = delete(MeetingAttendance).where(MeetingAttendance.meeting_id == meeting.id)
+    db.session.execute(answers.where(MeetingAttendance.seat_id.in_(former)))
 
 
 def release_deputies(meeting: BodyMeeting, invitees: Iterable[Person], *, now: datetime) -> None:

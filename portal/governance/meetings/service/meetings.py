@@ -14,7 +14,11 @@ from portal.governance.meetings.audit_actions import MeetingAction
 from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries.members import count_electorate
 from portal.governance.meetings.service.letters import call as call_people
-from portal.governance.meetings.service.letters import release_deputies, write_to_people
+from portal.governance.meetings.service.letters import (
+    forget_former_holders,
+    release_deputies,
+    write_to_people,
+)
 from portal.governance.meetings.service.written_procedures import ask_newcomer
 from portal.governance.meetings.workflow import MEETING
 from portal.models import (
@@ -136,6 +140,7 @@ def edit(
         return
     if moved:
         forget_answers(meeting)
+    forget_former_holders(meeting, now=now)
     write_to_people(meeting, "changed", now=now)
     release_deputies(meeting, invitees, now=now)
 

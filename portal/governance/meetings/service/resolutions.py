@@ -272,12 +272,18 @@ def notify_owner(follow_up: FollowUp, *, actor: Actor, now: datetime) -> None:
 
 def notify_former_owner(follow_up: FollowUp | None, *, actor: Actor, now: datetime) -> None:
     """Notify the former owner of a follow-up, unless they have left, or stepped out of it."""
-    if follow_up and follow_up.owner_id != actor.id:
-        here = (Person.id == follow_up.owner_id, ~has_left(now=now), *is_notified())
-        people = db.session.scalars(select(Person).where(*here))
-        old = follow_up.resolution
-        if follow_up.owner_id not in queries.people_who_left(old):
-            mail.queue(*(letters.to_former_owner(old, each, now=now) for each in people))
+    if follow_up is None or follow_up.owner_id == actor.id:
+        return
+    if owner := reachable_owner(follow_up, now=now):
+        mail.queue(letters.to_former_owner(follow_up.resolution, owner, now=now))
+
+
+def reachable_owner(follow_up: FollowUp, *, now: datetime) -> Person | None:
+    """Return the owner of a follow-up, unless they have left, or stepped out of it."""
+    if follow_up.owner_id in queries.people_who_left(follow_up.resolution):
+        return None
+    here = (Person.id == follow_up.owner_id, ~has_left(now=now), *is_notified())
+    return db.session.scalar(select(Person).where(*here))
 
 
 def why_not_entrusted(resolution: Resolution, follow_up: FollowUp | None) -> Sentence | None:
@@ -340,5 +346,7 @@ def reopen(follow_up: FollowUp, *, actor: Actor, now: datetime) -> None:
         raise Refused(reason)
     with db.session.no_autoflush:
         FOLLOW_UP.make("reopen", follow_up, actor=actor, now=now)
-        follow_up.closed_at = None
+        follow_up.closed_at, follow_up.note = None, ""
     audit.record(ResolutionAction.REOPENED, follow_up.resolution, actor=actor, now=now)
+    if reachable_owner(follow_up, now=now):
+        notify_owner(follow_up, actor=actor, now=now)
