@@ -10,6 +10,7 @@ from sqlalchemy.orm import joinedload
 from portal.extensions import db
 from portal.governance.bodies import mails
 from portal.governance.bodies.queries import seats as queries
+from portal.governance.bodies.service.successions import LEFT, ask_who_follows
 from portal.governance.bodies.workflow import SEAT_REQUEST
 from portal.models import (
     PORTAL,
@@ -22,9 +23,6 @@ from portal.models import (
 )
 from portal.models.members.people import is_notified
 from portal.platform import mail
-
-#: Why a seat ended, as its row keeps it.
-LEFT = "left"
 
 
 def end_with_affiliation(person_id: UUID, organisation_id: UUID, *, now: datetime) -> None:
@@ -55,6 +53,8 @@ def end_seats(*which: ColumnElement[bool], now: datetime) -> Sequence[BodySeat]:
     whole = (joinedload(BodySeat.body), joinedload(BodySeat.organisation))
     seats = db.session.scalars(rows.options(*whole)).all()
     for seat in seats:
+        if seat.starts_at > now:
+            ask_who_follows(seat)
         seat.awaits_successor = seat.starts_at <= now and seat.body.dissolved_on is None
         seat.ends_at, seat.reason = max(now, seat.starts_at), LEFT
     return seats

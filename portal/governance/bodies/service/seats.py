@@ -18,6 +18,12 @@ from portal.governance.bodies.rules import SeatPeriod
 from portal.governance.bodies.service import requests
 from portal.governance.bodies.service.bodies import require_present
 from portal.governance.bodies.service.competition import accepted_rules
+from portal.governance.bodies.service.successions import (
+    FOLLOWS,
+    HANDED_ON,
+    ask_who_follows,
+    dropped_successors,
+)
 from portal.models import (
     Actor,
     Affiliation,
@@ -37,7 +43,7 @@ from portal.platform.auth.roles import in_force
 from portal.platform.newcomers import InvitedPerson
 from portal.platform.organisations import require_unmerged
 
-ENDED, HANDED_ON = "ended", "handed_on"
+ENDED = "ended"
 #: The reminder rule for an ended term, and how long after its end the letter is still sent.
 TERM_OVER, IS_NEWS = "body_seat.over", timedelta(days=30)
 #: The fields on which a seat and new terms must agree to count as the same seat.
@@ -89,7 +95,7 @@ def appoint(
         carry_over(earlier, seat, now=now)
     answer_request(seat, actor=actor, now=now)
     announce(seat, now=now)
-    record(BodyAction.APPOINTED, seat, actor=actor, now=now)
+    record(BodyAction.APPOINTED, seat, follows=mine, actor=actor, now=now)
     return seat
 
 
@@ -198,21 +204,6 @@ def end_seat(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
     record(BodyAction.ENDED, seat, actor=actor, now=now)
 
 
-def ask_who_follows(seat: BodySeat) -> None:
-    """Put an ending term back on the desk when its successor drops out."""
-    of_deputy = BodySeat.deputy_of_id.is_not(None)
-    handed_on = select(BodySeat).where(
-        BodySeat.body_id == seat.body_id,
-        BodySeat.role == seat.role,
-        BodySeat.ends_at == seat.starts_at,
-        BodySeat.reason == HANDED_ON,
-        # A deputy's term ends with that of the seat, and for the same reason.
-        of_deputy if seat.deputy_of_id else ~of_deputy,
-    )
-    for earlier in db.session.scalars(handed_on.order_by(BodySeat.id).limit(1)):
-        earlier.reason = ""
-
-
 def lock(seat: BodySeat) -> None:
     """Let nobody else change the seats of this body, and read this one afresh."""
     require_present(seat.body)
@@ -287,10 +278,10 @@ def hand_on(
     sits_for = organisation.id if organisation else own_organisation(person, seat, others, now=now)
     terms = replace(terms, organisation_id=sits_for)
     following = give_seat(seat.body, person, terms, actor=actor, now=now)
-    for earlier in (seat, *others):
+    for earlier in (*dropped_successors(seat, now=now), seat, *others):
         carry_over(earlier, following, now=now)
     announce(following, now=now)
-    record(BodyAction.HANDED_ON, following, actor=actor, now=now)
+    record(BodyAction.HANDED_ON, following, follows=(seat, *others), actor=actor, now=now)
     return following
 
 
@@ -394,7 +385,15 @@ def accept_rules(seat: BodySeat, revision_id: UUID | None, *, actor: Actor, now:
         signals.send(signals.SEAT_GIVEN, seat, now=now)
 
 
-def record(action: BodyAction, seat: BodySeat, *, actor: Actor, now: datetime) -> None:
+def record(
+    action: BodyAction,
+    seat: BodySeat,
+    *,
+    follows: Sequence[BodySeat] | None = None,
+    actor: Actor,
+    now: datetime,
+) -> None:
     """Record what became of a seat, also for the organisation that it is held for."""
-    about = About(organisation_id=seat.organisation_id)
+    details = {} if follows is None else {FOLLOWS: [str(each.id) for each in follows]}
+    about = About(organisation_id=seat.organisation_id, details=details)
     audit.record(action, seat, actor=actor, now=now, about=about)

@@ -1,0 +1,69 @@
+"""Which seats a new one follows, and what becomes of them when its holder never begins."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from uuid import UUID
+
+from sqlalchemy import exists, select
+from sqlalchemy.orm import aliased
+
+from portal.extensions import db
+from portal.governance.bodies.audit_actions import BodyAction
+from portal.governance.bodies.queries.seats import not_over
+from portal.models import AuditEvent, BodySeat
+
+#: Why a seat ended, as its row keeps it.
+HANDED_ON, LEFT = "handed_on", "left"
+#: Under this name the audit keeps which seats were vacated for a new one.
+FOLLOWS = "follows"
+
+
+def predecessors(seat: BodySeat) -> Sequence[BodySeat]:
+    """Return the seats that were vacated for one; for one that never began, those before it."""
+    query = select(AuditEvent.details).where(
+        AuditEvent.subject_type == BodySeat.__tablename__,
+        AuditEvent.subject_id == seat.id,
+        AuditEvent.action.in_((BodyAction.APPOINTED.value, BodyAction.HANDED_ON.value)),
+    )
+    details = db.session.scalar(query.limit(1)) or {}
+    if FOLLOWS not in details:
+        return likely_predecessors(seat)
+    found: list[BodySeat] = []
+    for id in details[FOLLOWS]:
+        earlier = db.session.get_one(BodySeat, UUID(id))
+        found += predecessors(earlier) if earlier.ends_at == earlier.starts_at else [earlier]
+    return found
+
+
+def likely_predecessors(seat: BodySeat) -> Sequence[BodySeat]:
+    """Return a seat that was handed on when this one begins, where the audit names none."""
+    of_deputy = BodySeat.deputy_of_id.is_not(None)
+    handed_on = select(BodySeat).where(
+        BodySeat.body_id == seat.body_id,
+        BodySeat.role == seat.role,
+        BodySeat.ends_at == seat.starts_at,
+        BodySeat.reason == HANDED_ON,
+        # A deputy's term ends with that of the seat, and for the same reason.
+        of_deputy if seat.deputy_of_id else ~of_deputy,
+    )
+    return db.session.scalars(handed_on.order_by(BodySeat.id).limit(1)).all()
+
+
+def ask_who_follows(seat: BodySeat) -> None:
+    """Put the seats before one back on the desk when its holder drops out."""
+    for earlier in predecessors(seat):
+        if earlier.reason == HANDED_ON:
+            earlier.reason = ""
+        elif earlier.reason == LEFT:
+            earlier.awaits_successor = True
+
+
+def dropped_successors(seat: BodySeat, *, now: datetime) -> Sequence[BodySeat]:
+    """Return the seats that were to follow one and never began, where deputies went on to them."""
+    dropped = aliased(BodySeat)
+    has_deputy = exists().where(BodySeat.deputy_of_id == dropped.id, not_over(now=now))
+    query = select(dropped).where(
+        dropped.body_id == seat.body_id, dropped.ends_at == dropped.starts_at, has_deputy
+    )
+    never_begun = db.session.scalars(query.order_by(dropped.id)).all()
+    return [each for each in never_begun if predecessors(each)[:1] == [seat]]

@@ -1,0 +1,89 @@
+"""A successor drops out before their first day, and the seat is handed on once more."""
+
+from datetime import timedelta
+
+import pytest
+
+from portal.core import clock
+from portal.governance.bodies.service import departures
+from portal.models import SeatRole
+from portal.platform.database import transaction
+from tests.factories.members import today
+from tests.feature.governance.bodies.conftest import seats
+
+
+@pytest.fixture
+def board(make):
+    return make.Body(slug="board")
+
+
+@pytest.fixture
+def liv(make, board):
+    return make.BodySeat(body=board, person__name="Liv Moe")
+
+
+@pytest.fixture
+def hand_on(office, session, make):
+    """Hand a seat on from a day to come, and return the seat that follows."""
+
+    def give(seat, person=None):
+        person = person or make.Person()
+        answers = {"email": person.email, "starts_on": f"{today() + timedelta(days=9)}"}
+        office.fill("governance.hand_on_seat", answers, id=seat.id)
+        return seats(session, person_id=person.id)[-1]
+
+    return give
+
+
+def test_of_seats_handed_on_from_one_day_the_right_one_is_on_the_desk_again(
+    office, make, board, liv, hand_on
+):
+    ola = make.BodySeat(body=board, person__name="Ola Vik")
+    hand_on(liv)
+    office.send("governance.end_seat", id=hand_on(ola).id)
+    desk = office.get("site.desk").text
+    assert "The term of Ola Vik ends" in desk
+    assert "The term of Liv Moe ends" not in desk
+
+
+def test_the_seat_that_the_successor_was_to_leave_is_on_the_desk_too(
+    office, make, board, liv, hand_on
+):
+    chair = make.BodySeat(body=board, role=SeatRole.CHAIR, person__name="Ola Vik")
+    office.send("governance.end_seat", id=hand_on(chair, liv.person).id)
+    desk = office.get("site.desk").text
+    assert "The term of Ola Vik ends" in desk
+    assert "The term of Liv Moe ends" in desk
+
+
+def test_a_seat_that_went_through_two_hands_is_on_the_desk_again(office, liv, hand_on):
+    office.send("governance.end_seat", id=hand_on(hand_on(liv)).id)
+    assert "The term of Liv Moe ends" in office.get("site.desk").text
+
+
+def test_a_seat_that_somebody_left_waits_for_a_successor_again(office, liv, hand_on):
+    liv.ends_at, liv.reason, liv.awaits_successor = clock.now(), "left", True
+    office.send("governance.end_seat", id=hand_on(liv).id)
+    assert "Name a successor of Liv Moe" in office.get("site.desk").text
+
+
+def test_the_term_is_on_the_desk_again_when_the_successor_leaves_their_company(
+    app, office, session, make, liv, hand_on
+):
+    own, other = make.Affiliation(person=liv.person), make.Affiliation()
+    liv.organisation = own.organisation
+    hand_on(liv, other.person)
+    ids = other.person_id, other.organisation_id
+    session.commit()
+    with app.app_context(), transaction():
+        departures.end_with_affiliation(*ids, now=clock.now())
+    assert "The term of Liv Moe ends" in office.get("site.desk").text
+
+
+@pytest.mark.both_databases
+def test_the_deputy_stays_with_the_second_successor(office, session, make, board, liv, hand_on):
+    deputy = make.BodySeat(body=board, deputy_of=liv).person
+    office.send("governance.end_seat", id=hand_on(liv).id)
+    second = hand_on(liv)
+    [stays] = seats(session, person_id=deputy.id, ends_at=None)
+    assert stays.deputy_of == second
