@@ -1,6 +1,7 @@
 """What the terms say about the strategy and consultations, and how far an action is."""
 
 from datetime import date, datetime, timedelta
+from hashlib import sha256
 
 from portal.core.wording import N_, Sentence
 from portal.models import (
@@ -57,6 +58,13 @@ def phase(consultation: Consultation, *, now: datetime) -> ConsultationPhase:
 def is_open(consultation: Consultation, *, now: datetime) -> bool:
     """Tell whether answers are taken."""
     return phase(consultation, now=now) is ConsultationPhase.OPEN
+
+
+def fingerprint(consultation: Consultation) -> str:
+    """Return a short hash of what is asked and of whom, to detect changes since a page was read."""
+    questions = sorted((each.id, each.version) for each in consultation.questions)
+    parts = (consultation.version, questions, sorted(body.id for body in consultation.bodies))
+    return sha256(repr(parts).encode()).hexdigest()[:16]
 
 
 def is_incomplete(consultation: Consultation, *, now: datetime) -> Sentence | None:

@@ -40,6 +40,9 @@ TOLD_ALREADY = Sentence(N_("What became of it is published, and its givers were 
 ASKED_ELSEWHERE = Sentence(
     N_("Another consultation of that year asks already how satisfied members are.")
 )
+CHANGED = Sentence(
+    N_("The consultation was changed since you opened this page. Read it once more, then publish.")
+)
 OPENED = Sentence(N_("It is open already: the first day stays what it was."))
 TODAY_COUNTS = Sentence(N_("Somebody may be answering. Choose today or a later day."))
 
@@ -215,10 +218,18 @@ def discard_consultation(consultation: Consultation, *, actor: Actor, now: datet
     db.session.delete(consultation)
 
 
-def publish(consultation: Consultation, *, actor: Actor, now: datetime) -> None:
-    """Announce a consultation. Whoever has a voice is asked by mail when it opens."""
+def publish(
+    consultation: Consultation, *, seen: str | None = None, actor: Actor, now: datetime
+) -> None:
+    """Announce a consultation, unless it changed since it was `seen`.
+
+    Whoever has a voice is asked by mail when it opens.
+    """
     lock(consultation)
-    db.session.expire(consultation, ["questions"])
+    db.session.expire(consultation, ["questions", "bodies"])
+    is_draft = consultation.state is ConsultationState.DRAFT
+    if is_draft and seen and seen != rules.fingerprint(consultation):
+        raise Refused(CHANGED)
     step = CONSULTATION.make("publish", consultation, actor=actor, now=now)
     if rules.is_open(consultation, now=now):
         responses.add_responses(consultation, now=now)

@@ -55,19 +55,19 @@ def consultation(consultation: Consultation) -> ResponseReturnValue:
     actor, phase = find_actor_if_known(), rules.phase(consultation, now=request_time())
     over = phase in {ConsultationPhase.CLOSED, ConsultationPhase.ANSWERED}
     writes = actor is not None and policy.office(actor)
+    answers = writes and phase is ConsultationPhase.CLOSED
     return render_template(
         "governance/consultations/consultation.html",
         consultation=consultation,
         phase=phase,
         over=over,
+        fingerprint=rules.fingerprint(consultation),
         own=queries.own_responses([consultation], actor=actor)[consultation.id] if actor else (),
         turnout=queries.turnout(consultation) if over or writes else None,
         charts=charts(consultation, queries.tallies(consultation)) if over else (),
         strategies=queries.strategies_from(consultation, actor=actor) if over else (),
         writes=writes,
-        waits=writes
-        and phase is ConsultationPhase.CLOSED
-        and queries.unanswered_thought(consultation),
+        waits=answers and queries.unanswered_thought(consultation),
         moves={move.name for move in CONSULTATION.open_to(consultation, actor=actor)}
         if actor
         else set(),
@@ -167,7 +167,8 @@ def discard_consultation(consultation: Consultation) -> ResponseReturnValue:
 @allows(policy.consults, on=queries.consultation)
 def publish_consultation(consultation: Consultation) -> ResponseReturnValue:
     """Announce a consultation."""
-    service.publish(consultation, actor=current_actor(), now=request_time())
+    seen = request.form.get("seen")
+    service.publish(consultation, seen=seen, actor=current_actor(), now=request_time())
     flash(_("It is published. Whoever is asked gets a letter when it opens."), "good")
     return back_to(consultation)
 

@@ -44,6 +44,7 @@ class BallotPage:
     reads_voters: bool
     history: PageOfRows | None
     counts: str
+    fingerprint: str
     arriving: bool
     unseated: Sequence[BallotOption]
     reads_earlier: bool
@@ -76,6 +77,7 @@ def ballot_page(ballot: Ballot, *, actor: Actor, now: datetime) -> BallotPage:
         reads_voters=policy.reads_voters(actor, ballot),
         history=audit.timeline(ballot, None, internal=True, most=10) if runs else None,
         counts=written_counts(ballot),
+        fingerprint=rules.fingerprint(ballot),
         arriving=phase is BallotState.CLOSED and rules.closes_later(ballot, now=now) is not None,
         unseated=unseated_winners(ballot, now=now) if runs else (),
         reads_earlier=is_readable(ballot.replaces, actor=actor),

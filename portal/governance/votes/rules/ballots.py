@@ -1,6 +1,7 @@
 """Where a vote stands at a moment, and what keeps it from going on."""
 
 from datetime import datetime, timedelta
+from hashlib import sha256
 
 from portal.core.wording import N_, Sentence
 from portal.models import Ballot, BallotAnswer, BallotKind, BallotState
@@ -25,6 +26,12 @@ def phase(ballot: Ballot, *, now: datetime) -> BallotState:
     if ballot.state is BallotState.OPEN and ballot.closes_at <= now:
         return BallotState.CLOSED
     return ballot.state
+
+
+def fingerprint(ballot: Ballot) -> str:
+    """Return a short hash of a vote and its candidates, to detect changes since a page was read."""
+    parts = (ballot.version, sorted(option.id for option in ballot.options))
+    return sha256(repr(parts).encode()).hexdigest()[:16]
 
 
 def cannot_schedule(ballot: Ballot, *, now: datetime) -> Sentence | None:

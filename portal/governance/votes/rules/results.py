@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from hashlib import sha256
 from typing import Generic, TypeVar
 
 from portal.models import Ballot, BallotAnswer, BallotMajority, ResolutionOutcome
@@ -49,10 +50,11 @@ def outcome(
 
 
 def written_counts(ballot: Ballot) -> str:
-    """Return a fingerprint of a vote's counts and lots, to detect changes since a page was read."""
+    """Return a fingerprint of a vote's counts, lots and notes, to detect later changes."""
     options = sorted(ballot.options, key=lambda option: (option.position, option.id))
     counts = [f"{option.votes}{' drawn' if option.drawn else ''}" for option in options]
-    return ", ".join([*counts, f"of {ballot.used_votes}"])
+    notes = [sha256(ballot.notes.encode()).hexdigest()[:16]] if ballot.notes else []
+    return ", ".join([*counts, f"of {ballot.used_votes}", *notes])
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -41,6 +41,9 @@ ENDS_FIRST = Sentence(N_("Choose an end after the beginning."))
 LONG_AGO = Sentence(N_("Choose a day within the year before the vote opens."))
 AFTER_OPENING = Sentence(N_("Choose the day on which the vote opens, or an earlier one."))
 ANNOUNCED = Sentence(N_("Members know of this vote. Make it a draft again before you change it."))
+CHANGED = Sentence(
+    N_("The vote was changed since you opened this page. Read it once more, then announce it.")
+)
 #: What can be chosen about a resolution. In an election one may vote for nobody.
 ANSWERS = (BallotAnswer.FOR, BallotAnswer.AGAINST, BallotAnswer.ABSTAIN)
 
@@ -132,10 +135,12 @@ def lock(ballot: Ballot, *, shared: bool = False) -> None:
     db.session.refresh(ballot, columns, with_for_update={"read": shared})
 
 
-def schedule(ballot: Ballot, *, actor: Actor, now: datetime) -> None:
-    """Announce a vote to members. It opens by itself."""
+def schedule(ballot: Ballot, *, seen: str | None = None, actor: Actor, now: datetime) -> None:
+    """Announce a vote to members, unless it changed since it was `seen`. It opens by itself."""
     lock(ballot)
     db.session.expire(ballot)  # its terms and candidates may have changed since they were read
+    if ballot.state is BallotState.DRAFT and seen and seen != rules.fingerprint(ballot):
+        raise Refused(CHANGED)
     if ballot.replaces and (reason := why_not_in_force(ballot.replaces)):
         raise Refused(reason)
     step = BALLOT.make("schedule", ballot, actor=actor, now=now)

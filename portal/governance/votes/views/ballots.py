@@ -123,7 +123,9 @@ def remove_candidate(option: BallotOption, form: Form) -> ResponseReturnValue:
 @allows(policy.runs, on=queries.ballot, form=Form)
 def schedule_ballot(ballot: Ballot, form: Form) -> ResponseReturnValue:
     """Announce a vote to members."""
-    service.schedule(ballot, actor=current_actor(), now=request_time())
+    service.schedule(
+        ballot, seen=request.form.get("seen"), actor=current_actor(), now=request_time()
+    )
     flash(_("Members see the vote now. It opens and closes by itself."))
     return redirect_to_ballot(ballot)
 
