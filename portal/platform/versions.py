@@ -1,6 +1,7 @@
 """Two people editing one thing: the second is shown what the first saved, and loses nothing."""
 
 from collections.abc import Mapping
+from hashlib import sha256
 
 from sqlalchemy.orm.attributes import flag_modified
 
@@ -20,3 +21,8 @@ def require_version(row: Row, version: int | None, *, theirs: Mapping[str, objec
 def bump_version(row: Row) -> None:
     """Count a change of what belongs to a row, but stands in other tables, as one of the row."""
     flag_modified(row, "created_at")
+
+
+def short_hash(*parts: object) -> str:
+    """Return what a page carries in place of a version, where it shows several rows."""
+    return sha256(repr(parts).encode()).hexdigest()[:16]

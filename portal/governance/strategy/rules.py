@@ -1,7 +1,6 @@
 """What the terms say about the strategy and consultations, and how far an action is."""
 
 from datetime import date, datetime, timedelta
-from hashlib import sha256
 
 from portal.core.wording import N_, Sentence
 from portal.models import (
@@ -14,6 +13,7 @@ from portal.models import (
     StrategyState,
 )
 from portal.platform import language
+from portal.platform.versions import short_hash
 
 #: So long before the last day people are reminded, and no sooner than so long after being asked.
 REMINDED_BEFORE = timedelta(days=3)
@@ -63,8 +63,8 @@ def is_open(consultation: Consultation, *, now: datetime) -> bool:
 def fingerprint(consultation: Consultation) -> str:
     """Return a short hash of what is asked and of whom, to detect changes since a page was read."""
     questions = sorted((each.id, each.version) for each in consultation.questions)
-    parts = (consultation.version, questions, sorted(body.id for body in consultation.bodies))
-    return sha256(repr(parts).encode()).hexdigest()[:16]
+    bodies = sorted(body.id for body in consultation.bodies)
+    return short_hash(consultation.version, questions, bodies)
 
 
 def is_incomplete(consultation: Consultation, *, now: datetime) -> Sentence | None:

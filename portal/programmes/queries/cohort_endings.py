@@ -3,7 +3,6 @@
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from hashlib import sha256
 from typing import TypeVar
 from uuid import UUID
 
@@ -36,6 +35,7 @@ from portal.models import (
 from portal.models import Row as Model
 from portal.models.base import is_one_of
 from portal.platform.auth.who import request_time
+from portal.platform.versions import short_hash
 from portal.programmes.audit_actions import CohortAction, MentorAction, ProgrammeAction
 from portal.programmes.queries import programmes
 from portal.programmes.queries.cohort_sessions import open_sessions
@@ -90,7 +90,7 @@ class OpenParts:
         """A short hash of the states of the companies, applications and calls."""
         parts = [*self.companies, *self.promised, *self.calls]
         states = sorted(f"{part.id}:{part.state.value}" for part in parts)
-        return sha256(" ".join(states).encode()).hexdigest()[:16]
+        return short_hash(*states)
 
 
 @dataclass(frozen=True)

@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from hashlib import sha256
 from uuid import UUID
 
 from sqlalchemy import Select, and_, func, select
@@ -24,6 +23,7 @@ from portal.models import (
     Outcome,
     Person,
 )
+from portal.platform.versions import short_hash
 
 
 @dataclass(frozen=True)
@@ -126,7 +126,7 @@ class ApprovedDecisions:
     def fingerprint(self) -> str:
         """A short hash of the decisions and their versions."""
         versions = sorted(f"{each.id}:{each.version}" for each in self.decisions)
-        return sha256(" ".join(versions).encode()).hexdigest()[:16]
+        return short_hash(*versions)
 
 
 def approved_decisions(id: UUID, *, actor: Actor) -> ApprovedDecisions:

@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Sequence
 from datetime import datetime, timedelta
-from hashlib import sha256
 from uuid import UUID
 
 from uuid_utils.compat import uuid7
@@ -26,6 +25,7 @@ from portal.models import (
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.locks import lock
+from portal.platform.versions import short_hash
 from portal.programmes.audit_actions import ReviewAction
 from portal.programmes.mails import reviews as letters
 from portal.programmes.queries import assignment as queries
@@ -76,7 +76,7 @@ def give(
 
 def fingerprint(proposal: rules.Proposal) -> str:
     """Return a short hash of the proposed assignments."""
-    return sha256(repr(proposal.pairs).encode()).hexdigest()[:16]
+    return short_hash(proposal.pairs)
 
 
 def share_out(stage: CallStage, *, seen: str, actor: Actor, now: datetime) -> int:

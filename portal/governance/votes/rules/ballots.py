@@ -1,10 +1,10 @@
 """Where a vote stands at a moment, and what keeps it from going on."""
 
 from datetime import datetime, timedelta
-from hashlib import sha256
 
 from portal.core.wording import N_, Sentence
 from portal.models import Ballot, BallotAnswer, BallotKind, BallotState
+from portal.platform.versions import short_hash
 
 #: Counting waits this long for last-second votes that are queued on a lock.
 STILL_ARRIVING = timedelta(minutes=2)
@@ -30,8 +30,7 @@ def phase(ballot: Ballot, *, now: datetime) -> BallotState:
 
 def fingerprint(ballot: Ballot) -> str:
     """Return a short hash of a vote and its candidates, to detect changes since a page was read."""
-    parts = (ballot.version, sorted(option.id for option in ballot.options))
-    return sha256(repr(parts).encode()).hexdigest()[:16]
+    return short_hash(ballot.version, sorted(option.id for option in ballot.options))
 
 
 def cannot_schedule(ballot: Ballot, *, now: datetime) -> Sentence | None:

@@ -2,10 +2,10 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from hashlib import sha256
 from typing import Generic, TypeVar
 
 from portal.models import Ballot, BallotAnswer, BallotMajority, ResolutionOutcome
+from portal.platform.versions import short_hash
 
 C = TypeVar("C")
 
@@ -53,7 +53,7 @@ def written_counts(ballot: Ballot) -> str:
     """Return a fingerprint of a vote's counts, lots and notes, to detect later changes."""
     options = sorted(ballot.options, key=lambda option: (option.position, option.id))
     counts = [f"{option.votes}{' drawn' if option.drawn else ''}" for option in options]
-    notes = [sha256(ballot.notes.encode()).hexdigest()[:16]] if ballot.notes else []
+    notes = [short_hash(ballot.notes)] if ballot.notes else []
     return ", ".join([*counts, f"of {ballot.used_votes}", *notes])
 
 

@@ -2,7 +2,6 @@
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from hashlib import sha256
 from uuid import UUID
 
 from sqlalchemy import select
@@ -47,7 +46,7 @@ from portal.platform import audit, cluster, mail
 from portal.platform.cluster import today
 from portal.platform.counters import take_next_number
 from portal.platform.organisations import require_unmerged
-from portal.platform.versions import require_version
+from portal.platform.versions import require_version, short_hash
 
 #: The version of the form that is asked today; answers of older ones stay as they were given.
 FORM_VERSION = 1
@@ -90,7 +89,7 @@ class JoiningOffer:
         """A text that differs as soon as anything does that the applicant reads of it."""
         price = self.price and (self.price.price_ore, self.price.vat_code.value)
         leaving = self.terms.resignation.value, self.terms.notice_months, self.terms.grace_days
-        return sha256(f"{self.tier_id} {price} {leaving} {self.revision_id}".encode()).hexdigest()
+        return short_hash(self.tier_id, price, leaving, self.revision_id)
 
 
 def offer_to(row: MembershipApplication, *, now: datetime) -> JoiningOffer:
