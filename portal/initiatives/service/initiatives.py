@@ -204,10 +204,29 @@ def add_partner(
         initiative=initiative, organisation=ours, name="" if ours else name, role=role
     )
     db.session.add(row)
+    continue_contracts(row, today=today(now=now))
     partner_name = ours.display_name if ours else name
     about = audit.About(organisation_id=ours.id if ours else None, note=partner_name)
     audit.record(InitiativeAction.PARTNER_JOINED, initiative, actor=actor, now=now, about=about)
     return row
+
+
+def continue_contracts(partner: InitiativePartner, *, today: date) -> None:
+    """Give a partner that is back the contracts that it left and that have not ended."""
+    left_behind = (
+        select(InitiativeContract)
+        .join(InitiativeContract.partner)
+        .where(InitiativePartner.initiative_id == partner.initiative.id)
+        .where(InitiativePartner.left_on.is_not(None), InitiativeContract.ends_on >= today)
+    )
+    for contract in db.session.scalars(left_behind).all():
+        if partner_key(contract.partner) == partner_key(partner):
+            contract.partner = partner
+
+
+def partner_key(partner: InitiativePartner) -> UUID | str:
+    """Return what tells a partner from others: its organisation, else its name."""
+    return partner.organisation.id if partner.organisation else organisation_key(partner.name)
 
 
 def end_partner(partner: InitiativePartner, *, actor: Actor, now: datetime) -> None:

@@ -92,3 +92,22 @@ def test_who_looks_after_an_initiative_hears_once_that_a_contract_ends(written, 
     contract.ends_on = date(2027, 7, 1)
     assert written(date(2026, 7, 2)) == []
     assert len(written(date(2027, 5, 2))) == 1
+
+
+@pytest.mark.parametrize("role", ["consortium", "content"])
+def test_the_contract_of_a_partner_that_is_added_again_is_reminded_of(
+    browser, written, make, at, lead, role
+):
+    at(NOW)
+    partner = make.InitiativePartner(
+        initiative=lead.initiative, organisation=None, name="Berlin Cluster", role="consortium"
+    )
+    begun = {"partner": partner, "starts_on": date(2025, 1, 1)}
+    make.InitiativeContract(**begun, ends_on=date(2026, 7, 1))
+    make.InitiativeContract(**begun, ends_on=date(2026, 1, 1))
+    browser.sign_in(lead.person)
+    browser.send("initiatives.end_partner", id=partner.id)
+    again = {"name": "Berlin Cluster", "role": role}
+    browser.fill("initiatives.add_partner", again, slug=lead.initiative.slug)
+    subject = "The contract with Berlin Cluster ends on 1 July 2026"
+    assert written(date(2026, 5, 2)) == [(lead.person.email, subject)]
