@@ -284,6 +284,10 @@ def note_not_registered(notice: AidNotice, *, actor: Actor, now: datetime) -> No
     """Take back that a grant is in the public register: it is due there still."""
     notice.registered_on = notice.registered_by_id = notice.registered_cents = None
     notice.register_reference = ""
+    entry = notice.entry
+    if queries.taken_back(entry):  # the time for a correction goes with what was to be corrected
+        first = working_days_after(entry.granted_on, entry.scheme.register_days)
+        notice.register_due_on = min(notice.register_due_on, first)
     record(AidAction.NOT_REGISTERED, notice.entry, actor=actor, now=now)
 
 

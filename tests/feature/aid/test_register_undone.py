@@ -1,0 +1,18 @@
+"""A grant that is not in the public register after all is due there as it was."""
+
+from portal.aid.rules import working_days_after
+from portal.models import AidKind, AidNotice
+from tests.factories import days
+
+
+def test_the_time_for_a_correction_goes_with_the_registration(browser, session, make):
+    entry = make.AidEntry(kind=AidKind.GRANTED, granted_on=days(-15).date())
+    due = working_days_after(entry.granted_on, entry.scheme.register_days)
+    session.add(notice := AidNotice(entry_id=entry.id, register_due_on=due))
+    browser.sign_in(make.staff("programmes"))
+    noted = {"registered_on": days(0).date().isoformat(), "reference": "R-1"}
+    browser.fill("aid.registered", noted, id=entry.id)
+    browser.fill("aid.take_back", {"amount": "5 000", "reason": "Left early"}, id=entry.id)
+    assert notice.register_due_on > due
+    browser.press("aid.registered", "It is not there after all", id=entry.id)
+    assert notice.register_due_on == due
