@@ -207,4 +207,5 @@ class FigureAction(AuditAction):
     ACCEPTED = "figures.accepted", N_("Figures accepted")
     RETURNED = "figures.returned", N_("Asked back about the figures")
     WAIVED = "figures.waived", N_("Figures not needed any more")
+    WITHDRAWN = "figures.withdrawn", N_("Request for figures taken back")
     ASKED_AGAIN = "figures.asked_again", N_("Figures wanted after all")

@@ -50,6 +50,7 @@ from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
 from portal.platform.organisations import people_of, people_who_bind
 from portal.programmes.audit_actions import FigureAction
+from portal.programmes.queries.portfolio_scope import is_withdrawn
 from portal.programmes.rules import figure_times as times
 from portal.programmes.rules.figure_times import FigureTime, ParticipationPeriod
 from portal.programmes.rules.register_figures import KNOWN
@@ -200,15 +201,23 @@ def was_of_colleague(token: str, request: FigureRequest) -> bool:
     return any(tokens.is_signed(token, purpose=f"figures:{each.id}") for each in people)
 
 
+def is_of(place: Participation | Application) -> ColumnElement[bool]:
+    """Return what is true of the requests to a company in a cohort, or to an applicant."""
+    if isinstance(place, Participation):
+        return FigureRequest.participation_id == place.id
+    return FigureRequest.application_id == place.id
+
+
+def withdrawn_request(place: Participation | Application, as_of: date) -> FigureRequest | None:
+    """Return the request about a day that was taken back, if there is one, locked."""
+    statement = select(FigureRequest).where(is_of(place), FigureRequest.as_of == as_of)
+    return db.session.scalar(statement.where(is_withdrawn()).with_for_update(of=FigureRequest))
+
+
 def earlier_requests(place: Participation | Application) -> Sequence[ResultRow]:
     """Return when a company was asked before, in order of time, and what had become of it."""
-    key = (
-        FigureRequest.participation_id
-        if isinstance(place, Participation)
-        else FigureRequest.application_id
-    )
     columns = FigureRequest.moment, FigureRequest.months, FigureRequest.as_of, FigureRequest.fate
-    statement = select(*columns).where(key == place.id).order_by(FigureRequest.as_of)
+    statement = select(*columns).where(is_of(place), ~is_withdrawn()).order_by(FigureRequest.as_of)
     return db.session.execute(statement).all()
 
 
@@ -331,7 +340,7 @@ def find_due(
         key.label("place"), FigureRequest.moment, FigureRequest.months, FigureRequest.as_of,
         FigureRequest.fate,
     ).where(
-        key.is_not(None),
+        key.is_not(None), ~is_withdrawn(),
         or_(FigureRequest.as_of > recently, FigureRequest.fate.in_(times.OVER)),
     )  # fmt: skip
     for row in db.session.execute(requests):
@@ -374,6 +383,7 @@ def is_past() -> ColumnElement[bool]:
     again = exists().where(
         LaterRequest.participation_id == FigureRequest.participation_id,
         LaterRequest.as_of > FigureRequest.as_of,
+        ~is_withdrawn(LaterRequest),
     )
     return and_(FigureRequest.moment != FigureMoment.START, again)
 

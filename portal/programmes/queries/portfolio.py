@@ -32,6 +32,7 @@ from portal.programmes.queries.portfolio_scope import (
     is_in_scope,
     is_of_any_place,
     is_of_participant,
+    is_withdrawn,
     valid_hundredths,
 )
 from portal.programmes.rules.portfolio import (
@@ -95,7 +96,8 @@ def requested_figures(scope: Scope) -> Sequence[Figure]:
 
 def request_times(scope: Scope, *, actor: Actor) -> ReportingTimes:
     """Return when the participants of a cohort or a programme were asked."""
-    answered_on = case((FigureRequest.state.not_in(UNANSWERED), FigureRequest.as_of))
+    is_settled = FigureRequest.state.not_in(UNANSWERED) & ~is_withdrawn()
+    answered_on = case((is_settled, FigureRequest.as_of))
     unread = func.count().filter(FigureRequest.state == FigureRequestState.ANSWERED)
     counting = func.count().filter(is_of_participant(scope))
     columns = FigureRequest.moment, FigureRequest.months

@@ -55,6 +55,7 @@ from portal.programmes.queries.portfolio_scope import (
     is_of_applicant,
     is_of_participant,
     is_participation_in,
+    is_withdrawn,
     select_applications,
     select_participations,
     valid_hundredths,
@@ -90,7 +91,8 @@ def select_requests(scope: Scope, company: FromClause) -> Select[UUID]:
     """Select the requests to the company of the enclosing statement."""
     in_scope = case((company.c.turned_down, is_of_applicant(scope)), else_=is_of_participant(scope))
     own = FigureRequest.organisation_id == company.c.organisation_id
-    return select(FigureRequest.id).where(own, in_scope).correlate_except(FigureRequest)
+    requests = select(FigureRequest.id).where(own, in_scope, ~is_withdrawn())
+    return requests.correlate_except(FigureRequest)
 
 
 def is_due(today: date) -> ColumnElement[bool]:

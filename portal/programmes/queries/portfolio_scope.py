@@ -17,6 +17,7 @@ from sqlalchemy.orm import aliased
 
 from portal.models import (
     Application,
+    AuditEvent,
     Call,
     Cohort,
     CompanyFate,
@@ -29,6 +30,7 @@ from portal.models import (
     Participation,
     Programme,
 )
+from portal.programmes.audit_actions import FigureAction
 
 Scope = Cohort | Programme
 Merged, Kept, KeptRequest = aliased(Organisation), aliased(Participation), aliased(FigureRequest)
@@ -88,6 +90,24 @@ def is_of_applicant(scope: Scope) -> ColumnElement[bool]:
 def is_in_scope(scope: Scope) -> ColumnElement[bool]:
     """Return what is true of all requests of a cohort or a programme."""
     return or_(is_of_any_place(scope), is_of_applicant(scope))
+
+
+def is_withdrawn(request: type[FigureRequest] = FigureRequest) -> ColumnElement[bool]:
+    """Return what is true of a request whose cause was undone: it counts as never made.
+
+    Nobody did without its figures; only its last move tells the two apart.
+    """
+    last_move = (
+        select(AuditEvent.action)
+        .where(AuditEvent.subject_type == FigureRequest.__tablename__)
+        .where(AuditEvent.subject_id == request.id, AuditEvent.after.is_not(None))
+        .order_by(AuditEvent.seq.desc())
+        .limit(1)
+        .correlate_except(AuditEvent)
+        .scalar_subquery()
+    )
+    is_waived = and_(request.state == FigureRequestState.WAIVED, request.fate.is_(None))
+    return case((is_waived, last_move)).is_not_distinct_from(FigureAction.WITHDRAWN.value)
 
 
 def current_value(

@@ -9,7 +9,8 @@ from typing import Any
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import and_, func, or_, select
+from sqlalchemy import ColumnElement, and_, exists, func, or_, select
+from sqlalchemy.orm import aliased
 
 from portal.aid.queries.accounts import has_no_aid
 from portal.aid.queries.ledger import join_organisation
@@ -42,6 +43,7 @@ from portal.models import (
 from portal.models.programmes.cohorts import first_day_in_cohort, has_begun
 from portal.platform import language
 from portal.platform.exchange_rates import KRONER
+from portal.programmes.queries.portfolio_scope import is_withdrawn
 from portal.programmes.rules.cohorts import OPEN_MILESTONES
 from portal.programmes.rules.funder_reports import ReportNumber, ReportSection
 
@@ -242,6 +244,17 @@ def hours(programme: Programme, period: Period) -> ReportSection:
     )
 
 
+def is_planned_anew() -> ColumnElement[bool]:
+    """Return what is true of a dropped milestone that its company has again under its title."""
+    other = aliased(Milestone)
+    again = exists().where(
+        other.participation_id == Milestone.participation_id,
+        other.title == Milestone.title,
+        other.created_at > Milestone.created_at,
+    )
+    return and_(Milestone.state == MilestoneState.DROPPED, again)
+
+
 def milestones(programme: Programme, period: Period) -> ReportSection:
     """Return the milestones whose day was in the period; those still to come stand apart."""
     all_milestones = db.session.execute(
@@ -253,7 +266,7 @@ def milestones(programme: Programme, period: Period) -> ReportSection:
         .join(Participation.organisation)
         .join(Participation.cohort)
         .where(Cohort.programme_id == programme.id)
-        .where(Milestone.due_on.between(period.from_on, period.to_on))
+        .where(Milestone.due_on.between(period.from_on, period.to_on), ~is_planned_anew())
         .order_by(Milestone.due_on, Milestone.id)
     ).all()  # fmt: skip
     due: list[Any] = []
@@ -371,7 +384,7 @@ def answers(programme: Programme, period: Period) -> ReportSection:
         .join(FigureRequest.participation)
         .join(Participation.cohort)
         .where(Cohort.programme_id == programme.id)
-        .where(FigureRequest.due_on.between(period.from_on, period.to_on))
+        .where(FigureRequest.due_on.between(period.from_on, period.to_on), ~is_withdrawn())
         .order_by(FigureRequest.as_of, Organisation.name_key)
     ).all()  # fmt: skip
     numbers = count_by_state("answers.asked", requests, state_of=outcome_of)

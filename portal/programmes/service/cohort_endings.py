@@ -29,6 +29,7 @@ from portal.models import (
 )
 from portal.platform import audit, mail
 from portal.platform.audit import About
+from portal.platform.cluster import today
 from portal.platform.locks import lock
 from portal.programmes import places
 from portal.programmes.audit_actions import (
@@ -43,8 +44,10 @@ from portal.programmes.queries import cohort_sessions as session_queries
 from portal.programmes.queries.applications import applicants_to_notify, live_application
 from portal.programmes.queries.cohorts import company_to_notify, lock_cohort, why_it_joined
 from portal.programmes.queries.decisions import lock_pending_decision
+from portal.programmes.queries.figure_requests import CALL as CALL_REMINDER
 from portal.programmes.queries.offers import lock_open_offer
 from portal.programmes.rules import cohort_endings as rules
+from portal.programmes.rules.figure_times import SILENT_AFTER
 from portal.programmes.service import (
     cohort_sessions,
     cohorts,
@@ -54,6 +57,7 @@ from portal.programmes.service import (
     milestones,
     support,
 )
+from portal.programmes.service.deadlines import forget_reminder
 from portal.programmes.service.withdrawal import end_open_application
 from portal.programmes.workflow import (
     APPLICATION,
@@ -311,6 +315,9 @@ def reinstate_participation(
     if not stayed:
         places.take(participation.cohort_id)
     support.bring_back(participation, actor=actor, now=now)
+    support.catch_up_agreement(participation, since=event.at, now=now)
+    for request in queries.lock_owed_figures(participation):
+        forget_reminder(request.id, CALL_REMINDER)
     about = About(organisation_id=participation.organisation_id, step=step, note=plain_text(reason))
     audit.record(CohortAction.REINSTATED, participation, actor=actor, now=now, about=about)
     people = company_to_notify(participation, now=now)
@@ -337,8 +344,10 @@ def reinstate_figures(
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Let a company be asked again for figures that were given up."""
+    """Let a company be asked again for figures that were given up, with time if it ran out."""
     step = FIGURES.undo("waive", request, event.before or "", actor=actor)
+    if today(now=event.at) <= request.due_on < today(now=now):
+        figure_requests.extend_deadline(request, today(now=now) + 2 * SILENT_AFTER)
     about = About(organisation_id=request.organisation_id, step=step, note=plain_text(reason))
     audit.record(FigureAction.ASKED_AGAIN, request, actor=actor, now=now, about=about)
 

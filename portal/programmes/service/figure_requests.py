@@ -14,6 +14,7 @@ from portal.models import (
     PORTAL,
     Actor,
     Application,
+    Cohort,
     CompanyFate,
     EmailAddress,
     FigureMoment,
@@ -87,18 +88,31 @@ def ask(
     is_unreachable = bool(earlier) and earlier[-1].fate is CompanyFate.UNREACHABLE
     if due is None or (is_unreachable and not may_be_looked_up(place.organisation)):
         return None
-    request = make_request(place, due, now=now)
-    request.figures = [each.figure for each in plan if each.figure and times.is_asked_at(each, due)]
-    request.asks_fate = all(times.is_asked_at(each, due) for each in plan if not each.figure)
     company_state = (
         CompanyFate.UNREACHABLE if is_unreachable else queries.end_reported_elsewhere(place)
     )
+    if withdrawn := queries.withdrawn_request(place, due.as_of):  # a day has one request
+        return renew(withdrawn, due, fate=company_state, now=now)
+    request = make_request(place, due, now=now)
+    request.figures = [each.figure for each in plan if each.figure and times.is_asked_at(each, due)]
+    request.asks_fate = all(times.is_asked_at(each, due) for each in plan if not each.figure)
     if company_state:
         request.state, request.fate = FigureRequestState.WAIVED, company_state
     db.session.add(request)
     record(FigureAction.ASKED, request, actor=PORTAL, now=now)
     if not company_state:
         write_to_company(request, letters.request_letters, now=now)
+    return request
+
+
+def renew(
+    request: FigureRequest, due: FigureTime, *, fate: CompanyFate | None, now: datetime
+) -> FigureRequest:
+    """Make a request again that was taken back; a `fate` that is known is its answer."""
+    request.moment, request.months, request.fate = due.moment, due.months, fate
+    db.session.flush()  # asking again reads the row afresh
+    if fate is None:
+        ask_again(request, actor=PORTAL, now=now)
     return request
 
 
@@ -256,12 +270,19 @@ def release_contact(person_id: UUID, organisation_id: UUID, *, now: datetime) ->
 
 
 def stop_asking(application: Application, *, actor: Actor, now: datetime) -> None:
-    """Waive the open requests of an applicant who withdrew consent."""
+    """Take back the open requests of an applicant who withdrew consent."""
     open_ones = select(FigureRequest).where(
         FigureRequest.application_id == application.id, FigureRequest.state.in_(queries.UNANSWERED)
     )
     for request in db.session.scalars(open_ones.with_for_update()):
-        waive(request, actor=actor, now=now)
+        withdraw(request, actor=actor, now=now)
+
+
+def withdraw(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
+    """Take back a request whose cause was undone. It is made again if its day is due once more."""
+    step = FIGURES.make("waive", request, actor=PORTAL, now=now)
+    request.contact_email = ""
+    record(FigureAction.WITHDRAWN, request, step=step, actor=actor, now=now)
 
 
 def waive(request: FigureRequest, *, reason: str = "", actor: Actor, now: datetime) -> None:
@@ -289,7 +310,7 @@ def extend_deadline(request: FigureRequest, day: date) -> None:
 
 
 def count_as_during(participation: Participation, *, actor: Actor, now: datetime) -> None:
-    """Relabel the requests since a company's end as `DURING`, and waive the unanswered ones.
+    """Relabel the requests since a company's end as `DURING`; take back the unanswered ones.
 
     Its cohort was extended: it is asked about the new end when that comes. Each gets a month of
     its own, or it would stand in the sums for what the company told earlier in that month.
@@ -303,9 +324,23 @@ def count_as_during(participation: Participation, *, actor: Actor, now: datetime
     )
     for request in db.session.scalars(requests.order_by(FigureRequest.as_of).with_for_update()):
         if request.state in queries.UNANSWERED:
-            waive(request, actor=actor, now=now)
+            withdraw(request, actor=actor, now=now)
         months = max(months + 1, (request.as_of - first).days // 30)
         request.moment, request.months = FigureMoment.DURING, months
+
+
+def count_as_end(cohort: Cohort) -> None:
+    """Relabel the requests about a cohort's new last day as `END`: a day has one request."""
+    present = select(Participation.id).where(
+        Participation.cohort_id == cohort.id, Participation.left_on.is_(None)
+    )
+    requests = select(FigureRequest).where(
+        FigureRequest.participation_id.in_(present),
+        FigureRequest.moment == FigureMoment.DURING,
+        FigureRequest.as_of == cohort.ends_on,
+    )
+    for request in db.session.scalars(requests.order_by(FigureRequest.id).with_for_update()):
+        request.moment, request.months = FigureMoment.END, 0
 
 
 def record(

@@ -151,7 +151,8 @@ def edit_cohort(
     if reason := why_not_editable(cohort):
         raise Refused(reason)
     require_order(terms)
-    if terms.ends_on < cohort.ends_on:
+    is_shortened = terms.ends_on < cohort.ends_on
+    if is_shortened:
         require_no_session_after(cohort, terms.ends_on)
     if terms.capacity != cohort.capacity:
         resize(cohort, terms.capacity)
@@ -160,6 +161,8 @@ def edit_cohort(
             figure_requests.count_as_during(participation, actor=actor, now=now)
     has_new_manager = terms.manager_id != cohort.manager_id
     assign(cohort, terms)
+    if is_shortened:
+        figure_requests.count_as_end(cohort)
     audit.record(ProgrammeAction.COHORT_EDITED, cohort, actor=actor, now=now)
     if has_new_manager:
         notify_manager(cohort, actor=actor)

@@ -32,6 +32,7 @@ from portal.platform.locks import lock
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction, CohortAction
 from portal.programmes.mails import support as letters
+from portal.programmes.queries.cohorts import nothing_to_sign
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.queries.reminders import was_reminded
@@ -264,6 +265,21 @@ def bring_back(participation: Participation, *, actor: Actor, now: datetime) -> 
             company = participation.organisation
             ledger.grant(company, value, words, about=participation, actor=actor, now=now)
     participation.aid_settled_at = None
+
+
+def catch_up_agreement(place: Participation, *, since: datetime, now: datetime) -> None:
+    """Give a company that is back the agreement that it would have got while it was out."""
+    latest = latest_agreement(place.cohort_id)
+    if latest is None or latest.at <= since or place.signed_at:
+        return
+    if place.agreement is None:
+        is_for_it = place in nothing_to_sign(place.cohort)
+    else:
+        is_for_it = bool(latest.support) and not place.agreement.support
+    if is_for_it:
+        place.agreement = latest
+        with suppress(Refused):  # what does not fit is told when they sign
+            hold_until_signed(place, now=now)
 
 
 def note_desk(desk: PlaceUse, months: int, *, actor: Actor, now: datetime) -> None:

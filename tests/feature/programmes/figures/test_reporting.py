@@ -334,7 +334,7 @@ def test_applicants_who_were_turned_down_are_asked_yearly_also_once_they_are_cle
     browser.send("programmes.take_back_figures", id=agreed.id)
     assert request.state is STATES.WAIVED
     assert session.get(Application, agreed.id).lead_id is None
-    assert actions(session)[-2:] == ["figures.waived", "application.figures_taken_back"]
+    assert actions(session)[-2:] == ["figures.withdrawn", "application.figures_taken_back"]
 
 
 def test_what_was_told_in_another_cohort_for_the_same_time_is_only_confirmed(
