@@ -191,10 +191,15 @@ def places_without_aid(organisation: Organisation) -> Sequence[Participation]:
 
 
 def has_no_aid() -> ColumnElement[bool]:
-    """Select places that are signed for, and of which the ledger does not say their worth."""
+    """Select places that are signed for, and of which the ledger does not say their worth.
+
+    A worth that was entered and taken back in full was a mistake, and says nothing.
+    """
+    stands = or_(AidEntry.cents == 0, ledger.left_of(AidEntry.cents) > 0)
     entries = select(AidEntry.id).where(
-        AidEntry.about_type == Participation.__tablename__, AidEntry.about_id == Participation.id
-    )
+        AidEntry.about_type == Participation.__tablename__, AidEntry.about_id == Participation.id,
+        or_(AidEntry.kind == AidKind.GRANTED, stands),
+    )  # fmt: skip
     return and_(~entries.exists(), ~awaits_signature())
 
 
