@@ -102,6 +102,7 @@ class FigureRequest(Row):
     take over, with spaces between them, the last one last.
     `question` is what staff ask back, and `reply` what the company writes about it.
     `asks_fate` is whether “Alive or sold” is asked; staff and registers can give a `fate` anyway.
+    `withdrawn` says that it was last waived because its cause was undone.
     """
 
     __tablename__ = "figure_request"
@@ -153,6 +154,7 @@ class FigureRequest(Row):
     as_of: Mapped[date]
     due_on: Mapped[date]
     state: Mapped[FigureRequestState] = mapped_column(default=FigureRequestState.OPEN)
+    withdrawn: Mapped[bool] = mapped_column(default=False)
     asks_fate: Mapped[bool] = mapped_column(default=True)
     fate: Mapped[CompanyFate | None]
     contact_id: Mapped[UUID | None] = mapped_column(ForeignKey("person.id"))

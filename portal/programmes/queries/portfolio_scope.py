@@ -17,7 +17,6 @@ from sqlalchemy.orm import aliased
 
 from portal.models import (
     Application,
-    AuditEvent,
     Call,
     Cohort,
     CompanyFate,
@@ -30,7 +29,6 @@ from portal.models import (
     Participation,
     Programme,
 )
-from portal.programmes.audit_actions import FigureAction
 
 Scope = Cohort | Programme
 Merged, Kept, KeptRequest = aliased(Organisation), aliased(Participation), aliased(FigureRequest)
@@ -93,21 +91,9 @@ def is_in_scope(scope: Scope) -> ColumnElement[bool]:
 
 
 def is_withdrawn(request: type[FigureRequest] = FigureRequest) -> ColumnElement[bool]:
-    """Return what is true of a request whose cause was undone: it counts as never made.
-
-    Nobody did without its figures; only its last move tells the two apart.
-    """
-    last_move = (
-        select(AuditEvent.action)
-        .where(AuditEvent.subject_type == FigureRequest.__tablename__)
-        .where(AuditEvent.subject_id == request.id, AuditEvent.after.is_not(None))
-        .order_by(AuditEvent.seq.desc())
-        .limit(1)
-        .correlate_except(AuditEvent)
-        .scalar_subquery()
-    )
-    is_waived = and_(request.state == FigureRequestState.WAIVED, request.fate.is_(None))
-    return case((is_waived, last_move)).is_not_distinct_from(FigureAction.WITHDRAWN.value)
+    """Return what is true of a request whose cause was undone: it counts as never made."""
+    is_waived = request.state == FigureRequestState.WAIVED
+    return and_(request.withdrawn, is_waived, request.fate.is_(None))
 
 
 def current_value(

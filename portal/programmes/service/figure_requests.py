@@ -281,14 +281,14 @@ def stop_asking(application: Application, *, actor: Actor, now: datetime) -> Non
 def withdraw(request: FigureRequest, *, actor: Actor, now: datetime) -> None:
     """Take back a request whose cause was undone. It is made again if its day is due once more."""
     step = FIGURES.make("waive", request, actor=PORTAL, now=now)
-    request.contact_email = ""
+    request.withdrawn, request.contact_email = True, ""
     record(FigureAction.WITHDRAWN, request, step=step, actor=actor, now=now)
 
 
 def waive(request: FigureRequest, *, reason: str = "", actor: Actor, now: datetime) -> None:
     """Waive a request, and remove the addresses of colleagues from it."""
     step = FIGURES.make("waive", request, actor=PORTAL, now=now)
-    request.contact_email = ""
+    request.withdrawn, request.contact_email = False, ""
     record(FigureAction.WAIVED, request, step=step, note=reason, actor=actor, now=now)
 
 
