@@ -10,6 +10,7 @@ ROOT = Path(__file__).parents[2]
 HARMLESS = {
     "portal/programmes/service/questions.py: update(Call)",  # whether a preview was looked at
     "portal/news/service/tags.py: update(Article)",  # a job lets them be found anew after it
+    "portal/news/service/articles.py: update(Article)",  # when feeds last changed
     "portal/demo/refresh.py: update(Event)",  # its dates, of which the search tells nothing
 }
 

@@ -61,7 +61,9 @@ def test_what_costs_or_is_aid_is_taken_by_somebody_who_binds_the_company():
         free = Thing(item=item(), price_ore=None, binding=binding, quantity=2)
         assert rules.needs_signature(free, 3) is False
         for asked in (
-            Thing(item=item(worth_ore=1), price_ore=None, binding=binding, quantity=2),
+            Thing(
+                item=item(worth_ore=1), price_ore=None, binding=binding, declared=True, quantity=2
+            ),
             Thing(item=item(), price_ore=1, binding=binding, quantity=2),
         ):
             assert rules.needs_signature(asked, 2) is not binding

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from decimal import Decimal
+from hashlib import sha256
 from typing import Any, ClassVar, Self
 
 from flask_babel import lazy_gettext as _
@@ -22,7 +23,6 @@ from portal.excellence.indicators.sheets import (
 from portal.models import Indicator, IndicatorUnit
 from portal.platform.indicators import CALCULATIONS
 from portal.platform.language import NAMES, number, say, translate
-from portal.platform.versions import short_hash
 from portal.web.forms.fields import DayField, DisplayValue, NewKey, Prose, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.uploads import UploadField
@@ -99,7 +99,7 @@ class SetForm(Form):
     def read(self) -> None:
         """Accept only the lines that were previewed; a change is previewed again first."""
         super().read()
-        digest = short_hash(self.lines.data or "")
+        digest = sha256((self.lines.data or "").encode()).hexdigest()[:16]
         self.accepted = self.accepted and self.seen.data == digest
         self.seen.data = digest if self.indicators and not self.errors else ""
 
