@@ -12,7 +12,7 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, Length, Optional
 from wtforms.widgets import CheckboxInput, ListWidget
 
-from portal.aid.forms import ALL_LISTED, LIST_FIRST
+from portal.aid.forms import ALL_LISTED, ASK_FIRST, DECLARED_TO_STAFF, LIST_FIRST
 from portal.core.errors import Clash, Mistake
 from portal.core.wording import Sentence
 from portal.events import policy
@@ -192,16 +192,29 @@ class ReinstateForm(Form):
         description=_("Stands on the invoice: an order number or whoever approved it."),
         validators=[LINE],
     )
+    declares = BooleanField(DECLARED_TO_STAFF, validators=[InputRequired(ASK_FIRST)])
+    prices = PricesShown()
 
     @classmethod
     def about(cls, delegate: Delegate) -> Self:
-        """Ask for a reference if there will be an invoice; begin with what was given then."""
+        """Ask for a reference if there will be an invoice, and for a declaration if it is aid."""
         form = cls(purchase_reference=delegate.registration.purchase_reference)
+        form.prices.tickets = (delegate.ticket,)
+        if not (delegate.ticket.aid_ore and delegate.organisation_id):
+            del form.declares
         if not delegate.ticket.price_ore:
             del form.purchase_reference
         elif delegate.ticket.needs_purchase_reference:
             form.purchase_reference.flags.required = True
         return form
+
+    def read(self) -> None:
+        """Require that the price of today was shown."""
+        super().read()
+        [ticket] = self.prices.tickets
+        if outdated := self.prices.why_outdated(str(ticket.id)):
+            self.form_errors = [language.say(outdated)]
+            self.accepted = False
 
     @property
     def reference(self) -> str:

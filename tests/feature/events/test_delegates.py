@@ -274,6 +274,25 @@ def test_who_is_registered_again_gives_the_reference_that_the_ticket_needs_now(
     assert "has not ended" in page.select_one(".banner--wait").text
 
 
+def test_nobody_is_registered_again_at_a_price_that_was_not_shown(
+    browser, make, session, ticket, company
+):
+    place = make.delegate(ticket, "withdrawn", name="Liv", email="liv@x.no", organisation=company)
+    ticket.price_ore, ticket.vat_code = 700_00, VatCode.ZERO
+    session.commit()
+    browser.sign_in(make.staff("events"), now=NOW)
+    page = browser.get("events.reinstate", id=place.id)
+    assert "700" in page.select_one(".facts").text
+    seen = {"prices": page.select_one("[name=prices]")["value"]}
+    ticket.price_ore = 900_00
+    session.commit()
+    page = browser.send("events.reinstate", seen, expect=422, id=place.id)
+    assert "900" in page.select_one(".errors").text
+    browser.fill("events.reinstate", {}, id=place.id)
+    confirmed = select(Delegate.price_ore).where(Delegate.state == S.CONFIRMED)
+    assert session.scalars(confirmed).all() == [900_00]
+
+
 def test_why_somebody_cannot_be_registered_again_is_said(browser, make, ticket, company):
     given = {"name": "Liv", "email": "liv@x.no", "organisation": company}
     place = make.delegate(ticket, "withdrawn", **given)

@@ -61,6 +61,18 @@ def test_another_ticket_is_other_aid(
     assert granted(session, company) == 0
 
 
+def test_a_company_declares_before_somebody_is_registered_again(
+    browser, make, session, stand, known, company, staff
+):
+    gone = make.delegate(stand, "withdrawn", organisation=company)
+    browser.sign_in(staff)
+    page = browser.fill("events.reinstate", {}, expect=422, id=gone.id)
+    assert "Ask the company first" in page.select_one("#declares-error").text
+    assert granted(session, company) == 0
+    browser.fill("events.reinstate", {"declares": "y"}, id=gone.id)
+    assert granted(session, company) == 2_000_00
+
+
 def test_nothing_is_given_before_earlier_aid_is_known(actions, stand, company, coordinator):
     with pytest.raises(Refused, match="Nobody has confirmed yet"):
         actions.register(stand, "Ola Vik", by=coordinator, organisation=company)
