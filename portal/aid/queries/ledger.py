@@ -71,6 +71,11 @@ def schemes(*, including: Collection[str] = ()) -> Sequence[AidScheme]:
     return all_schemes(is_listed)
 
 
+def first_day_counted(schemes: Sequence[AidScheme], *, on: date) -> date:
+    """Return the day of the oldest grant that counts on a day, under any of these legal bases."""
+    return years_before(on, max((scheme.years for scheme in schemes), default=0))
+
+
 def all_schemes(*which: ColumnElement[bool]) -> Sequence[AidScheme]:
     """Return every legal basis, those that are still offered first."""
     order = AidScheme.archived_at.is_not(None), AidScheme.ceiling.desc(), AidScheme.key
@@ -103,7 +108,7 @@ def rooms_of_each(
         each: with_parts(controlled_together(each, [link[:2] for link in links]), merged)
         for each in organisation_ids
     }
-    since = years_before(on, max((scheme.years for scheme in schemes), default=0))
+    since = first_day_counted(schemes, on=on)
     sums = counted_sums(set().union(*ever.values()), since=since, but=but)
     by_organisation = {}
     for id, related in ever.items():

@@ -146,6 +146,16 @@ def test_a_button_pressed_twice_writes_one_line(browser, session, make, company,
         assert cents == lines[:number]
 
 
+def test_a_company_is_asked_about_all_years_that_count(
+    browser, make, company, founder, time_machine
+):
+    time_machine.move_to("2027-06-15 12:00 +0000")
+    make.AidScheme(key="regional", name_en="Regional aid", ceiling=5_000_00, years=5)
+    browser.sign_in(founder)
+    page = browser.get("aid.declare", slug="fjordlyd")
+    assert "2022 or later" in page.main.text
+
+
 def test_a_company_declares_what_others_gave_it(browser, session, make, company, founder):
     make.AidHistory(organisation_id=company.id)
     browser.sign_in(founder)

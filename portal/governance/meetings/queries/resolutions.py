@@ -185,6 +185,18 @@ def latest_in_place_of(old: Resolution) -> Resolution:
     return old
 
 
+def left_without_successor(correction: Resolution) -> Resolution | None:
+    """Return what an item replaced earlier, if a correction says that it adopted nothing."""
+    if correction.outcome is ResolutionOutcome.ADOPTED:
+        return None
+    earlier = correction
+    while earlier.item_id == correction.item_id:
+        if earlier.supersedes_id is None:
+            return None
+        earlier = db.session.get_one(Resolution, earlier.supersedes_id)
+    return earlier
+
+
 def neighbours(of: Resolution, *, actor: Actor | None) -> Mapping[UUID | None, Resolution]:
     """Return what a resolution replaced, and what replaced it, where a visitor may read it."""
     around = (Resolution.id == of.supersedes_id) | (Resolution.supersedes_id == of.id)

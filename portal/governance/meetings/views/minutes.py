@@ -14,6 +14,7 @@ from portal.governance.meetings.forms.minutes import CorrectionForm, MinutesForm
 from portal.governance.meetings.queries import approval
 from portal.governance.meetings.queries import meetings as meeting_queries
 from portal.governance.meetings.queries import minutes as queries
+from portal.governance.meetings.queries import resolutions as resolution_queries
 from portal.governance.meetings.queries.members import day_of
 from portal.governance.meetings.service import minutes as service
 from portal.governance.meetings.service import resolutions as resolution_service
@@ -27,6 +28,7 @@ from portal.models import (
     BodyMeetingState,
     MeetingAttendance,
     MemberAttendance,
+    Resolution,
 )
 from portal.web.access import allows, current_actor, request_time, sees
 
@@ -67,8 +69,16 @@ def resolve(item: AgendaItem, form: ResolutionForm) -> ResponseReturnValue:
         actor=current_actor(),
         now=request_time(),
     )
-    flash(_("This is resolution %(number)s.", number=resolution.number), "good")
+    flash_resolved(resolution)
     return redirect(to_meeting(item))
+
+
+def flash_resolved(resolution: Resolution) -> None:
+    """Say the number of a new resolution, and what stays replaced although nothing was adopted."""
+    flash(_("This is resolution %(number)s.", number=resolution.number), "good")
+    if earlier := resolution_queries.left_without_successor(resolution):
+        flash(_("%(number)s does not come back by itself. If it is to hold, it has to be resolved"
+                " anew.", number=earlier.number), "wait")  # fmt: skip
 
 
 @bp.post("/boards/meetings/<uuid:id>/minutes/send")

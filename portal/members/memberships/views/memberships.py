@@ -130,7 +130,8 @@ def take_back_period(membership: Membership, form: Form) -> ResponseReturnValue:
 def end_membership(membership: Membership, form: EndMembershipForm) -> ResponseReturnValue:
     """End a membership on a day."""
     if not form.accepted:
-        return form.page("members/end_membership.html", organisation=membership.organisation)
+        about = {"organisation": membership.organisation, "membership": membership}
+        return form.page("members/end_membership.html", **about)
     details = {"reason": form.reason.data, "version": form.edited_version.data}
     memberships.end_membership(
         membership, form.ends_on.data, **details, actor=current_actor(), now=request_time()

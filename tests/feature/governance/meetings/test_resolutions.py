@@ -185,6 +185,16 @@ def test_only_what_was_adopted_replaces_an_earlier_one(browser, make, session, b
     assert rows(session)[-1].supersedes_id == old.id
 
 
+def test_a_correction_to_rejected_names_what_stays_replaced(browser, make, session, board, loan):
+    old = make.Resolution(body=board, title="A smaller loan")
+    resolve(browser, loan, replaces_id=str(old.id))
+    resolve(browser, loan, replaces_id=str(rows(session)[-1].id), text="Two millions.")
+    assert "come back" not in browser.get("governance.meeting", id=loan.meeting_id).text
+    resolve(browser, loan, outcome="rejected", replaces_id=str(rows(session)[-1].id))
+    page = browser.get("governance.meeting", id=loan.meeting_id)
+    assert f"{old.number} does not come back by itself" in page.text
+
+
 NOBODYS_TASKS = [
     ("rejected", True, None, "owner_id"),
     ("noted", False, 30, "due_on"),

@@ -72,6 +72,16 @@ def test_staff_take_back_what_they_entered_for_the_wrong_company(
     assert [each.subject for each in letters(chair.email)][-1].endswith("stays a member")
 
 
+def test_whoever_ends_a_membership_reads_of_the_end_that_it_has(browser, make, session, member):
+    row = member(YEAR)
+    browser.sign_in(make.staff("membership"))
+    assert not browser.get("members.end_membership", slug=row.organisation.slug).select(".banner")
+    row.ends_on, row.end_reason = date(2026, 10, 1), EndReason.EXCLUDED
+    session.commit()
+    page = browser.get("members.end_membership", slug=row.organisation.slug)
+    assert "2026: Excluded. What you enter" in page.select_one(".banner").text
+
+
 def test_a_membership_entered_by_mistake_goes_with_its_only_period(
     browser, session, make, member, letters
 ):
