@@ -99,7 +99,7 @@ def request_times(scope: Scope, *, actor: Actor) -> ReportingTimes:
     is_settled = FigureRequest.state.not_in(UNANSWERED) & ~is_withdrawn()
     answered_on = case((is_settled, FigureRequest.as_of))
     unread = func.count().filter(FigureRequest.state == FigureRequestState.ANSWERED)
-    counting = func.count().filter(is_of_participant(scope))
+    counting = func.count().filter(is_of_participant(scope), ~is_withdrawn())
     columns = FigureRequest.moment, FigureRequest.months
     statement = (
         FigureRequest.visible_to(actor)
@@ -139,6 +139,7 @@ def select_requests(*, actor: Actor) -> AnySelect:
     return (
         FigureRequest.visible_to(actor)
         .join(FigureRequest.organisation)
+        .where(~is_withdrawn())
         .with_only_columns(
             FigureRequest.id, FigureRequest.state, FigureRequest.fate, Organisation.slug,
             Organisation.display_name, Organisation.name_key,

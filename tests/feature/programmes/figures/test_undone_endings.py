@@ -123,6 +123,17 @@ def test_a_company_that_was_taken_back_counts_with_what_it_told(
     assert [each["value"] for each in answers["numbers"]] == [2, 2, 0]
 
 
+def test_a_request_that_was_taken_back_is_no_time_and_no_line(
+    browser, cohort, figure_request, graduate_by_mistake, tell
+):
+    tell("2")
+    graduate_by_mistake()
+    page = browser.get("programmes.cohort_figures", id=cohort.id)
+    assert not page.select("option[value^=end]")
+    browser.get("programmes.export_cohort_figures", id=cohort.id, kind="csv")
+    assert "2026-07-10" not in browser.response.text
+
+
 def test_what_a_company_owed_before_it_was_taken_back_is_on_its_desk_still(
     browser, figure_request, founder, later, run_jobs, graduate_by_mistake, tell, session
 ):
