@@ -13,10 +13,9 @@ from wtforms.validators import DataRequired, InputRequired, Length, Optional, Va
 
 from portal.excellence.assessments import rules
 from portal.excellence.assessments.queries import assessments as queries
-from portal.excellence.assessments.service import copied_documents, preparation
+from portal.excellence.assessments.service import copied_documents, preparation, whole_lists
 from portal.excellence.assessments.service.copied_documents import CopiedDocument
 from portal.excellence.assessments.service.preparation import TaskWords
-from portal.excellence.indicators.service import readings
 from portal.excellence.indicators.service.readings import ValuesOfDay
 from portal.models import Assessment, AssessmentScore
 from portal.platform.auth.who import current_actor, request_time
@@ -182,5 +181,6 @@ class FreezeForm(Form):
         super().read()
         unready = rules.not_freezable(self.assessment, now=request_time())
         if self.accepted and not unready and not rules.not_preparing(self.assessment):
-            self.copies = copied_documents.copy_filed_documents(self.assessment)
-            self.values = readings.work_out(now=request_time())
+            filed = copied_documents.copy_filed_documents(self.assessment)
+            self.values, lists = whole_lists.work_out(self.assessment, now=request_time())
+            self.copies = [*filed, *lists]

@@ -4,7 +4,6 @@ A day without a row of its own has the value of the row before, so any day can b
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import astuple
 from datetime import datetime
 from typing import Any
 
@@ -17,7 +16,7 @@ from portal.platform import indicators, jobs
 from portal.platform.indicators import AsOf, ListedRow, Reading
 
 READ = "excellence.read_indicators"
-#: So many rows are kept behind a value; a file of the register has them all.
+#: So many rows are kept behind a value; frozen evidence has them all, in a file.
 MOST_LISTED = 500
 #: A value and the details behind it.
 ValueWithDetails = tuple[int | None, dict[str, Any]]
@@ -65,13 +64,13 @@ def as_json(reading: Reading) -> dict[str, object]:
     }
 
 
-def as_rows(rows: Sequence[ListedRow]) -> list[list[object]]:
-    """Return the first rows of a list: name in both languages, what of it, day, number."""
-    result = []
-    for row in rows[:MOST_LISTED]:
+def as_rows(rows: Sequence[ListedRow], *, whole: bool = False) -> list[list[object]]:
+    """Return a list, or its first rows: name in both languages, what of it, day, number."""
+    result: list[list[object]] = []
+    for row in rows if whole else rows[:MOST_LISTED]:
         name = row.name if isinstance(row.name, Bilingual) else Bilingual(row.name, row.name)
         day = row.on.isoformat() if row.on else None
-        result.append([*astuple(name), row.about, day, row.number])
+        result.append([name.en, name.nb, row.about, day, row.number])
     return result
 
 

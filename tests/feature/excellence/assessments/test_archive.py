@@ -81,6 +81,20 @@ def test_a_list_that_is_cut_says_so(many_members, archive):
     assert "The first 2 of 3." in page.select_one("details").text
 
 
+def test_a_list_that_is_cut_is_among_the_documents_whole(many_members, archive):
+    page = archive(archive("index.html").select_one("a[href^='1-1-']")["href"])
+    files = {each.text: archive(each["href"]).text for each in page.select("a[href$='.csv']")}
+    english, norwegian = files["The whole list, in English"], files["Hele listen, på norsk"]
+    assert len(english.splitlines()) == len(norwegian.splitlines()) == 1 + 3
+    assert "Nordlys;" in english
+    assert english != norwegian
+
+
+def test_a_short_list_needs_no_file(archive):
+    page = archive(archive("index.html").select_one("a[href^='1-1-']")["href"])
+    assert not page.select("a[href$='.csv']")
+
+
 def test_a_company_counts_from_its_cohorts_first_day_and_not_where_it_never_began(
     app, browser, session, make
 ):
