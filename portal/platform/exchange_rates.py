@@ -78,6 +78,12 @@ def has_rates_since(currency: str, time: timedelta) -> bool:
     return db.session.scalar(rows.limit(1)) is not None
 
 
+def last_day_of_bank(currency: str) -> date | None:
+    """Return the last day for which the bank told a rate of a currency."""
+    last = select(func.max(ExchangeRate.quoted_on))
+    return db.session.scalar(last.filter_by(currency=currency, source=BANK))
+
+
 def store_rate(
     currency: str, quoted_on: date, rate: Decimal, *, source: str = BANK, now: datetime
 ) -> None:

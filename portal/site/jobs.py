@@ -44,12 +44,16 @@ def ask_rates() -> None:
 
 
 def missing_rates(bank: Register, currency: str) -> Sequence[QuotedRate]:
-    """Ask for the last rate, and the first time for those of the years that earlier aid is from."""
+    """Ask for the rates since the last known, at first for the years that earlier aid is from."""
+    today = clock.now().date()
     with transaction(writing=False):
         begun = exchange_rates.has_rates_since(currency, HISTORY - timedelta(days=60))
-    if begun:
-        return [rates.latest_rate(bank, currency)]
-    return rates.rates_since(bank, currency, clock.now().date() - HISTORY)
+        last = exchange_rates.last_day_of_bank(currency)
+    if not begun:
+        return rates.rates_since(bank, currency, today - HISTORY)
+    if last and last < today - timedelta(days=1):  # the days between may have had rates
+        return rates.rates_since(bank, currency, last)
+    return [rates.latest_rate(bank, currency)]
 
 
 @jobs.job("site.forget_sent_forms", every=timedelta(days=1))

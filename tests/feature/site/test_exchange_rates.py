@@ -87,3 +87,23 @@ def test_staff_see_the_last_rates_and_when_they_came(make, browser, open_registe
     assert "1.5605" in page.text
     assert "18 December 2026" in page.text
     assert "Exchange rates" in browser.get("site.admin").text
+
+
+def test_the_rates_of_days_on_which_no_worker_ran_are_fetched_later(
+    app, open_registers, work, time_machine
+):
+    days = [FRIDAY - timedelta(days=1450), FRIDAY]
+
+    def bank(question):
+        since = date.fromisoformat(question.get("startPeriod", str(days[-1])))
+        first, *others = (quoted("EUR", "11.5", on=day) for day in days if day >= since)
+        return first + b"".join(each.partition(b"\n")[2] for each in others)
+
+    open_registers.bodies["/EXR/B.EUR.NOK.SP"] = bank
+    time_machine.move_to(f"{FRIDAY}T17:00:00+01:00", tick=False)
+    work()
+    days += [FRIDAY + timedelta(weeks=number) for number in (1, 2, 3)]
+    time_machine.move_to(f"{days[-1]}T17:00:00+01:00", tick=False)
+    work()
+    with app.app_context():
+        assert [exchange_rates.rate_on("EUR", day).quoted_on for day in days] == days
