@@ -86,7 +86,7 @@ def remind_of_reviews() -> None:
     """Remind reviewers of what is due soon."""
     now = clock.now()
     with transaction(writing=False):
-        due = review_queries.reviewers_to_remind(now=now, within=assignment.REMINDERS[-1][1])
+        due = review_queries.reviewers_to_remind(now=now, within=review_queries.REMINDERS[-1][1])
     find = review_queries.any_reviewer
     for_each(due, lambda id: assignment.remind(find(id), now=now))
 

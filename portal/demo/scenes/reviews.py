@@ -11,6 +11,7 @@ from portal.extensions import db
 from portal.models import CallStage, CommentRule, Review, Reviewer, StageKind
 from portal.platform.newcomers import InvitedPerson
 from portal.programmes.queries import assignment as pools
+from portal.programmes.queries.reviews import REMINDERS
 from portal.programmes.queries.stages import stages
 from portal.programmes.rules.assignment import propose
 from portal.programmes.service import assignment, conflicts, reviewers, reviews, rubric
@@ -30,7 +31,7 @@ def schedule(demo: Demo) -> None:
             demo.add(read_at, write_review, entry, number)
     demo.add(at(script["shared_out"]), assign_reviews, script)
     due = at(script["stage"][0]["due"])
-    for _name, before in assignment.REMINDERS:
+    for _name, before in REMINDERS:
         demo.add(due - before + timedelta(minutes=1), remind_reviewers, script)
 
 

@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, and_, func, or_, select
+from sqlalchemy import ColumnElement, and_, case, func, or_, select
 from sqlalchemy.orm import aliased, joinedload, selectinload
 from sqlalchemy.orm.interfaces import ORMOption
 
@@ -25,6 +25,7 @@ from portal.models import (
     Person,
     PersonState,
     Question,
+    Reminder,
     ResultRow,
     Review,
     Reviewer,
@@ -43,6 +44,8 @@ from portal.programmes.rules.stages import PLANNED
 
 #: So many stand on a reviewer's desk; nobody reads more in one stage.
 MOST = 500
+#: How long before they are due reviewers are reminded, and by which name.
+REMINDERS = (("reviews-day", timedelta(days=1)), ("reviews-week", timedelta(days=5)))
 
 
 def reviewer(id: UUID, *, actor: Actor) -> Reviewer:
@@ -331,13 +334,17 @@ def number_of(review: Review) -> int:
 
 
 def reviewers_to_remind(*, now: datetime, within: timedelta) -> Sequence[UUID]:
-    """Return those who read in a stage whose reviews are due soon, for jobs."""
+    """Return those who owe reviews that are due soon and were not reminded of it, for jobs."""
+    rule = case(*((CallStage.reviews_due_at <= now + before, name) for name, before in REMINDERS))
+    sent = select(Reminder.id).where(Reminder.subject_id == Reviewer.id, Reminder.rule == rule)
+    owed = select(Review.id).join(Review.application).where(Review.reviewer_id == Reviewer.id)
     statement = (
         select(Reviewer.id)
         .join(Reviewer.stage)
         .where(CallStage.reviews_due_at > now, CallStage.reviews_due_at <= now + within)
         .where(Reviewer.state == ReviewerState.READY)
         .where(Reviewer.person.has(Person.state == PersonState.ACTIVE))
+        .where(owed.where(is_owed()).exists(), ~sent.exists())
     )
     return db.session.scalars(statement.order_by(Reviewer.id).limit(MOST)).all()
 

@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Sequence
-from datetime import datetime, timedelta
+from datetime import datetime
 from uuid import UUID
 
 from uuid_utils.compat import uuid7
@@ -32,6 +32,7 @@ from portal.programmes.queries import assignment as queries
 from portal.programmes.queries import reviews as review_queries
 from portal.programmes.queries.assignment import DetectedTie
 from portal.programmes.queries.reminders import was_reminded
+from portal.programmes.queries.reviews import REMINDERS
 from portal.programmes.rules import assignment as rules
 from portal.programmes.rules.applications import reminder_of
 from portal.programmes.service import reviews
@@ -41,8 +42,6 @@ OTHERWISE = Sentence(
     N_("Reviewers or applications changed since you opened this page. Look at the plan again.")
 )
 NO_MORE = Sentence(N_("There is no application left that lacks a review by you. Thank you."))
-#: How long before they are due reviewers are reminded, and by which name.
-REMINDERS = (("reviews-day", timedelta(days=1)), ("reviews-week", timedelta(days=5)))
 
 
 def save_ties(ties: Sequence[DetectedTie], *, now: datetime) -> None:

@@ -26,10 +26,9 @@ from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes.audit_actions import ProgrammeAction
 from portal.programmes.queries import stages as queries
-from portal.programmes.queries.reviews import reviewers
+from portal.programmes.queries.reviews import REMINDERS, reviewers
 from portal.programmes.rules import stages as rules
 from portal.programmes.service import positions
-from portal.programmes.service.assignment import REMINDERS
 
 TOO_MANY_FROM_TRADE = Sentence(N_("Write at most as many as there are reviews."))
 BLIND_STAYS = Sentence(N_("Reviews were handed in. Who reads blind goes on reading blind."))

@@ -1,7 +1,7 @@
 """A last reminder to members that were not renewed, before their membership lapses."""
 
 from collections.abc import Sequence
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from functools import partial
 from uuid import UUID
 
@@ -24,6 +24,11 @@ RULE = "membership.lapses"
 MOST = 500
 
 
+def has_come(membership: Membership, *, today: date, grace: timedelta) -> bool:
+    """Tell whether it is time for the last reminder to a member, if there is one."""
+    return grace >= 2 * WARNING and today >= rules.end_of(membership.periods) + grace - WARNING
+
+
 def to_remind(*, now: datetime) -> Sequence[UUID]:
     """Return the last periods of memberships whose days of grace are nearly over.
 
@@ -40,7 +45,11 @@ def to_remind(*, now: datetime) -> Sequence[UUID]:
     ended = MembershipPeriod.to_on.between(
         today - grace + timedelta(days=1), today - grace + WARNING
     )
-    statement = select(MembershipPeriod.id).where(ended, ~renewed, ~was_reminded)
+    # Who has left is never reminded, and would fill the lot of every run.
+    has_left = exists().where(
+        Membership.id == MembershipPeriod.membership_id, Membership.ends_on <= today
+    )
+    statement = select(MembershipPeriod.id).where(ended, ~renewed, ~was_reminded, ~has_left)
     return db.session.scalars(statement.order_by(MembershipPeriod.id).limit(MOST)).all()
 
 

@@ -6,6 +6,7 @@ from functools import partial
 import pytest
 
 from portal.members.memberships.jobs import look_after_applications
+from portal.members.memberships.service import lapse_reminders
 
 
 @pytest.fixture
@@ -41,3 +42,15 @@ def test_who_is_renewed_leaves_or_was_never_invited_hears_nothing(
     people.append(make.colleague(from_a_list, verified_at=None))
     on("2026-02-20")
     assert [letters(person.email) for person in people] == [[], [], [], [], []]
+
+
+def test_members_that_left_at_new_year_keep_nobody_from_being_reminded(
+    make, member, on, letters, monkeypatch
+):
+    monkeypatch.setattr(lapse_reminders, "MOST", 1)
+    last_year = ("2025-01-01", "2026-01-01")
+    member(last_year, number=1, ends_on=date(2026, 1, 1), end_reason="resigned")
+    chair = make.colleague(member(last_year, number=2).organisation, "representative")
+    for _ in range(2):
+        on("2026-02-16")
+    assert len(letters(chair.email)) == 1

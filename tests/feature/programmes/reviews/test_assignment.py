@@ -16,6 +16,7 @@ from portal.models import (
     StageResult,
 )
 from portal.platform import jobs
+from portal.programmes.queries import reviews as review_queries
 from tests.factories.base import days
 from tests.support.overlaps import click_twice
 
@@ -269,3 +270,21 @@ def test_a_double_click_writes_to_a_reviewer_once(app, browser, session, make, s
     answers = click_twice(app, browser, "programmes.application_reviews", chosen, id=id)
     assert [each.status_code for each in answers] == [302, 302]
     assert session.scalars(select(OutgoingMail.recipient)).all() == [reviewer.person.email]
+
+
+@pytest.mark.parametrize("left", [0.5, 3])
+def test_more_reviewers_than_one_run_takes_are_all_reminded(
+    app, session, make, read, monkeypatch, left
+):
+    monkeypatch.setattr(review_queries, "MOST", 1)
+    read.stage.reviews_due_at = make.days(left)
+    scored = read("Alfa", 50.0)[0]  # by those who were asked first, and owe nothing
+    late = [make.Reviewer(stage=read.stage) for _ in range(2)]
+    for reviewer in late:
+        make.Review(reviewer=reviewer, application=scored.application, revision=scored.revision)
+    session.commit()
+    for _round in range(3):
+        with app.app_context():
+            jobs.REGISTRY["reviews.remind"]()
+    reminded = session.scalars(select(OutgoingMail.recipient))
+    assert sorted(reminded) == sorted(reviewer.person.email for reviewer in late)
