@@ -21,6 +21,7 @@ TAKE_OVER = N_("You get this because a colleague gave us your address.")
 NO_SIGN_IN = N_("You need not sign in. If all is as last time, two taps are enough.")
 NOTHING_BEFORE = N_("You need not sign in, and it takes two minutes.")
 BY = N_("Please answer by %(due)s.")
+LATE = N_("The last day was %(due)s, but you can still answer.")
 
 Words = tuple[str, Sequence[str]]
 
@@ -42,11 +43,14 @@ def effort_sentence(request: FigureRequest) -> str:
     return NOTHING_BEFORE if request.moment is FigureMoment.START else NO_SIGN_IN
 
 
-def reminder_letters(request: FigureRequest, people: Iterable[Person]) -> Sequence[Letter]:
-    """Remind a company of the figures that it has not told."""
+def reminder_letters(
+    request: FigureRequest, people: Iterable[Person], *, is_late: bool = False
+) -> Sequence[Letter]:
+    """Remind a company of the figures that it has not told; it `is_late` after the last day."""
     subject = N_("We still miss the figures of %(company)s")
     text = N_("We asked for a few figures of %(company)s, as they were on %(day)s.")
-    return letters_to(request, people, (subject, (text, effort_sentence(request), BY)))
+    texts = (text, effort_sentence(request), LATE if is_late else BY)
+    return letters_to(request, people, (subject, texts))
 
 
 def call_letter(request: FigureRequest, cohort: Cohort, person: Person) -> Letter:

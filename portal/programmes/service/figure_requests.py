@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterable, Sequence
 from datetime import date, datetime
+from functools import partial
 from uuid import UUID
 
 from sqlalchemy import select
@@ -165,7 +166,8 @@ def remind(request: FigureRequest, *, now: datetime) -> None:
         return
     db.session.add(Reminder(subject_id=request.id, rule=rule, sent_at=now))
     record(FigureAction.REMINDED, request, actor=PORTAL, now=now)
-    write_to_company(request, letters.reminder_letters, now=now)
+    is_late = request.due_on < today(now=now)
+    write_to_company(request, partial(letters.reminder_letters, is_late=is_late), now=now)
 
 
 def send_again(

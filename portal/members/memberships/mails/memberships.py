@@ -244,7 +244,7 @@ STATUS_CHANGES = {
     ),
     MembershipTurn.OVER: (
         N_("The membership of %(organisation)s is over"),
-        N_("Yesterday was its last day. Thank you for the time with us; you are welcome back."),
+        N_("Its last day was %(until)s. Thank you for the time with us; you are welcome back."),
     ),
 }  # fmt: skip
 
@@ -257,7 +257,7 @@ def status_changed(
     has_asked: bool = False,
     to: Person,
 ) -> Letter:
-    """Tell a member what became of its membership today; `until` is a last day.
+    """Tell a member what became of its membership; `until` is a last day.
 
     Who `has_asked` to go on is not told to ask.
     """

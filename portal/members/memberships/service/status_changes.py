@@ -16,6 +16,7 @@ from portal.members.accounts.rules.display import day_before
 from portal.members.memberships.audit_actions import MembershipAction
 from portal.members.memberships.mails import memberships as memberships_mails
 from portal.members.memberships.queries import exclusions, status_changes, terms, tier_requests
+from portal.members.memberships.service import lapse_reminders
 from portal.members.memberships.service.memberships import periods_of
 from portal.members.organisations.rules import memberships as memberships_rules
 from portal.models import (
@@ -57,6 +58,13 @@ CHANGES: Mapping[tuple[MembershipStatus, MembershipStatus], MembershipTurn] = {
     (Is.ACTIVE, Is.ENDED): Turn.OVER,
     (Is.GRACE, Is.ENDED): Turn.OVER,
     (Is.SUSPENDED, Is.ENDED): Turn.OVER,
+}
+#: How a membership stands for as long as the letter about a change is true.
+STANDS = {
+    Turn.RENEWAL_DUE: (Is.GRACE,),
+    Turn.LAPSED: (Is.LAPSED,),
+    Turn.REINSTATED: (Is.ACTIVE, Is.GRACE),
+    Turn.OVER: (Is.RESIGNED, Is.ENDED),
 }
 ACTIONS = {
     Turn.RENEWAL_DUE: MembershipAction.FELL_DUE,
@@ -114,7 +122,8 @@ def notify_part(day: date, after: UUID | None, *, now: datetime) -> UUID | None:
         for row, turn in turned:
             about = About(organisation_id=row.organisation_id)
             audit.record(ACTIONS[turn], row, actor=PORTAL, now=now, about=about)
-        mail.queue(*letters(turned, now=now))
+        news = [(row, turn) for row, turn in turned if is_news(row, turn, day=day, now=now)]
+        mail.queue(*letters(news, now=now))
     return rows[-1].id if len(rows) == LOT else None
 
 
@@ -150,6 +159,16 @@ def status_change(
     return turn
 
 
+def is_news(row: Membership, turn: MembershipTurn, *, day: date, now: datetime) -> bool:
+    """Tell whether a letter about a day's change still holds, when the worker comes to it late."""
+    today, grace = cluster.today(now=now), cluster.grace()
+    if day == today:
+        return True
+    if turn is Turn.RENEWAL_DUE and lapse_reminders.has_come(row, today=today, grace=grace):
+        return False
+    return memberships_rules.status(row, row.periods, today=today, grace=grace) in STANDS[turn]
+
+
 def letters(
     turned: Sequence[tuple[Membership, MembershipTurn]], *, now: datetime
 ) -> Iterator[Letter]:
@@ -163,6 +182,8 @@ def letters(
         lapses = last + cluster.grace()
         is_due = turn is Turn.RENEWAL_DUE
         until = day_before(lapses) if is_due else months_after(lapses, months)
+        if turn is Turn.OVER and row.ends_on:
+            until = day_before(row.ends_on)
         has_asked = row.id in with_request and turn in (Turn.RENEWAL_DUE, Turn.LAPSED)
         for person in hear.get(row.organisation_id, ()):
             yield memberships_mails.status_changed(

@@ -6,7 +6,7 @@ from functools import partial
 import pytest
 from sqlalchemy import func, select
 
-from portal.members.memberships.jobs import announce_status_changes
+from portal.members.memberships.jobs import announce_status_changes, look_after_applications
 from portal.models import (
     AuditEvent,
     EndReason,
@@ -124,3 +124,36 @@ def test_who_gave_notice_is_not_asked_whether_it_should_go_on(make, member, on, 
     chair = make.colleague(row.organisation, "representative")
     on("2026-01-01")
     assert letters(chair.email) == []
+
+
+def test_who_has_lapsed_by_the_time_the_worker_is_back_does_not_read_that_it_still_counts(
+    session, make, member, on, letters
+):
+    make.MembershipTerms(grace_days=14)
+    chair = make.colleague(member(("2025-01-01", "2026-01-01")).organisation, "representative")
+    on("2025-12-30")
+    on("2026-01-20")
+    [letter] = letters(chair.email)
+    assert "has lapsed" in letter.subject
+    assert sorted(session.scalars(select(MembershipNotice.turn))) == ["lapsed", "renewal_due"]
+
+
+def test_a_late_letter_that_renewal_is_due_does_not_come_with_the_last_reminder(
+    make, member, on, run_job_on, letters
+):
+    make.MembershipTerms(grace_days=30)
+    chair = make.colleague(member(("2025-01-01", "2026-01-01")).organisation, "representative")
+    on("2025-12-30")
+    on("2026-01-20")
+    run_job_on(look_after_applications, "2026-01-20")
+    [letter] = letters(chair.email)
+    assert "lapses after 30 January 2026" in letter.subject
+
+
+def test_a_late_farewell_names_the_last_day(make, member, on, letters):
+    row = member(("2025-01-01", "2026-01-01"), ends_on=date(2026, 1, 1), end_reason="resigned")
+    chair = make.colleague(row.organisation, "representative")
+    on("2025-12-30")
+    on("2026-01-20")
+    [letter] = letters(chair.email)
+    assert "Its last day was 31 December 2025." in " ".join(letter.text.split())

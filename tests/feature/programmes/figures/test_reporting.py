@@ -470,3 +470,16 @@ def test_who_closed_by_mistake_is_asked_by_another_programme_again(
         (STATES.OPEN, None), (STATES.WAIVED, None),
     ]  # fmt: skip
     assert len(mails(session)) == letters + 1
+
+
+@pytest.mark.parametrize(
+    ("day", "words"),
+    [(23, "Please answer by 23 March 2026."), (27, "The last day was 23 March 2026, but")],
+)
+def test_a_reminder_asks_for_no_answer_by_a_day_that_is_past(
+    session, later, run_jobs, figure_request, day, words
+):
+    later(2026, 3, day)
+    run_jobs()
+    reminder = select(OutgoingMail.text).where(OutgoingMail.subject.startswith("We still miss"))
+    assert words in " ".join(session.scalars(reminder).one().split())
