@@ -53,6 +53,8 @@ def remind() -> None:
 @jobs.job(notifications.NOTIFY)
 def notify_delegates(event: str, rule: str) -> None:
     """Tell everybody of an event that it moved or is cancelled, a few letters at a time."""
+    with transaction(writing=False):
+        rule = notifications.latest_rule(UUID(event), rule)
     number = 1
     while number:
         with transaction():

@@ -37,10 +37,19 @@ def notify_everybody(event: Event, change: str) -> None:
     jobs.enqueue(NOTIFY, arguments, key=f"{NOTIFY}:{event.id}:{rule}")
 
 
+def latest_rule(event_id: UUID, rule: str) -> str:
+    """Return under which rule a change is told now: moves that wait together are one letter."""
+    if not rule.startswith("moved:"):
+        return rule
+    return f"moved:{db.session.get_one(Event, event_id).sequence}"
+
+
 def notify_some(event_id: UUID, rule: str, *, now: datetime) -> int:
     """Tell the next few who were not told yet. Returns how many there were."""
     change = rule.partition(":")[0]
     event = db.session.get_one(Event, event_id)
+    if change == "moved" and event.ends_at <= now:  # the worker comes too late
+        return 0
     delegates = due.delegates_to_notify(event, change, rule, most=AT_ONCE)
     for delegate in delegates:
         remember(delegate.id, rule, now=now)

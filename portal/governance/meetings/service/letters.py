@@ -136,7 +136,8 @@ def write_to_members(
 ) -> None:
     """Write to the next people of the assembly, unless the news is outdated meanwhile."""
     meeting = db.session.get_one(BodyMeeting, id)
-    if is_outdated(meeting, news):
+    is_too_late = meeting.ends_at <= now and news not in {MINUTES, "cancelled"}
+    if is_too_late or is_outdated(meeting, news):
         return
     last = write_to_next(
         select_readers(meeting, news, now=now),

@@ -368,3 +368,18 @@ def test_a_deadline_before_an_event_stays_before_it(actions, event, staff, sessi
     to = moved(event, starts_at=starts, **where)
     actions(service.move_event, event, to, reason="Hall", version=event.version, by=staff)
     assert (event.registration_closes_at, event.offers_end_at) == (starts, starts)
+
+
+@pytest.mark.parametrize(("is_over", "letters"), [(False, 1), (True, 0)])
+def test_a_late_worker_tells_two_moves_once_and_none_of_an_event_that_is_over(
+    actions, app, event, ticket, company, coordinator, staff, session, at, is_over, letters
+):
+    actions.register(ticket, "Ola Vik", by=coordinator, organisation=company)
+    for place in ("Bergen harbour", "Voss"):
+        to = moved(event, place=place)
+        actions(service.move_event, event, to, reason="Strike", version=event.version, by=staff)
+    if is_over:
+        at(event.ends_at)
+    work(app, session)
+    for address in ("ola.vik@example.org", coordinator.email):
+        assert actions.letters_to(address).count(f"“{event.title_en}” has moved") == letters
