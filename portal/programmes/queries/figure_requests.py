@@ -437,7 +437,8 @@ def requests_to_look_up(*, now: datetime) -> Sequence[UUID]:
         .where(or_(lacking.exists(), is_closed))
         .where(Organisation.legal_form != SOLE_PROPRIETOR)
     )
-    return db.session.scalars(statement.order_by(FigureRequest.id).limit(4 * AT_ONCE)).all()
+    # No limit: those of which registers know nothing stay, and would keep the rest out.
+    return db.session.scalars(statement.order_by(FigureRequest.id)).all()
 
 
 def select_unread_figures(actor: Actor, *, now: datetime) -> AnySelect | None:

@@ -7,6 +7,7 @@ from sqlalchemy import select
 
 from portal.core import clock
 from portal.models import CompanyFate, FigureRequest, FigureRequestState, FigureSource, FigureValue
+from portal.programmes.queries import figure_requests
 from tests.feature.programmes.figures.request_steps import accounts, newest_link, record, told
 from tests.feature.programmes.records import mails
 
@@ -172,6 +173,20 @@ def test_a_silent_company_is_followed_also_where_another_has_told_its_figures(
         later(2026, 3, day)
         run_jobs()
     assert told(session)[-1] == ("employees", 1, 1200, "register")
+
+
+def test_companies_that_no_register_knows_keep_nobody_from_being_looked_up(
+    session, make, later, figure_request, run_jobs, cohort, monkeypatch
+):
+    for _number in range(5):
+        last = make.Participation(cohort=cohort, joined_on=date(2026, 3, 1)).organisation
+        later(2026, 3, 3)
+        run_jobs()
+    session.add(record(last, datetime(2026, 3, 20, tzinfo=UTC)))
+    monkeypatch.setattr(figure_requests, "AT_ONCE", 1)
+    later(2026, 3, 31)
+    run_jobs()
+    assert told(session) == [("employees", 1, 1200, "register")]
 
 
 def test_that_a_company_is_bankrupt_stands_there_and_is_only_confirmed(
