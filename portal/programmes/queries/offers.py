@@ -25,6 +25,7 @@ from portal.models import (
     Person,
     Reminder,
 )
+from portal.programmes.rules.applications import GRACE_PERIOD
 from portal.programmes.rules.offers import OFFER_REMINDERS
 
 #: How many offers one run of a job deals with; the next goes on.
@@ -131,8 +132,9 @@ def last_waiting_rank(cohort_id: UUID) -> int:
 
 
 def offers_to_lapse(*, now: datetime) -> Sequence[UUID]:
-    """Return the open offers whose time is up, whoever they went to, for jobs."""
-    statement = select(Offer.id).where(Offer.state == OfferState.OPEN, Offer.expires_at <= now)
+    """Return the open offers whose time and grace period are up, for jobs."""
+    is_over = Offer.expires_at <= now - GRACE_PERIOD
+    statement = select(Offer.id).where(Offer.state == OfferState.OPEN, is_over)
     return db.session.scalars(statement.order_by(Offer.expires_at, Offer.id).limit(AT_ONCE)).all()
 
 

@@ -6,6 +6,7 @@ from sqlalchemy import delete, select
 from portal.core import clock
 from portal.models import AidEntry, ExchangeRate, Offer, OfferState
 from portal.programmes import jobs
+from portal.programmes.rules.applications import GRACE_PERIOD
 from tests.factories import days
 from tests.feature.programmes.records import mails
 
@@ -44,7 +45,7 @@ def test_an_offer_of_another_programme_counts_until_it_ends(
     page = browser.send("programmes.promote", id=second.id, expect=409)
     assert "Other offers hold another EUR 200,000" in " ".join(page.text.split())
     if end == "lapsed":
-        session.scalars(select(Offer)).one().expires_at = clock.now()
+        session.scalars(select(Offer)).one().expires_at = clock.now() - GRACE_PERIOD
         session.commit()
         with app.app_context():
             jobs.lapse_offers()

@@ -4,6 +4,7 @@ import pytest
 
 from portal.models import ConflictState
 from portal.programmes import jobs
+from portal.programmes.rules.applications import GRACE_PERIOD
 from tests.feature.programmes.offers.records import BEFORE, ENDS
 from tests.feature.programmes.records import mails
 
@@ -30,7 +31,7 @@ def test_the_others_hear_that_it_was_declined(
 
 def test_the_others_hear_that_it_lapsed(app, session, team, colleague, at):
     session.commit()
-    at(ENDS)
+    at(ENDS + GRACE_PERIOD)
     with app.app_context():
         jobs.lapse_offers()
     session.commit()

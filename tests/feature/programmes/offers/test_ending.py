@@ -15,6 +15,7 @@ from portal.models import (
 )
 from portal.programmes import jobs
 from portal.programmes.queries.cohorts import miscounts
+from portal.programmes.rules.applications import GRACE_PERIOD
 from tests.feature.programmes.offers.records import BEFORE, ENDS
 from tests.feature.programmes.records import actions, adds_up, mails
 
@@ -23,19 +24,19 @@ def test_an_offer_that_nobody_answered_ends_by_itself_once(
     app, browser, session, call, offer, application, founder, at
 ):
     session.commit()
-    at(BEFORE)
+    at(ENDS + GRACE_PERIOD - timedelta(seconds=1))  # an answer may still wait for a lock
     with app.app_context():
         jobs.lapse_offers()
     session.commit()
     assert offer.state is OfferState.OPEN
 
-    at(ENDS)
+    at(ENDS + GRACE_PERIOD)
     for _ in range(2):
         with app.app_context():
             jobs.lapse_offers()
     session.commit()
     assert (offer.state, application.state.value) == (OfferState.LAPSED, "offer_lapsed")
-    assert offer.answered_at == ENDS
+    assert offer.answered_at == ENDS + GRACE_PERIOD
     assert session.scalar(select(Cohort.held)) == 0
     assert actions(session) == ["application.offer_lapsed"]
     assert session.scalars(select(AuditEvent.actor_id)).all() == [None]
