@@ -80,6 +80,12 @@ def people_who_bind(organisation_id: UUID, *, now: datetime) -> Sequence[Person]
     return people_to_notify(organisation_id, Affiliation.role.in_(BINDING), now=now)
 
 
+def is_affiliated(person_id: UUID, organisation_id: UUID, *, now: datetime) -> bool:
+    """Tell whether somebody belongs to an organisation now."""
+    people = select_affiliated(organisation_id, now=now).where(Person.id == person_id)
+    return db.session.scalar(people.with_only_columns(Person.id).limit(1)) is not None
+
+
 def ended_in_merge(person_id: UUID, organisation_id: UUID) -> bool:
     """Tell whether somebody's last role in an organisation ended because two were made one."""
     reasons = select(Affiliation.reason).where(

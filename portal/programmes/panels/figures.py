@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.models import Actor, FigureMoment, ResultRow
 from portal.platform import language
-from portal.programmes.queries.figure_requests import link_token
+from portal.programmes.queries.figure_requests import own_token
 from portal.web.panels import Line
 
 TELL = (
@@ -43,7 +43,7 @@ def request_line(row: Any, *, actor: Actor, now: datetime) -> Line:
         title=Sentence(TELL[0], values),
         why=Sentence(TELL_FIRST if row.moment is FigureMoment.START else TELL[1], values),
         endpoint="figures.answer",
-        values={"token": link_token(row)},
+        values={"token": own_token(row.id, actor=actor)},
         due=end_of(row.due_on),
     )
 

@@ -20,7 +20,7 @@ from portal.models import (
     Participation,
 )
 from portal.programmes.presentation.figures import write_figure, write_month
-from portal.programmes.queries.figure_requests import UNANSWERED, link_token
+from portal.programmes.queries.figure_requests import UNANSWERED, own_token
 from portal.programmes.queries.portfolio_scope import is_second_place
 from portal.programmes.rules.portfolio import find_middle_half
 
@@ -83,8 +83,9 @@ def own_figures(place: Participation | Application, *, actor: Actor | None) -> O
         for figure, figure_rows in sorted(by_figure.items(), key=lambda item: item[0].id)
     ]
     waiting = waits[-1] if waits else None
-    may_answer = waiting and actor and actor.belongs_to(waiting.organisation_id)
-    return OwnFigures(curves, waiting, link_token(waiting) if waiting and may_answer else "")
+    if waiting and actor and actor.belongs_to(waiting.organisation_id):
+        return OwnFigures(curves, waiting, own_token(waiting.id, actor=actor))
+    return OwnFigures(curves, waiting, "")
 
 
 def own_rows(place: Participation | Application) -> Sequence[OwnRow]:

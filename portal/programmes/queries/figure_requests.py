@@ -48,7 +48,7 @@ from portal.models.programmes.cohorts import never_began
 from portal.platform import cluster, tokens
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
-from portal.platform.organisations import people_of, people_who_bind
+from portal.platform.organisations import is_affiliated, people_of, people_who_bind
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.queries.portfolio_scope import is_withdrawn
 from portal.programmes.rules import figure_times as times
@@ -149,6 +149,11 @@ def representative_token(request: FigureRequest, person: Person) -> str:
     return tokens.sign_id(request.id, purpose=representative_purpose(person))
 
 
+def own_token(request_id: UUID, *, actor: Actor) -> str:
+    """Return the signed token that pages show: it works while their reader is of the company."""
+    return tokens.sign_id(request_id, purpose=f"figures:own:{actor.id}")
+
+
 def is_blocked_address(address: str) -> bool:
     """Tell whether an address is that of a blocked account."""
     blocked = exists().where(
@@ -162,13 +167,17 @@ def is_blocked_address(address: str) -> bool:
 def valid_purposes(request: FigureRequest) -> Iterator[str]:
     """Yield the signing purposes of the links that work now; a blocked person's does not."""
     of_contact, *of_colleagues = link_purposes(request)
-    if request.contact is None or request.contact.state is PersonState.ACTIVE:
+    contact, company_id, now = request.contact, request.organisation_id, request_time()
+    if contact is None or (
+        contact.state is PersonState.ACTIVE and is_affiliated(contact.id, company_id, now=now)
+    ):
         yield of_contact
     for address, purpose in zip(request.contact_email.split(), of_colleagues, strict=True):
         if not is_blocked_address(address):
             yield purpose
-    for person in people_who_bind(request.organisation_id, now=request_time()):
+    for person in people_who_bind(company_id, now=now):
         yield representative_purpose(person)
+    yield from (f"figures:own:{each.id}" for each in people_of(company_id, now=now))
 
 
 def request_by_link(token: str, *, actor: Actor | None) -> FigureRequest:
@@ -470,8 +479,7 @@ def select_own_requests(actor: Actor, *, now: datetime) -> AnySelect | None:
         return None
     statement = (
         select(
-            FigureRequest.id, FigureRequest.contact_id, FigureRequest.contact_email,
-            FigureRequest.as_of, FigureRequest.due_on, FigureRequest.moment,
+            FigureRequest.id, FigureRequest.as_of, FigureRequest.due_on, FigureRequest.moment,
             Organisation.display_name,
         )
         .join(FigureRequest.organisation)

@@ -1,0 +1,47 @@
+"""No link that somebody had for their company shows its figures once they have left it."""
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import Affiliation
+
+
+@pytest.fixture
+def leave(another_browser, session, make, company):
+    """Let an administrator of the company end what somebody is in it."""
+
+    def end_role(person):
+        role_id = session.scalars(select(Affiliation.id).filter_by(person_id=person.id)).one()
+        another_browser.sign_in(make.colleague(company))
+        another_browser.fill("members.end_affiliation", slug=company.slug, id=role_id)
+
+    return end_role
+
+
+@pytest.mark.parametrize("endpoint", ["site.desk", "programmes.participation"])
+def test_the_link_on_a_page_works_while_its_reader_belongs_to_the_company(
+    browser, another_browser, make, company, place, link, leave, endpoint
+):
+    per = make.colleague(company, "member")
+    browser.sign_in(per)
+    page = browser.get(endpoint, **({} if endpoint == "site.desk" else {"id": place.id}))
+    theirs = page.select_one("a[href^='/figures/']")["href"].removeprefix("/figures/")
+    another_browser.fill("figures.answer", {"figure_employees": "3"}, token=theirs)
+    leave(per)
+    browser.get("figures.answer", token=theirs, expect=404)
+    browser.get("figures.answer", token=link)
+
+
+def test_accepted_figures_are_closed_to_who_told_them_and_left(
+    browser, another_browser, figure_request, link, founder, team, leave
+):
+    browser.fill("figures.answer", {"figure_employees": "3"}, token=link)
+    another_browser.sign_in(team)
+    another_browser.press("programmes.figure_request", "Accept the figures", id=figure_request.id)
+    browser.get("figures.answer", token=link)
+    leave(founder)
+    browser.send("figures.answer", {"same": "1"}, token=link, expect=404)
+    another_browser.sign_in(team)
+    assert (
+        founder.name in another_browser.get("programmes.figure_request", id=figure_request.id).text
+    )
