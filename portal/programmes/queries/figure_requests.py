@@ -51,6 +51,7 @@ from portal.platform.cluster import today
 from portal.platform.organisations import is_affiliated, people_of, people_who_bind
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.queries.portfolio_scope import is_withdrawn
+from portal.programmes.queries.programmes import is_up_to
 from portal.programmes.rules import figure_times as times
 from portal.programmes.rules.figure_times import FigureTime, ParticipationPeriod
 from portal.programmes.rules.register_figures import KNOWN
@@ -464,7 +465,7 @@ def select_unread_figures(actor: Actor, *, now: datetime) -> AnySelect | None:
         .join(FigureRequest.participation)
         .join(Participation.cohort)
         .join(FigureRequest.organisation)
-        .where(Cohort.manager_id == actor.id)
+        .where(is_up_to(actor, now=now))
         .where(is_one_of(FigureRequest.state, [FigureRequestState.ANSWERED]))
         .where(actor.is_outside(FigureRequest.organisation_id))
         .group_by(Cohort.id, Cohort.name_en, Cohort.name_nb)

@@ -34,6 +34,7 @@ from portal.models import (
 from portal.platform.cluster import today
 from portal.programmes.queries.mentor_sessions import DISPUTED, LOOK_BACK, REPORTED
 from portal.programmes.queries.mentors import GOES_ON, IS_MENTOR
+from portal.programmes.queries.programmes import is_up_to
 from portal.programmes.rules.mentors import DAYS_OF_A_MONTH
 
 LaterMentoring = aliased(Mentoring)
@@ -64,7 +65,7 @@ def select_unconfirmed_hours(actor: Actor, *, now: datetime) -> AnySelect | None
         .join(Mentor.person)
         .join(MentorSession.participation)
         .join(Participation.cohort)
-        .where(Cohort.manager_id == actor.id, unconfirmed)
+        .where(is_up_to(actor, now=now), unconfirmed)
         .where(MentorSession.state.in_((SessionState.BOOKED, *REPORTED)))
         .where(MentorSession.starts_at > now - LOOK_BACK)
         .where(MentorSession.starts_at < now - ESCALATE_AFTER)
@@ -89,7 +90,7 @@ def select_disputed_hours(
         .join(MentorSession.participation)
         .join(Participation.cohort)
         .join(Participation.organisation)
-        .where(Cohort.manager_id == actor.id, DISPUTED)
+        .where(is_up_to(actor, now=now), DISPUTED)
         .order_by(MentorSession.starts_at, MentorSession.id)
         .limit(FEW)
     )  # fmt: skip

@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Row, func, or_, select
+from sqlalchemy import ColumnElement, Row, func, or_, select
 from sqlalchemy.orm import InstrumentedAttribute, joinedload, raiseload
 
 from portal.core.errors import present
@@ -124,6 +124,16 @@ def last_agreement_number(cohort: Cohort) -> int:
     """Return the number of the latest agreement of a cohort, 0 when there is none."""
     highest = select(func.max(Agreement.number)).where(Agreement.cohort_id == cohort.id)
     return db.session.scalar(highest) or 0
+
+
+def is_up_to(actor: Actor, *, now: datetime) -> ColumnElement[bool]:
+    """Return what is true of a cohort whose work is on the desk of somebody of the team.
+
+    One that is over gets no other manager, so it is everybody's once its own has left.
+    """
+    is_over = Cohort.state.in_((CohortState.COMPLETED, CohortState.CANCELLED))
+    has_left = Cohort.manager_id.not_in(select_programme_team(Person.id, now=now))
+    return or_(Cohort.manager_id == actor.id, is_over & has_left)
 
 
 def select_programme_team(*columns: Any, now: datetime) -> AnySelect:

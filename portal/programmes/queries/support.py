@@ -37,6 +37,7 @@ from portal.models import (
 from portal.platform.cluster import today
 from portal.programmes.queries.cohorts import participation
 from portal.programmes.queries.offers import latest_agreement
+from portal.programmes.queries.programmes import is_up_to
 from portal.programmes.rules.cohorts import PRESENT
 from portal.programmes.rules.support import SupportKind, SupportLine, draw, support_lines
 
@@ -132,7 +133,7 @@ def select_unused_aid(actor: Actor, *, now: datetime) -> AnySelect | None:
         )
         .join(Participation.cohort)
         .join(Participation.organisation)
-        .where(Cohort.manager_id == actor.id, Participation.aid_settled_at.is_(None))
+        .where(is_up_to(actor, now=now), Participation.aid_settled_at.is_(None))
         .where(Participation.state.in_(LEFT), grants.exists())
         .where(actor.is_outside(Participation.organisation_id))
         .order_by(Participation.left_on, Participation.id)

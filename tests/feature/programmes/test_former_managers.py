@@ -1,0 +1,62 @@
+"""A cohort that is over gets no other manager: what comes of it afterwards is up to the team."""
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import (
+    AidKind,
+    CohortState,
+    FigureRequestState,
+    ParticipationState,
+    SessionState,
+    SessionWord,
+    StaffGrant,
+)
+from tests.factories.base import days
+
+
+def answer_figures(make, place):
+    make.FigureRequest(participation=place, state=FigureRequestState.ANSWERED, answered_at=days(-1))
+
+
+def leave_aid_unused(make, place):
+    make.AidEntry(
+        organisation=place.organisation, kind=AidKind.GRANTED, about_type="participation",
+        about_id=place.id,
+    )  # fmt: skip
+
+
+def leave_hour_unconfirmed(make, place):
+    make.MentorSession(participation=place, state=SessionState.BOOKED, starts_at=days(-9))
+
+
+def dispute_hour(make, place):
+    make.MentorSession(
+        participation=place, state=SessionState.HELD, starts_at=days(-9),
+        mentor_said=SessionWord.HELD, mentor_confirmed_at=days(-8), company_said="company",
+    )  # fmt: skip
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(
+    ("cause", "line"),
+    [
+        (answer_figures, "Accept what fits, or ask back."),
+        (leave_aid_unused, "not use of its aid?"),
+        (leave_hour_unconfirmed, "Hours that a side has not confirmed"),
+        (dispute_hour, "The two say different things."),
+    ],
+)
+def test_what_waited_for_a_manager_who_left_is_on_the_desks_of_the_team(
+    browser, session, make, team, cause, line
+):
+    cohort = make.Cohort(state=CohortState.COMPLETED, manager=team)
+    left = {"state": ParticipationState.LEFT_EARLY, "left_on": days(-5).date()}
+    cause(make, make.Participation(cohort=cohort, joined_on=days(-30).date(), **left))
+    browser.sign_in(team)
+    assert line in browser.get("site.desk").text
+    browser.sign_in(make.staff("programmes"))
+    assert line not in browser.get("site.desk").text
+    grant = session.scalars(select(StaffGrant).filter_by(person_id=team.id)).one()
+    grant.starts_at, grant.ends_at = days(-9), days(-1)
+    assert line in browser.get("site.desk").text
