@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import Row, exists, or_, select
+from sqlalchemy import ColumnElement, Row, exists, or_, select
 
 from portal.extensions import db
 from portal.governance.votes.queries.electorate import select_entitled
@@ -32,13 +32,23 @@ def deputy(ballot_id: UUID, organisation_id: UUID) -> BallotDeputy | None:
     )
 
 
-def deputies_of(person_id: UUID, *, now: datetime) -> Sequence[BallotDeputy]:
-    """Return for which organisations somebody is to vote, of those that have not voted."""
-    voted = exists().where(
+def has_voted() -> ColumnElement[bool]:
+    """Return what is true of a deputy whose organisation has used its vote."""
+    return exists().where(
         BallotEntitlement.ballot_id == BallotDeputy.ballot_id,
         BallotEntitlement.organisation_id == BallotDeputy.organisation_id,
         BallotEntitlement.voted_at.is_not(None),
     )
+
+
+def finished_deputies_of(person_id: UUID) -> Sequence[BallotDeputy]:
+    """Return for which organisations somebody was to vote, of those that have voted."""
+    rows = select(BallotDeputy).where(BallotDeputy.person_id == person_id, has_voted())
+    return db.session.scalars(rows.order_by(BallotDeputy.id)).all()
+
+
+def deputies_of(person_id: UUID, *, now: datetime) -> Sequence[BallotDeputy]:
+    """Return for which organisations somebody is to vote, of those that have not voted."""
     rows = (
         select(BallotDeputy)
         .join(BallotDeputy.ballot)
@@ -46,7 +56,7 @@ def deputies_of(person_id: UUID, *, now: datetime) -> Sequence[BallotDeputy]:
             BallotDeputy.person_id == person_id,
             Ballot.state.in_((BallotState.DRAFT, BallotState.SCHEDULED, BallotState.OPEN)),
             Ballot.closes_at > now,
-            ~voted,
+            ~has_voted(),
         )
     )
     return db.session.scalars(rows.order_by(BallotDeputy.id)).all()

@@ -15,7 +15,7 @@ from portal.governance.votes.service.ballots import lock
 from portal.governance.votes.service.votes import record_for_organisation
 from portal.models import Actor, BallotDeputy, BallotState, Person
 from portal.platform import mail
-from portal.platform.organisations import people_who_bind
+from portal.platform.organisations import is_affiliated, people_who_bind
 
 NOT_ALLOWED_OUTSIDE = Sentence(N_("The statutes let only your own people vote for you."))
 NOBODY = Sentence(N_("Nobody with this address represents another member that may vote."))
@@ -70,14 +70,24 @@ def remove_deputy(right: VotingRight, *, actor: Actor, now: datetime) -> None:
 
 def release_with_affiliation(person_id: UUID, organisation_id: UUID, *, now: datetime) -> None:
     """Let nobody vote for an organisation that they left, and ask it for another deputy."""
+    for deputy in queries.finished_deputies_of(person_id):
+        if not stays_deputy(deputy, left_id=organisation_id, now=now):
+            db.session.delete(deputy)  # or they would go on reading what it voted
     for deputy in queries.deputies_of(person_id, now=now):
-        theirs = deputy.organisation_id
-        if theirs != organisation_id and queries.represents_any(person_id, now=now):
-            continue  # somebody of another member, who still speaks for one
+        if stays_deputy(deputy, left_id=organisation_id, now=now):
+            continue
         if deputy.ballot.state is not BallotState.DRAFT:  # which members cannot open
-            people = people_who_bind(theirs, now=now)
+            people = people_who_bind(deputy.organisation_id, now=now)
             mail.queue(*(mails.deputy_left(deputy, reader) for reader in people))
         db.session.delete(deputy)
+
+
+def stays_deputy(deputy: BallotDeputy, *, left_id: UUID, now: datetime) -> bool:
+    """Tell whether a deputy left another organisation, and belongs to this or speaks for one."""
+    theirs, person_id = deputy.organisation_id, deputy.person_id
+    return theirs != left_id and (
+        is_affiliated(person_id, theirs, now=now) or queries.represents_any(person_id, now=now)
+    )
 
 
 def require_useful(right: VotingRight, *, actor: Actor, now: datetime) -> None:

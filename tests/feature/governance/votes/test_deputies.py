@@ -1,0 +1,52 @@
+"""What becomes of a deputy who leaves an organisation."""
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import Affiliation, OutgoingMail
+
+
+@pytest.fixture
+def strime(make):
+    return make.voting_member(display_name="Strime", slug="strime")
+
+
+@pytest.fixture
+def cai(make, strime):
+    return make.colleague(strime, "member", name="Cai")
+
+
+@pytest.fixture
+def ballot(browser, make, strime, cai):
+    """A vote in which Cai is to vote for Strime, whose administrator is signed in."""
+    ballot = make.ballot()
+    browser.sign_in(make.colleague(strime))
+    browser.fill("governance.name_deputy", {"colleague": str(cai.id)}, id=ballot.id, slug="strime")
+    return ballot
+
+
+def vote(browser, ballot):
+    answer = {"chosen": str(ballot.options[0].id)}
+    browser.fill("governance.cast_vote", answer, id=ballot.id, slug="strime")
+
+
+def test_a_deputy_who_leaves_another_company_votes_for_their_own(browser, make, cai, ballot):
+    other = make.Organisation()
+    role = make.Affiliation(person=cai, organisation=other, role="member")
+    browser.sign_in(make.colleague(other))
+    browser.send("members.end_affiliation", slug=other.slug, id=role.id)
+    browser.sign_in(cai)
+    vote(browser, ballot)
+
+
+def test_a_deputy_who_has_left_reads_no_more_what_the_company_voted(
+    browser, session, make, cai, ballot
+):
+    vote(browser, ballot)
+    role = session.scalars(select(Affiliation).filter_by(person_id=cai.id)).one()
+    browser.send("members.end_affiliation", slug="strime", id=role.id)
+    assert "Voted:" in browser.get("governance.ballot", id=ballot.id).main.text
+    assert not session.scalar(select(OutgoingMail).where(OutgoingMail.text.contains("has left.")))
+    make.Affiliation(person=cai, organisation=make.voting_member(), role="member")
+    browser.sign_in(cai)
+    assert "Voted:" not in browser.get("governance.ballot", id=ballot.id).main.text
