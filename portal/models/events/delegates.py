@@ -64,8 +64,8 @@ class Registration(Row):
     note: Mapped[str] = mapped_column(default="")
     language: Mapped[str] = mapped_column(default="en")
 
-    #: Whether whoever registered them still works for the organisation, or for the cluster; who
-    #: does not, or is blocked, hears no more of them.
+    #: Whether whoever registered them still works for the organisation, or looks after events;
+    #: who does not, or is blocked, hears no more of them.
     coordinates_still: Mapped[bool] = column_property(
         or_(
             exists()
@@ -75,6 +75,7 @@ class Registration(Row):
             .correlate_except(Affiliation),
             exists()
             .where(StaffGrant.person_id == registered_by_id, StaffGrant.ends_at.is_(None))
+            .where(StaffGrant.role.in_((StaffRole.EVENTS, StaffRole.ADMINISTRATOR)))
             .correlate_except(StaffGrant),
         )
         & exists()

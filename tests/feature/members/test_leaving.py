@@ -379,3 +379,16 @@ def test_no_successor_is_needed_for_who_is_reached_at_another_address(browser, s
     browser.sign_in(boss)
     browser.send("members.primary_address", id=other.id)
     assert session.scalars(select(Succession.state)).all() == ["dropped"]
+
+
+@pytest.mark.parametrize(("role", "hears"), [("editor", False), ("events", True)])
+def test_who_registered_colleagues_hears_of_them_no_more_unless_they_look_after_events(
+    browser, session, make, firm, leave, role, hears
+):
+    kari = make.staff(role)
+    make.Affiliation(person=kari, organisation=firm, role="representative")
+    delegate = make.delegate(make.ticket(make.Event()), organisation=firm, registered_by=kari)
+    leave(kari)
+    browser.send("events.withdraw", id=delegate.id)
+    about_them = select(OutgoingMail).where(OutgoingMail.text.contains(delegate.name))
+    assert bool(session.scalar(about_them.filter_by(person_id=kari.id))) is hears
