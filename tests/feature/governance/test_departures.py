@@ -10,6 +10,7 @@ from portal.core.dates import months_after
 from portal.extensions import db
 from portal.governance.bodies import jobs
 from portal.governance.bodies.service import departures
+from portal.governance.strategy import jobs as strategy_jobs
 from portal.members.merges import service as merges
 from portal.members.privacy import erasure, inactive_accounts
 from portal.models import PORTAL, BodySeat, OutgoingMail, Person, RequestState
@@ -127,3 +128,17 @@ def test_who_is_blocked_is_not_asked_to_accept_the_rules_for_rivals(browser, ses
     browser.fill("governance.edit_body", {"rivals": "y"}, slug=body.slug)
     session.rollback()
     assert session.scalars(select(OutgoingMail.person_id)).all() == [seats[0].person_id]
+
+
+def test_whose_seat_has_ended_is_not_reminded_of_what_the_body_is_asked(session, make):
+    body = make.Body()
+    stays, gone = make.BodySeat(body=body), make.BodySeat(body=body, ends_at=days(-0.5))
+    asked = make.Consultation(bodies=[body], closes_on=today() + timedelta(days=2))
+    for seat in (stays, gone):
+        make.ConsultationResponse(
+            consultation=asked, organisation=None, person=seat.person, invited_at=days(-9)
+        )
+    session.commit()
+    strategy_jobs.remind()
+    session.commit()
+    assert session.scalars(select(OutgoingMail.person_id)).all() == [stays.person_id]

@@ -174,9 +174,12 @@ def invite(response: ConsultationResponse, *, now: datetime) -> None:
 
 
 def remind(response: ConsultationResponse, *, now: datetime) -> None:
-    """Remind whoever has not answered, once."""
+    """Remind whoever has not answered, once; nobody whose seat has ended since they were asked."""
     if response.reminded_at is None and response.sent_at is None:
         response.reminded_at = now
+        person_id = response.person_id
+        if person_id and person_id not in queries.people_to_ask(response.consultation, now=now):
+            return
         people = people_behind(response, now=now)
         mail.queue(*(mails.reminder_letter(response, person) for person in people))
 
