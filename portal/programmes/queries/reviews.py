@@ -244,6 +244,8 @@ def file_of(id: UUID, key: str, *, actor: Actor) -> tuple[Review, Question, Stor
 
 def other_reviews(review: Review) -> Sequence[Review]:
     """Return what others gave, once one's own review is in and the stage shows it."""
+    if review.reviewer.state is not ReviewerState.READY:
+        return []
     if review.state is not ReviewState.SUBMITTED or not review.stage.shows_other_scores:
         return []
     statement = select(Review).where(

@@ -127,3 +127,15 @@ def test_a_blind_application_has_one_number_also_after_another_was_taken_away(
     browser.sign_in(second.reviewer.person)
     listed = browser.get("programmes.reviews").select_one(".rows a").text
     assert listed == browser.get("programmes.review", id=second.id).h1.text == "Application 2"
+
+
+def test_who_was_released_keeps_their_review_and_reads_those_of_others_no_more(browser, read, team):
+    read.stage.shows_other_scores = True
+    own, _other = read("Alfa", 50.0, 70.0)
+    own.independent_since = days(-2)
+    browser.sign_in(own.reviewer.person)
+    assert "What others gave" in browser.get("programmes.review", id=own.id).text
+    browser.sign_in(team)
+    browser.send("programmes.release_reviewer", id=own.reviewer_id)
+    browser.sign_in(own.reviewer.person)
+    assert "What others gave" not in browser.get("programmes.review", id=own.id).text
