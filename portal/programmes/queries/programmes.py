@@ -21,6 +21,7 @@ from portal.models import (
     CohortState,
     ConflictOfInterest,
     ConflictState,
+    Participation,
     Person,
     PersonState,
     Programme,
@@ -127,13 +128,14 @@ def last_agreement_number(cohort: Cohort) -> int:
 
 
 def is_up_to(actor: Actor, *, now: datetime) -> ColumnElement[bool]:
-    """Return what is true of a cohort whose work is on the desk of somebody of the team.
+    """Return what is true of a participation whose work is on the desk of somebody of the team.
 
-    One that is over gets no other manager, so it is everybody's once its own has left.
+    A cohort that is over gets no other manager, so it is everybody's once its own has left.
     """
     is_over = Cohort.state.in_((CohortState.COMPLETED, CohortState.CANCELLED))
     has_left = Cohort.manager_id.not_in(select_programme_team(Person.id, now=now))
-    return or_(Cohort.manager_id == actor.id, is_over & has_left)
+    cohorts = select(Cohort.id).where(or_(Cohort.manager_id == actor.id, is_over & has_left))
+    return Participation.cohort_id.in_(cohorts.correlate(None))
 
 
 def select_programme_team(*columns: Any, now: datetime) -> AnySelect:
