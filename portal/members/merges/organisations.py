@@ -12,7 +12,7 @@ from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.memberships.service.memberships import end_membership
-from portal.members.merges import reference_rules, roles
+from portal.members.merges import cohorts, reference_rules, roles
 from portal.members.merges.mails import organisations_merged
 from portal.members.organisations.rules.memberships import status
 from portal.members.organisations.service import successions
@@ -38,6 +38,7 @@ from portal.models import (
     InitiativePartner,
     Invitation,
     InvitationState,
+    LinkState,
     Membership,
     MembershipApplication,
     MembershipStatus,
@@ -91,6 +92,7 @@ def check(survivor: Organisation, duplicate: Organisation) -> None:
     further = or_(Application.state == ApplicationState.OFFERED, only_sent)
     if db.session.scalar(select_ending_applications(survivor, duplicate).where(further).limit(1)):
         raise Refused(FURTHER)
+    cohorts.check(survivor, duplicate)
 
 
 def select_ending_applications(survivor: Organisation, duplicate: Organisation) -> Select[UUID]:
@@ -128,8 +130,8 @@ def merge(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now:
     roles.end_roles(survivor, duplicate, actor=actor, now=now)
     roles.lapse_requests(survivor, duplicate, actor=actor, now=now)
     revoke_invitations(duplicate, actor=actor, now=now)
-    if membership := second_membership(survivor, duplicate):
-        day = today(now=now)
+    if ending := membership_ending(survivor, duplicate, now=now):
+        membership, day = ending
         end_membership(membership, day, reason=EndReason.MERGED, actor=actor, now=now)
     replace(duplicate, actor=actor, now=now)
     successions.cancel_successions(Succession.organisation_id == duplicate.id, actor=actor, now=now)
@@ -137,6 +139,8 @@ def merge(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now:
     if reopens_aid_history(survivor, duplicate):
         db.session.execute(delete(AidHistory).where(AidHistory.organisation_id == survivor.id))
     move_rows(survivor, duplicate)
+    unite_links(survivor)
+    cohorts.carry_agreements(survivor, duplicate)
     lapse_second_votes(survivor, duplicate, now=now)
     duplicate.merged_into_id, duplicate.listed = survivor.id, False
     if duplicate.number and not survivor.number:
@@ -155,21 +159,43 @@ def revoke_invitations(duplicate: Organisation, *, actor: Actor, now: datetime) 
         invitation.answered_at = now
 
 
+def latest_memberships(*both: Organisation, day: date) -> list[Membership]:
+    """Return the latest membership that is not over of each organisation that has one."""
+    rows = select(Membership).where(
+        Membership.organisation_id.in_([each.id for each in both]),
+        or_(Membership.ends_on.is_(None), Membership.ends_on > day),
+    )
+    in_order = rows.order_by(Membership.ends_on.asc().nulls_last())
+    latest = {row.organisation_id: row for row in db.session.scalars(in_order)}
+    return [latest[each.id] for each in both if each.id in latest]
+
+
 def second_membership(survivor: Organisation, duplicate: Organisation) -> Membership | None:
     """Return the membership that ends where both have one.
 
     That is the duplicate's, unless the survivor's has lapsed or ends sooner.
     """
     day = today(now=clock.now())
-    rows = select(Membership).where(
-        Membership.organisation_id.in_((survivor.id, duplicate.id)),
-        or_(Membership.ends_on.is_(None), Membership.ends_on > day),
-    )
-    in_order = rows.order_by(Membership.ends_on.asc().nulls_last())
-    latest = {row.organisation_id: row for row in db.session.scalars(in_order)}
-    if len(latest) < 2:
+    both = latest_memberships(duplicate, survivor, day=day)
+    return min(both, key=lambda row: lasts_until(row, day)) if len(both) > 1 else None
+
+
+def membership_ending(
+    survivor: Organisation, duplicate: Organisation, *, now: datetime
+) -> tuple[Membership, date] | None:
+    """Return the second membership with the day on which a merge ends it.
+
+    That is today, unless the other begins later: then it fills the time until then, if it lasts.
+    """
+    ending, day = second_membership(survivor, duplicate), today(now=now)
+    if ending is None:
         return None
-    return min(latest[duplicate.id], latest[survivor.id], key=lambda row: lasts_until(row, day))
+    both = latest_memberships(duplicate, survivor, day=day)
+    begins = {row: row.periods[0].from_on if row.periods else day for row in both}
+    other_on = max(begins.values())
+    if other_on <= max(day, begins[ending]) or lasts_until(ending, day) == day:
+        return ending, day
+    return (ending, other_on) if other_on < lasts_until(ending, day) else None
 
 
 def lasts_until(membership: Membership, day: date) -> date:
@@ -192,6 +218,28 @@ def unite_partners(survivor: Organisation, duplicate: Organisation) -> None:
                 contract.partner_id = partner_id
             db.session.flush()
             db.session.delete(twin)
+
+
+def unite_links(survivor: Organisation) -> None:
+    """Leave one link of control that goes on between two companies: confirmed, and the oldest.
+
+    Where an older one is only proposed, it stays for the time before.
+    """
+    going_on = select(ControlLink).where(
+        or_(ControlLink.parent_id == survivor.id, ControlLink.child_id == survivor.id),
+        ControlLink.valid_to.is_(None),
+        ControlLink.state != LinkState.REFUSED,
+    )
+    in_order = going_on.order_by(
+        ControlLink.state != LinkState.CONFIRMED, ControlLink.valid_from, ControlLink.id
+    )
+    staying: dict[tuple[UUID, UUID], ControlLink] = {}
+    for link in db.session.scalars(in_order.execution_options(populate_existing=True)).all():
+        first = staying.setdefault((link.parent_id, link.child_id), link)
+        if link.valid_from < first.valid_from:
+            link.valid_to = first.valid_from
+        elif link is not first:
+            db.session.delete(link)
 
 
 def move_rows(survivor: Organisation, duplicate: Organisation) -> None:

@@ -8,7 +8,7 @@ from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts.service import staff_roles
-from portal.members.merges import mails, reference_rules, roles
+from portal.members.merges import interests, mails, reference_rules, roles, voices
 from portal.members.merges.workflow import PERSON_MERGED
 from portal.members.organisations.service import successions
 from portal.models import (
@@ -47,6 +47,7 @@ def check(survivor: Person, duplicate: Person) -> None:
     )
     if db.session.scalar(under_way.limit(1)):
         raise Refused(UNDER_WAY)
+    interests.check(survivor, duplicate)
 
 
 def merge(survivor: Person, duplicate: Person, *, actor: Actor, now: datetime) -> None:
@@ -63,7 +64,9 @@ def merge(survivor: Person, duplicate: Person, *, actor: Actor, now: datetime) -
     )
     doubles = (Succession.person_id == duplicate.id, Succession.organisation_id.in_(asked_of_both))
     successions.cancel_successions(*doubles, actor=actor, now=now)
-    reference_rules.apply_rules(survivor, duplicate, stay={})
+    interests.unite(survivor, duplicate)
+    voices.drop_unsent(survivor, duplicate, now=now)
+    reference_rules.apply_rules(survivor, duplicate, stay=interests.rows_that_stay(survivor))
     if duplicate.state is not PersonState.CLOSED:
         PERSON_MERGED.make("merge", duplicate, actor=actor, now=now)
     duplicate.merged_into_id = survivor.id

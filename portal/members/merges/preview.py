@@ -5,16 +5,18 @@ from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime
 from typing import Any, TypeVar
 
-from sqlalchemy import func, select
+from sqlalchemy import Select, func, select
 
 from portal.core.numbers import in_threes
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
+from portal.members.merges import loose_ends
+from portal.members.merges.cohorts import select_ending_waits
 from portal.members.merges.organisations import (
     have_own_numbers,
+    membership_ending,
     reopens_aid_history,
     rows_that_stay,
-    second_membership,
     select_ending_applications,
     select_lapsing_votes,
     shared_events,
@@ -36,6 +38,7 @@ from portal.models import (
     StaffGrant,
 )
 from portal.platform import language
+from portal.platform.cluster import today
 
 #: What is kept of a clash: the key of its sentence, as `what`, and what goes in the gaps.
 Clash = Mapping[str, Any]
@@ -46,12 +49,21 @@ def preview_merge(survivor: T, duplicate: T, *, now: datetime) -> dict[str, obje
     """Return how many rows point to the duplicate, by column, and where the two clash."""
     if isinstance(survivor, Person):
         clashes = clashes_of_people(survivor, duplicate)
+        loose = loose_ends.of_people(survivor, duplicate, now=now)
     else:
         clashes = clashes_of_organisations(survivor, duplicate, now=now)
+        loose = loose_ends.of_organisations(survivor, duplicate, now=now)
+    every: list[Clash] = list(clashes)
+    every += [{"what": what, "number": count_rows(rows)} for what, rows in loose.items()]
     return {
         "rows": count_references(duplicate),
-        "clashes": [clash for clash in clashes if clash.get("number") != 0],
+        "clashes": [clash for clash in every if clash.get("number") != 0],
     }
+
+
+def count_rows(rows: Select[Any]) -> int:
+    """Count what a statement selects."""
+    return db.session.scalar(select(func.count()).select_from(rows.subquery())) or 0
 
 
 def clashes_of_people(survivor: Person, duplicate: Person) -> Iterator[Clash]:
@@ -78,9 +90,7 @@ def clashes_of_organisations(
     ours, theirs = ({row.person_id for row in live_roles(each)} for each in (survivor, duplicate))
     yield {"what": "people_stay", "number": len(theirs & ours)}
     yield {"what": "people_asked", "number": len(theirs - ours)}
-    if ending := second_membership(survivor, duplicate):
-        is_own = ending.organisation_id == survivor.id
-        yield {"what": "own_membership_ends" if is_own else "membership_ends"}
+    yield from clashes_of_memberships(survivor, duplicate, now=now)
     for event, outcome in shared_events(survivor, duplicate).items():
         yield {"what": outcome.value, "event_en": event.title_en, "event_nb": event.title_nb}
     for model in (Application, Participation):
@@ -89,6 +99,8 @@ def clashes_of_organisations(
         yield {"what": "rows_stay", "table": model.__tablename__, "number": db.session.scalar(rows)}
     applications = db.session.scalars(select_ending_applications(survivor, duplicate)).all()
     yield {"what": "applications_end", "number": len(applications)}
+    waits = select_ending_waits(survivor, duplicate).where(Application.id.not_in(applications))
+    yield {"what": "waits_end", "number": count_rows(waits)}
     places = select(func.count()).where(
         Participation.organisation_id == duplicate.id,
         Participation.left_on.is_(None),
@@ -103,6 +115,19 @@ def clashes_of_organisations(
         yield {"what": "number_stays", "number": duplicate.number}
     elif duplicate.number and not survivor.number:
         yield {"what": "number_moves", "number": duplicate.number}
+
+
+def clashes_of_memberships(
+    survivor: Organisation, duplicate: Organisation, *, now: datetime
+) -> Iterator[Clash]:
+    """Yield which of two memberships ends, and when."""
+    if ending := membership_ending(survivor, duplicate, now=now):
+        membership, day = ending
+        if day > today(now=now):
+            yield {"what": "membership_ends_later"}
+        else:
+            is_own = membership.organisation_id == survivor.id
+            yield {"what": "own_membership_ends" if is_own else "membership_ends"}
 
 
 def moving_rows(row: MergeRecord) -> dict[tuple[str, ReferenceRule], int]:
@@ -174,4 +199,30 @@ CLASH_TEXTS: Mapping[str, str] = {
     "number_moves": N_("The number %(number)s goes along: the one that is kept has none."),
     "number_stays": N_("The number %(number)s stays with the row that goes, so that nobody"
                        " registers it again."),
+    "membership_ends_later": N_("Both have a membership, and one of them has not begun. The"
+                                " earlier one runs until the other begins."),
+    "waits_end": N_("Places on waiting lists that end, since the other is in that cohort:"
+                    " %(number)s."),
+    "seats_end": N_("Seats in bodies that end, since they are held for the one that goes:"
+                    " %(number)s. They have to be given anew."),
+    "parts_end": N_("Roles in initiatives that end, since they are held for the one that goes:"
+                    " %(number)s. They have to be given anew."),
+    "drafts_deleted": N_("Answers to consultations that are begun, not sent, and are deleted:"
+                         " %(number)s."),
+    "answered_twice": N_("Open consultations that both accounts have answered: %(number)s. Both"
+                         " answers count."),
+    "reviews_unread": N_("Reviews that the account that goes has not handed in: %(number)s. Ask"
+                         " the programme team to give them to somebody again."),
+    "answers_lapse": N_("Answers to open proposals in writing that count no more, since the seat"
+                        " ends: %(number)s."),
+    "present_twice": N_("Meetings at which both accounts count as present: %(number)s. Have that"
+                        " corrected before the minutes are approved."),
+    "resolutions_open": N_("Resolutions that only their body reads, and that the account that is"
+                           " kept can read since it takes over the task: %(number)s."),
+    "expert_stays": N_("Assessments of the cluster in which the account that goes is an expert:"
+                       " %(number)s. End that part, and invite somebody anew."),
+    "posts_overlap": N_("Posts in the office that the two have at the same time: %(number)s."
+                        " Both count, so take out what was entered twice."),
+    "places_twice": N_("Events to come for which both accounts are registered: %(number)s. Both"
+                       " places stay until one is cancelled."),
 }  # fmt: skip

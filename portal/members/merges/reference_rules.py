@@ -59,7 +59,7 @@ RULES: Mapping[str, ReferenceRule] = {
     "calendar_feed.person_id": REMOVED,
     "call.contact_id": STAYS,
     "cohort.manager_id": STAYS,
-    "conflict_of_interest.person_id": STAYS,
+    "conflict_of_interest.person_id": MOVES,
     "consent_event.person_id": STAYS,
     "consultation_response.author_id": STAYS,
     "consultation_response.person_id": STAYS,

@@ -453,6 +453,7 @@ class WrittenAnswer(Row):
 
     @classmethod
     def of_those_who_left(cls, actor: Actor) -> Select[WrittenAnswer]:
-        """Select the answers by which somebody stepped out."""
-        seats = select(BodySeat.id).where(BodySeat.person_id == actor.id)
-        return select(cls).where(cls.choice == WrittenChoice.STEPPED_OUT, cls.seat_id.in_(seats))
+        """Select the answers by which somebody stepped out, also with an account merged since."""
+        accounts = or_(Person.id == actor.id, Person.merged_into_id == actor.id)
+        theirs = cls.seat.has(BodySeat.person.has(accounts))
+        return select(cls).where(cls.choice == WrittenChoice.STEPPED_OUT, theirs)

@@ -1,7 +1,8 @@
-"""Merging two organisations, for tests of what they took part in before."""
+"""Merging two organisations or two accounts, for tests of what they took part in before."""
 
 from portal.extensions import db
 from portal.members.merges import service
+from portal.members.merges.preview import sentences
 from portal.models import Organisation, Person
 from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
@@ -10,10 +11,25 @@ from tests.factories.base import days
 
 def merge_organisations(app, session, make, survivor, duplicate):
     """Let two of the office merge the duplicate into the survivor."""
+    return merge_rows(app, session, make, Organisation, survivor, duplicate)
+
+
+def merge_people(app, session, make, survivor, duplicate):
+    """Let two of the office merge one account into another."""
+    return merge_rows(app, session, make, Person, survivor, duplicate)
+
+
+def merge_rows(app, session, make, model, survivor, duplicate):
+    """Merge the two, and return what the preview said: the number of each clash, by its key."""
     staff_ids = [make.staff("membership").id for _each in range(2)]
     ids, now = (survivor.id, duplicate.id), days(0)
     session.commit()
     with app.app_context(), transaction():
         one, two = (actor_of(db.session.get_one(Person, id), now=now) for id in staff_ids)
-        pair = [db.session.get_one(Organisation, id) for id in ids]
-        service.approve(service.propose(*pair, "Twice.", actor=one, now=now), actor=two, now=now)
+        pair = [db.session.get_one(model, id) for id in ids]
+        row = service.propose(*pair, "Twice.", actor=one, now=now)
+        service.approve(row, actor=two, now=now)
+        clashes = row.counted["clashes"]
+    with app.test_request_context():
+        assert len(sentences(clashes)) == len(clashes)
+    return {clash["what"]: clash.get("number") for clash in clashes}

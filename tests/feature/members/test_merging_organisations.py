@@ -332,3 +332,45 @@ def test_no_merge_ends_the_application_that_has_come_further(browser, make, staf
     slug = lost.organisation.slug
     page = browser.fill("members.merge_organisation", answers, slug=slug, expect=409)
     assert "Both apply to the same call" in page.text
+
+
+@pytest.mark.parametrize("later_is_kept", [True, False])
+@pytest.mark.parametrize(("notice", "ends_in"), [(None, 30), (60, 30), (20, 20)])
+def test_a_membership_runs_until_the_one_that_goes_on_begins(
+    browser, make, merged, later_is_kept, notice, ends_in
+):
+    running = make.MembershipPeriod().membership
+    later = make.MembershipPeriod(from_on=days(30).date()).membership
+    if notice:
+        running.ends_on, running.end_reason = days(notice).date(), EndReason.RESIGNED
+    kept, lost = (later, running) if later_is_kept else (running, later)
+    row = merged(lost.organisation, kept.organisation)
+    preview = browser.get("members.merge", id=row.id).main.text
+    if notice or later_is_kept:
+        assert (running.ends_on, later.ends_on) == (days(ends_in).date(), None)
+        assert ("until the other begins" in preview) is (ends_in == 30)
+        assert "ends today" not in preview
+    else:
+        assert (running.ends_on, later.end_reason) == (None, EndReason.MERGED)
+    browser.get("members.organisation", slug=kept.organisation.slug)
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(("side", "other"), [("child", "parent"), ("parent", "child")])
+def test_two_links_to_one_company_become_the_one_that_was_confirmed_for_longest(
+    session, make, merged, side, other
+):
+    kept, lost = make.Organisation(), make.Organisation()
+    third = {other: make.Organisation()}
+    confirmed = {"state": "confirmed", "judged_at": days(-1)}
+    make.ControlLink(**{side: kept}, **third, **confirmed)
+    longest = make.ControlLink(**{side: lost}, **third, **confirmed, valid_from=date(2020, 1, 1))
+    merged(lost, kept)
+    assert session.scalars(select(ControlLink)).all() == [longest]
+
+
+def test_a_proposed_link_stays_for_the_time_before_the_confirmed_one(make, merged):
+    confirmed = make.ControlLink(state="confirmed", judged_at=days(-1))
+    proposed = make.ControlLink(parent=confirmed.parent, valid_from=date(2020, 1, 1))
+    merged(confirmed.child, proposed.child)
+    assert (proposed.valid_to, confirmed.valid_to) == (confirmed.valid_from, None)

@@ -2,6 +2,7 @@
 
 import pytest
 
+from portal.core.errors import Refused
 from tests.factories.base import days
 from tests.feature.governance.merges import merge_organisations
 from tests.feature.programmes.records import adds_up
@@ -18,8 +19,9 @@ def cohort(make, team):
 @pytest.fixture
 def merge(app, session, make):
     def done(kept, lost):
-        merge_organisations(app, session, make, kept.organisation, lost.organisation)
+        preview = merge_organisations(app, session, make, kept.organisation, lost.organisation)
         session.expire_all()
+        return preview
 
     return done
 
@@ -78,7 +80,8 @@ def test_who_has_a_place_after_a_merge_waits_for_none(browser, make, cohort, mer
     waits = {"sent": True, "state": "waitlisted", "waiting_rank": 1}
     waiting = make.Application(call=make.Call(cohort=cohort), **waits)
     elsewhere = make.Application(organisation=waiting.organisation, **waits)
-    merge(*((waiting, place) if kept_waits else (place, waiting)))
+    preview = merge(*((waiting, place) if kept_waits else (place, waiting)))
+    assert preview == {"waits_end": 1}
     assert (waiting.state, elsewhere.state) == ("placed_otherwise", "waitlisted")
     assert adds_up(browser)
 
@@ -116,3 +119,32 @@ def test_staff_can_follow_every_link_of_what_stayed(browser, make, team, cohort,
     follow_links(browser, "programmes.cohort", id=cohort.id)
     follow_links(browser, "programmes.participation", id=lost.id)
     follow_links(browser, "programmes.assess", id=lost.application_id)
+
+
+@pytest.mark.parametrize("kept_has_offer", [True, False])
+@pytest.mark.parametrize("other_has", ["a place", "an offer"])
+def test_a_merge_waits_for_an_offer_that_nobody_could_accept(
+    make, cohort, merge, kept_has_offer, other_has
+):
+    agreement = make.Agreement(cohort_id=cohort.id)
+
+    def offered():
+        call = make.Call(cohort=cohort)
+        return make.Offer(application__call=call, agreement=agreement).application
+
+    one, other = offered(), admitted(make, cohort) if other_has == "a place" else offered()
+    with pytest.raises(Refused, match="offer"):
+        merge(*((one, other) if kept_has_offer else (other, one)))
+    merge(one, make.Participation())
+
+
+def test_the_agreement_is_read_at_the_place_where_the_application_stayed(
+    browser, make, cohort, merge
+):
+    call = make.Call(cohort=cohort)
+    place, kept = admitted(make, cohort, call), make.Application(call=call, reviewed=True)
+    founder = make.colleague(kept.organisation, "administrator")
+    merge(kept, place)
+    browser.sign_in(founder)
+    assert "Signed on" in browser.get("programmes.participation", id=place.id).text
+    assert "Ola Moe signed it" in browser.get("programmes.sign_agreement", id=place.id).text

@@ -183,6 +183,8 @@ def votes_on(item: AgendaItem, *, now: datetime) -> ItemVotes:
     """Return who was there for an item with a vote, without those who stepped out."""
     out = {person.id for person in people_who_stepped_out(item.meeting).get(item.id, ())}
     there = people_at(item.meeting, now=now)
+    # A merge of accounts moves that somebody stepped out, and not their seat.
+    out |= {each.seat.person_id for each in there if each.seat.person.merged_into_id in out}
     return ItemVotes(
         quorum=count_quorum(item.meeting, there, without=out),
         seats=() if of_members(item.meeting) else rules.seats_with_vote(there, without=out),

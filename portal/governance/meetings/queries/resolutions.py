@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Row, Select, or_, select, union
+from sqlalchemy import Row, Select, func, or_, select, union
 from sqlalchemy.orm import joinedload, selectinload
 
 from portal.core.errors import present
@@ -214,8 +214,10 @@ def people_who_left(of: Resolution) -> set[UUID]:
     """Return who stepped out of what was resolved, at a meeting or in writing."""
     at_meeting = select(Recusal.person_id).where(Recusal.item_id == of.item_id)
     in_writing = (
-        select(BodySeat.person_id)
-        .join(WrittenAnswer, WrittenAnswer.seat_id == BodySeat.id)
+        select(func.coalesce(Person.merged_into_id, Person.id))
+        .select_from(WrittenAnswer)
+        .join(WrittenAnswer.seat)
+        .join(BodySeat.person)
         .join(WrittenAnswer.procedure)
         .where(WrittenProcedure.resolution_id == of.id)
         .where(WrittenAnswer.choice == WrittenChoice.STEPPED_OUT)

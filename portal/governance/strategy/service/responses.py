@@ -50,6 +50,11 @@ def add_responses(consultation: Consultation, *, now: datetime) -> None:
         ConsultationResponse.consultation_id == consultation.id
     )
     have = {id for row in db.session.execute(existing) for id in row if id}
+    if people - have:  # who answered with an account that was merged since gets no second voice
+        sent = existing.join(ConsultationResponse.person).where(
+            ConsultationResponse.sent_at.is_not(None), Person.merged_into_id.is_not(None)
+        )
+        people -= set(db.session.scalars(sent.with_only_columns(Person.merged_into_id)))
     nobody: dict[str, UUID | None] = {"organisation_id": None, "person_id": None}
     new = [nobody | {"organisation_id": id} for id in sorted(organisations - have)]
     new += [nobody | {"person_id": id} for id in sorted(people - have)]

@@ -1,0 +1,144 @@
+"""One person has one voice after a merge, and the preview tells what somebody has to see to."""
+
+from datetime import date
+
+import pytest
+from sqlalchemy import select
+
+from portal.extensions import db
+from portal.governance.strategy.service.responses import add_responses
+from portal.models import Consultation, ConsultationResponse, OfficePost
+from portal.platform.database import transaction
+from tests.factories.base import days
+from tests.feature.governance.merges import merge_organisations, merge_people
+
+pytestmark = pytest.mark.both_databases
+
+
+@pytest.fixture
+def kept(make):
+    return make.Person()
+
+
+@pytest.fixture
+def lost(make):
+    return make.Person()
+
+
+@pytest.fixture
+def merge(app, session, make, kept, lost):
+    return lambda: merge_people(app, session, make, kept, lost)
+
+
+def voice(make, consultation, person, *, sent):
+    response = make.ConsultationResponse(
+        consultation=consultation, organisation=None, person=person,
+        saved_at=days(-1), sent_at=days(-1) if sent else None,
+    )  # fmt: skip
+    make.ConsultationAnswer(response=response, question__consultation=consultation)
+
+
+@pytest.mark.parametrize(
+    ("sent", "stay", "told"),
+    [
+        ((), ["kept"], {"drafts_deleted": 1}),
+        (("kept",), ["kept"], {"drafts_deleted": 1}),
+        (("lost",), ["lost"], {"drafts_deleted": 1}),
+        (("kept", "lost"), ["kept", "lost"], {"answered_twice": 1}),
+    ],
+)
+def test_nobody_can_send_a_second_answer_to_a_consultation(
+    app, session, make, merge, kept, lost, sent, stay, told
+):
+    body, people = make.Body(), {"kept": kept, "lost": lost}
+    consultation = make.Consultation(bodies=[body])
+    make.BodySeat(body=body, person=kept)
+    for name, person in people.items():
+        voice(make, consultation, person, sent=name in sent)
+    preview = merge()
+    with app.app_context(), transaction():
+        add_responses(db.session.get_one(Consultation, consultation.id), now=days(0))
+    asked = set(session.scalars(select(ConsultationResponse.person_id)))
+    assert asked == {people[name].id for name in stay}
+    assert preview == told
+
+
+def test_a_consultation_that_is_over_stays_as_it_was(session, make, merge, kept, lost):
+    consultation = make.Consultation(closes_on=days(-2).date())
+    voice(make, consultation, kept, sent=False)
+    voice(make, consultation, lost, sent=True)
+    assert merge() == {}
+    assert len(session.scalars(select(ConsultationResponse.id)).all()) == 2
+
+
+def test_the_preview_tells_of_an_answer_in_writing_that_counts_no_more(make, merge, lost):
+    make.WrittenAnswer(seat__person=lost)
+    assert merge() == {"answers_lapse": 1}
+
+
+def test_the_preview_tells_who_was_at_a_meeting_twice(make, merge, kept, lost):
+    for state in ("held", "approved"):
+        meeting = make.BodyMeeting(state=state, starts_at=days(-1))
+        for person in (kept, lost):
+            make.MeetingAttendance(meeting=meeting, seat__person=person)
+    assert merge() == {"present_twice": 1}
+
+
+def test_the_preview_tells_which_resolutions_a_task_opens(make, merge, kept, lost):
+    make.FollowUp(owner=lost, resolution__audience="body")
+    make.FollowUp(owner=lost, resolution__audience="everybody")
+    known = make.FollowUp(owner=lost, resolution__audience="body").resolution
+    make.BodySeat(body=known.body, person=kept)
+    assert merge() == {"resolutions_open": 1}
+
+
+def test_the_preview_tells_of_an_expert_who_cannot_sign_in_any_more(make, merge, lost):
+    make.AssessmentExpert(person=lost)
+    make.AssessmentExpert(person=lost, assessment__state="given_up", assessment__reason="Later.")
+    assert merge() == {"expert_stays": 1}
+
+
+def test_the_preview_tells_of_two_posts_at_once(session, merge, kept, lost):
+    post = {"title": "Manager", "percent": 100}
+    for person in (kept, lost):
+        session.add(OfficePost(person=person, from_on=date(2020, 1, 1), **post))
+    session.add(OfficePost(person=lost, from_on=date(2019, 1, 1), to_on=date(2020, 1, 1), **post))
+    assert merge() == {"posts_overlap": 1}
+
+
+def test_the_preview_tells_of_two_places_at_one_event(make, merge, kept, lost):
+    ticket = make.ticket(make.Event(), 5)
+    for person in (kept, lost):
+        make.guest(ticket, person=person, email=person.email)
+    make.guest(make.ticket(make.Event(), 5), person=lost, email=lost.email)
+    assert merge() == {"places_twice": 1}
+
+
+def test_of_two_mentors_the_kept_one_goes_on(session, make, merge, kept, lost):
+    own = make.Mentoring(mentor__person=kept)
+    other = make.Mentoring(mentor__person=lost, participation=own.participation)
+    merge()
+    session.expire_all()
+    assert (own.ended_on, own.mentor.ended_on) == (None, None)
+    assert other.ended_on
+    assert other.mentor.ended_on
+
+
+def test_the_preview_tells_of_seats_and_parts_held_for_a_company(app, session, make):
+    kept, lost = make.Organisation(), make.Organisation()
+    held = {"person": make.colleague(lost), "organisation": lost}
+    seat, part = make.BodySeat(**held), make.InitiativePerson(**held)
+    make.BodySeat(**held, ends_at=days(-1))
+    request = make.HelpRequest(organisation=lost)
+    preview = merge_organisations(app, session, make, kept, lost)
+    session.expire_all()
+    assert (seat.awaits_successor, seat.organisation, request.organisation) == (True, kept, kept)
+    assert part.ended_at
+    assert preview == {"people_asked": 1, "seats_end": 1, "parts_end": 1}
+
+
+def test_the_preview_tells_of_the_draft_of_a_company_that_is_deleted(app, session, make):
+    own = make.ConsultationResponse()
+    lost = make.ConsultationResponse(consultation=own.consultation, saved_at=days(-1)).organisation
+    make.ConsultationResponse(organisation=lost, saved_at=days(-1))
+    assert merge_organisations(app, session, make, own.organisation, lost) == {"drafts_deleted": 1}
