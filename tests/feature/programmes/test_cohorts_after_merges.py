@@ -3,6 +3,7 @@
 import pytest
 
 from portal.core.errors import Refused
+from portal.models import PersonState
 from tests.factories.base import days
 from tests.feature.governance.merges import merge_organisations
 from tests.feature.programmes.records import adds_up
@@ -148,3 +149,17 @@ def test_the_agreement_is_read_at_the_place_where_the_application_stayed(
     browser.sign_in(founder)
     assert "Signed on" in browser.get("programmes.participation", id=place.id).text
     assert "Ola Moe signed it" in browser.get("programmes.sign_agreement", id=place.id).text
+
+
+def test_nobody_is_sent_to_the_address_of_a_manager_whose_account_is_gone(
+    browser, make, session, cohort, team
+):
+    place = admitted(make, cohort)
+    browser.sign_in(make.colleague(place.organisation))
+    pages = {"programmes.cohort": cohort.id, "programmes.participation": place.id}
+    for state, is_shown in ((PersonState.ACTIVE, True), (PersonState.CLOSED, False)):
+        team.state = state
+        session.commit()
+        for page, id in pages.items():
+            facts = browser.get(page, id=id).main.text
+            assert (team.email in facts, "Write to us" in facts) == (is_shown, not is_shown)
