@@ -150,9 +150,14 @@ def representative_token(request: FigureRequest, person: Person) -> str:
     return tokens.sign_id(request.id, purpose=representative_purpose(person))
 
 
+def own_purpose(person_id: UUID) -> str:
+    """Return the signing purpose of the link that pages show to somebody of the company."""
+    return f"figures:own:{person_id}"
+
+
 def own_token(request_id: UUID, *, actor: Actor) -> str:
     """Return the signed token that pages show: it works while their reader is of the company."""
-    return tokens.sign_id(request_id, purpose=f"figures:own:{actor.id}")
+    return tokens.sign_id(request_id, purpose=own_purpose(actor.id))
 
 
 def is_blocked_address(address: str) -> bool:
@@ -178,7 +183,7 @@ def valid_purposes(request: FigureRequest) -> Iterator[str]:
             yield purpose
     for person in people_who_bind(company_id, now=now):
         yield representative_purpose(person)
-    yield from (f"figures:own:{each.id}" for each in people_of(company_id, now=now))
+    yield from (own_purpose(each.id) for each in people_of(company_id, now=now))
 
 
 def request_by_link(token: str, *, actor: Actor | None) -> FigureRequest:
