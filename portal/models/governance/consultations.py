@@ -172,10 +172,17 @@ class ConsultationResponse(Row):
 
 
 def is_own(actor: Actor) -> ColumnElement[bool]:
-    """Return what is true of a voice that somebody has."""
+    """Return what is true of a voice that somebody has; an unused one ends with their seat."""
+    asks_their_body = select(consultation_body.c.consultation_id).where(
+        consultation_body.c.body_id.in_(actor.body_ids)
+    )
+    lasts = or_(
+        ConsultationResponse.sent_at.is_not(None),
+        ConsultationResponse.consultation_id.in_(asks_their_body),
+    )
     return or_(
         ConsultationResponse.organisation_id.in_(actor.organisation_ids),
-        ConsultationResponse.person_id == actor.id,
+        and_(ConsultationResponse.person_id == actor.id, lasts),
     )
 
 

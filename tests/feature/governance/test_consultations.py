@@ -396,15 +396,6 @@ def test_who_sits_in_person_has_a_voice_and_who_sits_for_a_member_shares_its_one
     }  # fmt: skip
 
 
-def test_who_answers_for_themselves_is_addressed_so(browser, make):
-    seat, asked = make.BodySeat(), make.Consultation()
-    voice = make.ConsultationResponse(consultation=asked, organisation=None, person=seat.person)
-    browser.sign_in(seat.person)
-    assert "Answer for yourself" in browser.get("governance.consultation", id=asked.id).text
-    page = browser.get("governance.consultation_response", id=voice.id)
-    assert "My name may stand beside what I wrote" in page.text
-
-
 def test_how_satisfied_members_were_is_read_by_year(session, make):
     asked = make.Consultation(opens_on=date(2024, 5, 1), closes_on=date(2024, 5, 20))
     rating = make.ConsultationQuestion(

@@ -1,0 +1,30 @@
+"""The voice in a consultation of somebody who sits in a body in person."""
+
+import pytest
+
+from tests.factories.base import days
+
+
+def test_who_answers_for_themselves_is_addressed_so(browser, make):
+    seat = make.BodySeat()
+    asked = make.Consultation(bodies=[seat.body])
+    voice = make.ConsultationResponse(consultation=asked, organisation=None, person=seat.person)
+    browser.sign_in(seat.person)
+    assert "Answer for yourself" in browser.get("governance.consultation", id=asked.id).text
+    page = browser.get("governance.consultation_response", id=voice.id)
+    assert "My name may stand beside what I wrote" in page.text
+
+
+@pytest.mark.parametrize(("sent", "status"), [(False, 404), (True, 200)])
+def test_a_voice_in_person_ends_with_the_seat_unless_it_was_sent(browser, make, sent, status):
+    seat = make.BodySeat(starts_at=days(-9), ends_at=days(-1))
+    make.BodySeat(person=seat.person)
+    asked = make.Consultation(bodies=[seat.body], asks_members=False, audience="body")
+    voice = make.ConsultationResponse(
+        consultation=asked, organisation=None, person=seat.person,
+        sent_at=days(-2) if sent else None,
+    )  # fmt: skip
+    browser.sign_in(seat.person)
+    browser.get("governance.consultation", id=asked.id, expect=status)
+    browser.get("governance.consultation_response", id=voice.id, expect=status)
+    assert "Tell us what you think" not in browser.get("site.desk").text
