@@ -6,7 +6,6 @@ from dataclasses import replace
 from portal.core.wording import N_, Bilingual, InZone, Sentence
 from portal.events.mails.letters import (
     COORDINATES,
-    OPEN,
     OPEN_EVENT,
     WHY,
     LetterTemplate,
@@ -17,6 +16,7 @@ from portal.events.mails.letters import (
     to_both,
     to_delegate,
     to_holder,
+    to_representative,
 )
 from portal.events.mails.registrations import FOLLOWS, OTHERWISE, OWN, WHERE
 from portal.models import Actor, Delegate, DelegateState, Event, Person
@@ -195,18 +195,41 @@ def vacancy_letter(delegate: Delegate, person: Person) -> Letter:
 
     It has no name in it: a letter that names somebody who is being erased is emptied.
     """
-    values = about(delegate)
     opening = N_("Somebody who is registered for “%(event)s” has left %(organisation)s.")
     advice = N_("Withdraw the registration, and register a colleague if somebody is to come.")
     if delegate.state is DelegateState.CONFIRMED:
         advice = N_("The place stays yours. Give it to a colleague, or withdraw the registration.")
-    return Letter(
-        **mail.to(person),
-        subject=Sentence(N_("Who comes to “%(event)s” instead?"), values),
-        paragraphs=(Sentence(opening, values), Sentence(advice)),
-        button=(OPEN, mail.link(f"/events/delegates/{delegate.id}")),
-        why=Sentence(N_("You get this because you may act for %(organisation)s."), values),
-    )
+    words = LetterTemplate(N_("Who comes to “%(event)s” instead?"), (opening, advice))
+    return to_representative(delegate, person, words)
+
+
+def vacant_place_moved(delegate: Delegate, person: Person) -> Letter:
+    """Tell somebody who binds an organisation that the event of its vacant place has moved."""
+    words = LetterTemplate(
+        N_("“%(event)s” has moved"),
+        (
+            N_("“%(event)s” now begins on %(starts)s, ends on %(ends)s, and takes place in"
+               " %(place)s."),
+            WHY,
+            N_("The registration of somebody who has left %(organisation)s still stands. Let a"
+               " colleague come instead, or withdraw it."),
+        ),
+    )  # fmt: skip
+    reason = delegate.event.quote_reason(delegate.event.move_reason)
+    return to_representative(delegate, person, words, reason=reason)
+
+
+def vacant_place_cancelled(delegate: Delegate, person: Person) -> Letter:
+    """Tell somebody who binds an organisation that the event of its vacant place is cancelled."""
+    words = LetterTemplate(
+        N_("“%(event)s” is cancelled"),
+        (
+            N_("“%(event)s” does not take place. The registration of somebody who has left"
+               " %(organisation)s has ended, and nobody has to come instead."),
+            WHY,
+        ),
+    )  # fmt: skip
+    return to_representative(delegate, person, words)
 
 
 def ticket_changed(delegate: Delegate) -> list[Letter]:

@@ -14,6 +14,7 @@ from portal.models import (
     Delegate,
     DelegateState,
     Event,
+    Person,
     UnconfirmedRegistration,
 )
 from portal.platform import language, mail, tokens
@@ -178,6 +179,20 @@ def to_coordinator(
         why=COORDINATES,
     )
     return [letter]
+
+
+def to_representative(
+    delegate: Delegate, person: Person, words: LetterTemplate, **more: object
+) -> Letter:
+    """Write of a place to somebody who binds the organisation that has it."""
+    values = about(delegate, **more)
+    return Letter(
+        **mail.to(person),
+        subject=Sentence(words.subject, values),
+        paragraphs=tuple(Sentence(text, values) for text in words.paragraphs),
+        button=(OPEN, mail.link(f"/events/delegates/{delegate.id}")),
+        why=Sentence(N_("You get this because you may act for %(organisation)s."), values),
+    )
 
 
 def to_both(

@@ -10,10 +10,12 @@ from uuid import UUID
 
 from portal.events.mails import delegates, events
 from portal.events.queries import due
+from portal.events.queries.delegates import is_given_up
 from portal.extensions import db
 from portal.models import Delegate, Event, Person, Reminder
 from portal.platform import jobs, mail
 from portal.platform.mail import Letter
+from portal.platform.organisations import people_who_bind
 
 NOTIFY = "events.tell"
 #: How many letters are written in one transaction: SQLite has one writer.
@@ -22,6 +24,10 @@ AT_ONCE = 25
 TO_DELEGATES: dict[str, Callable[[Delegate], list[Letter]]] = {
     "moved": delegates.event_moved,
     "cancelled": delegates.event_cancelled,
+}
+OF_VACANT_PLACES: dict[str, Callable[[Delegate, Person], Letter]] = {
+    "moved": delegates.vacant_place_moved,
+    "cancelled": delegates.vacant_place_cancelled,
 }
 TO_COORDINATORS: dict[str, Callable[[Event, Person], Letter]] = {
     "moved": events.move_letter,
@@ -54,9 +60,22 @@ def notify_some(event_id: UUID, rule: str, *, now: datetime) -> int:
     for delegate in delegates:
         remember(delegate.id, rule, now=now)
         mail.queue(*TO_DELEGATES[change](delegate))
+        for person in people_for_vacancy(delegate, now=now):
+            mail.queue(OF_VACANT_PLACES[change](delegate, person))
     if delegates:
         return len(delegates)
     return notify_coordinators(event, change, rule, now=now)
+
+
+def people_for_vacancy(delegate: Delegate, *, now: datetime) -> Sequence[Person]:
+    """Return who hears in place of a holder who has left: those who were asked who comes instead.
+
+    Whoever of them registered the holder is told as a coordinator.
+    """
+    if not (delegate.organisation_id and is_given_up(delegate)):
+        return []
+    people = people_who_bind(delegate.organisation_id, now=now)
+    return [each for each in people if each.id != delegate.registration.registered_by_id]
 
 
 def notify_coordinators(event: Event, change: str, rule: str, *, now: datetime) -> int:

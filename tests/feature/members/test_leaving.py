@@ -27,6 +27,7 @@ from portal.models import (
 )
 from portal.platform import signals, tokens
 from portal.platform.database import transaction
+from portal.platform.jobs import drain
 from tests.factories.base import days
 
 
@@ -143,6 +144,29 @@ def test_the_company_hears_that_their_place_is_vacant(session, boss, given_up, s
     assert "has left Firm" in letter.text
     assert ("to a colleague" in letter.text) == (state == "confirmed")
     assert f"/events/delegates/{delegate.id}" in letter.text
+
+
+@pytest.mark.parametrize("registered_them", [False, True])
+@pytest.mark.parametrize(
+    ("endpoint", "values", "news"),
+    [
+        ("events.cancel_event", {}, "is cancelled"),
+        ("events.move_event", {"place": "Oslo"}, "has moved"),
+    ],
+)
+def test_the_company_hears_once_what_becomes_of_the_event(
+    app, browser, session, make, boss, given_up, endpoint, values, news, registered_them
+):
+    delegate = given_up()
+    if registered_them:
+        delegate.registration.registered_by = boss
+    browser.sign_in(make.staff("events"))
+    browser.fill(endpoint, values | {"reason": "No hall."}, slug=delegate.event.slug)
+    with app.app_context():
+        drain()
+    session.rollback()
+    told = select(OutgoingMail.subject).filter_by(recipient=boss.email)
+    assert sum(news in subject for subject in session.scalars(told)) == 1
 
 
 def test_what_staff_write_to_delegates_reaches_them_no_more(browser, session, make, given_up):
