@@ -40,4 +40,4 @@ def test_append_only_rows_stay():
     kept = {table.name for table in Base.metadata.sorted_tables if table.info.get("append_only")}
     moved = {key for key, rule in RULES.items() if rule is not ReferenceRule.STAYS}
     assert {key for key in moved if key.partition(".")[0] in kept} == set()
-    assert set(TABLE_LABELS) <= set(Base.metadata.tables)
+    assert set(TABLE_LABELS) <= set(Base.metadata.tables) | set(RULES)

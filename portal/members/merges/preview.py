@@ -134,7 +134,8 @@ def moving_rows(row: MergeRecord) -> dict[tuple[str, ReferenceRule], int]:
     """Return how many rows move or end, by what people call them."""
     counts: Counter[tuple[str, ReferenceRule]] = Counter()
     for key, number in row.counted.get("rows", {}).items():
-        name, rule = TABLE_LABELS.get(key.partition(".")[0]), RULES.get(key, ReferenceRule.STAYS)
+        name = TABLE_LABELS.get(key) or TABLE_LABELS.get(key.partition(".")[0])
+        rule = RULES.get(key, ReferenceRule.STAYS)
         if name and rule is not ReferenceRule.STAYS:
             counts[name, rule] += number
     return dict(sorted(counts.items()))

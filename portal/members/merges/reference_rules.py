@@ -153,7 +153,7 @@ RULES: Mapping[str, ReferenceRule] = {
     "succession.organisation_id": MOVES,
 }
 
-#: What the tables hold, as a preview names it; tables without a line are named by none.
+#: What a table holds, or one key of it, as a preview names it; the others are named by none.
 TABLE_LABELS: Mapping[str, str] = {
     "affiliation": N_("Roles in organisations, as history"),
     "aid_hold": N_("Aid that it is offered"),
@@ -163,6 +163,7 @@ TABLE_LABELS: Mapping[str, str] = {
     "assessment_task": N_("Tasks for the label"),
     "authenticator_app": N_("Authenticator apps"),
     "body_seat": N_("Seats in bodies"),
+    "body_seat.organisation_id": N_("Seats in bodies, as history"),
     "calendar_feed": N_("Private calendar"),
     "company_accounts": N_("Annual accounts"),
     "company_group_link": N_("Links in its group"),
@@ -177,6 +178,7 @@ TABLE_LABELS: Mapping[str, str] = {
     "help_request": N_("Requests for help"),
     "initiative_partner": N_("Initiatives that it carries"),
     "initiative_person": N_("Roles in initiatives"),
+    "initiative_person.organisation_id": N_("Roles in initiatives, as history"),
     "invitation": N_("Invitations"),
     "issuer_identity": N_("Sign-in by others"),
     "join_request": N_("Requests to join"),

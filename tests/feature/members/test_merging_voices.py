@@ -7,7 +7,8 @@ from sqlalchemy import select
 
 from portal.extensions import db
 from portal.governance.strategy.service.responses import add_responses
-from portal.models import Consultation, ConsultationResponse, OfficePost
+from portal.members.merges.preview import moving_rows
+from portal.models import Consultation, ConsultationResponse, MergeRecord, OfficePost
 from portal.platform.database import transaction
 from tests.factories.base import days
 from tests.feature.governance.merges import merge_organisations, merge_people
@@ -135,6 +136,8 @@ def test_the_preview_tells_of_seats_and_parts_held_for_a_company(app, session, m
     assert (seat.awaits_successor, seat.organisation, request.organisation) == (True, kept, kept)
     assert part.ended_at
     assert preview == {"people_asked": 1, "seats_end": 1, "parts_end": 1}
+    moving = {name for name, _rule in moving_rows(session.scalars(select(MergeRecord)).one())}
+    assert {"Seats in bodies, as history", "Roles in initiatives, as history"} <= moving
 
 
 def test_the_preview_tells_of_the_draft_of_a_company_that_is_deleted(app, session, make):
