@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import CompoundSelect, Select, and_, literal, null, or_, select, union_all
-from sqlalchemy.orm import joinedload, selectinload
+from sqlalchemy import CompoundSelect, Select, and_, func, literal, null, or_, select, union_all
+from sqlalchemy.orm import aliased, joinedload, selectinload
 
 from portal.core.alphabet import organisation_key
 from portal.extensions import db
@@ -37,12 +37,15 @@ from portal.models import (
 )
 from portal.programmes.rules.assignment import Reader, ReviewsNeeded
 
-#: Marks a tie that is already stored as a conflict.
+#: Marks a tie that is already stored, as a conflict or a review.
 RECORDED = "told"
 #: So many applications are planned for at once; the next plan goes on.
 MOST = 2000
 #: The shortest prefix by which two company names count as alike.
 SHORTEST_PREFIX = 4
+#: What somebody did with an account that was merged since, they did.
+KEPT_ACCOUNT = func.coalesce(Person.merged_into_id, Person.id)
+Author = aliased(Reviewer)
 
 
 @dataclass(frozen=True)
@@ -156,6 +159,24 @@ def select_barred_pairs(stage: CallStage) -> Select[UUID, UUID, UUID, str]:
     )
 
 
+def select_reviewed_before_merge(stage: CallStage) -> Select[UUID, UUID, UUID, str]:
+    """Select who handed in a review of which application with an account that was merged since."""
+    return (
+        select(Review.application_id, Reviewer.id, Reviewer.person_id, literal(RECORDED))
+        .join(Author, Author.id == Review.reviewer_id)
+        .join(Person, Person.id == Author.person_id)
+        .join(Reviewer, Reviewer.person_id == Person.merged_into_id)
+        .where(Author.stage_id == stage.id, Reviewer.stage_id == stage.id)
+        .where(Review.state == ReviewState.SUBMITTED)
+    )
+
+
+def has_reviewed_before_merge(reviewer: Reviewer, application: Application) -> bool:
+    """Tell whether a review by this reviewer would be the same person's second."""
+    pair = Reviewer.id == reviewer.id, Review.application_id == application.id
+    return db.session.scalar(select_reviewed_before_merge(reviewer.stage).where(*pair)) is not None
+
+
 def select_ties(stage: CallStage) -> CompoundSelect[*tuple[Any, ...]]:
     """Select what ties reviewers to applicants; names that we do not know have no application.
 
@@ -175,10 +196,6 @@ def select_ties(stage: CallStage) -> CompoundSelect[*tuple[Any, ...]]:
         ReviewerTie.person_id == Reviewer.person_id,
         ReviewerTie.organisation_id == Application.organisation_id,
     )
-    followed = and_(
-        Participation.id == Mentoring.participation_id,
-        Participation.organisation_id == Application.organisation_id,
-    )
     employed, mentors, other = (
         each.value for each in (ConflictKind.EMPLOYMENT, ConflictKind.BUSINESS, ConflictKind.OTHER)
     )
@@ -187,12 +204,15 @@ def select_ties(stage: CallStage) -> CompoundSelect[*tuple[Any, ...]]:
         pairs(stage, ConflictKind.COMPETITOR.value).where(competes),
         pairs(stage, other).join(ReviewerTie, is_declared),
         pairs(stage, mentors)
-        .join(Mentor, Mentor.person_id == Reviewer.person_id)
-        .join(Mentoring, Mentoring.mentor_id == Mentor.id)
-        .join(Participation, followed),
+        .join(Participation, Participation.organisation_id == Application.organisation_id)
+        .join(Mentoring, Mentoring.participation_id == Participation.id)
+        .join(Mentoring.mentor)
+        .join(Mentor.person)
+        .where(Reviewer.person_id == KEPT_ACCOUNT),
         pairs(stage, employed).join(OrganisationDomain, theirs).join(EmailAddress, writes_from),
         pairs(stage, employed).join(Affiliation, worked),
         select_barred_pairs(stage),
+        select_reviewed_before_merge(stage),
         select_unknown_ties(stage),
     )
 

@@ -41,6 +41,9 @@ NOTHING_TO_GIVE = Sentence(N_("There is nothing to share out: every application 
 OTHERWISE = Sentence(
     N_("Reviewers or applications changed since you opened this page. Look at the plan again.")
 )
+REVIEWED = N_(
+    "%(name)s has reviewed this application already, with an account that was merged since."
+)
 NO_MORE = Sentence(N_("There is no application left that lacks a review by you. Thank you."))
 
 
@@ -62,6 +65,8 @@ def give(
     application: Application, reviewer: Reviewer, *, actor: Actor, now: datetime
 ) -> Review | None:
     """Give an application to a reviewer, unless they have ties to it: staff judge those first."""
+    if queries.has_reviewed_before_merge(reviewer, application):
+        raise Refused(Sentence(REVIEWED, {"name": reviewer.person.name}))
     if tie := queries.tie_between(reviewer, application):
         save_ties([tie], now=now)
         return None

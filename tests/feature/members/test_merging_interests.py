@@ -7,7 +7,8 @@ from portal.core.errors import Refused
 from portal.extensions import db
 from portal.governance.meetings.queries.members import votes_on
 from portal.governance.meetings.queries.resolutions import people_who_left
-from portal.models import AgendaItem, ConflictOfInterest, Recusal, Resolution
+from portal.models import AgendaItem, ConflictOfInterest, Recusal, Resolution, Reviewer
+from portal.programmes.service.assignment import find_one_more
 from tests.factories.base import days
 from tests.feature.governance.merges import merge_people
 
@@ -105,6 +106,22 @@ def test_the_preview_tells_of_reviews_that_nobody_will_hand_in(make, merge, revi
     review(kept)
     review(lost, "assigned")
     assert merge(kept, lost) == {"reviews_unread": 1}
+
+
+def test_nobody_is_given_what_they_reviewed_with_the_account_that_went(
+    app, browser, session, make, merge, application, review
+):
+    kept, lost = make.Person(), make.Person()
+    review(lost)
+    merge(kept, lost)
+    reviewer = make.Reviewer(stage=application.stage, person=kept)
+    application.stage.reviews_wanted = 2
+    browser.sign_in(make.staff("programmes"))
+    given = {"reviewer_id": str(reviewer.id)}
+    page = browser.send("programmes.application_reviews", given, id=application.id, expect=409)
+    assert "has reviewed this application already" in page.text
+    with app.app_context():
+        assert find_one_more(db.session.get_one(Reviewer, reviewer.id)) is None
 
 
 def test_who_stepped_out_with_both_accounts_did_so_once(session, make, merge):

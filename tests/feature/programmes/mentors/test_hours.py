@@ -132,6 +132,9 @@ def test_all_sides_read_that_the_agreed_hours_are_used_and_who_agrees_on_more(
     page = browser.get("mentors.book", id=free.id)
     assert used in page.text
     assert page.select_one(".banner a")["href"] == f"mailto:{team.email}"
+    team.state = "closed"
+    assert browser.get("mentors.book", id=free.id).select_one(".banner a").text == "Write to us"
+    team.state = "active"
     browser.sign_in(ola)
     assert used in browser.get("mentors.mentoring", id=mentoring.id).text
     browser.sign_in(team)

@@ -11,21 +11,26 @@ from portal.members.privacy.inactive_accounts import select_inactive
 from portal.models import ConflictKind
 from portal.programmes.queries.assignment import detect_ties
 from tests.factories.base import days
+from tests.feature.governance.merges import merge_people
 
 
-@pytest.mark.parametrize("ended", [None, days(-400).date()])
+@pytest.mark.parametrize(
+    ("ended", "merged"), [(None, False), (days(-400).date(), False), (days(-400).date(), True)]
+)
 def test_the_portal_knows_whom_a_reviewer_was_a_mentor_of(
-    app, make, session, mentoring, ola, company, ended
+    app, make, session, mentoring, ola, company, ended, merged
 ):
     mentoring.began_on, mentoring.ended_on = days(-700).date(), ended
     stage = make.CallStage()
     make.Application(call=stage.call, organisation=company, reviewed=True, stage=stage)
     make.Application(call=stage.call, reviewed=True, stage=stage)
-    make.Reviewer(stage=stage, person=ola)
+    reviewer = make.Reviewer(stage=stage, person=make.Person() if merged else ola)
+    if merged:
+        merge_people(app, session, make, reviewer.person, ola)
     session.commit()
     with app.app_context():
         [tie] = detect_ties(session.merge(stage))
-    assert (tie.person_id, tie.kind) == (ola.id, ConflictKind.BUSINESS)
+    assert (tie.person_id, tie.kind) == (reviewer.person_id, ConflictKind.BUSINESS)
 
 
 def test_a_mentor_is_never_asked_whether_they_still_need_their_account(app, make, session, ola):
