@@ -5,7 +5,8 @@ from collections.abc import Sequence
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import CompoundSelect, Select, case, func, or_, select
+from sqlalchemy import CompoundSelect, Exists, Select, and_, case, exists, func, or_, select
+from sqlalchemy.orm import aliased
 
 from portal.core.wording import N_
 from portal.extensions import db
@@ -33,6 +34,7 @@ BUSINESS = {OrganisationKind.COMPANY, OrganisationKind.STARTUP}
 #: Our own aim asks for so many kinds of members: businesses, research, public bodies and so on.
 KINDS = 3
 TERMS, AGREEMENT, PROJECT = N_("Accepted the terms"), N_("Signed an agreement"), N_("Has a project")
+Other = aliased(Membership)
 
 
 def members(at: AsOf, *columns: Any) -> Select[Any]:
@@ -47,6 +49,15 @@ def members(at: AsOf, *columns: Any) -> Select[Any]:
     )
 
 
+def is_outlasted() -> Exists:
+    """Return what is true of a merged membership whose organisation went on with another."""
+    return exists().where(
+        Other.organisation_id == Membership.organisation_id,
+        Other.end_reason.is_distinct_from(EndReason.MERGED),
+        or_(Other.ends_on.is_(None), Other.ends_on >= Membership.ends_on),
+    )
+
+
 def agreements(at: AsOf) -> Sequence[tuple[str, Select[UUID | None] | CompoundSelect[UUID]]]:
     """Return the proofs that a member committed itself, and select who has each.
 
@@ -55,7 +66,10 @@ def agreements(at: AsOf) -> Sequence[tuple[str, Select[UUID | None] | CompoundSe
     lasts = or_(
         Membership.ends_on.is_(None),
         Membership.ends_on > at.today,
-        Membership.end_reason == EndReason.MERGED,
+        and_(
+            Membership.end_reason == EndReason.MERGED,
+            ~is_outlasted().where(Other.ends_on <= at.today),
+        ),
     )
     accepted = (
         select(MembershipApplication.organisation_id)
@@ -165,7 +179,7 @@ def members_stayed(at: AsOf) -> Reading:
     lasts, _is_suspended, *period = counts_now(at.today, at.grace_since)
     still = Organisation.id.in_(select(Membership.organisation_id).where(lasts, *period))
     merged = select(Membership.organisation_id).where(
-        Membership.end_reason == EndReason.MERGED, Membership.ends_on <= at.today
+        Membership.end_reason == EndReason.MERGED, Membership.ends_on <= at.today, ~is_outlasted()
     )
     statement = members(at.earlier, still.label("stayed"))
     rows = db.session.execute(statement.where(or_(still, Organisation.id.not_in(merged)))).all()

@@ -7,6 +7,7 @@ from sqlalchemy import select
 
 from portal.models import EndReason, JoiningState, Membership, OrganisationKind
 from tests.feature.excellence.indicators.conftest import NOW
+from tests.feature.governance.merges import merge_organisations
 
 TODAY = NOW.date()
 
@@ -104,6 +105,22 @@ def test_who_is_suspended_or_merged_did_not_leave(read, member, session):
     rests.suspended_from = merged.ends_on = left.ends_on = TODAY - timedelta(days=9)
     merged.end_reason, left.end_reason = EndReason.MERGED, EndReason.RESIGNED
     assert read("members_stayed") == (66.67, ["Rests", "Stays"])
+
+
+def test_who_leaves_after_a_merge_has_left_and_needs_a_new_proof(
+    app, read, make, member, session, at
+):
+    kept, lost = (member(name, from_on=date(2025, 1, 1)) for name in ("Nordlys", "Nord Lys"))
+    goes_on, ends = session.scalars(select(Membership).order_by(Membership.number))
+    ends.agreement_on = date(2025, 1, 1)
+    merge_organisations(app, session, make, kept, lost)
+    assert read("members_stayed") == read("committed_share") == (100, ["Nordlys"])
+    at(NOW + timedelta(days=30))
+    goes_on.ends_on, goes_on.end_reason = TODAY + timedelta(days=9), EndReason.RESIGNED
+    assert read("members_stayed", "missing") == (0, ["Nordlys"])
+    back = {"from_on": TODAY + timedelta(days=20), "to_on": date(2027, 1, 1)}
+    make.MembershipPeriod(membership=make.Membership(organisation=kept), **back)
+    assert read("committed_share", "missing") == (0, ["Nordlys"])
 
 
 def test_a_talk_counts_for_a_year(read, make, member):
