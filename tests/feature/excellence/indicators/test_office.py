@@ -11,6 +11,7 @@ from portal.excellence.indicators.service import readings
 from portal.models import EvidenceDocument, Indicator, OfficePost, OfficeTraining
 from portal.platform.database import transaction
 from tests.feature.excellence.indicators.conftest import NOW
+from tests.feature.governance.merges import merge_people
 
 TODAY = NOW.date()
 
@@ -132,7 +133,7 @@ def test_a_post_stays_with_a_person_whose_role_never_was_in_the_portal(desk, mak
     assert (post.title, post.holder) == ("Leader", person.id)
 
 
-def test_who_worked_in_the_office_before_is_entered_too(desk, make, session, office):
+def test_who_worked_in_the_office_before_is_entered_too(app, desk, make, session, office):
     former = make.Person(name="Liv Moe")
     make.StaffGrant(
         person=former, starts_at=NOW - timedelta(days=60), ends_at=NOW - timedelta(days=30)
@@ -140,6 +141,9 @@ def test_who_worked_in_the_office_before_is_entered_too(desk, make, session, off
     session.commit()
     assert "Liv Moe" in desk.get("label.add_post").text
     assert "Liv Moe" not in desk.get("assessments.index").text
+    merge_people(app, session, make, make.Person(name="Liv Moe Berg"), former)
+    offered = [option.text for option in desk.get("label.add_post").select("#person_id option")]
+    assert [name for name in offered if "Liv Moe" in name] == ["Liv Moe Berg"]
 
 
 def test_training_is_counted_for_each_full_post(read, desk, session, office, make):
