@@ -292,7 +292,7 @@ def people_who_lead(initiative: Initiative, *, now: datetime) -> Sequence[Person
 
 def people_who_asked(request: HelpRequest, *, now: datetime) -> Sequence[Person]:
     """Return who hears of an answer: whoever asked, or those who bind the company they left."""
-    whoever = Affiliation.person_id == request.asked_by_id
+    whoever = Affiliation.person_id == (request.asked_by.merged_into_id or request.asked_by_id)
     people = people_to_notify(request.organisation_id, whoever, now=now)
     return people or people_who_bind(request.organisation_id, now=now)
 

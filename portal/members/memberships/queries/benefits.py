@@ -171,7 +171,8 @@ def promised_benefit(
         or_(Membership.ends_on.is_(None), Membership.ends_on > day),
     )
     whole = statement.options(selectinload(Membership.periods), joinedload(Membership.organisation))
-    for membership in db.session.scalars(whole):
+    # After a merge there were two on a day: the one that goes on comes first.
+    for membership in db.session.scalars(whole.order_by(Membership.ends_on.desc().nulls_first())):
         period = periods.period_on(membership.periods, day)
         if period is None or not counted_on(membership, day):
             continue
