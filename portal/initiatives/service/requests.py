@@ -318,7 +318,7 @@ def count_as_benefit(
     now: datetime,
 ) -> None:
     """Signal a delivery, so that it counts as a benefit of the membership."""
-    if request.item.benefit_key and day:
+    if day and (request.item.benefit_key or not quantity):  # it may have been one when noted
         name = aid.name_for(request)
         delivery = GivenHelp(
             organisation_id=request.organisation_id, benefit_key=request.item.benefit_key,

@@ -202,3 +202,7 @@ def test_a_correction_that_is_sent_twice_is_counted_once(
         at(NOW + timedelta(minutes=minutes))
         browser.fill("initiatives.correct", {"quantity": "8", "was_all": "y"}, id=id)
     assert sorted(session.scalars(select(BenefitUse.quantity))) == [-3, 3, 8]
+    item.benefit_key = ""  # what was taken from the benefit comes back all the same
+    at(NOW + timedelta(minutes=3))
+    browser.fill("initiatives.correct", {"quantity": "0"}, id=id)
+    assert sum(session.scalars(select(BenefitUse.quantity))) == 0
