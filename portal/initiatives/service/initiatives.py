@@ -220,8 +220,13 @@ def continue_contracts(partner: InitiativePartner, *, today: date) -> None:
         .where(InitiativePartner.left_on.is_not(None), InitiativeContract.ends_on >= today)
     )
     for contract in db.session.scalars(left_behind).all():
-        if partner_key(contract.partner) == partner_key(partner):
+        if is_same(contract.partner, partner):
             contract.partner = partner
+
+
+def is_same(former: InitiativePartner, partner: InitiativePartner) -> bool:
+    """Tell whether two partners are one; who stood there by name may be one of ours by now."""
+    return partner_key(former) in (partner_key(partner), organisation_key(partner.display_name))
 
 
 def partner_key(partner: InitiativePartner) -> UUID | str:
@@ -230,10 +235,14 @@ def partner_key(partner: InitiativePartner) -> UUID | str:
 
 
 def end_partner(partner: InitiativePartner, *, actor: Actor, now: datetime) -> None:
-    """Let a partner leave; its contracts stay."""
+    """Let a partner leave; its contracts stay, and go on where it stays in another role."""
     if partner.left_on:
         return
     partner.left_on = today(now=now)
+    others = select(InitiativePartner).filter_by(initiative_id=partner.initiative_id, left_on=None)
+    for other in db.session.scalars(others.order_by(InitiativePartner.id)).all():
+        if is_same(partner, other):
+            continue_contracts(other, today=partner.left_on)
     about = audit.About(organisation_id=partner.organisation_id, note=partner.display_name)
     audit.record(
         InitiativeAction.PARTNER_LEFT, partner.initiative, actor=actor, now=now, about=about

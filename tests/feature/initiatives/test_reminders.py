@@ -94,9 +94,12 @@ def test_who_looks_after_an_initiative_hears_once_that_a_contract_ends(written, 
     assert len(written(date(2027, 5, 2))) == 1
 
 
-@pytest.mark.parametrize("role", ["consortium", "content"])
+@pytest.mark.parametrize(
+    ("role", "how"),
+    [("consortium", ""), ("content", ""), ("content", "added first"), ("consortium", "registered")],
+)
 def test_the_contract_of_a_partner_that_is_added_again_is_reminded_of(
-    browser, written, make, at, lead, role
+    browser, written, make, at, lead, role, how
 ):
     at(NOW)
     partner = make.InitiativePartner(
@@ -106,8 +109,13 @@ def test_the_contract_of_a_partner_that_is_added_again_is_reminded_of(
     make.InitiativeContract(**begun, ends_on=date(2026, 7, 1))
     make.InitiativeContract(**begun, ends_on=date(2026, 1, 1))
     browser.sign_in(lead.person)
-    browser.send("initiatives.end_partner", id=partner.id)
+    if how == "registered":
+        make.Organisation(display_name="Berlin Cluster")
+    if how != "added first":
+        browser.send("initiatives.end_partner", id=partner.id)
     again = {"name": "Berlin Cluster", "role": role}
     browser.fill("initiatives.add_partner", again, slug=lead.initiative.slug)
+    if how == "added first":
+        browser.send("initiatives.end_partner", id=partner.id)
     subject = "The contract with Berlin Cluster ends on 1 July 2026"
     assert written(date(2026, 5, 2)) == [(lead.person.email, subject)]
