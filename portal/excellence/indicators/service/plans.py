@@ -66,7 +66,14 @@ def successors(earlier: IndicatorSet, later: IndicatorSet) -> Mapping[UUID, Indi
     """Return what each indicator of a set is in a later one, by its id, if it is there."""
     by_code = {each.code: each for each in earlier.indicators}
     pairs = ((by_code.get(each.code), each) for each in later.indicators)
-    return {before.id: each for before, each in pairs if before and goes_on(before, each)}
+    same = {before.id: each for before, each in pairs if before and goes_on(before, each)}
+    renumbered = {
+        before.id: each
+        for each in later.indicators
+        for before in earlier.indicators
+        if each not in same.values() and likeness(each.name_en or each.name_nb, before) == SAME_NAME
+    }
+    return renumbered | same
 
 
 def goes_on(before: Indicator, later: Indicator) -> bool:

@@ -231,8 +231,9 @@ def test_an_assessment_is_given_up_with_a_reason_and_a_new_one_begins(
     assert states == [AssessmentState.GIVEN_UP, AssessmentState.PREPARING]
 
 
+@pytest.mark.parametrize(("code", "name"), [("1.2", "The second question"), ("1.3", "Question 2")])
 def test_answers_documents_and_tasks_go_on_in_the_next_assessment(
-    browser, session, make, begun, office
+    browser, session, make, begun, office, code, name
 ):
     asked = {"id": begun.id, "position": 2}
     browser.fill("assessments.question", {"own_points": "3", "own_note": "Ask Tor."}, **asked)
@@ -242,8 +243,7 @@ def test_answers_documents_and_tasks_go_on_in_the_next_assessment(
     task = make.AssessmentTask(assessment=begun, indicator=second.indicator, owner=office)
     browser.send("assessments.give_up", {"reason": "The official indicators are here"}, id=begun.id)
     official = make.IndicatorSet(name="Official", most_points=2, valid_from=days(-1).date())
-    named = {"position": 1, "code": second.indicator.code, "name_en": "The second question"}
-    make.Indicator(indicator_set=official, **named)
+    make.Indicator(indicator_set=official, position=1, code=code, name_en=name, name_nb="")
     browser.press("assessments.index", "Begin to get ready")
     newer = session.scalars(select(Assessment).where(Assessment.id != begun.id)).one()
     page = browser.get("assessments.question", id=newer.id, position=1).text
