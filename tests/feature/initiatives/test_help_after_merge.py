@@ -25,7 +25,7 @@ def test_who_asked_gets_the_answer_at_the_account_that_is_kept(
 
 
 @pytest.mark.both_databases
-def test_what_was_delivered_before_a_merge_is_a_benefit_of_the_membership_that_goes_on(
+def test_what_was_delivered_before_a_merge_is_a_benefit_once(
     app, browser, make, session, member, item, expert, at
 ):
     lost, tier = member
@@ -34,10 +34,18 @@ def test_what_was_delivered_before_a_merge_is_a_benefit_of_the_membership_that_g
     make.MembershipPeriod(membership=goes_on, tier=tier, **year)
     make.Benefit(tier=tier, key="expert", quantity=20)
     item.benefit_key, kept = "expert", goes_on.organisation
-    asked = make.HelpRequest(item=item, organisation=kept, state="agreed")
+    noted, asked = (
+        make.HelpRequest(item=item, organisation=each, state="agreed") for each in (lost, kept)
+    )
+    browser.sign_in(expert.person, now=NOW)
+    browser.fill("initiatives.deliver", id=noted.id)
     at(NOW + timedelta(days=1))
     merge_organisations(app, session, make, kept, lost)
     browser.sign_in(expert.person, now=NOW + timedelta(days=1))
     browser.fill("initiatives.deliver", {"delivered_on": f"{NOW:%Y-%m-%d}"}, id=asked.id)
-    used = session.execute(select(BenefitUse.membership_id, BenefitUse.quantity))
-    assert used.all() == [(goes_on.id, 3)]
+    used = select(BenefitUse.quantity).filter_by(membership_id=goes_on.id)
+    assert session.scalars(used).all() == [3]
+    for minutes, (request, in_all) in enumerate(((noted, 3), (asked, 2)), start=1):
+        at(NOW + timedelta(days=1, minutes=minutes))
+        browser.fill("initiatives.correct", {"quantity": "2", "was_all": "y"}, id=request.id)
+        assert sum(session.scalars(used)) == in_all

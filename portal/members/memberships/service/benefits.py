@@ -16,7 +16,15 @@ from portal.members.memberships.audit_actions import MembershipAction
 from portal.members.memberships.queries import benefits
 from portal.members.memberships.rules import periods
 from portal.members.memberships.service.memberships import lock_membership
-from portal.models import Actor, Benefit, BenefitUse, BenefitYear, Membership, MembershipTier
+from portal.models import (
+    Actor,
+    Benefit,
+    BenefitUse,
+    BenefitYear,
+    EndReason,
+    Membership,
+    MembershipTier,
+)
 from portal.platform import audit, cluster
 from portal.platform.audit import About
 from portal.platform.signals import GivenHelp
@@ -146,7 +154,9 @@ def record_help(support: GivenHelp, *, actor: Actor, now: datetime) -> None:
 
     What goes beyond the promise is no benefit, and stands in no ledger.
     """
-    reverse_help(support, actor=actor, now=now)
+    is_reversed = reverse_help(support, actor=actor, now=now)
+    if support.corrects and not is_reversed and merged_since(support, now=now):
+        return  # it stays in the ledger that the merge closed
     promised = benefits.promised_benefit(
         support.organisation_id, support.benefit_key, day=support.given_on
     )
@@ -168,14 +178,25 @@ def record_help(support: GivenHelp, *, actor: Actor, now: datetime) -> None:
         write_use(membership, benefit, use, actor=actor, now=now)
 
 
-def reverse_help(support: GivenHelp, *, actor: Actor, now: datetime) -> None:
-    """Reverse the ledger line of help that is being corrected, unless done already.
+def merged_since(support: GivenHelp, *, now: datetime) -> bool:
+    """Tell whether a merge has ended a membership of the organisation since it got the help."""
+    ended = select(Membership.id).where(
+        Membership.organisation_id == support.organisation_id,
+        Membership.end_reason == EndReason.MERGED,
+        Membership.ends_on > support.given_on,
+        Membership.ends_on <= cluster.today(now=now),
+    )
+    return db.session.scalar(ended.limit(1)) is not None
+
+
+def reverse_help(support: GivenHelp, *, actor: Actor, now: datetime) -> bool:
+    """Reverse the ledger line of help that is being corrected, and tell whether there was one.
 
     The new day may bring no such benefit, so this asks only for memberships that are not over.
     """
     if support.corrects is None:
-        return
-    day = cluster.today(now=now)
+        return False
+    day, is_reversed = cluster.today(now=now), False
     live = select(Membership).where(
         Membership.organisation_id == support.organisation_id,
         or_(Membership.ends_on.is_(None), Membership.ends_on > day),
@@ -194,6 +215,8 @@ def reverse_help(support: GivenHelp, *, actor: Actor, now: datetime) -> None:
         )
         for use in db.session.scalars(lines).all():
             write_reversal(use, actor=actor, now=now)
+            is_reversed = True
+    return is_reversed
 
 
 def require_right_to_benefit(
