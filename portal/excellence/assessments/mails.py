@@ -100,6 +100,22 @@ def evidence_ready(expert: AssessmentExpert, link: str) -> Letter:
     )  # fmt: skip
 
 
+def visit_planned(expert: AssessmentExpert) -> Letter:
+    """Tell an expert the days of their visit, and with them until when they can read."""
+    first, last = rules.visit_days(expert.assessment)
+    values = {"name": expert.person.name, "first": first, "last": last}
+    return Letter(
+        **mail.to(expert.person),
+        subject=Sentence(N_("Your visit begins on %(first)s"), values),
+        paragraphs=(
+            Sentence(N_("Hello %(name)s,"), values),
+            Sentence(N_("your visit is now planned to begin on %(first)s and to end on %(last)s."
+                        " After that day the evidence is closed to you."), values),
+        ),
+        why=WHY_EXPERT,
+    )  # fmt: skip
+
+
 def assessment_abandoned(expert: AssessmentExpert) -> Letter:
     """Tell an expert that there is nothing to assess."""
     served = cluster.profile()

@@ -86,23 +86,30 @@ def give_up(assessment: Assessment, reason: str, *, actor: Actor, now: datetime)
 def plan_visit(
     assessment: Assessment, first: date, last: date, *, actor: Actor, now: datetime
 ) -> None:
-    """Say when the experts come. They see the evidence until their last day is over."""
+    """Say when the experts come, also to them. They see the evidence until their last day ends."""
     if not policy.prepares(actor, assessment):
         raise NotAllowed
     lock(assessment)
     if reason := rules.not_under_way(assessment):
         raise Refused(reason)
+    require_possible_days(first, last, now=now)
+    is_new = rules.visit_days(assessment) != (first, last)
+    assessment.visit_starts_at = rules.midnight(first)
+    assessment.visit_ends_at = rules.midnight(last + timedelta(days=1))
+    if rules.not_freezable(assessment, now=now):  # too early now, so the reminder is sent again
+        remind = Reminder.subject_id == assessment.id, Reminder.rule == FREEZE
+        db.session.execute(delete(Reminder).where(*remind))
+    audit.record(AssessmentAction.VISIT_PLANNED, assessment, actor=actor, now=now)
+    if is_new:
+        experts = filter(rules.gets_letters, queries.experts(assessment))
+        mail.queue(*map(mails.visit_planned, experts))
+
+
+def require_possible_days(first: date, last: date, *, now: datetime) -> None:
+    """Refuse a visit that runs backwards, lasts too long, or is over."""
     if last < first:
         raise Mistake("last", BACKWARDS)
     if last - first >= LONGEST_VISIT:
         raise Mistake("last", TOO_LONG)
-    ends_at = rules.midnight(last + timedelta(days=1))
-    if ends_at <= now:
+    if last < rules.own_day(now):
         raise Mistake("last", PAST)
-    assessment.visit_starts_at, assessment.visit_ends_at = rules.midnight(first), ends_at
-    if rules.not_freezable(
-        assessment, now=now
-    ):  # too early to freeze now, so the reminder must be sent again
-        remind = Reminder.subject_id == assessment.id, Reminder.rule == FREEZE
-        db.session.execute(delete(Reminder).where(*remind))
-    audit.record(AssessmentAction.VISIT_PLANNED, assessment, actor=actor, now=now)

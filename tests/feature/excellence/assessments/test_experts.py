@@ -49,6 +49,16 @@ def test_two_are_invited_by_a_letter_and_a_third_is_not(browser, session, office
     assert session.scalar(select(Person).where(Person.email == third["email"])) is None
 
 
+def test_experts_hear_once_of_other_days(browser, session, make, office, frozen, expert):
+    gone = make.AssessmentExpert(assessment=frozen, ended_at=days(-1))
+    later = {"first": f"{days(90):%Y-%m-%d}", "last": f"{days(91):%Y-%m-%d}"}
+    for _twice in range(2):
+        browser.fill("assessments.visit", later, id=frozen.id)
+    [letter] = letters_to(session, expert.person.email)
+    assert f"to end on {days(91).day} " in " ".join(letter.text.split())
+    assert letters_to(session, gone.person.email) == []
+
+
 PARTS = {
     "colleague": lambda make: make.colleague(make.Organisation()),
     "staff": lambda make: make.staff("editor"),
