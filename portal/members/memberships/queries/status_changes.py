@@ -18,16 +18,24 @@ from portal.models import (
 
 
 def memberships_changing_on(
-    day: date, after: UUID | None, *, most: int, grace: timedelta
+    day: date,
+    after: UUID | None,
+    *,
+    most: int,
+    grace: timedelta,
+    former_grace: timedelta | None = None,
 ) -> Sequence[Membership]:
     """Return memberships for which something begins or ends on a day, by their keys.
 
-    A membership stands otherwise than the day before only on a day that one of its dates names.
+    A membership stands otherwise than the day before only on a day that one of its dates names,
+    or where the days of grace were others.
     """
+    first, last = sorted((day - grace, day - (grace if former_grace is None else former_grace)))
+    ends = or_(MembershipPeriod.to_on == day, MembershipPeriod.to_on.between(first, last))
     period = select(MembershipPeriod.membership_id)
     rows = select(Membership).where(
         or_(
-            Membership.id.in_(period.where(MembershipPeriod.to_on.in_((day, day - grace)))),
+            Membership.id.in_(period.where(ends)),
             Membership.id.in_(period.where(MembershipPeriod.from_on == day)),
             Membership.ends_on == day,
             Membership.suspended_from == day,

@@ -35,6 +35,8 @@ from portal.platform.mail import Letter
 
 #: The counter that stores the last announced day, as its ordinal.
 LAST_DAY_COUNTER = "membership-day"
+#: The counter that stores the days of grace by which that day was announced.
+GRACE_COUNTER = "membership-grace"
 #: After a long outage, days older than this are not announced.
 MOST_DAYS = 31
 #: So many memberships are looked at in one transaction.
@@ -86,12 +88,19 @@ def days_to_announce(*, today: date) -> Sequence[date]:
 
 
 def mark_announced(day: date) -> None:
-    """Store the last announced day."""
+    """Store the last announced day, and the days of grace that held."""
+    db.session.merge(Counter(series=GRACE_COUNTER, value=cluster.grace().days))
     counter = db.session.get(Counter, LAST_DAY_COUNTER)
     if counter is None:
         db.session.add(Counter(series=LAST_DAY_COUNTER, value=day.toordinal()))
     else:
         counter.value = max(counter.value, day.toordinal())
+
+
+def announced_grace() -> timedelta:
+    """Return the days of grace that members were last told by: staff may have changed them."""
+    counter = db.session.get(Counter, GRACE_COUNTER)
+    return timedelta(days=counter.value) if counter else cluster.grace()
 
 
 def note_return(membership: Membership, from_on: date, *, now: datetime) -> None:
@@ -110,7 +119,9 @@ def notify_part(day: date, after: UUID | None, *, now: datetime) -> UUID | None:
 
     Safe to repeat: each change of a membership on a day is recorded once.
     """
-    rows = status_changes.memberships_changing_on(day, after, most=LOT, grace=cluster.grace())
+    rows = status_changes.memberships_changing_on(
+        day, after, most=LOT, grace=cluster.grace(), former_grace=announced_grace()
+    )
     announced = status_changes.notified_changes([row.id for row in rows], day)
     turned = [(row, turn) for row, turn in changes_on(rows, day) if (row.id, turn) not in announced]
     if turned:
@@ -134,12 +145,12 @@ def changes_on(
     former: dict[UUID, list[FormerSuspension]] = {}
     for each in status_changes.former_suspensions([row.id for row in rows]):
         former.setdefault(each.membership_id, []).append(each)
-    grace = cluster.grace()
+    days = (day - timedelta(days=1), announced_grace()), (day, cluster.grace())
     for row in rows:
         rested = former.get(row.id, [])
         before, after = (
             memberships_rules.status(row, row.periods, today=each, grace=grace, former=rested)
-            for each in (day - timedelta(days=1), day)
+            for each, grace in days
         )
         if turn := status_change(row, before, after, day=day):
             yield row, turn

@@ -150,6 +150,16 @@ def test_a_late_letter_that_renewal_is_due_does_not_come_with_the_last_reminder(
     assert "lapses after 30 January 2026" in letter.subject
 
 
+def test_who_lapses_or_counts_again_by_other_days_of_grace_is_told(make, member, on, letters):
+    terms = make.MembershipTerms(grace_days=60)
+    chair = make.colleague(member(("2025-01-01", "2026-01-01")).organisation, "representative")
+    for day, grace in (("01", 60), ("01", 14), ("02", 14), ("02", 90), ("03", 90)):
+        terms.grace_days = grace
+        on(f"2026-02-{day}")
+    told = sorted(letter.subject.split()[-1] for letter in letters(chair.email))
+    assert told == ["again", "lapsed"]
+
+
 def test_a_late_farewell_names_the_last_day(make, member, on, letters):
     row = member(("2025-01-01", "2026-01-01"), ends_on=date(2026, 1, 1), end_reason="resigned")
     chair = make.colleague(row.organisation, "representative")
