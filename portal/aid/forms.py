@@ -9,6 +9,7 @@ from operator import attrgetter
 from typing import Any, ClassVar, Self
 
 from flask import request
+from flask_babel import LazyString, ngettext
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, Field, SelectField
 from wtforms.fields import SelectChoice
@@ -36,7 +37,7 @@ from portal.core.errors import Refused
 from portal.core.wording import N_, Bilingual, Money, Sentence
 from portal.models import AidEntry, AidNotice, AidScheme, Organisation, Participation
 from portal.platform.auth.who import request_time
-from portal.platform.cluster import today
+from portal.platform.cluster import aid_years, today
 from portal.platform.exchange_rates import KRONER, rate_on, rate_to_compare, write_rate
 from portal.platform.language import day, say, says
 from portal.web.forms.fields import DayField, Label, NewKey, Prose, Trimmed, WholeField
@@ -149,12 +150,22 @@ def above_zero_without_place(form: Form, field: Field) -> None:
 
 
 def scheme_choices() -> list[SelectChoice]:
-    """Return the legal bases as choices."""
-    return [SelectChoice(scheme.key, says(scheme, "name")) for scheme in ledger.schemes()]
+    """Return the legal bases as choices: earlier aid may be on one that is not offered any more."""
+    return [SelectChoice(scheme.key, says(scheme, "name")) for scheme in ledger.all_schemes()]
+
+
+def write_all_listed() -> str:
+    """Write what a company confirms, for as many years as the page of its aid asks about."""
+    text: str = ngettext(
+        "All small aid that others gave us in the last year is listed",
+        "All small aid that others gave us in the last %(num)s years is listed",
+        aid_years(),
+    )
+    return text
 
 
 #: The confirmation before aid is granted: by the company, or by staff on its word.
-ALL_LISTED = _("All small aid that others gave us in the last three years is listed")
+ALL_LISTED = LazyString(write_all_listed)
 LIST_FIRST = _("List it first, then confirm this. None is an answer, too.")
 DECLARED_TO_STAFF = _("The company has told us what aid it had from others, and it is entered here")
 ASK_FIRST = _("Ask the company first, and enter what it had.")
@@ -306,7 +317,7 @@ class EarlierListForm(Form):
         self.grants, wrong = read_lines(field.data or "", self.days.data or "")
         self.unclear = [each for each in wrong if each.name == "two_days"]
         wrong = [each for each in wrong if each not in self.unclear]
-        for scheme in ledger.schemes():
+        for scheme in ledger.all_schemes():
             if scheme.key == self.scheme.data:
                 wrong = [*wrong, *without_rate(self.grants, scheme)]
         if wrong:

@@ -128,7 +128,7 @@ def enter_earlier(organisation: Organisation, form: FormerPlaceForm) -> Response
 def declare(organisation: Organisation, form: DeclaredAidForm) -> ResponseReturnValue:
     """Declare what an organisation was given by others."""
     if not form.accepted:
-        since = queries.first_day_counted(queries.schemes(), on=today(now=request_time()))
+        since = queries.first_day_counted(queries.all_schemes(), on=today(now=request_time()))
         return form.page("aid/declare.html", organisation=organisation, counts_from=since)
     enter(organisation, form, declared=True)
     flash(_("Thank you. It counts from now on."))

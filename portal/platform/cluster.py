@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 from flask import g
 from sqlalchemy import ColumnElement, Date, SQLColumnExpression, func, select
 
-from portal.models import GRACE, Cluster, MembershipTerms
+from portal.models import GRACE, AidScheme, Cluster, MembershipTerms
 from portal.platform.database import read_columns
 
 COLUMNS = (
@@ -24,6 +24,7 @@ COLUMNS = (
     Cluster.factor_days,
     Cluster.asks_registers,
     func.coalesce(select(MembershipTerms.grace_days).scalar_subquery(), GRACE.days).label("grace"),
+    select(func.coalesce(func.max(AidScheme.years), 0)).scalar_subquery().label("aid_years"),
 )
 PROFILE = select(*COLUMNS)  # built once, as every page asks for it
 
@@ -42,6 +43,7 @@ class Profile(NamedTuple):
     factor_days: int
     asks_registers: bool
     grace_days: int
+    aid_years: int = 0
 
     def factor_by(self, since: datetime | None) -> datetime | None:
         """Return until when somebody has to have a second factor who has a role since then."""
@@ -68,6 +70,12 @@ def grace() -> timedelta:
     """Return how long after its last day a membership that was not renewed still counts."""
     cluster = profile()
     return timedelta(days=cluster.grace_days) if cluster else GRACE
+
+
+def aid_years() -> int:
+    """Return for how many years a grant of aid counts at most, on any legal basis."""
+    cluster = profile()
+    return cluster.aid_years if cluster else 0
 
 
 def zone() -> str:

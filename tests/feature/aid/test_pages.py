@@ -150,10 +150,11 @@ def test_a_company_is_asked_about_all_years_that_count(
     browser, make, company, founder, time_machine
 ):
     time_machine.move_to("2027-06-15 12:00 +0000")
-    make.AidScheme(key="regional", name_en="Regional aid", ceiling=5_000_00, years=5)
+    make.AidScheme(key="regional", ceiling=5_000_00, years=5, archived_at=clock.now())
     browser.sign_in(founder)
     page = browser.get("aid.declare", slug="fjordlyd")
     assert "2022 or later" in page.main.text
+    assert page.select("[name=scheme] option")[-1]["value"] == "regional"
 
 
 def test_a_company_declares_what_others_gave_it(browser, session, make, company, founder):

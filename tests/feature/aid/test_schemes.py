@@ -86,6 +86,8 @@ def test_a_legal_basis_that_is_not_offered_any_more_stays_where_it_is_used(
     browser.press("aid.edit_scheme", "Stop offering it", id=old.id)
     assert "Not offered any more" in browser.get("aid.index").text
     assert bases("aid.grant", "scheme", slug="fjordlyd") == ["new"]
+    assert bases("aid.enter_earlier", "scheme", slug="fjordlyd") == ["new", "small"]
+    assert bases("aid.enter_list", "scheme") == ["new", "small"]
     assert "Small aid" in browser.get("aid.account", slug="fjordlyd").select_one("aside").text
     assert bases("events.add_ticket", "aid_basis", slug=event.slug) == ["", "new"]
     assert "small" in bases("events.edit_ticket", "aid_basis", id=stand.id)

@@ -309,7 +309,7 @@ def stand(make, session, event, company):
     rate = {"currency": "EUR", "millionths": 10_000_000, "asked_at": NOW}
     session.add(ExchangeRate(quoted_on=NOW.date(), **rate))
     make.AidHistory(organisation_id=company.id)
-    scheme = make.AidScheme(ceiling=5_000_00)
+    scheme = make.AidScheme(ceiling=5_000_00, years=5)
     return make.ticket(event, 9, name_en="Stand", aid_ore=20_000_00, aid_scheme=scheme)
 
 
@@ -320,6 +320,7 @@ def test_a_company_declares_other_aid_before_a_place_that_is_aid(
     page = browser.fill("events.register", anna, expect=422, slug="ibc")
     assert "List it first" in page.select_one("#declares-error").text
     assert "public aid in part: Stand." in page.text
+    assert "gave us in the last 5 years is listed" in page.text
     assert page.find("a", string="List aid from others")
     browser.fill("events.register", anna | {"declares": True}, slug="ibc")
     bo = row_fields(0, "Bo", "bo@nordlys.no", ticket_id=str(ticket.id))
