@@ -1,8 +1,9 @@
 """The personal data that the programmes store."""
 
-from sqlalchemy import SQLColumnExpression, and_, func, select
+from sqlalchemy import ColumnElement, SQLColumnExpression, and_, func, or_, select
 
 from portal.core.wording import N_
+from portal.extensions import db
 from portal.models import (
     Application,
     ApplicationMessage,
@@ -25,7 +26,14 @@ from portal.models import (
     RubricCriterion,
     Tag,
 )
-from portal.platform.personal_data import Condition, DataCategory, Erasure, by_person, register
+from portal.platform.personal_data import (
+    Condition,
+    DataCategory,
+    DataSubject,
+    Erasure,
+    by_person,
+    register,
+)
 
 PUBLIC_MONEY = N_(
     "An application, its decision and its agreement are the organisation’s and the proof of how"
@@ -37,6 +45,24 @@ PUBLIC_MONEY = N_(
 def by_mentor(column: SQLColumnExpression[object]) -> Condition:
     """Return what finds the rows about somebody as a mentor."""
     return lambda subject: column.in_(select(Mentor.id).where(Mentor.person_id == subject.id))
+
+
+def passed_on_to(subject: DataSubject) -> ColumnElement[bool]:
+    """Return what finds the requests for figures whose link was sent on to somebody."""
+    spaced = " " + FigureRequest.contact_email + " "
+    return or_(*(spaced.contains(f" {each} ", autoescape=True) for each in subject.addresses))
+
+
+class PassedOnLinks(DataCategory):
+    """Requests for figures that hold an address, also of somebody outside the company."""
+
+    def erase(self, subject: DataSubject) -> None:
+        """Take their addresses out, which ends their links; those of colleagues stay."""
+        theirs = select(FigureRequest).where(self.belongs_to(subject)).order_by(FigureRequest.id)
+        for request in db.session.scalars(theirs.with_for_update()):
+            others = [at for at in request.contact_email.split() if at not in subject.addresses]
+            request.contact_email = " ".join(others)
+        db.session.flush()
 
 
 COMPANY = Organisation.display_name.label("organisation")
@@ -86,6 +112,17 @@ CATEGORIES = (
         reason=PUBLIC_MONEY,
     ),
     DataCategory(
+        key="signed_places",
+        label=N_("Agreements in cohorts that they signed with their name"),
+        model=Participation,
+        keys=(Participation.signed_by_id,),
+        belongs_to=by_person(Participation.signed_by_id),
+        exported=(COMPANY, Participation.signed_name, Participation.signed_at),
+        joined=lambda rows: rows.join(Participation.organisation),
+        on_erasure=Erasure.KEPT,
+        reason=PUBLIC_MONEY,
+    ),
+    DataCategory(
         key="milestones",
         label=N_("Milestones that they are responsible for"),
         model=Milestone,
@@ -105,6 +142,15 @@ CATEGORIES = (
                   Mentor.away_until),
         on_erasure=Erasure.KEPT,
         reason=PUBLIC_MONEY,
+    ),
+    DataCategory(
+        key="mentor_presentations",
+        label=N_("How they were presented as a mentor"),
+        model=Mentor,
+        belongs_to=lambda subject: (Mentor.person_id == subject.id) & (Mentor.about != ""),
+        on_erasure=Erasure.NAMELESS,
+        reason=N_("It ends with the account."),
+        cleared={"about": ""},
     ),
     DataCategory(
         key="mentor_skills",
@@ -159,6 +205,14 @@ CATEGORIES = (
         exported=(FigureRequest.as_of, FigureRequest.state, FigureRequest.contact_email),
         on_erasure=Erasure.KEPT,
         reason=PUBLIC_MONEY,
+    ),
+    PassedOnLinks(
+        key="figure_links",
+        label=N_("Their address as one that a link to figures was sent on to"),
+        model=FigureRequest,
+        belongs_to=passed_on_to,
+        on_erasure=Erasure.NAMELESS,
+        reason=N_("The organisation names another."),
     ),
     DataCategory(
         key="reviews",

@@ -58,6 +58,9 @@ def somebody(app, session, make, lamp, holder):
     make.Invitation(email=ADDRESS, message="Dear Quillemina")
     make.MembershipEnquiry(name="Quillemina Zanzibari", email=ADDRESS, message="Hear my canary")
     make.JoinRequest(person=person, message="Hear my canary")
+    make.ContactNote(organisation=lamp, talked_with="Quillemina Zanzibari")
+    make.ContactNote(organisation=lamp, text=f"Hear my canary, says {ADDRESS}.")
+    make.Mentor(person=person, about="I was chief of lanterns.")
     post = {"title": "Adviser", "percent": 40, "from_on": clock.now().date()}
     session.add(OfficePost(name="Quillemina zanzibari", **post))
     session.add(

@@ -4,6 +4,7 @@ from portal.core.wording import N_
 from portal.members.privacy.personal_data.reasons import ACCOUNTABLE, AGREEMENT, OF_ORGANISATION
 from portal.models import (
     Affiliation,
+    ContactNote,
     ImportRow,
     Invitation,
     JoiningMessage,
@@ -179,6 +180,24 @@ ORGANISATIONS = (
         ),
         on_erasure=Erasure.DELETED,
         reason=N_("Nobody needs them any more."),
+    ),
+    DataCategory(
+        key="talks_with_them",
+        label=N_("Talks with them that staff noted"),
+        model=ContactNote,
+        belongs_to=mentioned_in(ContactNote.talked_with),
+        on_erasure=Erasure.NAMELESS,
+        reason=N_("The talk was with their organisation. The name goes."),
+        cleared={"talked_with": ""},
+    ),
+    DataCategory(
+        key="talks_about_them",
+        label=N_("Notes of talks that speak of them"),
+        model=ContactNote,
+        belongs_to=mentioned_in(ContactNote.text),
+        on_erasure=Erasure.NAMELESS,
+        reason=N_("What was written goes; that there was a talk stays."),
+        cleared={"text": ""},
     ),
     DataCategory(
         key="merges",

@@ -26,6 +26,7 @@ from portal.platform.database import transaction
 from tests.factories.base import days
 from tests.feature.programmes.figures.request_steps import newest_link, told
 from tests.feature.programmes.records import mails
+from tests.support.erasure import erase
 
 STATES = FigureRequestState
 
@@ -454,6 +455,22 @@ def test_a_colleague_who_took_over_and_is_blocked_has_no_link_and_gets_no_remind
     browser.get("figures.answer", token=theirs, expect=404)
     browser.get("figures.answer", token=link)
     assert [to for to, _subject in mails(session)] == [founder.email, per.email, founder.email]
+
+
+@pytest.mark.both_databases
+def test_somebody_outside_who_took_over_and_was_erased_has_no_link_and_gets_no_reminder(
+    app, browser, session, make, later, run_jobs, link
+):
+    browser.fill("figures.hand_over", {"email": "jesper@tall.example"}, token=link)
+    accountant = make.Person(email="per@tall.example")
+    browser.fill("figures.hand_over", {"email": accountant.email}, token=link)
+    theirs = newest_link(session)
+    erase(app, session, accountant)
+    later(2026, 3, 20)
+    run_jobs()
+    assert [to for to, _subject in mails(session)].count("per@tall.example") == 1  # the farewell
+    assert session.scalar(select(FigureRequest.contact_email)) == "jesper@tall.example"
+    browser.get("figures.answer", token=theirs, expect=404)
 
 
 def test_the_link_is_not_handed_over_to_a_blocked_address(browser, session, make, link, founder):
