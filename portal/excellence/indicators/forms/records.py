@@ -201,6 +201,8 @@ class EditPostForm(Edited, PostFields):
     def about(cls, post: OfficePost) -> Self:
         """Fill in the stored values."""
         form = cls(obj=post, data={"last_on": post.to_on - DAY if post.to_on else None})
+        if post.person and post.person.pseudonymised_at:  # chosen for no other post
+            form.person_id.choices.append(SelectChoice(post.person.id, post.person.name))
         if form.edited_version.data is None:
             form.edited_version.data = post.version
         return form

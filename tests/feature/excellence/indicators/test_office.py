@@ -12,6 +12,7 @@ from portal.models import EvidenceDocument, Indicator, OfficePost, OfficeTrainin
 from portal.platform.database import transaction
 from tests.feature.excellence.indicators.conftest import NOW
 from tests.feature.governance.merges import merge_people
+from tests.support.erasure import erase
 
 TODAY = NOW.date()
 
@@ -123,7 +124,7 @@ def test_who_gets_an_account_later_takes_their_post_along(desk, session, office)
     assert (typed.display_name, typed.name) == (office.name, "")
 
 
-def test_a_post_stays_with_a_person_whose_role_never_was_in_the_portal(desk, make, session):
+def test_a_post_stays_with_a_person_whose_role_never_was_in_the_portal(app, desk, make, session):
     person = make.Person(name="Merged Moe")
     post = OfficePost(person_id=person.id, title="Adviser", percent=40, from_on=TODAY)
     session.add(post)
@@ -131,6 +132,11 @@ def test_a_post_stays_with_a_person_whose_role_never_was_in_the_portal(desk, mak
     desk.fill("label.edit_post", {"title": "Leader"}, id=post.id)
     session.refresh(post)
     assert (post.title, post.holder) == ("Leader", person.id)
+    erase(app, session, person)
+    assert "Former member" not in desk.get("label.add_post").text
+    desk.fill("label.edit_post", {"title": "Head"}, id=post.id)
+    session.refresh(post)
+    assert (post.title, post.holder) == ("Head", person.id)
 
 
 def test_who_worked_in_the_office_before_is_entered_too(app, desk, make, session, office):
