@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from portal.core.wording import N_, Bilingual, Sentence
-from portal.models import Cohort, Milestone, Participation, Person
+from portal.models import Cohort, Milestone, Participation, Person, PersonState
 from portal.platform import mail
 from portal.platform.mail import Letter
 
@@ -12,6 +12,7 @@ TAKES_PART = N_("You get this because you look after %(company)s’s part in “
 MANAGER = N_("You get this because you run this cohort.")
 NO_MANAGER = N_("You get this because nobody on the team runs “%(cohort)s” any more.")
 LISTED = N_("“%(title)s”, due on %(due)s")
+TEAM = Sentence(N_("the programme team"))
 OPEN = Sentence(N_("Open the milestone"))
 OPEN_PLACE = Sentence(N_("Open your place in the cohort"))
 OPEN_COHORT = Sentence(N_("Open the cohort"))
@@ -238,6 +239,6 @@ def sentence_values(participation: Participation) -> dict[str, object]:
         "company": participation.organisation.display_name,
         "cohort": Bilingual.of(cohort, "name"),
         "starts": cohort.starts_on,
-        "manager": cohort.manager.name,
+        "manager": cohort.manager.name if cohort.manager.state is PersonState.ACTIVE else TEAM,
         "reason": participation.quote_reason(participation.reason),
     }

@@ -3,9 +3,10 @@
 from collections.abc import Iterable, Sequence
 
 from portal.core.wording import N_, Bilingual, Sentence
-from portal.models import Mentor, Mentoring, Person
+from portal.models import Mentor, Mentoring, Person, PersonState
 from portal.platform import mail
 from portal.platform.mail import Letter, Link
+from portal.programmes.mails.cohorts import TEAM
 
 ASKED = Sentence(N_("You get this because the programme team asked you to be a mentor."))
 MENTOR = Sentence(N_("You get this because you are a mentor of companies in our programmes."))
@@ -116,6 +117,7 @@ def sentence_values(mentoring: Mentoring) -> dict[str, object]:
     """Return the placeholder values of these letters."""
     participation, person = mentoring.participation, mentoring.mentor.person
     contact = participation.responsible or participation.cohort.manager
+    is_there = contact.state is PersonState.ACTIVE
     return {
         "mentor": person.name,
         "address": person.email,
@@ -123,7 +125,7 @@ def sentence_values(mentoring: Mentoring) -> dict[str, object]:
         "cohort": Bilingual.of(participation.cohort, "name"),
         "goal": mentoring.goal,
         "hours": mentoring.hours,
-        "contact": f"{contact.name}, {contact.email}",
+        "contact": f"{contact.name}, {contact.email}" if is_there else TEAM,
         "away_from": mentoring.mentor.away_from,
         "away_until": mentoring.mentor.away_until,
     }
