@@ -22,7 +22,7 @@ from sqlalchemy import (
 
 from portal.extensions import db
 from portal.models import Actor
-from portal.models.base import Moment
+from portal.models.base import Moment, PersonName
 from portal.web.panels import Line
 
 #: A desk shows no more of one kind.
@@ -34,12 +34,13 @@ TYPES: dict[str, Any] = {
     "name_en": String(),
     "name_nb": String(),
     "text": String(),
+    "person": PersonName(),
     "whose": String(),
     "number": Integer(),
     "at": Moment(),
 }
 #: Selects the columns of a `DeskRow`, in their order.
-DeskQuery = Select[UUID, str, str, str, str, str, int, datetime]
+DeskQuery = Select[UUID, str, str, str, str, str, str, int, datetime]
 
 
 class DeskRow(Protocol):
@@ -50,6 +51,7 @@ class DeskRow(Protocol):
     name_en: str
     name_nb: str
     text: str
+    person: str
     whose: str
     number: int
     at: datetime

@@ -50,7 +50,7 @@ def ending_terms(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the seats whose term ends soon and that have no successor yet."""
     if not gives_seats(actor):
         return None
-    query = select(*columns(id=BodySeat.id, text=Person.name, at=BodySeat.ends_at, **OF_BODY))
+    query = select(*columns(id=BodySeat.id, person=Person.name, at=BodySeat.ends_at, **OF_BODY))
     query = query.select_from(BodySeat).join(BodySeat.body).join(BodySeat.person)
     due = (*ends_soon(now=now), ~is_filled_then(), is_managed_by(actor))
     return query.where(*due).order_by(BodySeat.ends_at)
@@ -77,7 +77,7 @@ def is_followed() -> ColumnElement[bool]:
 
 def ending_term(row: DeskRow) -> Line:
     """Point to a seat whose term ends soon."""
-    values = {"name": row.text, "body": Bilingual.of(row, "name"), "day": row.at}
+    values = {"name": row.person, "body": Bilingual.of(row, "name"), "day": row.at}
     return Line(
         title=Sentence(N_("The term of %(name)s ends"), values),
         why=Sentence(N_("In “%(body)s”. Give them another term, or the seat to somebody else."),
@@ -109,7 +109,7 @@ def ended_terms(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """
     if not gives_seats(actor):
         return None
-    query = select(*columns(id=BodySeat.id, text=Person.name, at=BodySeat.ends_at, **OF_BODY))
+    query = select(*columns(id=BodySeat.id, person=Person.name, at=BodySeat.ends_at, **OF_BODY))
     query = query.select_from(BodySeat).join(BodySeat.body).join(BodySeat.person)
     ran_out = (BodySeat.ends_at <= now, BodySeat.created_at < BodySeat.ends_at)
     undecided = (BodySeat.reason == "", ~is_followed())
@@ -119,7 +119,7 @@ def ended_terms(*, actor: Actor, now: datetime) -> DeskQuery | None:
 
 def ended_term(row: DeskRow) -> Line:
     """Point to a seat whose term ran out, until somebody says what follows."""
-    values = {"name": row.text, "body": Bilingual.of(row, "name")}
+    values = {"name": row.person, "body": Bilingual.of(row, "name")}
     return Line(
         title=Sentence(N_("The term of %(name)s has ended"), values),
         why=Sentence(N_("In “%(body)s”. Give them another term, or the seat to somebody else, or"
@@ -134,7 +134,7 @@ def former_members(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the seats of organisations whose membership is over, for the office to decide."""
     if not policy.office(actor):
         return None
-    labels = {"text": Person.name, "whose": Organisation.display_name}
+    labels = {"person": Person.name, "whose": Organisation.display_name}
     query = select(*columns(**labels, **OF_BODY)).select_from(BodySeat)
     query = query.join(BodySeat.body).join(BodySeat.person).join(BodySeat.organisation)
     for_members = Body.kind != BodyKind.ADVISORY_BOARD
@@ -143,7 +143,7 @@ def former_members(*, actor: Actor, now: datetime) -> DeskQuery | None:
 
 def former_member(row: DeskRow) -> Line:
     """Point to the body in which somebody sits for an organisation that is no member any more."""
-    values = {"name": row.text, "organisation": row.whose, "body": Bilingual.of(row, "name")}
+    values = {"name": row.person, "organisation": row.whose, "body": Bilingual.of(row, "name")}
     return Line(
         title=Sentence(N_("%(organisation)s is no member any more, and sits in “%(body)s”"),
                        values),
@@ -158,7 +158,7 @@ def inactive_seats(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the seats that are inactive because the holder is not in the organisation."""
     if not gives_seats(actor):
         return None
-    labels = {"text": Person.name, "whose": Organisation.display_name, "at": BodySeat.starts_at}
+    labels = {"person": Person.name, "whose": Organisation.display_name, "at": BodySeat.starts_at}
     query = select(*columns(**labels, **OF_BODY)).select_from(BodySeat)
     query = query.join(BodySeat.body).join(BodySeat.person).join(BodySeat.organisation)
     is_current = (BodySeat.starts_at <= now, not_over(now=now))
@@ -167,7 +167,7 @@ def inactive_seats(*, actor: Actor, now: datetime) -> DeskQuery | None:
 
 def inactive_seat(row: DeskRow) -> Line:
     """Point to the body that has an inactive seat."""
-    values = {"name": row.text, "organisation": row.whose, "body": Bilingual.of(row, "name")}
+    values = {"name": row.person, "organisation": row.whose, "body": Bilingual.of(row, "name")}
     return Line(
         title=Sentence(N_("The seat of %(name)s in “%(body)s” does not count"), values),
         why=Sentence(N_("They do not belong to %(organisation)s in the portal. It can invite them;"
@@ -224,14 +224,14 @@ def left_seats(*, actor: Actor, now: datetime) -> DeskQuery | None:
     own = BodySeat.organisation_id.in_(actor.represented_ids) & Body.kind.in_(policy.GROUPS)
     if not gives_seats(actor) and not actor.represented_ids:
         return None
-    query = select(*columns(id=BodySeat.id, text=Person.name, at=BodySeat.ends_at, **OF_BODY))
+    query = select(*columns(id=BodySeat.id, person=Person.name, at=BodySeat.ends_at, **OF_BODY))
     query = query.select_from(BodySeat).join(BodySeat.body).join(BodySeat.person)
     return query.where(BodySeat.awaits_successor, or_(is_managed_by(actor), own))
 
 
 def left_seat(row: DeskRow) -> Line:
     """Point to a seat that somebody left."""
-    values = {"name": row.text, "body": Bilingual.of(row, "name")}
+    values = {"name": row.person, "body": Bilingual.of(row, "name")}
     return Line(
         title=Sentence(N_("Name a successor of %(name)s"), values),
         why=Sentence(N_("The seat in “%(body)s” is empty."), values),
@@ -276,7 +276,7 @@ def seat_requests(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the open requests for a seat."""
     if not gives_seats(actor):
         return None
-    query = select(*columns(text=Person.name, at=SeatRequest.created_at, **OF_BODY))
+    query = select(*columns(person=Person.name, at=SeatRequest.created_at, **OF_BODY))
     query = query.select_from(SeatRequest).join(SeatRequest.body).join(SeatRequest.person)
     conditions = (SeatRequest.state == RequestState.OPEN, is_managed_by(actor))
     return query.where(*conditions).order_by(SeatRequest.created_at)
@@ -284,7 +284,7 @@ def seat_requests(*, actor: Actor, now: datetime) -> DeskQuery | None:
 
 def seat_request(row: DeskRow) -> Line:
     """Point to somebody who would like a seat."""
-    values = {"name": row.text, "body": Bilingual.of(row, "name")}
+    values = {"name": row.person, "body": Bilingual.of(row, "name")}
     return Line(
         title=Sentence(N_("%(name)s would like a seat in “%(body)s”"), values),
         why=Sentence(N_("Accept or decline; they get a letter.")),

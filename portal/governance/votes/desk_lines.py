@@ -92,13 +92,13 @@ def elected_without_seat(*, actor: Actor, now: datetime) -> DeskQuery | None:
     if not policy.office(actor):
         return None
     labels = {"slug": Body.slug, "name_en": Body.name_en, "name_nb": Body.name_nb}
-    row_columns = columns(text=Person.name, at=Ballot.certified_at, **labels)
+    row_columns = columns(person=Person.name, at=Ballot.certified_at, **labels)
     return select_unseated(now=now).with_only_columns(*row_columns)
 
 
 def elected_person(row: DeskRow) -> Line:
     """Point to the body in which somebody is to get a seat."""
-    values = {"name": row.text, "body": Bilingual.of(row, "name")}
+    values = {"name": row.person, "body": Bilingual.of(row, "name")}
     return Line(
         title=Sentence(N_("%(name)s was elected and has no seat yet"), values),
         why=Sentence(N_("“%(body)s” had no empty seat. End one, then appoint them."), values),

@@ -10,6 +10,7 @@ from portal.models import SeatRole
 from portal.platform.database import transaction
 from tests.factories.members import today
 from tests.feature.governance.bodies.conftest import seats
+from tests.support.erasure import erase
 
 
 @pytest.fixture
@@ -65,6 +66,12 @@ def test_a_seat_that_somebody_left_waits_for_a_successor_again(office, liv, hand
     liv.ends_at, liv.reason, liv.awaits_successor = clock.now(), "left", True
     office.send("governance.end_seat", id=hand_on(liv).id)
     assert "Name a successor of Liv Moe" in office.get("site.desk").text
+
+
+def test_the_desk_calls_a_holder_who_was_erased_a_former_member(app, office, session, liv):
+    liv.ends_at, liv.reason, liv.awaits_successor = clock.now(), "left", True
+    erase(app, session, liv.person)
+    assert "Name a successor of Former member" in office.get("site.desk").text
 
 
 def test_the_term_is_on_the_desk_again_when_the_successor_leaves_their_company(
