@@ -31,6 +31,9 @@ IN_USE = Sentence(
     N_("Companies have answered this already, and their answers would mean something else. Archive"
        " this figure and add another.")
 )  # fmt: skip
+NAME_TAKEN = Sentence(
+    N_("Another figure has this name now. Give one of the two another name first.")
+)
 THERE_ALREADY = Sentence(N_("There is a figure with this name already."))
 NO_SUCH = Sentence(N_("This figure is not asked any more."))
 
@@ -115,11 +118,16 @@ def make_figure(words: FigureWords, *, actor: Actor, now: datetime) -> Figure:
 
 def require_new_names(words: FigureWords, *, but: Figure | None = None) -> None:
     """Refuse a name that another figure has in either language, while that one is asked."""
-    others = [figure for figure in queries.figures_to_ask() if figure is not but]
-    taken = {name.casefold() for each in others for name in (each.name_en, each.name_nb) if name}
+    taken = names_in_use(but=but)
     for field in ("name_en", "name_nb"):
         if getattr(words, field).casefold() in taken:
             raise Mistake(field, THERE_ALREADY)
+
+
+def names_in_use(*, but: Figure | None) -> set[str]:
+    """Return the names of the other figures that are asked, without their case."""
+    others = [figure for figure in queries.figures_to_ask() if figure is not but]
+    return {name.casefold() for each in others for name in (each.name_en, each.name_nb) if name}
 
 
 def edit_figure(
@@ -145,6 +153,8 @@ def archive_figure(figure: Figure, *, actor: Actor, now: datetime) -> None:
 
 def restore_figure(figure: Figure, *, actor: Actor, now: datetime) -> None:
     """Let programmes ask for a figure again."""
+    if names_in_use(but=figure) & {figure.name_en.casefold(), figure.name_nb.casefold()}:
+        raise Refused(NAME_TAKEN)
     figure.archived_at = None
     audit.record(FigureAction.RESTORED, figure, actor=actor, now=now)
 

@@ -75,6 +75,8 @@ def test_no_two_figures_that_are_asked_have_one_name_in_either_language(
     assert page.select_one("#name_nb-error")
     browser.send("programmes.move_figure", id=turnover.id, move="archive")
     browser.fill("programmes.make_figure", words)
+    page = browser.send("programmes.move_figure", id=turnover.id, move="restore", expect=409)
+    assert "Another figure has this name now." in page.text
 
 
 def test_a_programme_says_when_each_figure_is_asked(
