@@ -41,6 +41,15 @@ def test_nothing_is_accepted_that_changed_since_it_was_read(
     assert row.state is JoiningState.SUBMITTED
 
 
+def test_no_notice_and_no_grace_are_said_in_words(browser, make, firm, founder, tier):
+    make.MembershipTerms(resignation="notice", notice_months=0, grace_days=0)
+    row = make.MembershipApplication(organisation=firm, applicant=founder, tier=tier)
+    browser.sign_in(founder)
+    page = browser.get("members.send_joining", id=row.id)
+    assert "ends at once" in page.text
+    assert "counts no more after its last day" in page.text
+
+
 @pytest.mark.both_databases
 def test_a_new_member_reads_the_price_for_which_it_applied(
     browser, session, make, submission, staff, firm, tier
