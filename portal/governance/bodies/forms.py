@@ -137,7 +137,10 @@ class EditBodyForm(Edited, BodyForm):
     """Edit an existing body."""
 
     corrects_quorum = BooleanField(
-        _("Use this percentage for past meetings whose minutes are not sent yet"),
+        _(
+            "Use this percentage for open proposals,"
+            " and for past meetings whose minutes are not sent yet"
+        ),
         description=_("Tick it if the number was wrong. Otherwise they keep that of their day."),
     )
 

@@ -372,7 +372,8 @@ class WrittenProcedure(Row):
     """A proposal that a body answers in writing, between its meetings, until it `closes_at`.
 
     `owner` is who sees to it, and `due_on` by when, if it is adopted; then it also takes the place
-    of the resolution that it `replaces`.
+    of the resolution that it `replaces`. `former_quorum_percent` is the body's quorum when it was
+    sent, if that was changed while it was open.
     """
 
     __tablename__ = "written_procedure"
@@ -395,11 +396,18 @@ class WrittenProcedure(Row):
     cancel_reason: Mapped[str] = mapped_column(default="")
     replaces_id: Mapped[UUID | None] = mapped_column(ForeignKey("resolution.id"))
     resolution_id: Mapped[UUID | None] = mapped_column(ForeignKey("resolution.id"), unique=True)
+    former_quorum_percent: Mapped[int | None]
 
     body: Mapped[Body] = relationship()
     owner: Mapped[Person | None] = relationship(foreign_keys=owner_id)
     replaces: Mapped[Resolution | None] = relationship(foreign_keys=replaces_id)
     resolution: Mapped[Resolution | None] = relationship(foreign_keys=resolution_id)
+
+    @property
+    def quorum_percent(self) -> int:
+        """The quorum that its body had when it was sent."""
+        former = self.former_quorum_percent
+        return self.body.quorum_percent if former is None else former
 
     @classmethod
     def known_to(cls, actor: Actor) -> Select[WrittenProcedure]:

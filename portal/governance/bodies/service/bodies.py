@@ -4,7 +4,7 @@ from dataclasses import asdict, dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import or_, select, update
+from sqlalchemy import Update, or_, select, update
 from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, NotAllowed, Refused
@@ -133,23 +133,31 @@ def edit_body(
 
 
 def keep_former_quorum(body: Body, *, now: datetime) -> None:
-    """Store the quorum of a body with its meetings that have begun, before it changes."""
+    """Store the quorum of a body with meetings that have begun and proposals that are open."""
     begun = update(BodyMeeting).where(
         BodyMeeting.body_id == body.id,
         BodyMeeting.state != BodyMeetingState.PLANNED,
         BodyMeeting.starts_at <= now,
         BodyMeeting.former_quorum_percent.is_(None),
     )
-    db.session.execute(begun.values(former_quorum_percent=body.quorum_percent))
+    sent = update_open_proposals(body).where(WrittenProcedure.former_quorum_percent.is_(None))
+    for rows in (begun, sent):
+        db.session.execute(rows.values(former_quorum_percent=body.quorum_percent))
 
 
 def forget_former_quorum(body: Body) -> None:
-    """Let the quorum of a body hold for its meetings whose minutes are still to be sent."""
+    """Let the quorum of a body hold for its open proposals, and where minutes are to be sent."""
     unminuted = update(BodyMeeting).where(
         BodyMeeting.body_id == body.id,
         BodyMeeting.state.in_((BodyMeetingState.CALLED, BodyMeetingState.HELD)),
     )
-    db.session.execute(unminuted.values(former_quorum_percent=None))
+    for rows in (unminuted, update_open_proposals(body)):
+        db.session.execute(rows.values(former_quorum_percent=None))
+
+
+def update_open_proposals(body: Body) -> Update:
+    """Begin an update of a body's proposals in writing that are not counted yet."""
+    return update(WrittenProcedure).filter_by(body_id=body.id, state=WrittenState.OPEN)
 
 
 def require_present(body: Body) -> None:

@@ -187,7 +187,7 @@ def close(
     if rules.written_is_open(procedure, now=now) and not complete:
         raise Refused(Sentence(rules.STILL_OPEN, {"day": procedure.closes_at}))
     choices = {id: row.choice for id, row in answers.items()}
-    result = rules.count_answers(voters, choices, percent=procedure.body.quorum_percent)
+    result = rules.count_answers(voters, choices, percent=procedure.quorum_percent)
     out = {id for id, choice in choices.items() if choice is WrittenChoice.STEPPED_OUT}
     readers = recipients_among({seat.person_id for seat in voters} - {*out, actor.id})
     counted = audit.About(details={"seats": [str(seat.id) for seat in voters]})

@@ -65,6 +65,21 @@ def close(app, at):
         close_written_procedures()
 
 
+@pytest.mark.both_databases
+@pytest.mark.parametrize(("corrects", "state"), [("", "decided"), ("y", "no_quorum")])
+def test_it_keeps_its_quorum_unless_that_was_wrong(
+    app, at, browser, session, make, asked, people, corrects, state
+):
+    all_answer(browser, people[:2], asked, "yes")
+    browser.sign_in(make.staff("membership"))
+    browser.fill("governance.edit_body", {"quorum_percent": "90"}, slug="styret")
+    more = {"corrects_quorum": corrects} if corrects else {}
+    browser.fill("governance.edit_body", {"quorum_percent": "100"} | more, slug="styret")
+    close(app, at)
+    session.expire_all()
+    assert asked.state == state
+
+
 def test_who_answers_needs_a_second_factor_but_steps_out_without(
     browser, session, board, asked, people
 ):
