@@ -119,7 +119,7 @@ class Mentoring(Row):
         CheckConstraint("ended_on IS NULL OR ended_on >= began_on", name="ends_after_start"),
     )
 
-    participation_id: Mapped[UUID] = mapped_column(ForeignKey("participation.id"))
+    participation_id: Mapped[UUID] = mapped_column(ForeignKey("participation.id"), index=True)
     mentor_id: Mapped[UUID] = mapped_column(ForeignKey("mentor.id"))
     goal: Mapped[str] = mapped_column(default="")
     hours: Mapped[int]
