@@ -1,7 +1,7 @@
 """What somebody may do: their roles, read from dated grants each time.
 
-Every page for people who are signed in asks for them. To build these statements takes longer than
-to run them, so they are built once, and each request brings its values.
+Every page for people who are signed in asks for them. To build this statement takes longer than to
+run it, so it is built once, and each request brings its values.
 """
 
 from collections.abc import Sequence
@@ -18,12 +18,9 @@ from sqlalchemy import (
     bindparam,
     exists,
     literal,
-    null,
     or_,
     select,
     true,
-    type_coerce,
-    union_all,
 )
 from sqlalchemy.orm import QueryableAttribute
 
@@ -52,6 +49,7 @@ from portal.models import (
 from portal.models.members.membership import counts_now
 from portal.platform import cluster
 from portal.platform.database import read_columns
+from portal.platform.unions import select_together
 
 PERSON: BindParameter[UUID] = bindparam("person_id", type_=Affiliation.person_id.type)
 NOW: BindParameter[datetime] = bindparam("now", type_=Affiliation.starts_at.type)
@@ -125,43 +123,35 @@ def helps_here(
     )
 
 
-def select_grants() -> CompoundSelect[Any]:
-    """Select what somebody is in the staff, in bodies, and as an expert.
+def select_grants() -> CompoundSelect[*tuple[Any, ...]]:
+    """Select what somebody is in organisations, in the staff, in bodies, and as an expert.
 
     In the members' assembly sits whoever represents a member in good standing.
     """
-    of_seat = {
-        "body_id": BodySeat.body_id,
-        "kind": Body.kind,
-        "role": BodySeat.role,
-        "votes": BodySeat.votes,
-    }
-    nothing = [type_coerce(null(), column.type).label(name) for name, column in of_seat.items()]
-    staff = select(StaffGrant.starts_at, StaffGrant.role.label("staff"), *nothing).where(
+    staff = select(StaffGrant.starts_at, StaffGrant.role.label("staff")).where(
         StaffGrant.person_id == PERSON, *in_force(StaffGrant, now=NOW)
     )
-    columns = [column.label(name) for name, column in of_seat.items()]
-    none = type_coerce(null(), StaffGrant.role.type).label("staff")
+    of_seat = BodySeat.body_id, Body.kind, BodySeat.role.label("seat"), BodySeat.votes
     seats = (
-        select(BodySeat.starts_at, none, *columns)
+        select(BodySeat.starts_at, *of_seat)
         .join(BodySeat.body)
         .where(BodySeat.person_id == PERSON, Body.dissolved_on.is_(None), *seat_counts(now=NOW))
     )
-    seat = (literal(SeatRole.MEMBER, BodySeat.role.type), true())
-    assembly = select(Body.created_at, none, Body.id, Body.kind, *seat).where(
+    seat = literal(SeatRole.MEMBER, BodySeat.role.type).label("seat"), true().label("votes")
+    assembly = select(Body.id.label("body_id"), Body.kind, *seat).where(
         Body.kind == BodyKind.ASSEMBLY,
         Body.dissolved_on.is_(None),
         represents_member_on((TODAY, GRACE_SINCE), PERSON, now=NOW),
     )
-    experts = select(AssessmentExpert.created_at, none, *nothing).where(
+    expert = select(AssessmentExpert.created_at.label("starts_at")).where(
         AssessmentExpert.person_id == PERSON,
         AssessmentExpert.ended_at.is_(None),
         ~helps_here(PERSON, now=NOW),
     )
-    return union_all(staff, seats, assembly, experts)
+    parts = {"staff": staff, "seat": seats, "assembly": assembly, "expert": expert}
+    return select_together({"affiliation": AFFILIATIONS, **parts})
 
 
-GRANTS = select_grants()
 AFFILIATIONS = (
     select(
         Affiliation.role,
@@ -178,14 +168,15 @@ AFFILIATIONS = (
     .join(Affiliation.organisation)
     .where(Affiliation.person_id == PERSON, *in_force(Affiliation, now=NOW))
 )
+GRANTS = select_grants()
 
 
 def read_roles(person_id: UUID, *, now: datetime) -> Roles:
     """Read somebody's roles; staff, boards and administrators of organisations need two factors."""
     today, grace_since = cluster.counting_days(now=now)
     values = {"person_id": person_id, "now": now, "today": today, "grace_since": grace_since}
-    affiliations = read_columns(AFFILIATIONS, values).all()
     rows = read_columns(GRANTS, values).all()
+    affiliations = [row for row in rows if row.part == "affiliation"]
     grants, seats = [row for row in rows if row.staff], [row for row in rows if row.body_id]
     administers = [row for row in affiliations if row.role is AffiliationRole.ADMINISTRATOR]
     boards = [row for row in seats if row.kind is BodyKind.BOARD]
@@ -194,7 +185,7 @@ def read_roles(person_id: UUID, *, now: datetime) -> Roles:
         standings=tuple(sorted((standing(row) for row in affiliations), key=by_role)),
         staff=frozenset(row.staff for row in grants),
         seats=tuple(
-            SeatHeld(body_id=row.body_id, kind=row.kind, role=row.role, votes=row.votes)
+            SeatHeld(body_id=row.body_id, kind=row.kind, role=row.seat, votes=row.votes)
             for row in seats
         ),
         expert=bool(rows) and not (grants or seats or affiliations),
