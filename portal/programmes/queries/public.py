@@ -5,7 +5,7 @@ from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import select
-from sqlalchemy.orm import selectinload
+from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
 from portal.extensions import db
@@ -45,8 +45,8 @@ def other_open_calls(call: Call, *, now: datetime) -> Sequence[Call]:
     statement = select(Call).where(
         Call.state == CallState.PUBLISHED, Call.opens_at <= now, Call.closes_at > now
     )
-    whole = statement.where(Call.id != call.id).options(selectinload(Call.criteria))
-    return db.session.scalars(whole.order_by(Call.closes_at, Call.id).limit(20)).all()
+    whole = statement.where(Call.id != call.id).options(joinedload(Call.criteria))
+    return db.session.scalars(whole.order_by(Call.closes_at, Call.id).limit(20)).unique().all()
 
 
 def current_programmes() -> Sequence[ResultRow]:
