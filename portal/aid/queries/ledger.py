@@ -19,7 +19,7 @@ from sqlalchemy import (
     select,
     union_all,
 )
-from sqlalchemy.orm import InstrumentedAttribute, aliased
+from sqlalchemy.orm import InstrumentedAttribute, aliased, joinedload
 
 from portal.aid.pasted_lines import PastedGrant
 from portal.aid.rules import AidGrant, AidRoom, Undertaking, controlled_together, years_before
@@ -331,6 +331,18 @@ def entries_about(row: Row) -> Sequence[AidEntry]:
     about = and_(AidEntry.about_type == row.__tablename__, AidEntry.about_id == row.id)
     query = select(AidEntry).where(about).order_by(AidEntry.created_at, AidEntry.id)
     return db.session.scalars(query).all()
+
+
+def grants_about(row: Row) -> Sequence[tuple[AidEntry, int, int]]:
+    """Return the grants for something, the oldest first, each with what `left_over` says of it."""
+    query = (
+        select(AidEntry, left_of(AidEntry.cents), left_of(AidEntry.amount))
+        .where(AidEntry.about_type == row.__tablename__, AidEntry.about_id == row.id)
+        .where(AidEntry.kind == AidKind.GRANTED)
+        .options(joinedload(AidEntry.scheme))
+        .order_by(AidEntry.created_at, AidEntry.id)
+    )
+    return db.session.execute(query).all()
 
 
 def reversals(entry: AidEntry) -> Sequence[AidEntry]:

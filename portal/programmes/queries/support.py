@@ -11,7 +11,7 @@ from sqlalchemy import Select, String, cast, exists, func, select
 from portal.aid.queries.ledger import (
     counted_with,
     entries_about,
-    left_over,
+    grants_about,
     without_history,
 )
 from portal.core import clock
@@ -185,8 +185,7 @@ def unused_aid(participation_id: UUID, *, actor: Actor) -> UnusedAid:
     lines, entries = place_lines(place), entries_about(place)
     uses = [use for kind in COUNTED if (use := use_of(place, kind, lines, entries=entries)).lines]
     used, grants = worth_of_use(place, lines, uses), []
-    for entry in (each for each in entries if each.kind is AidKind.GRANTED):
-        cents, amount = left_over(entry)
+    for entry, cents, amount in grants_about(place):
         share = share_of_days(place)
         if amount > 0 and (key := (entry.scheme.key, part_of(entry))) in used:
             drawn = min(used[key], amount)

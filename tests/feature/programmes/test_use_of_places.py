@@ -9,6 +9,7 @@ from portal.core import clock
 from portal.models import AidEntry, AidKind, ExchangeRate, ParticipationState, SessionState
 from tests.factories import days
 from tests.feature.programmes.records import mails
+from tests.support.statements import recorded_statements
 
 
 @pytest.fixture
@@ -235,3 +236,24 @@ def test_nothing_is_taken_back_without_a_reason(browser, session, place):
         page = browser.fill(endpoint, {"amount": "100", "reason": " "}, id=id, expect=422)
         assert page.select_one("#reason-error"), endpoint
     assert ledger_lines(session) == [3_000_00]
+
+
+def test_what_was_not_used_is_read_with_as_many_statements_for_any_number_of_grants(
+    browser, make, company
+):
+    place = make.Participation(
+        organisation=company, left_on=days(-1).date(), state=ParticipationState.LEFT_EARLY
+    )
+    browser.sign_in(make.staff("programmes"))
+    counts = []
+    for more in (1, 5):
+        for _ in range(more):
+            make.AidEntry(
+                organisation=company, scheme=make.AidScheme(), kind=AidKind.GRANTED,
+                about_type="participation", about_id=place.id,
+            )  # fmt: skip
+        browser.get("programmes.settle_aid", id=place.id)
+        with recorded_statements() as statements:
+            browser.get("programmes.settle_aid", id=place.id)
+        counts.append(len(statements))
+    assert counts[0] == counts[1] <= 12
