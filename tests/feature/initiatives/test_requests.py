@@ -232,7 +232,7 @@ def test_an_offer_that_was_not_taken_is_not_called_agreed(browser, make):
     asked = make.HelpRequest(state="withdrawn", agreed=1, agreed_on=NOW.date())
     browser.sign_in(make.colleague(asked.organisation), now=NOW)
     terms = [dt.text for dt in browser.get("initiatives.help_request", id=asked.id).select("dt")]
-    assert ("Offered" in terms, "Agreed" in terms) == (True, False)
+    assert ("Offer made" in terms, "Agreed" in terms) == (True, False)
 
 
 def test_both_sides_can_write_to_each_other_once_there_is_a_yes(
