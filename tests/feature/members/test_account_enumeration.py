@@ -67,7 +67,7 @@ def test_a_known_address_asks_as_much_of_the_database(browser, people, endpoint)
     for email in ("warm@example.org", KNOWN, "unknown@example.org"):
         with recorded_statements() as statements:
             visit(browser, people, endpoint, email)
-        asked.append([re.match(r"\w+ (?:INTO )?\w+", each)[0] for each in statements])
+        asked.append([re.match(r"\w+ (?:INTO )?\S+", each)[0] for each in statements])
     _warm, known, unknown = asked
     if endpoint == "members.sign_up":  # who is new is found by the search of staff from now on
         assert 0 <= len(unknown) - len(known) <= 2
