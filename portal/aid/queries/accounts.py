@@ -236,7 +236,7 @@ def entry(id: UUID, *, actor: Actor) -> AidEntry:
 def own_grant(id: UUID, *, actor: Actor) -> AidEntry:
     """Find aid that the cluster gave: it vouches for no other line. Raises Missing."""
     line = entry(id, actor=actor)
-    return present(line if line.kind in {AidKind.GRANTED, AidKind.EARLIER} else None)
+    return present(line if line.kind in ledger.OUR_GRANTS else None)
 
 
 def places_to_sign(

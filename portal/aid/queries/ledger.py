@@ -54,6 +54,8 @@ Recipient = aliased(Organisation)
 
 #: What reminders of the public register are called.
 REGISTER = "aid.register"
+#: The kinds of lines that say what the cluster itself gave.
+OUR_GRANTS = (AidKind.GRANTED, AidKind.EARLIER)
 #: Whom a grant is for, its day, amount and currency, its purpose, and who gave it.
 GrantKey = tuple[UUID, date, int, str, str, str]
 #: A link as `controlled_together` takes it, with its first day and the day it ended on.
@@ -334,11 +336,11 @@ def entries_about(row: Row) -> Sequence[AidEntry]:
 
 
 def grants_about(row: Row) -> Sequence[tuple[AidEntry, int, int]]:
-    """Return the grants for something, the oldest first, each with what `left_over` says of it."""
+    """Return our grants for something, the oldest first, each with what `left_over` says of it."""
     query = (
         select(AidEntry, left_of(AidEntry.cents), left_of(AidEntry.amount))
         .where(AidEntry.about_type == row.__tablename__, AidEntry.about_id == row.id)
-        .where(AidEntry.kind == AidKind.GRANTED)
+        .where(AidEntry.kind.in_(OUR_GRANTS))
         .options(joinedload(AidEntry.scheme))
         .order_by(AidEntry.created_at, AidEntry.id)
     )

@@ -9,6 +9,7 @@ from uuid import UUID
 from sqlalchemy import Select, String, cast, exists, func, select
 
 from portal.aid.queries.ledger import (
+    OUR_GRANTS,
     counted_with,
     entries_about,
     grants_about,
@@ -35,6 +36,7 @@ from portal.models import (
     StaffRole,
 )
 from portal.platform.cluster import today
+from portal.platform.exchange_rates import KRONER
 from portal.programmes.queries.cohorts import participation
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.programmes import is_up_to
@@ -124,7 +126,7 @@ def select_unused_aid(actor: Actor, *, now: datetime) -> AnySelect | None:
         return None
     grants = select(AidEntry.id).where(
         AidEntry.about_type == Participation.__tablename__, AidEntry.about_id == Participation.id,
-        AidEntry.kind == AidKind.GRANTED,
+        AidEntry.kind.in_(OUR_GRANTS), AidEntry.cents > 0,
     )  # fmt: skip
     return (
         select(
@@ -186,8 +188,8 @@ def unused_aid(participation_id: UUID, *, actor: Actor) -> UnusedAid:
     uses = [use for kind in COUNTED if (use := use_of(place, kind, lines, entries=entries)).lines]
     used, grants = worth_of_use(place, lines, uses), []
     for entry, cents, amount in grants_about(place):
-        share = share_of_days(place)
-        if amount > 0 and (key := (entry.scheme.key, part_of(entry))) in used:
+        share, key = share_of_days(place), (entry.scheme.key, part_of(entry))
+        if amount > 0 and entry.currency == KRONER and key in used:
             drawn = min(used[key], amount)
             used[key], share = used[key] - drawn, drawn / amount
         grants.append(UnusedGrant(entry=entry, left=cents, unused=round(cents * (1 - share))))

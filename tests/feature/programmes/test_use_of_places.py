@@ -257,3 +257,34 @@ def test_what_was_not_used_is_read_with_as_many_statements_for_any_number_of_gra
             browser.get("programmes.settle_aid", id=place.id)
         counts.append(len(statements))
     assert counts[0] == counts[1] <= 12
+
+
+@pytest.fixture
+def entered_later(browser, session, make, company):
+    """Let a company leave a place whose worth staff entered by hand, in euro."""
+
+    def enter(cents):
+        manager = make.staff("programmes")
+        place = make.Participation(organisation=company, cohort=make.Cohort(manager=manager))
+        make.AidEntry(
+            organisation=company, kind=AidKind.EARLIER, cents=cents, amount=cents, currency="EUR",
+            about_type="participation", about_id=place.id,
+        )  # fmt: skip
+        leave_after_a_quarter(session, place)
+        browser.sign_in(manager)
+        return place
+
+    return enter
+
+
+def test_unused_aid_that_was_entered_later_is_taken_back_too(browser, session, entered_later):
+    place = entered_later(4_000_00)
+    assert "not use of its aid" in browser.get("site.desk").text
+    browser.fill("programmes.settle_aid", {"reason": "Left"}, id=place.id)
+    assert ledger_lines(session) == [4_000_00, -3_000_00]
+    assert "not use of its aid" not in browser.get("site.desk").text
+
+
+def test_no_desk_asks_about_a_place_that_was_no_aid(browser, entered_later):
+    entered_later(0)
+    assert "not use of its aid" not in browser.get("site.desk").text
