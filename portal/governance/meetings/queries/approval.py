@@ -14,23 +14,27 @@ from portal.governance.bodies.queries.electorate import is_member
 from portal.governance.bodies.queries.seats import select_people
 from portal.governance.meetings import policy, rules
 from portal.governance.meetings.audit_actions import MeetingAction
-from portal.governance.meetings.queries.meetings import people_who_stepped_out
 from portal.governance.meetings.queries.members import of_members
 from portal.models import (
     Actor,
     Affiliation,
+    AgendaItem,
+    AnySelect,
     AuditEvent,
     BodyMeeting,
     BodyMeetingState,
     BodySeat,
     MeetingAttendance,
     MemberAttendance,
+    Organisation,
     Person,
     Presence,
+    Recusal,
     ResultRow,
 )
 from portal.platform.auth.roles import in_force
 from portal.platform.organisations import BINDING
+from portal.platform.unions import select_together
 
 #: The audit actions that approve minutes.
 APPROVALS = (MeetingAction.MINUTES_APPROVED.value, MeetingAction.MINUTES_SETTLED.value)
@@ -119,35 +123,44 @@ def members_on_minutes(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> 
     )
 
 
-def corrections_to_make(
-    meeting: BodyMeeting, *, actor: Actor, now: datetime
-) -> Mapping[str, Sequence[str]]:
+def corrections_to_make(meeting: BodyMeeting, *, actor: Actor) -> Mapping[str, Sequence[str]]:
     """Return the requested corrections while the minutes are reopened, else nothing."""
     if not (meeting.state is BodyMeetingState.HELD and policy.prepares(actor, meeting)):
         return {}
-    if not is_disputed(meeting):
-        return {}
-    out = people_who_stepped_out(meeting).values()
-    if any(person.id == actor.id for people in out for person in people):
-        return {}
-    rows = select(MeetingAttendance).where(
-        MeetingAttendance.meeting_id == meeting.id, MeetingAttendance.correction != ""
+    rows = db.session.execute(select_corrections(meeting, actor=actor))
+    return by_text((row.correction, row.name) for row in rows)
+
+
+def select_corrections(meeting: BodyMeeting, *, actor: Actor) -> AnySelect:
+    """Select who asks for which correction: people first, then members.
+
+    Whoever stepped out of an item reads none, for they may be about that item.
+    """
+    seats = (
+        select(MeetingAttendance.id, MeetingAttendance.correction, Person.name)
+        .join(MeetingAttendance.seat)
+        .join(BodySeat.person)
+        .where(MeetingAttendance.meeting_id == meeting.id)
     )
-    seat = joinedload(MeetingAttendance.seat).joinedload(BodySeat.person)
-    people = db.session.scalars(rows.options(seat).order_by(MeetingAttendance.id)).all()
-    members = members_on_minutes(meeting, actor=actor, now=now).disputing
-    return by_text(people, members)
+    name = Organisation.display_name.label("name")
+    members = (
+        select(MemberAttendance.id, MemberAttendance.correction, name)
+        .join(MemberAttendance.organisation)
+        .where(*were_there(meeting))
+    )
+    stepped_out = exists().where(
+        Recusal.person_id == actor.id, Recusal.item.has(AgendaItem.meeting_id == meeting.id)
+    )
+    asked = select_together({"seats": seats, "members": members}).subquery()
+    corrections = select(asked).where(asked.c.correction != "", ~stepped_out)
+    return corrections.order_by(asked.c.part.desc(), asked.c.id)
 
 
-def by_text(
-    people: Iterable[MeetingAttendance], members: Iterable[MemberAttendance]
-) -> Mapping[str, Sequence[str]]:
+def by_text(corrections: Iterable[tuple[str, str]]) -> Mapping[str, Sequence[str]]:
     """Return which corrections are asked for, each with the names of those who ask."""
     names_by_text: defaultdict[str, list[str]] = defaultdict(list)
-    for row in people:
-        names_by_text[row.correction].append(row.seat.person.name)
-    for member in members:
-        names_by_text[member.correction].append(member.organisation.display_name)
+    for text, name in corrections:
+        names_by_text[text].append(name)
     return names_by_text
 
 

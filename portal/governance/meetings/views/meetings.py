@@ -93,7 +93,7 @@ def meeting(meeting: BodyMeeting) -> ResponseReturnValue:
         meeting=meeting,
         agenda=queries.agenda(meeting, actor=actor),
         owed=queries.open_follow_ups(meeting, actor=actor),
-        corrections=approval.corrections_to_make(meeting, actor=actor, now=now),
+        corrections=approval.corrections_to_make(meeting, actor=actor),
         prepares=policy.prepares(actor, meeting),
         moves={move.name for move in MEETING.open_to(meeting, actor=actor)},
         begun=meeting.starts_at <= now,

@@ -38,8 +38,7 @@ from portal.web.access import allows, current_actor, request_time, sees
 def write_minutes(item: AgendaItem, form: MinutesForm) -> ResponseReturnValue:
     """Write what the minutes say of an item."""
     if not form.accepted:
-        now = request_time()
-        corrections = approval.corrections_to_make(item.meeting, actor=current_actor(), now=now)
+        corrections = approval.corrections_to_make(item.meeting, actor=current_actor())
         return form.page(
             "governance/meetings/write_minutes.html", item=item, corrections=corrections
         )
@@ -143,10 +142,17 @@ def corrections(
     """
     whole = not any(item.hidden for item in read.items)
     reads = whole and policy.prepares(actor, read.minutes.meeting)
-    return approval.by_text(
-        [row for row in there if row.correction and (reads or row.seat.person_id == actor.id)],
-        [each for each in members if reads or (whole and actor.represents(each.organisation_id))],
-    )
+    corrections = [
+        (row.correction, row.seat.person.name)
+        for row in there
+        if row.correction and (reads or row.seat.person_id == actor.id)
+    ]
+    corrections += [
+        (each.correction, each.organisation.display_name)
+        for each in members
+        if reads or (whole and actor.represents(each.organisation_id))
+    ]
+    return approval.by_text(corrections)
 
 
 @bp.get("/boards/meetings/<uuid:id>/minutes.pdf")

@@ -350,6 +350,10 @@ def test_a_member_asks_for_a_correction_and_answers_anew(
     assert "Nordlys" in browser.get("governance.minutes", id=meeting.id).aside.text
     browser.send("governance.settle_minutes", id=meeting.id, expect=409)
     browser.press("governance.minutes", "Correct the minutes", id=meeting.id)
+    id = meeting.id
+    with recorded_statements() as statements:
+        assert "We were against." in browser.get("governance.meeting", id=id).text
+    assert len(statements) <= 12
     browser.press("governance.meeting", "Send the minutes", id=meeting.id)
     browser.sign_in(colleague)
     browser.press("governance.minutes", "Approve the minutes", id=meeting.id)
