@@ -28,7 +28,8 @@ from portal.aid.notices import write_notice, write_rate_of
 from portal.aid.queries import accounts
 from portal.aid.queries import ledger as queries
 from portal.aid.service import ledger, schemes, undertakings
-from portal.aid.service.ledger import AidValue, AidWords
+from portal.aid.service.ledger import AidWords
+from portal.aid.service.valuation import AidValue
 from portal.aid.wording import translated_text
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence

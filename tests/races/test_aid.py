@@ -9,7 +9,7 @@ from sqlalchemy import func, select
 
 from portal.aid.queries import ledger as queries
 from portal.aid.service import ledger
-from portal.aid.service.ledger import AidValue
+from portal.aid.service.valuation import AidValue
 from portal.core import clock
 from portal.extensions import db
 from portal.models import (
@@ -35,7 +35,7 @@ pytestmark = pytest.mark.both_databases
 
 OFFERS, EACH = 4, 100_000_00
 
-room = queries.room
+rooms = queries.rooms
 
 
 def offer(organisation_id: UUID, scheme_id: UUID, about_id: UUID) -> None:
@@ -64,11 +64,11 @@ def with_care(_everybody: Barrier) -> None:
     """Let the portal do as it does, but hesitate after it counted."""
 
     def pause_first(*given, **more):
-        found = room(*given, **more)
+        found = rooms(*given, **more)
         sleep(0.05)
         return found
 
-    queries.room = pause_first
+    queries.rooms = pause_first
 
 
 def without_lock(everybody: Barrier) -> None:
@@ -76,14 +76,14 @@ def without_lock(everybody: Barrier) -> None:
     ledger.lock_scheme = lambda _scheme: None
 
     def look(*given, **more):
-        found = room(*given, **more)
-        found.left_on(clock.now().date())
+        found = rooms(*given, **more)
+        found[0].left_on(clock.now().date())
         db.session.rollback()
         everybody.wait(60)
         begin(writing=True)
         return found
 
-    queries.room = look
+    queries.rooms = look
 
 
 def count_together(everybody: Barrier) -> None:
@@ -91,12 +91,12 @@ def count_together(everybody: Barrier) -> None:
     ledger.lock_scheme = lambda _scheme: None
 
     def look(*given, **more):
-        found = room(*given, **more)
+        found = rooms(*given, **more)
         everybody.wait(60)
-        queries.room = lambda *_given, **_more: found
+        queries.rooms = lambda *_given, **_more: found
         return found
 
-    queries.room = look
+    queries.rooms = look
 
 
 @pytest.fixture

@@ -9,6 +9,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.aid.service import ledger
+from portal.aid.service.valuation import AidValue
 from portal.core import clock
 from portal.core.errors import Refused
 from portal.events.service import registrations
@@ -242,7 +243,7 @@ def test_its_aid_counts_with_that_of_the_other_once_they_are_one(
     id = full.id
 
     def give_aid(firm, *, actor, now):
-        scheme, value = db.session.get(AidScheme, id), ledger.AidValue.of(1, "EUR", on=now.date())
+        scheme, value = db.session.get(AidScheme, id), AidValue.of(1, "EUR", on=now.date())
         affiliations.lock(firm.id)  # the merge ends between reading the company and counting
         if is_offer:
             ledger.hold_aid(firm, scheme, value, about=firm, now=now)

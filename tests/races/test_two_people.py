@@ -7,6 +7,7 @@ import pytest
 from sqlalchemy import func, inspect, select
 
 from portal.aid.service import ledger
+from portal.aid.service.valuation import AidValue
 from portal.core import clock
 from portal.core.errors import Mistake, Refused
 from portal.events.service import delegates, events, tickets, waiting_list
@@ -394,7 +395,7 @@ def test_a_place_with_aid_is_offered_while_the_company_changes(
         "by_hand": deed(staff, waiting_list.offer_place, waiting),
         "job": deed(staff, job, ticket.event),
     }[name]
-    overlap(offer, change, after=(ledger.AidValue, "of"))
+    overlap(offer, change, after=(AidValue, "of"))
     assert waiting.state == "offered"
     assert session.scalar(select(func.sum(AidHold.cents))) == 30_00
 

@@ -84,16 +84,13 @@ def all_schemes(*which: ColumnElement[bool]) -> Sequence[AidScheme]:
     return db.session.scalars(select(AidScheme).where(*which).order_by(*order)).all()
 
 
-def room(organisation_id: UUID, scheme: AidScheme, *, on: date, but: Row | None = None) -> AidRoom:
-    """Return what counts for an organisation under a ceiling; `but` is whose own hold does not."""
-    [result] = rooms(organisation_id, [scheme], on=on, but=but)
-    return result
-
-
 def rooms(
     organisation_id: UUID, schemes: Sequence[AidScheme], *, on: date, but: Row | None = None
 ) -> Sequence[AidRoom]:
-    """Return what counts for an organisation under some ceilings, from a day on: two statements."""
+    """Return what counts for an organisation under some ceilings, from a day on: two statements.
+
+    `but` is the row whose own hold does not count.
+    """
     return rooms_of_each([organisation_id], schemes, on=on, but=but)[organisation_id]
 
 

@@ -4,10 +4,9 @@ Whoever writes in it locks the legal basis first, so that grants on it follow on
 offers cannot both use the last euro of a company, nor of two that are controlled together.
 """
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
-from decimal import ROUND_CEILING, Decimal
 from typing import Any
 from uuid import UUID
 
@@ -18,10 +17,12 @@ from portal.aid.audit_actions import AidAction
 from portal.aid.pasted_lines import PastedGrant
 from portal.aid.queries import ledger as queries
 from portal.aid.queries.ledger import REGISTER
-from portal.aid.rules import AidRoom, working_days_after
+from portal.aid.rules import working_days_after
+from portal.aid.service.ceilings import require_room
+from portal.aid.service.valuation import AidValue
 from portal.aid.wording import Words, in_both, stored_text, text_columns
 from portal.core.errors import Mistake, Refused
-from portal.core.wording import N_, Bilingual, Money, Sentence
+from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
 from portal.models import (
     PORTAL,
@@ -31,7 +32,6 @@ from portal.models import (
     AidKind,
     AidNotice,
     AidScheme,
-    ExchangeRate,
     Organisation,
     Reminder,
     Row,
@@ -39,41 +39,11 @@ from portal.models import (
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
-from portal.platform.exchange_rates import rate_on
 from portal.platform.locks import lock
 from portal.platform.organisations import people_who_bind
 
-EURO = "EUR"
-#: Whose rate it is that was typed with a grant.
-AS_ENTERED = N_("as entered")
 #: So long before its day people are reminded of the public register.
 SOON = timedelta(days=7)
-NO_RATE = N_(
-    "There is no exchange rate for the euro on %(day)s, nor for the seven days before it. The"
-    " programme team enters one under “Aid”."
-)
-UNKNOWN = N_(
-    "Nobody has confirmed yet what %(company)s was given before. The programme team does that on"
-    " its page under “Aid”. Then it can get aid."
-)
-UNKNOWN_TOGETHER = N_(
-    "Nobody has confirmed yet what %(other)s was given before, and it counts together with"
-    " %(company)s. The programme team does that on the page of %(other)s under “Aid”. Then"
-    " %(company)s can get aid."
-)
-TOO_MUCH = N_(
-    "%(company)s has room for %(left)s under “%(scheme)s”, and this is %(sum)s. It fits"
-    " from %(day)s."
-)
-NEVER = N_(
-    "%(company)s has room for %(left)s under “%(scheme)s”, and this is %(sum)s, which is"
-    " more than it can ever get at once."
-)
-WHILE_HELD = N_(
-    "%(company)s has room for %(left)s under “%(scheme)s”, and this is %(sum)s. Other offers hold"
-    " another %(held)s: ask again once they are answered."
-)
-IN_BOTH = N_("%(euro)s (%(priced)s)")
 TOGETHER = N_("Counted together with %(companies)s.")
 OWN = N_("%(company)s is an organisation of yours. Ask a colleague to enter its aid.")
 TOO_EARLY = N_("It was granted on %(day)s. Choose that day or a later one.")
@@ -85,48 +55,6 @@ SAME_BACK = Sentence(
     N_("Just that was taken back today already. If you mean more of it, write what is different.")
 )
 MORE_THAN_GIVEN = Sentence(N_("That is more than was given. Take back at most what is left."))
-
-
-@dataclass(frozen=True, kw_only=True)
-class AidValue:
-    """What something is worth: as it was priced, and in cents of a euro at a rate."""
-
-    amount: int
-    currency: str
-    cents: int
-    rate: ExchangeRate
-
-    @classmethod
-    def of(
-        cls, amount: int, currency: str, *, on: date, typed_rate: Decimal | None = None
-    ) -> "AidValue":
-        """Value an amount in hundredths on a day. Raises Refused without a rate of that week.
-
-        `typed_rate` is a rate entered by hand. Fractions of a cent are rounded up.
-        """
-        if currency == EURO:
-            same = ExchangeRate(currency=EURO, quoted_on=on, millionths=1_000_000, source="")
-            return cls(amount=amount, currency=currency, cents=amount, rate=same)
-        if typed_rate:
-            millionths = int(typed_rate.scaleb(6))
-            euro = ExchangeRate(
-                currency=EURO, quoted_on=on, millionths=millionths, source=AS_ENTERED
-            )
-        else:
-            try:
-                euro = rate_on(EURO, on)
-            except Refused:
-                raise Refused(Sentence(NO_RATE, {"day": on})) from None
-        cents = (Decimal(amount) / euro.rate).to_integral_value(ROUND_CEILING)
-        return cls(amount=amount, currency=currency, cents=int(cents), rate=euro)
-
-    def write(self, cents: int) -> Money | Sentence:
-        """Write cents of a euro, and beside them what they are in the currency of the price."""
-        euro = Money(cents, EURO)
-        if self.currency == EURO:
-            return euro
-        priced = self.amount if cents == self.cents else int(cents * self.rate.rate)
-        return Sentence(IN_BOTH, {"euro": euro, "priced": Money(priced, self.currency)})
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -165,7 +93,7 @@ def hold_aid(
     """
     lock(organisation, shared=True)  # it may have been merged since it was read
     lock_scheme(scheme)
-    require_room(organisation, scheme, value, about=about, needs_history=needs_history, now=now)
+    require_room(organisation, {scheme: value}, about=about, needs_history=needs_history, now=now)
     reservation = AidHold(
         organisation_id=organisation.id, scheme_id=scheme.id, cents=value.cents,
         about_type=about.__tablename__, about_id=about.id,
@@ -202,7 +130,7 @@ def grant(
         return here
     organisation = queries.survivor_of(organisation)
     require_new(organisation, value, words, granted_on=today(now=now))
-    together = require_room(organisation, words.scheme, value, about=about, now=now)
+    together = require_room(organisation, {words.scheme: value}, about=about, now=now)
     if others := queries.names_beside(organisation, together):
         beside = Sentence(TOGETHER, {"companies": ", ".join(others)})
         words = replace(words, reason=in_both(beside))
@@ -405,57 +333,6 @@ def write(
     )  # fmt: skip
     db.session.add(entry)
     return entry
-
-
-def require_room(
-    organisation: Organisation,
-    scheme: AidScheme,
-    value: AidValue,
-    *,
-    about: Row | None = None,
-    needs_history: bool = True,
-    now: datetime,
-) -> Collection[UUID]:
-    """Require that earlier aid is known and that so much more fits today. Raises Refused.
-
-    Return who counts together with the company.
-    """
-    organisation, on = queries.survivor_of(organisation), today(now=now)
-    room = queries.room(organisation.id, scheme, on=on, but=about)
-    together = room.undertaking(on)
-    if needs_history:
-        require_history(organisation, together)
-    if reason := why_too_much(organisation, scheme, value, room=room, on=on):
-        raise Refused(reason)
-    return together
-
-
-def why_too_much(
-    organisation: Organisation, scheme: AidScheme, value: AidValue, *, room: AidRoom, on: date
-) -> Sentence | None:
-    """Say why so much more does not fit on a day, and from which day it does."""
-    left = room.left_on(on)
-    if value.cents <= left:
-        return None
-    values = {
-        "company": organisation.display_name, "scheme": Bilingual.of(scheme, "name"),
-        "left": value.write(max(left, 0)), "sum": value.write(value.cents),
-    }  # fmt: skip
-    if day := room.first_day(value.cents, on):
-        return Sentence(TOO_MUCH, values | {"day": day})
-    if value.cents <= scheme.ceiling:  # only open offers keep it from fitting
-        return Sentence(WHILE_HELD, values | {"held": value.write(room.held_on(on))})
-    return Sentence(NEVER, values)
-
-
-def require_history(organisation: Organisation, together: Collection[UUID]) -> None:
-    """Require that the earlier aid of all that count together is known. Raises Refused."""
-    unknown = queries.without_history(together)
-    if organisation in unknown:
-        raise Refused(Sentence(UNKNOWN, {"company": organisation.display_name}))
-    if unknown:
-        names = {"company": organisation.display_name, "other": unknown[0].display_name}
-        raise Refused(Sentence(UNKNOWN_TOGETHER, names))
 
 
 def record(action: AidAction, entry: AidEntry, *, actor: Actor, now: datetime) -> None:

@@ -4,7 +4,8 @@ from datetime import date, datetime
 
 from portal.aid.queries.ledger import scheme
 from portal.aid.service import ledger, undertakings
-from portal.aid.service.ledger import AidValue, AidWords
+from portal.aid.service.ledger import AidWords
+from portal.aid.service.valuation import AidValue
 from portal.demo.content import Entry, read
 from portal.demo.scenes.cohorts import participation
 from portal.demo.staff import PROGRAMME_LEAD

@@ -7,7 +7,8 @@ from sqlalchemy import select
 
 from portal.aid.queries.ledger import entries_about, taken_back
 from portal.aid.service import ledger
-from portal.aid.service.ledger import AidValue, AidWords
+from portal.aid.service.ledger import AidWords
+from portal.aid.service.valuation import AidValue
 from portal.aid.wording import in_both, stored_text
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db

@@ -7,7 +7,7 @@ from sqlalchemy import select
 
 from portal.aid.queries.ledger import counted_with, without_history
 from portal.aid.rules import working_days_after
-from portal.aid.service.ledger import NO_RATE
+from portal.aid.service.valuation import NO_RATE
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.core.workflow import Step

@@ -1,6 +1,6 @@
 """What came with a place in a cohort, how much of it was used, and what is left."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from math import ceil
@@ -23,7 +23,6 @@ from portal.models import (
     Agreement,
     AidEntry,
     AidHistory,
-    AidKind,
     AnySelect,
     Cohort,
     MentorSession,
@@ -38,7 +37,6 @@ from portal.models import (
 from portal.platform.cluster import today
 from portal.platform.exchange_rates import KRONER
 from portal.programmes.queries.cohorts import participation
-from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.programmes import is_up_to
 from portal.programmes.rules.cohorts import PRESENT
 from portal.programmes.rules.support import SupportKind, SupportLine, draw, support_lines
@@ -169,15 +167,6 @@ def lacks_history(place: Participation) -> Sequence[Organisation]:
     if place.agreement is None or not place.agreement.support:
         return []
     return without_history(counted_with(place.organisation_id, on=today(now=clock.now())))
-
-
-def unknown_before_offer(cohort: Cohort, company_ids: Iterable[UUID]) -> Sequence[Organisation]:
-    """Return whose earlier aid has to be known before these are offered places in a cohort."""
-    ids = list(company_ids)
-    agreement = latest_agreement(cohort.id) if ids else None
-    if agreement is None or not agreement.support:
-        return []
-    return without_history(counted_with(*ids, on=today(now=clock.now())))
 
 
 def unused_aid(participation_id: UUID, *, actor: Actor) -> UnusedAid:

@@ -1,13 +1,15 @@
 """What a place brings is aid: held while it is offered, granted when the agreement is signed."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
 from portal.aid.queries import ledger as aid_queries
-from portal.aid.service import ledger
-from portal.aid.service.ledger import AidValue, AidWords
+from portal.aid.service import ceilings, ledger
+from portal.aid.service.ledger import AidWords
+from portal.aid.service.valuation import AidValue, euro_rate
 from portal.aid.wording import in_both, stored_text
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Bilingual, Sentence
@@ -53,10 +55,31 @@ TOO_MUCH = Sentence(N_("That is more than the company was given."))
 NOTHING_TO_SIGN = Sentence(N_("There is nothing to sign, or it is signed already."))
 
 
-def values(agreement: Agreement, *, now: datetime) -> Iterator[tuple[AidScheme, AidValue]]:
-    """Yield what a place is worth today on each legal basis. Raises Refused without a rate."""
-    for key, kroner in value_by_scheme(support_lines(agreement.support)).items():
-        yield aid_queries.scheme(key), AidValue.of(kroner, KRONER, on=today(now=now))
+@dataclass(frozen=True, kw_only=True)
+class UnfitOffers:
+    """Why companies cannot be offered the aid of a place today, and the ids of those that wait."""
+
+    no_rate: Sentence | None = None
+    unknown: Sequence[Organisation] = ()
+    without_room: Sequence[tuple[Organisation, Sentence]] = ()
+    waiting: Collection[UUID] = ()
+
+
+def worth_by_scheme(agreement: Agreement) -> Mapping[AidScheme, int]:
+    """Return what a place is worth on each legal basis, in øre."""
+    worth = value_by_scheme(support_lines(agreement.support))
+    if not worth:
+        return {}
+    schemes = {scheme.key: scheme for scheme in aid_queries.schemes(including=worth)}
+    return {schemes[key]: amount for key, amount in worth.items()}
+
+
+def valued(worth: Mapping[AidScheme, int], *, now: datetime) -> Mapping[AidScheme, AidValue]:
+    """Value sums in øre at today's rate. Raises Refused without one."""
+    if not worth:
+        return {}
+    euro = euro_rate(today(now=now))
+    return {scheme: AidValue.at_rate(amount, KRONER, euro) for scheme, amount in worth.items()}
 
 
 def hold_package(offer: Offer, *, now: datetime) -> None:
@@ -79,14 +102,14 @@ def hold_room(
     agreement: Agreement, company: Organisation, *, about: Row, known: bool = True, now: datetime
 ) -> None:
     """Hold room for the aid of a place. Raises Refused where it does not fit."""
-    for scheme, value in values(agreement, now=now):
+    for scheme, value in valued(worth_by_scheme(agreement), now=now).items():
         ledger.hold_aid(company, scheme, value, about=about, needs_history=known, now=now)
 
 
 def lock_room(agreement: Agreement) -> None:
     """Lock the aid schemes of an agreement until the transaction ends."""
-    for key in value_by_scheme(support_lines(agreement.support)):
-        ledger.lock_scheme(aid_queries.scheme(key))
+    for scheme in worth_by_scheme(agreement):
+        ledger.lock_scheme(scheme)
 
 
 def why_unfit(
@@ -94,8 +117,8 @@ def why_unfit(
 ) -> Sentence | None:
     """Say why the aid of a place cannot be given today: the rate may have changed since."""
     try:
-        for scheme, value in values(agreement, now=now):
-            ledger.require_room(company, scheme, value, about=about, now=now)
+        if values := valued(worth_by_scheme(agreement), now=now):
+            ceilings.require_room(company, values, about=about, now=now)
     except Refused as refusal:
         return refusal.reason
     return None
@@ -118,36 +141,30 @@ def why_not_signed(place: Participation, *, now: datetime) -> Sentence | None:
     return why_unfit(place.agreement, place.organisation, about=place, now=now)
 
 
-def without_room(
+def unfit_offers(
     cohort: Cohort, companies: Sequence[Organisation], *, now: datetime
-) -> Sequence[tuple[Organisation, Sentence]]:
-    """Return which companies have too little room for what a place in a cohort brings, and why."""
+) -> UnfitOffers:
+    """Return which companies are offered no place today for the sake of its aid, and why."""
     agreement, on = latest_agreement(cohort.id) if companies else None, today(now=now)
-    if agreement is None or not agreement.support:
-        return []
-    unfit = []
-    with suppress(Refused):  # without a rate of exchange, which is told elsewhere
-        for scheme, value in values(agreement, now=now):
-            rooms = aid_queries.rooms_of_each([each.id for each in companies], [scheme], on=on)
-            for company in companies:
-                [room] = rooms[company.id]
-                if reason := ledger.why_too_much(company, scheme, value, room=room, on=on):
-                    unfit.append((company, reason))
-    return unfit
-
-
-def count_waiting(
-    companies: Sequence[Organisation],
-    unfit: Sequence[tuple[Organisation, Sentence]],
-    unknown: Sequence[Organisation],
-    *,
-    now: datetime,
-) -> int:
-    """Count the companies that are offered nothing today: too little room, or unknown aid."""
-    waiting = {company.id for company, _reason in unfit}
-    if unknown:  # whoever counts together with one of them waits, too
-        waiting.update(aid_queries.counted_with(*(each.id for each in unknown), on=today(now=now)))
-    return sum(each.id in waiting for each in companies)
+    worth = worth_by_scheme(agreement) if agreement else {}
+    if not worth:
+        return UnfitOffers()
+    rooms = aid_queries.rooms_of_each([each.id for each in companies], list(worth), on=on)
+    together = {id: set(own[0].undertaking(on)) for id, own in rooms.items()}
+    unknown = aid_queries.without_history(set().union(*together.values()))
+    try:
+        values = valued(worth, now=now)
+    except Refused as refusal:
+        return UnfitOffers(no_rate=refusal.reason, unknown=unknown, waiting=set(rooms))
+    without_room = [
+        (company, reason)
+        for company in companies
+        for reason in ceilings.excesses(company, values, rooms[company.id], on=on)
+    ]
+    unknown_ids = {each.id for each in unknown}
+    waiting = {id for id, group in together.items() if group & unknown_ids}
+    waiting.update(company.id for company, _reason in without_room)
+    return UnfitOffers(unknown=unknown, without_room=without_room, waiting=waiting)
 
 
 def postpone(offer: Offer, reason: Sentence, *, actor: Actor, now: datetime) -> None:
@@ -184,7 +201,7 @@ def grant(
 ) -> None:
     """Grant what a signed agreement brings."""
     purpose = Bilingual.of(participation.cohort, "name")
-    for scheme, value in values(agreement, now=now):
+    for scheme, value in valued(worth_by_scheme(agreement), now=now).items():
         words = AidWords(scheme=scheme, purpose=purpose)
         organisation = participation.organisation
         ledger.grant(organisation, value, words, about=participation, actor=actor, now=now)

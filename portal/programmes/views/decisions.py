@@ -25,11 +25,10 @@ from portal.programmes.queries.applications import (
 )
 from portal.programmes.queries.decisions import ApprovedDecisions
 from portal.programmes.queries.offers import waiting_position
-from portal.programmes.queries.support import unknown_before_offer
 from portal.programmes.rules import decisions as rules
 from portal.programmes.rules.answers import not_answerable
 from portal.programmes.service import decisions as service
-from portal.programmes.service.support import count_waiting, why_not_today, without_room
+from portal.programmes.service.support import unfit_offers, why_not_today
 from portal.programmes.views.applications import answers_context
 from portal.programmes.views.blueprint import bp
 from portal.programmes.views.call_applications import filter_of_list
@@ -206,11 +205,9 @@ def publish_decisions(approved: ApprovedDecisions, form: PublishAllForm) -> Resp
     form.seen.data = approved.fingerprint
     cohort, now = approved.call.cohort, request_time()
     closed = rules.too_few_places(approved.offers, cohort.capacity - cohort.held)
-    companies = approved.offered_to
-    unknown = unknown_before_offer(cohort, [each.id for each in companies])
-    unfit = without_room(cohort, companies, now=now)
-    ready = len(approved.decisions) - count_waiting(companies, unfit, unknown, now=now)
+    unfit = unfit_offers(cohort, approved.offered_to, now=now)
+    ready = len(approved.decisions) - sum(each.id in unfit.waiting for each in approved.offered_to)
     return form.page(
         "programmes/decisions/publish.html", approved=approved, closed=closed,
-        unknown=unknown, without_room=unfit, ready=ready,
+        unfit_offers=unfit, ready=ready,
     )  # fmt: skip

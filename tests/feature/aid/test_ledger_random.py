@@ -10,7 +10,8 @@ from hypothesis import strategies as st
 
 from portal.aid.queries import ledger as queries
 from portal.aid.service import ledger, undertakings
-from portal.aid.service.ledger import AidValue, AidWords
+from portal.aid.service.ledger import AidWords
+from portal.aid.service.valuation import AidValue
 from portal.core.errors import Refused
 from portal.extensions import db
 from portal.models import Actor, AidScheme, Organisation, Participation, StaffRole
@@ -79,7 +80,7 @@ class Office:
         day = self.now.date()
         getattr(self, step.deed)(step, day)
         for number, company in enumerate(self.companies):
-            room = queries.room(company.id, self.scheme, on=day)
+            [room] = queries.rooms(company.id, [self.scheme], on=day)
             assert room.left_on(day) == self.paper.room(number, day)
 
     def wanted(self, step, day):
