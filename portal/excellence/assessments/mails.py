@@ -11,6 +11,7 @@ WHY_OFFICE = Sentence(N_("You get this because you look after membership."))
 WHY_EXPERT = Sentence(N_("You get this because you assess the cluster."))
 EVIDENCE = "/label/assessments/evidence"
 READ = Sentence(N_("Read the evidence"))
+LATER = N_("We write to you again when the evidence is ready, some weeks before your visit.")
 
 
 def task_given(task: AssessmentTask) -> Letter:
@@ -67,7 +68,6 @@ def invitation(expert: AssessmentExpert, link: str) -> Letter:
     values = {"name": expert.person.name, "cluster": served.name if served else ""}
     ready = expert.assessment.frozen_at is not None
     when = N_("The evidence is ready. You can read it until your visit is over.")
-    later = N_("We write to you again when the evidence is ready, some weeks before your visit.")
     return Letter(
         **mail.to(expert.person),
         subject=Sentence(N_("Your account for the assessment of %(cluster)s"), values),
@@ -75,7 +75,7 @@ def invitation(expert: AssessmentExpert, link: str) -> Letter:
             Sentence(N_("Hello %(name)s,"), values),
             Sentence(N_("thank you for assessing %(cluster)s. This account opens the evidence for"
                         " that, and nothing else."), values),
-            Sentence(when if ready else later),
+            Sentence(when if ready else LATER),
         ),
         button=(READ if ready else Sentence(N_("Open your account")), link),
         secret=link != mail.link(EVIDENCE),
@@ -96,6 +96,23 @@ def evidence_ready(expert: AssessmentExpert, link: str) -> Letter:
         ),
         button=(READ, link),
         secret=link != mail.link(EVIDENCE),
+        why=WHY_EXPERT,
+    )  # fmt: skip
+
+
+def evidence_reopened(expert: AssessmentExpert) -> Letter:
+    """Tell an expert that what they could read is outdated, and that there will be more."""
+    values = {"name": expert.person.name}
+    return Letter(
+        **mail.to(expert.person),
+        subject=Sentence(N_("The evidence is being brought up to date")),
+        paragraphs=(
+            Sentence(N_("Hello %(name)s,"), values),
+            Sentence(N_("we are bringing the evidence up to date for your visit. Meanwhile you"
+                        " cannot read it, and a file that you fetched is out of date. Your scores"
+                        " and questions stay.")),
+            Sentence(LATER),
+        ),
         why=WHY_EXPERT,
     )  # fmt: skip
 

@@ -54,7 +54,8 @@ class ProgrammeForm(Form):
         _("For how many months we keep applications without a place"),
         description=_(
             "Then answers, files, messages and reviews are deleted; the numbers stay. Applicants"
-            " read the day. 12 if you leave it empty."
+            " read the day. A change also holds for applications that have ended: with fewer"
+            " months, some may be deleted within a day. 12 if you leave it empty."
         ),
         default=RETENTION_MONTHS,
         validators=[

@@ -292,8 +292,11 @@ def test_it_is_not_frozen_at_another_time(browser, session, ready, starts, why):
 
 
 def test_evidence_is_frozen_anew_when_the_visit_is_postponed(
-    app, browser, session, ready, office, indicators
+    app, browser, session, make, ready, office, indicators
 ):
+    expert = make.AssessmentExpert(assessment=ready)
+    make.AssessmentExpert(assessment=ready, ended_at=days(-1))
+    session.commit()
     filed(app, office, indicators[2].code)
     browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
     work_off(app)
@@ -308,6 +311,8 @@ def test_evidence_is_frozen_anew_when_the_visit_is_postponed(
         packs.hand_over(old, b"made by a slow worker")
     session.expire_all()
     assert (ready.state, ready.pack_id) == (AssessmentState.PREPARING, None)
+    told = select(OutgoingMail.recipient).where(OutgoingMail.subject.contains("up to date"))
+    assert session.scalars(told).all() == [expert.person.email]
     note = {"own_note": "All have signed again."}
     browser.fill("assessments.question", note, id=ready.id, position=1)
     ready.visit_starts_at, ready.visit_ends_at = days(17), days(19)
