@@ -90,6 +90,10 @@ def make_other_places(place: Any, organisation: Any) -> dict[str, Any]:
         cohort=factories.Cohort(), organisation=organisation, left_on=days(-3).date(),
         state=ParticipationState.LEFT_EARLY,
     )  # fmt: skip
+    factories.AidEntry(
+        organisation=organisation, kind=AidKind.EARLIER, about_type="participation",
+        about_id=left.id,
+    )  # fmt: skip
     put(
         AuditEvent(
             at=days(-3), action="participation.left", actor_name="Boss", before="active",

@@ -288,3 +288,15 @@ def test_unused_aid_that_was_entered_later_is_taken_back_too(browser, session, e
 def test_no_desk_asks_about_a_place_that_was_no_aid(browser, entered_later):
     entered_later(0)
     assert "not use of its aid" not in browser.get("site.desk").text
+
+
+def test_a_place_whose_worth_nobody_entered_is_not_said_to_be_worth_nothing(
+    browser, session, make, company
+):
+    place = make.Participation(organisation=company)
+    leave_after_a_quarter(session, place)
+    browser.sign_in(make.staff("programmes"))
+    page = browser.get("programmes.settle_aid", id=place.id)
+    assert not page.select("main form")
+    earlier = browser.open("GET", page.select_one(".empty a")["href"])
+    assert earlier.select_one("#place [selected]")["value"] == str(place.id)
