@@ -11,6 +11,7 @@ from portal.core.wording import Bilingual, Sentence
 from portal.extensions import db
 from portal.models import (
     Actor,
+    Figure,
     FigureMoment,
     FigureRequest,
     FigureRequestState,
@@ -109,7 +110,9 @@ def start_items(participation: Participation) -> Sequence[StartItem]:
 def asks_for_figures() -> ColumnElement[bool]:
     """Return whether the programme of a requirement asks for figures at the start."""
     return exists().where(
-        PlannedFigure.programme_id == StartRequirement.programme_id, PlannedFigure.at_start
+        PlannedFigure.programme_id == StartRequirement.programme_id,
+        PlannedFigure.at_start,
+        ~PlannedFigure.figure.has(Figure.archived_at.is_not(None)),
     )
 
 

@@ -152,6 +152,15 @@ def test_nobody_owes_figures_that_the_programme_does_not_ask_for(
     assert list(lines(page).values()) == ["Missing"]
 
 
+def test_nobody_owes_a_figure_that_is_asked_no_more(browser, make, team, cohort, place):
+    browser.sign_in(team)
+    browser.send("programmes.start_requirements", {"rule": "figures"}, id=cohort.programme_id)
+    planned = make.PlannedFigure(programme=cohort.programme, at_start=True)
+    browser.send("programmes.move_figure", id=planned.figure.id, move="archive")
+    browser.send("programmes.move_participation", id=place.id, move="begin")
+    assert place.state is ParticipationState.ACTIVE
+
+
 @pytest.mark.parametrize(
     ("change", "stands"),
     [({"title_en": "The key"}, "Waived"), ({"rule": "milestone"}, "Missing")],
