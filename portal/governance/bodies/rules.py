@@ -6,7 +6,7 @@ from datetime import date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from portal.core.dates import months_after
-from portal.core.wording import N_, Sentence
+from portal.core.wording import N_, Bilingual, Sentence
 from portal.models import Body, BodyKind, BodySeat, SeatRole
 
 DAY = timedelta(days=1)
@@ -19,6 +19,7 @@ BACKWARDS = Sentence(N_("The last day must come after the first."))
 SITS_ALREADY = N_("%(name)s has a seat here in that time already.")
 ONE_AT_A_TIME = N_("%(name)s is %(role)s in that time. End that seat first, or hand it on.")
 FULL = N_("Every seat with a vote is taken (%(size)s). Make the body larger, or end one first.")
+WAS_DISSOLVED = N_("“%(body)s” was dissolved.")
 COMPUTED = Sentence(
     N_("Whoever represents a member sits in the assembly. Here you choose who leads it.")
 )
@@ -105,3 +106,10 @@ def is_held(seat: BodySeat, *, at: datetime) -> bool:
 def takes_room(seat: BodySeat) -> bool:
     """Tell whether a seat counts towards the size of its body: it votes and is no deputy's."""
     return seat.votes and seat.deputy_of_id is None
+
+
+def why_gone(body: Body | None) -> Sentence | None:
+    """Say that a body is dissolved, if it is: it meets and votes no more, and nobody is elected."""
+    if body is None or body.dissolved_on is None:
+        return None
+    return Sentence(WAS_DISSOLVED, {"body": Bilingual.of(body, "name")})

@@ -71,7 +71,7 @@ def is_incomplete(consultation: Consultation, *, now: datetime) -> Sentence | No
     """Say why a consultation cannot be published."""
     if not consultation.questions:
         return NO_QUESTION
-    if not consultation.asks_members and not consultation.bodies:
+    if not consultation.asks_members and all(body.dissolved_on for body in consultation.bodies):
         return NOBODY_ASKED
     return DAYS_OVER if consultation.closes_on < local_day(now=now) else None
 

@@ -9,6 +9,7 @@ from sqlalchemy import delete, select
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
+from portal.governance.bodies.rules import why_gone
 from portal.governance.meetings import policy, rules
 from portal.governance.meetings.audit_actions import MeetingAction
 from portal.governance.meetings.queries import meetings as queries
@@ -65,6 +66,8 @@ def plan(body: Body, facts: MeetingFacts, *, key: UUID, actor: Actor, now: datet
     lock(body)
     if here := db.session.get(BodyMeeting, key):
         return here
+    if reason := why_gone(body):
+        raise Refused(reason)
     check_time(facts, is_past=False, now=now)
     meeting = BodyMeeting(id=key, body=body, created_at=now, changed_at=now, **asdict(facts))
     db.session.add(meeting)
@@ -202,6 +205,8 @@ def call(meeting: BodyMeeting, *, reason: str, actor: Actor, now: datetime) -> N
     Later than the body asks for it needs a reason, which everybody reads.
     """
     lock(meeting)
+    if gone := why_gone(meeting.body):
+        raise Refused(gone)
     short_notice = check_notice(meeting, meeting.starts_at, reason, now=now)
     with db.session.no_autoflush:  # a meeting that is called has its moment
         MEETING.make("call", meeting, actor=actor, now=now)

@@ -157,10 +157,12 @@ class ActionForm(AimForm):
     target = Hundredths(_("Target"), render_kw={"inputmode": "decimal"})
     strategy: Strategy
 
-    def offer(self) -> Self:
-        """Offer people and bodies; who answered for it before stays as a choice."""
+    def offer(self, present: Body | None = None) -> Self:
+        """Offer people and bodies; the `present` body stays as a choice, though it is dissolved."""
         people = {row.id: row.name for row in people_in_charge(now=request_time())}
-        bodies = queries.bodies(actor=current_actor())
+        bodies = [*queries.bodies(actor=current_actor())]
+        if present and present not in bodies:
+            bodies.append(present)
         self.owner_id.choices = [SelectChoice(id, name) for id, name in people.items()]
         self.body_id.choices = [SelectChoice("", _("None"))] + [
             SelectChoice(body.id, localized_text(body, "name")) for body in bodies
@@ -233,7 +235,7 @@ class EditActionForm(Edited, ActionForm):
     @classmethod
     def about(cls, *subjects: StrategyAction) -> Self:
         """Offer whoever answers for it, though they may sit nowhere any more."""
-        form: Self = with_owner(super().about(*subjects).offer(), subjects[0])
+        form: Self = with_owner(super().about(*subjects).offer(subjects[0].body), subjects[0])
         form.strategy = subjects[0].aim.strategy
         return form
 

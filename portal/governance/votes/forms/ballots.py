@@ -12,7 +12,7 @@ from wtforms.validators import DataRequired, InputRequired, Length, NumberRange,
 from portal.governance.meetings.forms.replacement import ReplacementMixin
 from portal.governance.votes.queries import ballots as queries
 from portal.governance.votes.service.ballots import BallotTerms
-from portal.models import Ballot, BallotKind, BallotMajority, Resolution
+from portal.models import Ballot, BallotKind, BallotMajority, Body, Resolution
 from portal.platform.language import says
 from portal.web.forms.fields import (
     DayField,
@@ -94,12 +94,16 @@ class BallotFields(ReplacementMixin, Form):
         description=_("Nobody votes here. The counts are entered with the protocol."),
     )
 
-    def fit(self, kind: BallotKind, *, replaces: Resolution | None = None) -> Self:
-        """Ask what belongs to an election, or to a resolution."""
+    def fit(
+        self, kind: BallotKind, *, replaces: Resolution | None = None, body: Body | None = None
+    ) -> Self:
+        """Ask what belongs to an election, or to a resolution; what it names stays as a choice."""
         if kind is BallotKind.ELECTION:
             del self.majority, self.replaces_id
             self.text_en.description = ""
-            bodies = queries.elected_bodies()
+            bodies = [*queries.elected_bodies()]
+            if body and body not in bodies:
+                bodies.append(body)
             self.seats_body_id.choices = [
                 SelectChoice(each.id, says(each, "name")) for each in bodies
             ]
@@ -147,7 +151,8 @@ class EditBallotForm(Edited, BallotFields):
     @classmethod
     def about(cls, ballot: Ballot) -> Any:
         """Ask what fits the kind of vote."""
-        return super().about(ballot).fit(ballot.kind, replaces=ballot.replaces)
+        form = super().about(ballot)
+        return form.fit(ballot.kind, replaces=ballot.replaces, body=ballot.seats_body)
 
 
 class CancelForm(BlankForm):
