@@ -73,13 +73,14 @@ class ItemForm(Form):
     )
     is_open = BooleanField(_("It can be asked for now"), default=True)
 
-    def offer_choices(self, basis: AidScheme | None = None) -> None:
-        """Offer the kinds of membership, benefits, and legal bases, also the one that it has."""
+    def offer_choices(self, basis: AidScheme | None = None, benefit_key: str = "") -> None:
+        """Offer the kinds of membership, benefits, and legal bases, also those that it has."""
         none = SelectChoice("", _("None"))
         self.tier_ids.choices = [SelectChoice(t.id, says(t, "name")) for t in queries.tiers()]
         bases = schemes(including=[basis.key] if basis else [])
         self.scheme.choices = [none, *(SelectChoice(str(s.id), says(s, "name")) for s in bases)]
-        benefits = [SelectChoice(each.key, says(each, "label")) for each in queries.benefits()]
+        offered = queries.benefits(including=benefit_key)
+        benefits = [SelectChoice(each.key, says(each, "label")) for each in offered]
         self.benefit_key.choices = [none, *benefits]
 
     def validate_tier_ids(self, field: Field) -> None:
@@ -137,7 +138,7 @@ class EditItemForm(Edited, ItemForm):
     def about(cls, item: CatalogueItem) -> Self:
         """Begin with the terms that there are."""
         form: Self = super().about(item)
-        form.offer_choices(item.scheme)
+        form.offer_choices(item.scheme, item.benefit_key)
         if not form.is_submitted():
             form.tier_ids.data = [tier.id for tier in item.tiers]
             form.scheme.data = str(item.scheme_id or "")

@@ -131,7 +131,9 @@ def tiers() -> Sequence[MembershipTier]:
     return db.session.scalars(select(MembershipTier).order_by(MembershipTier.rank)).all()
 
 
-def benefits() -> Sequence[Benefit]:
-    """Return the benefits of memberships, each once."""
-    rows = db.session.scalars(select(Benefit).where(Benefit.withdrawn_on.is_(None)).limit(500))
+def benefits(*, including: str = "") -> Sequence[Benefit]:
+    """Return the benefits that are promised, and the one with the key `including`, each once."""
+    is_promised = Benefit.withdrawn_on.is_(None)
+    query = select(Benefit).where(is_promised | (Benefit.key == including))
+    rows = db.session.scalars(query.order_by(is_promised).limit(500))  # the last of a key stays
     return sorted({row.key: row for row in rows}.values(), key=lambda row: row.key)

@@ -62,3 +62,13 @@ def test_what_became_aid_after_they_asked_is_declared_and_taken(
     browser.fill("initiatives.help_request", {"declares": "y"}, id=asked.id)
     assert (asked.state, asked.declared) == (HelpState.AGREED, True)
     assert session.scalars(select(AidEntry.cents)).all() == [1000_00]
+
+
+def test_an_offer_keeps_a_benefit_that_is_not_promised_any_more(browser, make, item, expert):
+    for key in ("room", "story"):
+        make.Benefit(tier=make.MembershipTier(), key=key, withdrawn_on=NOW.date())
+    item.benefit_key = "room"
+    browser.sign_in(expert.person)
+    assert not browser.get("initiatives.edit_item", id=item.id).select("option[value=story]")
+    browser.fill("initiatives.edit_item", {"yearly": "30"}, id=item.id)
+    assert (item.benefit_key, item.yearly) == ("room", 30)
