@@ -50,3 +50,20 @@ def test_no_page_tells_before_where_it_went(browser, make, state, is_read):
         assert ("Meet more often." in page, "Too dear." in page) == (reads, reads)
         page = browser.get("governance.consultation", id=consultation.id).text
         assert ("What it led to" in page) is reads
+
+
+@pytest.mark.parametrize("kind", ["aim", "action"])
+def test_a_corrected_reason_leaves_a_thought_in_the_version_that_it_went_into(browser, make, kind):
+    consultation = make.Consultation(opens_on=days(-9).date(), closes_on=days(-2).date())
+    action = make.StrategyAction()
+    part = action.aim if kind == "aim" else action
+    thought = make.ConsultationAnswer(
+        response=make.ConsultationResponse(consultation=consultation, sent_at=days(-3)),
+        question=make.ConsultationQuestion(consultation=consultation),
+        outcome=ThoughtOutcome.PARTLY, reason_en="Too dear.", **{kind: part},
+    )  # fmt: skip
+    make.StrategyAim(strategy__state="draft", strategy__resolution=None)
+    browser.sign_in(make.staff("membership"))
+    where = {"id": consultation.id, "only": thought.id}
+    browser.fill("governance.answer_thoughts", {"reason": "It costs too much."}, **where)
+    assert (thought.reason_en, getattr(thought, kind)) == ("It costs too much.", part)

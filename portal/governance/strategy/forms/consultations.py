@@ -12,6 +12,7 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, Length, NumberRange, ValidationError
 from wtforms.widgets import CheckboxInput, ListWidget
 
+from portal.core.errors import present
 from portal.core.wording import Bilingual
 from portal.governance.strategy.forms.texts import LINE, TextsForm, as_id
 from portal.governance.strategy.queries import consultations as queries
@@ -72,14 +73,14 @@ class ConsultationForm(TextsForm):
             SelectChoice(GovernanceAudience.EVERYBODY, _("Everybody")),
             SelectChoice(GovernanceAudience.BODY, _("Those who are asked")),
         ]
-        present = subjects[0].bodies if subjects else []
-        bodies = [*strategy_queries.bodies(actor=current_actor()), *present]
+        asked = subjects[0].bodies if subjects else []
+        bodies = [*strategy_queries.bodies(actor=current_actor()), *asked]
         form.offered = {body.id: body for body in bodies}
         form.bodies.choices = [
             SelectChoice(id, localized_text(body, "name")) for id, body in form.offered.items()
         ]
         if not form.is_submitted():
-            form.bodies.data = [body.id for body in present]
+            form.bodies.data = [body.id for body in asked]
         return form
 
     def validate_closes_on(self, field: DayField) -> None:
@@ -256,18 +257,27 @@ class VerdictForm(ReasonInBothLanguages):
         form.thoughts.choices = [SelectChoice(each.id, name_thought(each)) for each in thoughts]
         form.outcome.choices = choices(ThoughtOutcome)
         form.into.choices = [SelectChoice("", _("Nowhere")), *parts()]
-        if only and thoughts and not form.is_submitted():
-            form.fill_in(thoughts[0])
+        if only and thoughts:
+            form.offer_present(thoughts[0])
+            if not form.is_submitted():
+                form.fill_in(thoughts[0])
         return form
+
+    def offer_present(self, thought: ConsultationAnswer) -> None:
+        """Keep where a thought went as a choice, though a newer version was begun since."""
+        key = into_key(thought)
+        if key in {choice.value for choice in self.into.choices}:
+            return
+        aim = present(thought.action.aim if thought.action else thought.aim)
+        version = gettext("Version %(number)s", number=aim.strategy.number)
+        title = localized_text(thought.action or aim, "title")
+        self.into.choices.append(SelectChoice(key, f"{version}: {title}"))
 
     def fill_in(self, thought: ConsultationAnswer) -> None:
         """Begin with what was said of a thought before."""
         self.thoughts.data = [thought.id]
         self.outcome.data = thought.outcome
-        if thought.aim_id:
-            self.into.data = f"{AIM}:{thought.aim_id}"
-        elif thought.action_id:
-            self.into.data = f"{ACTION}:{thought.action_id}"
+        self.into.data = into_key(thought)
         self.reason.data, self.reason_again.data = in_order(Bilingual.of(thought, "reason"))
 
     def validate_into(self, field: SelectField) -> None:
@@ -293,6 +303,13 @@ class VerdictForm(ReasonInBothLanguages):
 def name_thought(thought: ConsultationAnswer) -> str:
     """Return a thought behind its question, without which it may say nothing."""
     return f"{localized_text(thought.question, 'label')} – {thought.text}"
+
+
+def into_key(thought: ConsultationAnswer) -> str:
+    """Return the choice that stands for where a thought went."""
+    if thought.aim_id:
+        return f"{AIM}:{thought.aim_id}"
+    return f"{ACTION}:{thought.action_id}" if thought.action_id else ""
 
 
 def parts() -> list[SelectChoice]:
