@@ -1,9 +1,10 @@
 """Pages on paper, and pages enlarged."""
 
 import pytest
+from sqlalchemy import select
 
 from portal.core.wording import Sentence
-from portal.models import ApplicationState
+from portal.models import ApplicationState, Cluster
 from portal.platform import mail
 
 EMAIL = "frode@sval.example"
@@ -124,3 +125,32 @@ def test_a_letter_with_a_long_link_fits_a_phone(app, chrome):
         assert page.evaluate("document.documentElement.scrollWidth") == 360
         words = page.locator(".address").evaluate("each => getComputedStyle(each).wordBreak")
         assert words != "break-all", "words that fit a line stay whole"
+
+
+def test_names_that_are_one_long_word_fit_a_phone(db_session, make, credentials, visitor):
+    word = "Havbruksteknologiutviklingsselskapssamarbeidet"
+    db_session.scalars(select(Cluster)).one().name = word
+    organisation = make.Organisation(display_name=word)
+    make.Membership(organisation=organisation)
+    person = make.colleague(organisation, name=word, email=EMAIL, **credentials)
+    initiative = make.InitiativePerson(person=person, listed=True).initiative
+    asked = make.ConsultationResponse(organisation=organisation).consultation
+    call = make.Call()
+    for section in make.questions(call).sections:
+        section.title_en = section.title_nb = word
+    application = make.Application(call=call, organisation=organisation, sent=True)
+    make.ApplicationRevision(
+        application_id=application.id, form_version_id=section.form_version_id, answers={},
+        submitted_by_id=person.id,
+    )  # fmt: skip
+    db_session.commit()
+    visitor.page.set_viewport_size({"width": 360, "height": 800})
+    visitor.sign_in(EMAIL)
+    for path in (
+        "/desk", "/events/registrations?whose=own", f"/consultations/{asked.id}",
+        f"/initiatives/{initiative.slug}", f"/programmes/applications/{application.id}",
+    ):  # fmt: skip
+        visitor.go(path)
+        assert visitor.page.locator("main").get_by_text(word).count(), path
+    visitor.menu()
+    visitor.check_page()
