@@ -23,6 +23,7 @@ from wtforms.validators import (
 )
 
 from portal.aid.pasted_lines import (
+    LARGEST_SUM,
     MOST,
     TOO_MANY,
     PastedGrant,
@@ -63,7 +64,7 @@ REASON = [
 class Sum(KronerField):
     """An amount of aid or of a budget, in kroner."""
 
-    most = 10_000_000_000
+    most = LARGEST_SUM
 
 
 class SumOfEither(Sum):

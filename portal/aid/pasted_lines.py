@@ -10,6 +10,7 @@ from portal.core.amounts import named_currencies, without_euro
 from portal.core.dates import ASK, MONTH_FIRST, find_day_order, is_meant, read_day
 from portal.core.wording import N_, Sentence
 from portal.models import Organisation
+from portal.platform import language
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
 from portal.platform.money import parse_amount
@@ -19,6 +20,8 @@ from portal.platform.spreadsheets import heading_key, is_total
 #: Company, day, sum, currency, who gave it, what for.
 COLUMNS, DAY, SUM = 6, 1, 2
 MOST = 1_000
+#: The largest sum that is entered or taken back at once, in hundredths.
+LARGEST_SUM = 10_000_000_000
 CURRENCIES = {"": "NOK", "NOK": "NOK", "KR": "NOK", "KRONER": "NOK", "EUR": "EUR", "EURO": "EUR",
               "€": "EUR"}  # fmt: skip
 #: What people call each column. Where a list names them, they may stand in another order.
@@ -58,6 +61,7 @@ WRONG = {
     "two_days": N_("Line %(line)s: “%(typed)s” may be %(one)s or %(other)s."),
     "to_come": N_("Line %(line)s: “%(typed)s” has not come yet."),
     "sum": N_("Line %(line)s: “%(typed)s” is no sum above zero."),
+    "too_much": N_("Line %(line)s: “%(typed)s” is more than %(most)s."),
     "currency": N_("Line %(line)s: “%(typed)s” is neither kroner nor euro."),
     "two_currencies": N_("Line %(line)s: “%(typed)s” has two currencies. Which is it?"),
     "rate": N_("Line %(line)s: the portal knows no exchange rate for %(typed)s. Write this sum in"
@@ -228,6 +232,8 @@ def read_money(line: int, text: str, currency: str) -> tuple[int, str]:
     amount = parse_amount(without_euro(text))
     if not amount or amount < 0:
         raise WrongLine(line, "sum", text)
+    if amount > LARGEST_SUM:
+        raise WrongLine(line, "too_much", text, most=language.number(LARGEST_SUM // 100))
     column_currency = CURRENCIES.get(currency.upper().rstrip("."))
     if column_currency is None:
         raise WrongLine(line, "currency", currency)
