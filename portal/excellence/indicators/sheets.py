@@ -35,6 +35,8 @@ HEADINGS = {
 COLUMN_OF = {name: column for column, names in HEADINGS.items() for name in names.split()}
 #: More indicators than any label has.
 MOST = 200
+#: No minimum is as large, in hundredths: such a number is a sum of money, or a slip.
+TOO_LARGE = 100_000_000
 CODE = re.compile(r"[0-9]{1,2}(?:[.,][0-9]{1,2})*\.?")
 CODE_AND_NAME = re.compile(r"([0-9]{1,2}(?:\.[0-9]{1,2})+)[.:)]?\s+(\S.*)")
 #: What a spreadsheet makes of 4.2: as a file has it, and as it is shown and copied.
@@ -249,6 +251,8 @@ def read_minimum(text: str) -> tuple[IndicatorUnit | None, int | None, str]:
     if len(numbers) != 1 or AT_MOST.search(text) or numbers[0][1].casefold() in NO_UNIT:
         return None, None, text
     value, word = Decimal(numbers[0][0].replace(",", ".")) * 100, numbers[0][1].casefold()
+    if value >= TOO_LARGE:
+        return None, None, text
     if word in MONTHS_IN_WORDS:
         value, word = value / 12, "years"
     unit = UNITS.get(word, IndicatorUnit.NUMBER) if word else None

@@ -98,6 +98,14 @@ def test_a_minimum_that_cannot_be_read_is_remembered_until_it_is_entered(
     assert "Official minimum: at most 10 %" in browser.get("label.indicator", id=own.id).text
 
 
+@pytest.mark.on_postgresql
+def test_a_minimum_that_is_too_large_to_keep_is_left_to_people(founded, session, browser, make):
+    browser.sign_in(make.staff("membership"))
+    read_set(browser, "Number;Indicator;Minimum\n1.1;Turnover of members;NOK 25000000\n")
+    own = session.scalars(select(Indicator).where(Indicator.unread != "")).one()
+    assert (own.minimum, own.unread) == (None, "NOK 25000000")
+
+
 def test_who_sent_the_sheet_as_a_file_need_not_choose_it_again(founded, browser, make):
     browser.sign_in(make.staff("membership"))
     sheet = {"name": "Indicators 2027", "file": (BytesIO(SHEET.encode()), "sheet.csv")}
