@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from typing import Protocol
+from urllib.parse import quote
 from uuid import UUID
 
 from flask import Blueprint, Response
@@ -61,15 +62,19 @@ def file_response(file: StoredFile, content: bytes) -> Response:
     """Return a file with what browsers and caches may do with it."""
     response = Response(content, content_type=file.media_type)
     inline = file.media_type in files.PICTURES
-    response.headers.set(
-        "Content-Disposition", "inline" if inline else "attachment", filename=file.name
-    )
+    set_file_name(response, file.name, inline=inline)
     response.headers["Content-Security-Policy"] = "default-src 'none'; sandbox"
     public = inline and is_public(file)
     response.headers["Cache-Control"] = "public, max-age=86400" if public else "private, no-store"
     if public:  # feeds name pictures, and whoever reads them shows them on another site
         response.headers["Cross-Origin-Resource-Policy"] = "cross-origin"
     return response
+
+
+def set_file_name(response: Response, name: str, *, inline: bool = False) -> None:
+    """Name a file as somebody typed it. Servers refuse a header with a letter such as č."""
+    names = {"filename": name} if name.isascii() else {"filename*": f"UTF-8''{quote(name)}"}
+    response.headers.set("Content-Disposition", "inline" if inline else "attachment", **names)
 
 
 def is_public(file: StoredFile) -> bool:

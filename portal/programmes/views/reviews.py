@@ -16,7 +16,7 @@ from portal.programmes.service import assignment, conflicts, reviewers
 from portal.programmes.service import reviews as service
 from portal.programmes.views.blueprint import bp
 from portal.web.access import allows, current_actor, request_time, signed_in
-from portal.web.files import content_of
+from portal.web.files import content_of, set_file_name
 from portal.web.forms.form import KeyedButton
 
 
@@ -136,7 +136,7 @@ def review_file(subject: tuple[Review, Question, StoredFile]) -> Response:
     title = f"{review.application.applicant_name} - {says(question, 'label')}".replace("/", "-")
     ending = "." + stored.name.rpartition(".")[2]
     name = files.safe_name((_("file") if review.stage.blind else title) + ending, ending)
-    response.headers.set("Content-Disposition", "attachment", filename=name)
+    set_file_name(response, name)
     response.headers["Content-Security-Policy"] = "default-src 'none'; sandbox"
     response.headers["Cache-Control"] = "private, no-store"
     return response

@@ -11,6 +11,7 @@ import pillow_heif
 import pytest
 from PIL import Image
 from sqlalchemy import select
+from werkzeug.http import parse_options_header
 
 from portal.core.errors import Refused
 from portal.extensions import db
@@ -235,6 +236,14 @@ def test_what_is_not_a_picture_is_only_ever_saved(kept, browser):
     assert headers["X-Content-Type-Options"] == "nosniff"
     assert headers["Cache-Control"] == "private, no-store"
     assert "sandbox" in headers["Content-Security-Policy"]
+
+
+def test_a_name_in_other_letters_is_sent_as_every_server_takes_it(kept, browser):
+    id = kept(files.check_upload(PDF, "Čoahkkin på nett.pdf"), readers=[None])
+    browser.get("files.show", id=id)
+    header = browser.response.headers["Content-Disposition"]
+    assert header.isascii()
+    assert parse_options_header(header) == ("attachment", {"filename": "Čoahkkin på nett.pdf"})
 
 
 def test_a_public_picture_is_shown_and_may_be_kept(kept, browser):

@@ -139,3 +139,11 @@ def test_who_was_released_keeps_their_review_and_reads_those_of_others_no_more(b
     browser.send("programmes.release_reviewer", id=own.reviewer_id)
     browser.sign_in(own.reviewer.person)
     assert "What others gave" not in browser.get("programmes.review", id=own.id).text
+
+
+def test_a_file_is_named_after_an_applicant_with_other_letters(browser, session, reader, review):
+    review.application.applicant_name = "Čalbmi"
+    session.commit()
+    browser.sign_in(reader)
+    browser.open("GET", browser.address("programmes.review_file", id=review.id, key="file"))
+    assert "filename*=UTF-8''%C4%8Calbmi" in browser.response.headers["Content-Disposition"]
