@@ -1,7 +1,11 @@
 """Addresses in settings: what is well formed, what leads to this machine, what may be shown."""
 
 import ipaddress
+import re
 from urllib.parse import urlsplit, urlunsplit
+
+from sqlalchemy import make_url
+from sqlalchemy.exc import ArgumentError
 
 #: Ports that nobody writes out, browsers least of all.
 USUAL_PORTS = {"http": 80, "https": 443}
@@ -42,24 +46,31 @@ def has_host(url: str) -> bool:
 
 
 def names_database(url: str) -> bool:
-    """Tell whether a URL leads to a database; without a host it means a socket on this machine."""
+    """Tell whether a URL leads to a database; without a host it means a socket on this machine.
+
+    After a bare @ in a password, the rest of the password would be taken for the host.
+    """
     try:
-        parts = urlsplit(url)
-        return parts.port != 0 and len(parts.path) > 1
-    except ValueError:
+        parts = make_url(url)
+    except (ArgumentError, ValueError):
         return False
+    has_port = parts.port is None or 0 < parts.port <= 65535
+    return has_port and bool(parts.database) and "@" not in f"{parts.host}{parts.database}"
+
+
+def names_mail_server(url: str) -> bool:
+    """Tell whether a URL leads to a mail server, and not to what stands before a password."""
+    if not (url.startswith(("smtp://", "smtps://")) and has_host(url)):
+        return False
+    parts = urlsplit(url)
+    return "@" not in parts.path + parts.query.partition("=")[0] + parts.fragment
 
 
 def without_password(url: str) -> str:
-    """Return an address as it may stand on a screen."""
-    try:
-        parts = urlsplit(url)
-        if not parts.password:
-            return url
-    except ValueError:
-        return url.partition(":")[0] + ":…"
-    shown = f"{parts.username}:…@{parts.netloc.rpartition('@')[2]}"
-    return urlunsplit((parts.scheme, shown, parts.path, parts.query, parts.fragment))
+    """Return an address as it may stand on a screen, also one that is too wrong to be parsed."""
+    url = re.sub(r"(?i)(password\s*=).*", r"\1…", url)
+    url = re.sub(r":(?!//).*@", ":…@", url)
+    return re.sub(r"(://[^:/\[]*:)(?!\d+(/|$))[^@]+$", r"\1…", url)  # cut off before its host
 
 
 def reachable(host: str) -> str:

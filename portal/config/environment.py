@@ -1,16 +1,24 @@
 """How settings are read from the environment; a wrong one is a sentence that says what to do."""
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from portal.config.addresses import as_browsers_write, has_host, names_database, without_password
+from portal.config.addresses import (
+    as_browsers_write,
+    has_host,
+    names_database,
+    names_mail_server,
+    without_password,
+)
 from portal.config.instance_folder import read_or_create_secret
 from portal.config.problem import SettingError
 
 DEMO_PASSWORD = "winter-ferry-42"  # noqa: S105 - printed at start, and good for the demo alone
 YES, NO = ("1", "yes", "true", "on"), ("0", "no", "false", "off")
+POSTGRESQL = ("postgres", "postgresql", "postgresql+psycopg")
 
 
 @dataclass(frozen=True)
@@ -70,40 +78,47 @@ class Environment:
         if not value:
             return f"sqlite:///{default}"
         scheme, _, rest = value.partition(":")
-        if scheme in ("postgres", "postgresql", "postgresql+psycopg") and names_database(value):
-            return f"postgresql+psycopg:{rest}"
+        postgresql = f"postgresql+psycopg:{rest}"
+        if scheme in POSTGRESQL and names_database(postgresql):
+            return postgresql
         if scheme == "sqlite" and rest.startswith("///") and len(rest) > len("///"):
             return value
         raise SettingError(
             f"{name} is “{without_password(value)}”: write"
             " postgresql://user:password@host:5432/database or sqlite:////folder/file.db."
+            + _password_advice(value)
         )
 
     def mail_url(self, name: str) -> str:
         """Read where mail goes."""
         value = self.text(name, "file:")
-        if value == "file:" or (value.startswith(("smtp://", "smtps://")) and has_host(value)):
+        if value == "file:" or names_mail_server(value):
             return value
         raise SettingError(
             f"{name} is “{without_password(value)}”: write smtp://user:password@host:587,"
             " smtps://user:password@host:465, or file: to keep e-mails as files."
+            + _password_advice(value)
         )
 
     def files_url(self, name: str) -> str:
         """Read where files are kept."""
         value = self.text(name)
         if value.startswith("s3://"):
-            if urlsplit(value).netloc:
+            if has_host(value) and "@" not in urlsplit(value).netloc:
                 return value.rstrip("/")
         elif "://" not in value:
             return str(Path(value).expanduser().resolve()) if value else ""
-        raise SettingError(f"{name} is “{value}”: write a folder, or s3://bucket/prefix.")
+        raise SettingError(
+            f"{name} is “{without_password(value)}”: write a folder, or s3://bucket/prefix."
+        )
 
     def web_address(self, name: str, default: str = "") -> str:
         """Read an address of the web."""
         value = self.text(name, default)
         if value and not (value.startswith(("http://", "https://")) and has_host(value)):
-            raise SettingError(f"{name} is “{value}”: write an address like https://example.org.")
+            raise SettingError(
+                f"{name} is “{without_password(value)}”: write an address like https://example.org."
+            )
         return value.rstrip("/")
 
     def public_url(self, name: str, default: str) -> str:
@@ -140,3 +155,9 @@ class Environment:
                 f"{name} has only {len(value)} characters: write at least 12, as everybody must."
             )
         return value
+
+
+def _password_advice(url: str) -> str:
+    if re.search(r":(?!//).*[@/?#\[\]].*@", url):
+        return " In a password, write %40 for @, %2F for /, %3F for ? and %23 for #."
+    return ""

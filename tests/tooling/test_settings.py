@@ -4,6 +4,7 @@ import stat
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
+from sqlalchemy import make_url
 
 from portal.config import SettingError, Settings
 
@@ -81,6 +82,48 @@ def test_a_wrong_value_is_told_in_one_sentence(read, environ, sentence):
     with pytest.raises(SettingError) as wrong:
         read(**environ)
     assert str(wrong.value) == sentence
+
+
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("DATABASE_URL", "portal:hunter2@db/portal"),
+        ("DATABASE_URL", "postgresql:/portal:hunter2@db/portal"),
+        ("DATABASE_URL", "postgresql://portal:hunter2"),
+        ("DATABASE_URL", "host=db user=portal password=hunter2"),
+        ("DATABASE_URL", "jdbc:postgresql://db/portal?user=portal&password=hunter2"),
+        ("MAIL_URL", "portal:hunter2@mail.example:587"),
+        ("MAIL_URL", '"smtp://portal:hunter2@mail.example:587'),
+        ("FILES_URL", "s3://key:hunter2@bucket/files"),
+        ("S3_ENDPOINT", "key:hunter2@s3.example"),
+    ],
+)
+def test_a_wrong_address_is_told_without_its_password(read, name, value):
+    with pytest.raises(SettingError, match=f"^{name} is") as wrong:
+        read(**{name: value})
+    assert "hunter2" not in str(wrong.value)
+
+
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("DATABASE_URL", "postgresql://portal:a@hunter2@db/portal"),
+        ("DATABASE_URL", "postgresql://portal:a@b/hunter2@db/portal"),
+        ("MAIL_URL", "smtp://portal:a/hunter2@mail.example:587"),
+        ("MAIL_URL", "smtp://portal:25?hunter2@mail.example:587"),
+        ("MAIL_URL", "smtp://post@cluster.example:#hunter2@mail.example:587"),
+    ],
+)
+def test_a_password_that_would_lead_to_another_host_is_refused(read, name, value):
+    with pytest.raises(SettingError, match="In a password, write %40 for @") as wrong:
+        read(**{name: value})
+    assert "hunter2" not in str(wrong.value)
+
+
+@pytest.mark.parametrize("password", ["a/b", "a#b", "a?b", "a[b", "100%"])
+def test_the_password_of_a_database_may_have_other_signs(read, password):
+    url = make_url(read(DATABASE_URL=f"postgresql://portal:{password}@db/portal").database_url)
+    assert (url.password, url.host) == (password, "db")
 
 
 def test_without_any_setting_the_portal_keeps_to_itself(read, tmp_path):
