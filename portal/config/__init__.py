@@ -65,7 +65,7 @@ class Settings:
         """Read the settings, and make the instance folder and its secret key where missing."""
         variables = Environment(environ)
         folder = instance or variables.folder("INSTANCE_DIR", default_instance())
-        host = variables.text("LISTEN_ON", "127.0.0.1")
+        host = variables.ip_address("LISTEN_ON", "127.0.0.1")
         port = variables.number("PORT", 8000, least=1, most=65535)
         base_url = variables.public_url("PUBLIC_URL", f"http://{reachable(host)}:{port}")
         proxies = variables.number("TRUSTED_PROXIES", 0, most=10)

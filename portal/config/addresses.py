@@ -9,6 +9,8 @@ from sqlalchemy.exc import ArgumentError
 
 #: Ports that nobody writes out, browsers least of all.
 USUAL_PORTS = {"http": 80, "https": 443}
+#: A name without the signs that are left over from a list, a quotation or a template.
+HOST = re.compile(r"""[^\s,;"'\\${}<>]+""")
 
 
 def ascii_host(host: str) -> str:
@@ -40,7 +42,7 @@ def has_host(url: str) -> bool:
     """Tell whether a URL names a machine, and no port that there cannot be."""
     try:
         parts = urlsplit(url)
-        return bool(parts.hostname) and parts.port != 0
+        return bool(HOST.fullmatch(parts.hostname or "")) and parts.port != 0
     except ValueError:
         return False
 

@@ -1,7 +1,9 @@
 """How settings are read from the environment; a wrong one is a sentence that says what to do."""
 
+import ipaddress
 import re
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from urllib.parse import urlsplit
@@ -28,13 +30,41 @@ class Environment:
     variables: Mapping[str, str]
 
     def text(self, name: str, default: str = "") -> str:
-        """Read a text without spaces around it."""
-        return self.variables.get(name, "").strip() or default
+        """Read a text without spaces around it, or quotes, which `docker --env-file` leaves in."""
+        return re.sub(r"""^(["'])(.*)\1$""", r"\2", self.as_written(name)).strip() or default
+
+    def as_written(self, name: str) -> str:
+        """Read a text with its quotes."""
+        return self.variables.get(name, "").strip()
+
+    def url(self, name: str, default: str = "") -> str:
+        """Read an address, with its scheme in small letters."""
+        return re.sub(r"^[\w+]+:", lambda scheme: scheme[0].lower(), self.text(name, default))
+
+    def ip_address(self, name: str, default: str) -> str:
+        """Read where to listen: the web server takes no names."""
+        value = self.text(name, default)
+        if value.lower() == "localhost":
+            return "127.0.0.1"
+        try:
+            return str(ipaddress.ip_address(value.strip("[]")))
+        except ValueError as error:
+            raise SettingError(
+                f"{name} is “{value}”: write an IP address without a port, such as 127.0.0.1, or"
+                " 0.0.0.0 for all."
+            ) from error
 
     def folder(self, name: str, default: Path) -> Path:
         """Read a folder, which need not be there yet."""
-        value = self.text(name)
-        return Path(value).expanduser().resolve() if value else default
+        return self._path(name) if self.text(name) else default
+
+    def _path(self, name: str) -> Path:
+        """Refuse what a shell would have replaced: it would make a folder that nobody meant."""
+        value = self.as_written(name)
+        with suppress(RuntimeError):  # “~” with somebody who has no home here
+            if not value.startswith(('"', "'", "$")):
+                return Path(value).expanduser().resolve()
+        raise SettingError(f"{name} is “{value}”: write the whole path, without quotes, $ or ~.")
 
     def number(self, name: str, default: int, *, least: int = 0, most: int) -> int:
         """Read a whole number within bounds."""
@@ -62,7 +92,7 @@ class Environment:
 
     def secret_key(self, name: str, folder: Path) -> str:
         """Read the secret key, or the one that the portal keeps in its folder."""
-        value = self.text(name)
+        value = self.as_written(name)  # without its quotes it would be another key
         if not value:
             return read_or_create_secret(folder / "secret_key")
         if len(value) < 32:
@@ -74,7 +104,7 @@ class Environment:
 
     def database_url(self, name: str, default: Path) -> str:
         """Read which database it is: the embedded one unless another is given."""
-        value = self.text(name)
+        value = self.url(name)
         if not value:
             return f"sqlite:///{default}"
         scheme, _, rest = value.partition(":")
@@ -91,7 +121,7 @@ class Environment:
 
     def mail_url(self, name: str) -> str:
         """Read where mail goes."""
-        value = self.text(name, "file:")
+        value = self.url(name, "file:")
         if value == "file:" or names_mail_server(value):
             return value
         raise SettingError(
@@ -102,19 +132,19 @@ class Environment:
 
     def files_url(self, name: str) -> str:
         """Read where files are kept."""
-        value = self.text(name)
+        value = self.url(name)
         if value.startswith("s3://"):
             if has_host(value) and "@" not in urlsplit(value).netloc:
                 return value.rstrip("/")
-        elif "://" not in value:
-            return str(Path(value).expanduser().resolve()) if value else ""
+        elif "://" not in value and not value.startswith(("s3:", "file:")):
+            return str(self._path(name)) if value else ""
         raise SettingError(
             f"{name} is “{without_password(value)}”: write a folder, or s3://bucket/prefix."
         )
 
     def web_address(self, name: str, default: str = "") -> str:
         """Read an address of the web."""
-        value = self.text(name, default)
+        value = self.url(name, default)
         if value and not (value.startswith(("http://", "https://")) and has_host(value)):
             raise SettingError(
                 f"{name} is “{without_password(value)}”: write an address like https://example.org."

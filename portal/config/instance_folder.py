@@ -37,6 +37,10 @@ def read_or_create_secret(file: Path) -> str:
             f"The secret key in {file} cannot be read or made ({error.strerror}): let the portal"
             " write there, or set SECRET_KEY."
         ) from error
+    except UnicodeError as error:
+        raise SettingError(
+            f"The secret key in {file} was changed by an editor: copy the file again as it was."
+        ) from error
     finally:
         draft.unlink(missing_ok=True)
     if len(secret) < 32:

@@ -140,6 +140,63 @@ def test_without_any_setting_the_portal_keeps_to_itself(read, tmp_path):
     assert not settings.development
 
 
+@pytest.mark.parametrize(
+    ("name", "typed", "clean"),
+    [
+        ("PORT", '"9000"\r', "9000"),
+        ("DATABASE_URL", "'postgresql://u:p@db/portal'", "postgresql://u:p@db/portal"),
+        ("DATABASE_URL", "POSTGRESQL://u:P@db/portal", "postgresql://u:P@db/portal"),
+        ("MAIL_URL", "SMTP://u:P@mail.example", "smtp://u:P@mail.example"),
+        ("PUBLIC_URL", "Https://portal.example", "https://portal.example"),
+        ("FILES_URL", '"S3://bucket/Files"', "s3://bucket/Files"),
+        ("FILES_URL", '""', ""),
+        ("DEMO_PASSWORD", '"another ferry 43"', "another ferry 43"),
+        ("LISTEN_ON", "localhost", "127.0.0.1"),
+        ("LISTEN_ON", "[::1]", "::1"),
+    ],
+)
+def test_a_value_means_the_same_however_it_is_typed(read, name, typed, clean):
+    assert read(**{name: typed}) == read(**{name: clean})
+
+
+@pytest.mark.parametrize(
+    ("name", "typed"),
+    [
+        ("INSTANCE_DIR", '"/var/lib/portal"'),
+        ("INSTANCE_DIR", "$HOME/portal"),
+        ("INSTANCE_DIR", "~no-such-user/portal"),
+        ("FILES_URL", "'/var/lib/files'"),
+        ("FILES_URL", "s3:/bucket/files"),
+        ("FILES_URL", "file:"),
+        ("LISTEN_ON", "0.0.0.0:8000"),
+        ("LISTEN_ON", "portal.example"),
+        ("PUBLIC_URL", "https:// portal.example"),
+        ("PUBLIC_URL", "https://${HOST}"),
+        ("PUBLIC_URL", "https://portal.example;"),
+    ],
+)
+def test_a_slip_is_told_by_its_name_and_makes_no_folder(tmp_path, monkeypatch, name, typed):
+    monkeypatch.chdir(tmp_path)
+    with pytest.raises(SettingError) as wrong:
+        Settings.from_environment(
+            {"INSTANCE_DIR": str(tmp_path), "SECRET_KEY": "k" * 40, name: typed}
+        )
+    assert str(wrong.value).startswith(f"{name} is “{typed}”: write")
+    assert list(tmp_path.iterdir()) == []
+
+
+def test_quotes_stay_part_of_a_secret_key(read):
+    key = f'"{"k" * 40}"'
+    assert read(SECRET_KEY=key).secret_key == key
+
+
+def test_a_secret_key_that_an_editor_saved_is_told_in_one_sentence(read, tmp_path):
+    key = read().secret_key
+    (tmp_path / "instance" / "secret_key").write_text(key, encoding="utf-8-sig")
+    with pytest.raises(SettingError, match="was changed by an editor"):
+        read()
+
+
 def test_an_empty_value_counts_as_none(read):
     assert read(PORT="", DATABASE_URL=" ", DEMO="").port == 8000
 
