@@ -129,6 +129,10 @@ def sign_in(connection: "SMTP", name: str, password: str) -> None:
         raise
     except SMTPException as error:
         raise SignInRefused(answer_of(error)) from error
+    except UnicodeError:  # which holds the password
+        raise SignInRefused(
+            "the name or password has a letter outside ASCII, or a % that is not written as %25"
+        ) from None
 
 
 def hand_over(connection: "SMTP", message: EmailMessage, patience: Timeouts) -> None:

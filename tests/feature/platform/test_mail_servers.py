@@ -131,3 +131,11 @@ def test_a_server_that_does_not_know_us_is_said_to_refuse_the_password(serve, le
     with pytest.raises(smtp.Undelivered, match="535") as refused:
         smtp.send(letter, address)
     assert refused.value.fault is MailFault.SIGN_IN
+
+
+@pytest.mark.parametrize("password", ["blåbær", "50%ab"])
+def test_a_password_that_cannot_be_sent_is_said_to_be_the_fault(serve, letter, password):
+    _box, address = serve(tls=False)
+    with pytest.raises(smtp.Undelivered, match="outside ASCII") as refused:
+        smtp.send(letter, address.replace("p%40ss", password))
+    assert refused.value.fault is MailFault.SIGN_IN
