@@ -5,6 +5,7 @@ long, one thread stays free, and a store that was silent is left alone for a whi
 """
 
 import logging
+import os
 from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import timedelta
@@ -17,6 +18,7 @@ from urllib.parse import urlsplit
 
 from flask import Flask, current_app
 
+from portal.config.environment import Environment
 from portal.core.errors import Unavailable
 from portal.core.wording import N_, Sentence
 from portal.platform import outages
@@ -30,6 +32,8 @@ PROMPT, PATIENT = timedelta(seconds=5), timedelta(seconds=20)
 LARGE = 1_000_000
 #: How long nobody asks a store that was silent, and how long one waits until another has asked.
 REST, TURN = 15.0, 1.0
+#: Read as our own settings are: the library takes them to the letter, and crashes on a line's end.
+AWS = ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN", "AWS_REGION")
 
 AWAY = Sentence(N_("Files cannot be saved or fetched just now. Try again in a few minutes."))
 ADVICE = N_(
@@ -132,6 +136,8 @@ def open_store(address: str, endpoint: str, *, patient: bool = False) -> "Object
     options: dict[str, Any] = {"prefix": parts.path.strip("/")} if parts.path.strip("/") else {}
     if endpoint:
         options["endpoint"] = endpoint
+    variables = Environment(os.environ)
+    options |= {name.lower(): value for name in AWS if (value := variables.text(name))}
     silence = PATIENT if patient else PROMPT
     return S3Store(
         parts.netloc,

@@ -131,3 +131,11 @@ def test_a_file_that_the_store_lost_is_not_there(store, logo, browser, session):
     store.objects.clear()
     browser.open("GET", logo, expect=404)
     assert session.scalar(select(StoredFile.id))
+
+
+def test_the_keys_of_a_store_may_come_from_a_windows_file(monkeypatch):
+    for name, value in KEYS.items():
+        monkeypatch.setenv(name, f"{value}\r")
+    with bucket() as server:
+        file_store.open_store("s3://from-windows", server.address).put("picture", b"bytes")
+    assert server.objects == {"/from-windows/picture": b"bytes"}
