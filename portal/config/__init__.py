@@ -71,7 +71,7 @@ class Settings:
         proxies = variables.number("TRUSTED_PROXIES", 0, most=10)
         development = variables.switch("DEVELOPMENT", default=False)
         make_private(folder)
-        return cls(
+        settings = cls(
             secret_key=variables.secret_key("SECRET_KEY", folder),
             instance=folder,
             database_url=variables.database_url("DATABASE_URL", folder / "portal.db"),
@@ -94,6 +94,8 @@ class Settings:
             rates_url=variables.web_address("RATES_URL", RATES),
             development=development,
         )
+        _require_folder_for_files_alone(settings)
+        return settings
 
     @property
     def secure_cookies(self) -> bool:
@@ -120,3 +122,20 @@ class Settings:
 
 def _hsts(base_url: str) -> int:
     return 31_536_000 if base_url.startswith("https:") else 0
+
+
+def _require_folder_for_files_alone(settings: Settings) -> None:
+    """A backup takes all that lies in that folder, and a restore deletes what it did not bring."""
+    kept = [settings.instance]
+    if settings.database_url.startswith("sqlite:"):
+        kept.append(Path(settings.database_url.removeprefix("sqlite:///")).resolve())
+    for path in kept:
+        if (
+            settings.files_url
+            and settings.files_folder
+            and path.is_relative_to(settings.files_folder)
+        ):
+            raise SettingError(
+                f"FILES_URL is “{settings.files_url}”, where a restore would delete {path}: write a"
+                " folder for uploaded files alone, and move those that there are into it."
+            )

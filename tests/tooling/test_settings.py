@@ -185,6 +185,14 @@ def test_a_slip_is_told_by_its_name_and_makes_no_folder(tmp_path, monkeypatch, n
     assert list(tmp_path.iterdir()) == []
 
 
+def test_files_do_not_lie_where_the_database_or_the_key_does(read, tmp_path):
+    elsewhere = {"DATABASE_URL": f"sqlite:///{tmp_path}/data/portal.db"}
+    for folder in (tmp_path, tmp_path / "instance", tmp_path / "data"):
+        with pytest.raises(SettingError, match="where a restore would delete"):
+            read(FILES_URL=str(folder), **elsewhere)
+    assert read(FILES_URL=str(tmp_path / "instance" / "uploads"), **elsewhere).files_folder
+
+
 def test_quotes_stay_part_of_a_secret_key(read):
     key = f'"{"k" * 40}"'
     assert read(SECRET_KEY=key).secret_key == key
