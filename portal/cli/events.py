@@ -5,6 +5,7 @@ import sys
 import click
 from flask.cli import AppGroup, with_appcontext
 
+from portal.cli import schema
 from portal.core import clock
 from portal.events import checks
 from portal.platform.database import transaction
@@ -17,6 +18,7 @@ events = AppGroup("events", help="Look after events.")
 @with_appcontext
 def audit() -> None:
     """Print every invariant of places that does not hold, and fail if there is one."""
+    schema.require_tables()
     with transaction(writing=False):
         findings = checks.audit(now=clock.now())
     for finding in findings:

@@ -4,6 +4,7 @@ import click
 from flask.cli import with_appcontext
 from sqlalchemy import select
 
+from portal.cli import schema
 from portal.core import clock
 from portal.core.addresses import email_address
 from portal.extensions import db
@@ -21,6 +22,7 @@ def take_factors(address: str) -> None:
     Make sure first who is asking. They are signed out everywhere and told by e-mail; at the next
     sign-in the password is enough, once, to set up something new.
     """
+    schema.require_tables()
     with transaction():
         person = db.session.scalar(select(Person).where(Person.email == email_address(address)))
         if person is None:

@@ -8,6 +8,7 @@ from uuid import UUID
 import click
 from flask.cli import with_appcontext
 
+from portal.cli import schema
 from portal.cli.factors import take_factors
 from portal.cli.renewals import renew
 from portal.cli.retention import retention
@@ -75,6 +76,7 @@ def import_members(
     The columns are known by their headings; what the list leaves open is taken as the page for
     importing proposes it.
     """
+    schema.require_tables()
     try:
         table = read_table(file.read_bytes(), file.name, title=sheet)
         if table.other_sheets:
@@ -101,6 +103,7 @@ def renew_members(
     first: datetime, last: datetime, code: str | None, *, dry_run: bool, by: str | None
 ) -> None:
     """Renew the memberships whose last day lies between two days, as YYYY-MM-DD."""
+    schema.require_tables()
     with transaction(writing=False):
         actor = somebody(by)
     renew(first.date(), last.date(), code, dry_run=dry_run, actor=actor)

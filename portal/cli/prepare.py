@@ -7,12 +7,12 @@ import sys
 import click
 from flask import current_app
 from flask.cli import with_appcontext
-from sqlalchemy import inspect, make_url, select
-from sqlalchemy.exc import OperationalError
+from sqlalchemy import select
 
 from portal.cli import demo, schema, setup
 from portal.cli.ports import check_port
-from portal.config import SettingError, Settings
+from portal.config import Settings
+from portal.config.instance_folder import make_private
 from portal.core import clock
 from portal.extensions import db
 from portal.members.accounts import one_time_codes
@@ -47,6 +47,8 @@ def prepare() -> None:
 def make_ready(settings: Settings) -> str:
     """Do all that the first page needs, and return what to tell whoever started the portal."""
     check_port(settings.host, settings.port)
+    if settings.files_folder:
+        make_private(settings.files_folder, "FILES_URL")
     static_compression.make(statics.worth_compressing(), settings.instance / "compressed")
     fill(settings)
     return welcome(settings)
@@ -62,7 +64,7 @@ def fill(settings: Settings) -> None:
     if unfinished.exists() and _is_own(settings):
         _forget_database(settings)
         unfinished.unlink()
-    new = _is_new(settings)
+    new = not schema.table_names() - {"alembic_version"}
     wants_demo = new and settings.demo and _is_own(settings)
     if wants_demo:
         unfinished.touch()
@@ -119,18 +121,6 @@ def health_address(settings: Settings) -> str:
 def say(line: str) -> None:
     """Tell of progress beside the answer on standard output."""
     print(line, file=sys.stderr, flush=True)
-
-
-def _is_new(settings: Settings) -> bool:
-    try:
-        return not set(inspect(db.engine).get_table_names()) - {"alembic_version"}
-    except OperationalError as error:
-        place = make_url(settings.database_url).render_as_string()
-        reason = str(error.orig).strip().splitlines()[0].rstrip(".")
-        raise SettingError(
-            f"The database {place} does not open ({reason}): check DATABASE_URL and that the"
-            " database runs."
-        ) from error
 
 
 def _is_own(settings: Settings) -> bool:

@@ -3,6 +3,7 @@
 import click
 from flask.cli import with_appcontext
 
+from portal.cli import schema
 from portal.programmes.queries.cohorts import miscounts
 
 
@@ -15,6 +16,7 @@ def programmes() -> None:
 @with_appcontext
 def audit() -> None:
     """Count the places of every cohort afresh; fail when a cohort holds another number."""
+    schema.require_tables()
     wrong = miscounts()
     for found in wrong:
         click.echo(

@@ -3,6 +3,7 @@
 import click
 from flask.cli import with_appcontext
 
+from portal.cli import schema
 from portal.core import clock
 from portal.extensions import db
 from portal.members.privacy import retention_runs
@@ -24,6 +25,7 @@ from portal.platform.language import translate
 @with_appcontext
 def retention(*, clear: bool, chosen: tuple[str, ...]) -> None:
     """Say how much is kept longer than it should be, rule by rule, and clear it if told to."""
+    schema.require_tables()
     keys = [rule.key for rule in rules.RULES if not chosen or rule.key in chosen]
     if clear:
         report(clear_in_batches(keys))

@@ -9,7 +9,10 @@ from alembic.script import ScriptDirectory
 from flask import current_app
 from flask_migrate import upgrade
 from sqlalchemy import func, inspect, select
+from sqlalchemy.exc import DatabaseError
 
+from portal.config import SettingError
+from portal.config.addresses import without_password
 from portal.extensions import db
 from portal.models import Base, Cluster
 
@@ -23,12 +26,25 @@ def bring_up_to_date() -> None:
 
 def require_tables() -> None:
     """Insist that there is a portal: without INSTANCE_DIR, one looks for it elsewhere."""
-    if not inspect(db.engine).has_table(Cluster.__tablename__):
-        place = db.engine.url.render_as_string()
+    if Cluster.__tablename__ not in table_names():
+        place = without_password(str(db.engine.url))
         raise click.ClickException(
             f"There is no portal in {place}. Say with INSTANCE_DIR where yours is, or make one with"
             " `portal prepare`."
         )
+
+
+def table_names() -> set[str]:
+    """Return which tables there are. Raises SettingError when the database does not open."""
+    try:
+        return set(inspect(db.engine).get_table_names())
+    except DatabaseError as error:
+        place = without_password(str(db.engine.url))
+        reason = str(error.orig).strip().splitlines()[0].rstrip(".")
+        raise SettingError(
+            f"The database {place} does not open ({reason}): check DATABASE_URL and that the"
+            " database runs."
+        ) from error
 
 
 @contextmanager

@@ -3,6 +3,7 @@
 import click
 from flask.cli import with_appcontext
 
+from portal.cli import schema
 from portal.search.index import rebuild as make_again
 
 
@@ -15,4 +16,5 @@ def search() -> None:
 @with_appcontext
 def rebuild() -> None:
     """Make the index again; the portal goes on meanwhile."""
+    schema.require_tables()
     click.echo(f"{make_again()} rows can be found.")

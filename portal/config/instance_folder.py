@@ -7,18 +7,18 @@ from pathlib import Path
 from portal.config.problem import SettingError
 
 
-def make_private(folder: Path) -> None:
+def make_private(folder: Path, name: str = "INSTANCE_DIR") -> None:
     """Make the folder that nobody else on this machine looks into."""
     try:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     except OSError as error:
         raise SettingError(
-            f"The folder {folder} cannot be made ({error.strerror}): set INSTANCE_DIR to a folder"
+            f"The folder {folder} cannot be made ({error.strerror}): set {name} to a folder"
             " where the portal may write."
         ) from error
     if not os.access(folder, os.W_OK | os.X_OK):
         raise SettingError(
-            f"The folder {folder} belongs to somebody else: set INSTANCE_DIR to a folder where the"
+            f"The folder {folder} belongs to somebody else: set {name} to a folder where the"
             " portal may write."
         )
 

@@ -11,12 +11,14 @@ from sqlalchemy.orm import Session
 
 from portal import create_app
 from portal.cli import demo, prepare
+from portal.config import SettingError
 from portal.extensions import db
 from portal.models import Cluster, OneTimeToken, Person
 from portal.platform import tokens
 from portal.platform.database import transaction
 from tests import factories
 from tests.support.databases import settings
+from tests.support.ports import free_port
 
 Open = Callable[..., Flask]
 
@@ -175,9 +177,37 @@ def test_the_sign_ins_are_not_shown_where_others_could_come_in(opened):
 def test_a_database_that_does_not_answer_is_told_in_one_sentence(opened, tmp_path):
     folder = tmp_path / "missing"
     app = opened(database_url=f"sqlite:///{folder / 'portal.db'}")
-    with app.app_context(), pytest.raises(prepare.SettingError) as wrong:
+    with app.app_context(), pytest.raises(SettingError) as wrong:
         prepare.fill(app.config["SETTINGS"])
     assert str(wrong.value) == (
         f"The database sqlite:///{folder}/portal.db does not open (unable to open database file):"
         " check DATABASE_URL and that the database runs."
     )
+
+
+NEED_A_PORTAL = [
+    "backup saved.tar", "setup-code", "search rebuild", "events audit", "programmes audit",
+    "members retention", "members take-factors kari@example.org",
+]  # fmt: skip
+
+
+@pytest.mark.parametrize("line", NEED_A_PORTAL)
+def test_a_command_without_its_settings_says_what_is_missing(opened, line):
+    assert "Say with INSTANCE_DIR where yours is" in refuse(opened(), *line.split())
+
+
+@pytest.mark.parametrize("line", ["prepare", "backup saved.tar"])
+def test_a_database_that_is_away_is_named_without_its_password(opened, line):
+    url = f"postgresql+psycopg://portal@127.0.0.1:{free_port()}/portal?password=hunter2"
+    wrong = opened(database_url=url).test_cli_runner().invoke(args=line.split()).exception
+    assert isinstance(wrong, SettingError)
+    assert "check DATABASE_URL" in str(wrong)
+    assert "hunter2" not in str(wrong)
+
+
+def test_a_folder_for_files_that_cannot_be_made_is_told_before_the_first_upload(opened, tmp_path):
+    (tmp_path / "file").touch()
+    app = opened(files_url=str(tmp_path / "file" / "uploads"))
+    with app.app_context(), pytest.raises(SettingError, match="set FILES_URL to a folder"):
+        prepare.make_ready(app.config["SETTINGS"])
+    assert "uploads: Not a directory." in refuse(app, "restore", str(tmp_path / "saved.tar"))

@@ -41,8 +41,8 @@ def backup(file: Path) -> None:
 @with_appcontext
 def restore(file: Path, *, replace: bool) -> None:
     """Bring back what FILE holds, all of it or nothing."""
-    engine, store = db.engine, file_store.store(patient=True)
     with _explain_failures(file):
+        engine, store = db.engine, file_store.store(patient=True)
         manifest = archive.check(file)
         with _tables(file, manifest) as tables:
             schema.bring_up_to_date()
