@@ -347,7 +347,6 @@ def as_message(
     if writer:
         message["Reply-To"] = mailbox(writer.name, writer.email)
     message["Subject"] = in_header(row.subject)
-    fold_without_loss(message)
     message["Message-ID"] = row.message_id
     message["Date"] = row.created_at
     message["Auto-Submitted"] = "auto-generated"
@@ -357,15 +356,17 @@ def as_message(
     if row.calendar:
         method = {"method": method_of(row.calendar)}
         message.add_alternative(row.calendar, subtype="calendar", params=method)
+    fold_without_loss(message)  # last, so that the lines of the body stay short
     return message
 
 
 def fold_without_loss(message: EmailMessage) -> None:
     """Choose how long lines are so that each header is read again as it was written.
 
-    Some versions of Python lose a space where a line ends: in “Høgskulen på Vestlandet”, say.
+    Some versions of Python lose a space where a line ends: in “Høgskulen på Vestlandet”, say. A
+    quoted name that is longer than a line loses its quotes, so it gets the longest line there is.
     """
-    for length in range(78, 40, -1):
+    for length in (*range(78, 40, -1), 998):
         message.policy = EmailPolicy(max_line_length=length)
         folded = "".join(message.policy.fold(name, value) for name, value in message.items())
         if message_from_string(folded, policy=message.policy).items() == message.items():

@@ -45,6 +45,13 @@ def test_a_name_with_commas_and_brackets_is_one_recipient(name):
     assert [address.addr_spec for address in read["To"].addresses] == ["kari@example.org"]
 
 
+@pytest.mark.parametrize("name", ["Nes, Kari, " * 10 + "Lie", "Åse, Bjørn og Kåre " * 6 + "AS"])
+def test_a_name_that_is_longer_than_a_line_arrives_whole(name):
+    read = message_from_bytes(travelling(name=name), policy=policy.default)
+    [address] = read["To"].addresses
+    assert (address.display_name, address.addr_spec) == (name, "kari@example.org")
+
+
 @pytest.mark.parametrize(
     ("domain", "travels_as"),
     [("blåbær.no", b"xn--blbr-roah.no"), ("straße.de", b"xn--strae-oqa.de")],
