@@ -71,7 +71,7 @@ class Settings:
         proxies = variables.number("TRUSTED_PROXIES", 0, most=10)
         development = variables.switch("DEVELOPMENT", default=False)
         make_private(folder)
-        settings = cls(
+        return cls(
             secret_key=variables.secret_key("SECRET_KEY", folder),
             instance=folder,
             database_url=variables.database_url("DATABASE_URL", folder / "portal.db"),
@@ -94,8 +94,6 @@ class Settings:
             rates_url=variables.web_address("RATES_URL", RATES),
             development=development,
         )
-        _require_folder_for_files_alone(settings)
-        return settings
 
     @property
     def secure_cookies(self) -> bool:
@@ -115,6 +113,15 @@ class Settings:
         return Path(self.files_url) if self.files_url else self.instance / "files"
 
     @property
+    def files_hold_data(self) -> bool:
+        """Whether the instance folder or the database lies among the uploaded files."""
+        kept = [self.instance]
+        if self.database_url.startswith("sqlite:"):
+            kept.append(Path(self.database_url.removeprefix("sqlite:///")).resolve())
+        folder = self.files_folder
+        return folder is not None and any(path.is_relative_to(folder) for path in kept)
+
+    @property
     def mail_folder(self) -> Path | None:
         """Where letters are laid down as files; nothing when a mail server takes them."""
         return self.instance / "mail" if self.mail_url == "file:" else None
@@ -122,20 +129,3 @@ class Settings:
 
 def _hsts(base_url: str) -> int:
     return 31_536_000 if base_url.startswith("https:") else 0
-
-
-def _require_folder_for_files_alone(settings: Settings) -> None:
-    """A backup takes all that lies in that folder, and a restore deletes what it did not bring."""
-    kept = [settings.instance]
-    if settings.database_url.startswith("sqlite:"):
-        kept.append(Path(settings.database_url.removeprefix("sqlite:///")).resolve())
-    for path in kept:
-        if (
-            settings.files_url
-            and settings.files_folder
-            and path.is_relative_to(settings.files_folder)
-        ):
-            raise SettingError(
-                f"FILES_URL is “{settings.files_url}”, where a restore would delete {path}: write a"
-                " folder for uploaded files alone, and move those that there are into it."
-            )

@@ -59,10 +59,10 @@ class Environment:
         return self._path(name) if self.text(name) else default
 
     def _path(self, name: str) -> Path:
-        """Refuse what a shell would have replaced: it would make a folder that nobody meant."""
+        """Refuse what a shell would have replaced, unless such a folder is in use already."""
         value = self.as_written(name)
         with suppress(RuntimeError):  # “~” with somebody who has no home here
-            if not value.startswith(('"', "'", "$")):
+            if Path(value).is_dir() or not value.startswith(('"', "'", "$")):
                 return Path(value).expanduser().resolve()
         raise SettingError(f"{name} is “{value}”: write the whole path, without quotes, $ or ~.")
 
@@ -136,7 +136,9 @@ class Environment:
         if value.startswith("s3://"):
             if has_host(value) and "@" not in urlsplit(value).netloc:
                 return value.rstrip("/")
-        elif "://" not in value and not value.startswith(("s3:", "file:")):
+        elif "://" not in value and (
+            Path(value).is_dir() or not value.startswith(("s3:", "file:"))
+        ):
             return str(self._path(name)) if value else ""
         raise SettingError(
             f"{name} is “{without_password(value)}”: write a folder, or s3://bucket/prefix."

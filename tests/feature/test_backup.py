@@ -4,6 +4,7 @@ import io
 import stat
 import tarfile
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from pathlib import Path
 from unittest.mock import patch
 from uuid import UUID
@@ -210,6 +211,13 @@ def test_a_database_that_holds_something_is_not_touched(lived_in, tmp_path):
     assert "The database is not empty (" in said
     assert "add --replace to delete what it holds" in said
     assert everything(lived_in) == before
+
+
+def test_nothing_is_restored_over_files_that_hold_the_database(lived_in, tmp_path):
+    file, usual = tmp_path / "backup.tar.gz", lived_in.config["SETTINGS"]
+    lived_in.config["SETTINGS"] = replace(usual, files_url=str(usual.instance))
+    assert "the backup holds them as files too" in run(lived_in, "backup", file)
+    assert "which a restore could destroy" in refuse(lived_in, "restore", file, "--replace")
 
 
 @both_databases

@@ -185,12 +185,19 @@ def test_a_slip_is_told_by_its_name_and_makes_no_folder(tmp_path, monkeypatch, n
     assert list(tmp_path.iterdir()) == []
 
 
-def test_files_do_not_lie_where_the_database_or_the_key_does(read, tmp_path):
+def test_files_that_lie_with_the_database_or_the_key_are_noticed(read, tmp_path):
     elsewhere = {"DATABASE_URL": f"sqlite:///{tmp_path}/data/portal.db"}
     for folder in (tmp_path, tmp_path / "instance", tmp_path / "data"):
-        with pytest.raises(SettingError, match="where a restore would delete"):
-            read(FILES_URL=str(folder), **elsewhere)
-    assert read(FILES_URL=str(tmp_path / "instance" / "uploads"), **elsewhere).files_folder
+        assert read(FILES_URL=str(folder), **elsewhere).files_hold_data
+    for apart in ("", str(tmp_path / "instance" / "uploads"), "s3://bucket"):
+        assert not read(FILES_URL=apart, **elsewhere).files_hold_data
+
+
+@pytest.mark.parametrize("typed", ['"files"', "$HOME/files", "file:"])
+def test_a_folder_that_a_slip_has_made_stays_in_use(read, tmp_path, monkeypatch, typed):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / typed).mkdir(parents=True)
+    assert read(FILES_URL=typed).files_folder == tmp_path / typed
 
 
 def test_quotes_stay_part_of_a_secret_key(read):

@@ -9,6 +9,7 @@ from contextlib import AbstractContextManager, contextmanager, nullcontext
 from pathlib import Path
 
 import click
+from flask import current_app
 from flask.cli import with_appcontext
 
 from portal.cli import schema
@@ -20,6 +21,8 @@ from portal.platform.outages import UNAVAILABLE
 from portal.search import index
 
 archive_path = click.Path(dir_okay=False, path_type=Path)
+MIXED = "FILES_URL holds the instance folder or the database"
+SEPARATE = "Set it to a folder for uploaded files alone, and move those that there are into it."
 
 
 @click.command()
@@ -32,6 +35,8 @@ def backup(file: Path) -> None:
         manifest, gone = archive.write(file, engine=db.engine, store=file_store.store(patient=True))
     for key in gone:
         click.echo(f"The file {key} is gone from the store, so the backup is without it.")
+    if current_app.config["SETTINGS"].files_hold_data:
+        click.echo(f"{MIXED}, so the backup holds them as files too. {SEPARATE}", err=True)
     click.echo(f"Saved {_sizes(manifest)} to {file}.")
 
 
@@ -41,6 +46,8 @@ def backup(file: Path) -> None:
 @with_appcontext
 def restore(file: Path, *, replace: bool) -> None:
     """Bring back what FILE holds, all of it or nothing."""
+    if current_app.config["SETTINGS"].files_hold_data:
+        raise click.ClickException(f"{MIXED}, which a restore could destroy. {SEPARATE}")
     with _explain_failures(file):
         engine, store = db.engine, file_store.store(patient=True)
         manifest = archive.check(file)
