@@ -10,12 +10,6 @@ from tests.factories.base import days
 from tests.factories.members import today
 
 
-@pytest.fixture
-def office(browser, make):
-    browser.sign_in(make.staff("membership"))
-    return browser
-
-
 def seats(session, person):
     return session.scalars(
         select(BodySeat).filter_by(person_id=person.id).order_by(BodySeat.starts_at)

@@ -9,12 +9,6 @@ from tests.support.browser import filled_in
 
 
 @pytest.fixture
-def office(browser, make):
-    browser.sign_in(make.staff("membership"))
-    return browser
-
-
-@pytest.fixture
 def election(make):
     """The draft of an election to a committee, in a cluster that also has a board."""
     make.Body(slug="board")

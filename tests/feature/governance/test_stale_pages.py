@@ -8,12 +8,6 @@ from tests.support.browser import data_to_submit
 
 
 @pytest.fixture
-def office(browser, make):
-    browser.sign_in(make.staff("membership"))
-    return browser
-
-
-@pytest.fixture
 def colleague(another_browser, make):
     another_browser.sign_in(make.staff("membership"))
     return another_browser

@@ -17,12 +17,6 @@ GROUP = {"kind": BodyKind.WORKING_GROUP, "name_en": "Captions", "name_nb": "Teks
 
 
 @pytest.fixture
-def office(browser, make):
-    browser.sign_in(make.staff("membership"))
-    return browser
-
-
-@pytest.fixture
 def member(make):
     """Somebody of a member in good standing."""
     firm = make.Organisation(display_name="Nordlys")
