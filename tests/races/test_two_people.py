@@ -12,8 +12,8 @@ from portal.core import clock
 from portal.core.errors import Mistake, Refused
 from portal.events.service import delegates, events, tickets, waiting_list
 from portal.extensions import db
-from portal.governance.bodies.service import seats
-from portal.governance.meetings.service import resolutions
+from portal.governance.bodies.service import bodies, seats
+from portal.governance.meetings.service import meetings, resolutions
 from portal.governance.strategy.service import strategies
 from portal.governance.votes.queries import ballots as ballot_queries
 from portal.governance.votes.service import ballots, candidates, results
@@ -162,6 +162,27 @@ def test_no_election_is_announced_whose_last_candidate_goes(overlap, make, staff
     remove = deed(staff, candidates.remove_candidate, last)
     with pytest.raises(Refused):
         overlap(remove, deed(staff, announce, election.id), after=(audit, "record"))
+    assert election.state == "draft"
+
+
+def test_no_meeting_is_called_of_a_body_that_is_dissolved(overlap, make, staff):
+    meeting = make.BodyMeeting(state="planned", called_at=None, starts_at=days(30))
+    make.AgendaItem(meeting=meeting)
+    make.BodySeat(body=meeting.body)
+    dissolve = deed(staff, bodies.dissolve_body, meeting.body)
+    call = deed(staff, meetings.call, meeting, reason="")
+    with pytest.raises(Refused, match="was dissolved"):
+        overlap(dissolve, call, after=(bodies, "still_to_come"))
+    assert meeting.state == "planned"
+
+
+@pytest.mark.parametrize("name", ["body", "seats_body"])
+def test_no_election_is_announced_while_its_body_is_dissolved(overlap, make, staff, name):
+    election = make.Ballot(kind="election", seats_body=make.Body(), opens_at=days(1))
+    make.BallotOption(ballot=election, answer="candidate", person=make.Person())
+    dissolve = deed(staff, bodies.dissolve_body, getattr(election, name))
+    with pytest.raises(Refused, match="was dissolved"):
+        overlap(dissolve, deed(staff, ballots.schedule, election), after=(bodies, "still_to_come"))
     assert election.state == "draft"
 
 

@@ -32,6 +32,7 @@ from portal.models import (
     WrittenState,
 )
 from portal.platform import audit, cluster, mail
+from portal.platform.locks import lock
 from portal.platform.versions import require_version
 
 #: Slugs that the portal's own routes use.
@@ -165,6 +166,13 @@ def require_present(body: Body) -> None:
     db.session.refresh(body, with_for_update=True)
     if body.dissolved_on is not None:
         raise Refused(OVER)
+
+
+def require_undissolved(body: Body) -> None:
+    """Keep a body from being dissolved until the deed is done; refuse, with its name, if it was."""
+    lock(body, shared=True)
+    if reason := rules.why_gone(body):
+        raise Refused(reason)
 
 
 def still_to_come(body: Body, *, now: datetime) -> str | Bilingual | None:

@@ -10,6 +10,7 @@ from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.rules import why_gone
+from portal.governance.bodies.service.bodies import require_undissolved
 from portal.governance.meetings import policy, rules
 from portal.governance.meetings.audit_actions import MeetingAction
 from portal.governance.meetings.queries import meetings as queries
@@ -204,9 +205,8 @@ def call(meeting: BodyMeeting, *, reason: str, actor: Actor, now: datetime) -> N
 
     Later than the body asks for it needs a reason, which everybody reads.
     """
+    require_undissolved(meeting.body)
     lock(meeting)
-    if gone := why_gone(meeting.body):
-        raise Refused(gone)
     short_notice = check_notice(meeting, meeting.starts_at, reason, now=now)
     with db.session.no_autoflush:  # a meeting that is called has its moment
         MEETING.make("call", meeting, actor=actor, now=now)

@@ -11,7 +11,7 @@ from uuid_utils.compat import uuid7
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
-from portal.governance.bodies.rules import why_gone
+from portal.governance.bodies.service.bodies import require_undissolved
 from portal.governance.meetings.service.resolutions import require_replaceable, why_not_in_force
 from portal.governance.votes import mails, policy
 from portal.governance.votes.audit_actions import BallotAction
@@ -144,8 +144,9 @@ def schedule(ballot: Ballot, *, seen: str | None = None, actor: Actor, now: date
         raise Refused(CHANGED)
     if ballot.replaces and (reason := why_not_in_force(ballot.replaces)):
         raise Refused(reason)
-    if reason := why_gone(ballot.body) or why_gone(ballot.seats_body):
-        raise Refused(reason)
+    require_undissolved(ballot.body)
+    if ballot.seats_body:
+        require_undissolved(ballot.seats_body)
     step = BALLOT.make("schedule", ballot, actor=actor, now=now)
     audit.record(BallotAction.SCHEDULED, ballot, actor=actor, now=now, about=About(step=step))
     mail.queue(*(mails.stands(ballot, each, now=now) for each in candidates_to_write(ballot)))
