@@ -1,9 +1,16 @@
 // What every document has: paper, type, and a footer with the page.
 
+// What no dictionary divides, as a pasted list of addresses, would run off the paper.
+// The breaks are copied with the text, so links, which are divided anyway, get none.
+#let unbroken = regex("\S{70,}")
+#let breakable(word) = if "://" in word.text { word.text } else {
+  word.text.clusters().chunks(10).map(array.join).join(sym.zws)
+}
+
 // A tab has no width here: the figures of a pasted table would run into each other.
 // A show rule cannot do this, since it fails in a paragraph with some hundred of them.
 #let spaced(value) = if type(value) == str {
-  value.replace("\t", sym.space.quad)
+  value.replace("\t", sym.space.quad).replace(unbroken, breakable)
 } else if type(value) == array {
   value.map(spaced)
 } else if type(value) == dictionary {

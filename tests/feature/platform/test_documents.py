@@ -4,6 +4,8 @@ import logging
 import re
 from datetime import UTC, datetime
 
+import pytest
+
 from portal.core import clock
 from portal.platform.documents import write_pdf
 
@@ -43,6 +45,13 @@ def test_a_tab_keeps_figures_apart(app):
 
 def test_a_word_that_is_longer_than_its_line_is_divided(app):
     assert pages(report(app, comment=["teknologi" * 12] * 20)) == 2
+
+
+@pytest.mark.parametrize("word", ["kari@firma.example;" * 8, "_" * 150, "EaB3x9Kq7Z" * 15])
+def test_what_no_dictionary_divides_stays_on_the_paper(app, word):
+    document = report(app, comment=[word] * 20)
+    assert pages(document) == 2
+    assert b"<pdfuaid:part>1<" in document
 
 
 def test_a_long_name_in_a_list_stays_in_its_column(app):
