@@ -12,6 +12,7 @@ from sqlalchemy import select
 from portal.cli import demo, schema, setup
 from portal.cli.ports import check_port
 from portal.config import Settings
+from portal.config.addresses import sqlite_file
 from portal.config.instance_folder import make_private
 from portal.core import clock
 from portal.extensions import db
@@ -124,7 +125,7 @@ def say(line: str) -> None:
 
 
 def _is_own(settings: Settings) -> bool:
-    return settings.database_url == f"sqlite:///{settings.instance / 'portal.db'}"
+    return sqlite_file(settings.database_url) == settings.instance / "portal.db"
 
 
 def _forget_database(settings: Settings) -> None:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Self
 
-from portal.config.addresses import is_local, is_loopback, reachable
+from portal.config.addresses import is_local, is_loopback, reachable, sqlite_file
 from portal.config.environment import DEMO_PASSWORD, Environment
 from portal.config.instance_folder import make_private
 from portal.config.issuers import Issuer, read_issuers
@@ -116,8 +116,8 @@ class Settings:
     def files_hold_data(self) -> bool:
         """Whether the instance folder or the database lies among the uploaded files."""
         kept = [self.instance]
-        if self.database_url.startswith("sqlite:"):
-            kept.append(Path(self.database_url.removeprefix("sqlite:///")).resolve())
+        if database := sqlite_file(self.database_url):
+            kept.append(database.resolve())
         folder = self.files_folder
         return folder is not None and any(path.is_relative_to(folder) for path in kept)
 

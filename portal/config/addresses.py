@@ -2,6 +2,7 @@
 
 import ipaddress
 import re
+from pathlib import Path
 from urllib.parse import urlsplit, urlunsplit
 
 from sqlalchemy import make_url
@@ -45,6 +46,16 @@ def has_host(url: str) -> bool:
         return bool(HOST.fullmatch(parts.hostname or "")) and parts.port != 0
     except ValueError:
         return False
+
+
+def sqlite_url(file: Path) -> str:
+    """Return the URL of an SQLite file, in whose path ? and % must not be read as a URL's."""
+    return "sqlite:///" + str(file).replace("%", "%25").replace("?", "%3F")
+
+
+def sqlite_file(url: str) -> Path | None:
+    """Return the file that a database URL leads to; nothing for a server."""
+    return Path(make_url(url).database or "") if url.startswith("sqlite:") else None
 
 
 def names_database(url: str) -> bool:

@@ -13,6 +13,8 @@ from portal.config.addresses import (
     has_host,
     names_database,
     names_mail_server,
+    sqlite_file,
+    sqlite_url,
     without_password,
 )
 from portal.config.instance_folder import read_or_create_secret
@@ -106,7 +108,9 @@ class Environment:
         """Read which database it is: the embedded one unless another is given."""
         value = self.url(name)
         if not value:
-            return f"sqlite:///{default}"
+            # Earlier versions cut the path at a ?: a database that they made there stays in use.
+            earlier = sqlite_file(f"sqlite:///{default}")
+            return sqlite_url(earlier if earlier and earlier.is_file() else default)
         scheme, _, rest = value.partition(":")
         postgresql = f"postgresql+psycopg:{rest}"
         if scheme in POSTGRESQL and names_database(postgresql):

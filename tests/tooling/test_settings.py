@@ -126,6 +126,18 @@ def test_the_password_of_a_database_may_have_other_signs(read, password):
     assert (url.password, url.host) == (password, "db")
 
 
+@pytest.mark.parametrize("name", ["our%20cluster", "which?", "100%", "vår klynge"])
+def test_the_database_lies_in_the_instance_folder_whatever_its_name(tmp_path, name):
+    url = Settings.from_environment({"INSTANCE_DIR": str(tmp_path / name)}).database_url
+    assert make_url(url).database == str(tmp_path / name / "portal.db")
+
+
+def test_a_database_that_was_made_beside_a_folder_with_a_question_mark_stays_in_use(tmp_path):
+    (tmp_path / "which").touch()
+    settings = Settings.from_environment({"INSTANCE_DIR": str(tmp_path / "which?")})
+    assert settings.database_url == f"sqlite:///{tmp_path}/which"
+
+
 def test_without_any_setting_the_portal_keeps_to_itself(read, tmp_path):
     settings = read()
     assert settings.host == "127.0.0.1"

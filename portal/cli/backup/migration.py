@@ -19,6 +19,7 @@ from portal.cli.backup.archive import Manifest, saved_tables, snapshot
 from portal.cli.backup.load import replace_rows
 from portal.cli.backup.problem import Problem
 from portal.cli.backup.rows import SavedTable
+from portal.config.addresses import sqlite_url
 from portal.extensions import db
 from portal.models import Base
 
@@ -64,7 +65,7 @@ def _create_scratch_portal(folder: Path) -> Flask:
     """Return a portal with an empty SQLite of its own, whatever database the real one has."""
     settings = current_app.config["SETTINGS"]
     return create_app(
-        replace(settings, instance=folder, database_url=f"sqlite:///{folder / 'portal.db'}")
+        replace(settings, instance=folder, database_url=sqlite_url(folder / "portal.db"))
     )
 
 
