@@ -16,7 +16,6 @@ from portal.aid.forms import ALL_LISTED, ASK_FIRST, DECLARED_TO_STAFF, LIST_FIRS
 from portal.core.errors import Clash, Mistake
 from portal.core.wording import Sentence
 from portal.events import policy
-from portal.events.forms.events import as_id
 from portal.events.forms.fields import (
     LINE,
     NO_ADDRESS,
@@ -36,6 +35,7 @@ from portal.events.service.delegates import Substitute
 from portal.models import Delegate, DelegateState, Event
 from portal.platform import language
 from portal.platform.auth.who import current_actor, request_time
+from portal.web.forms.choices import as_id
 from portal.web.forms.fields import MarkedText, Prose, Trimmed
 from portal.web.forms.form import BlankForm, Form
 from portal.web.forms.reasons import ReasonInBothLanguages

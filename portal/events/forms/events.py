@@ -4,7 +4,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 from typing import Any, Self
-from uuid import UUID
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
@@ -27,6 +26,7 @@ from portal.events.service.events import EventTerms, Picture, Relocation
 from portal.models import Event, EventState, MembershipTier, Person
 from portal.platform import language
 from portal.platform.auth.who import current_actor, request_time
+from portal.web.forms.choices import as_id
 from portal.web.forms.fields import MarkedText, NewKey, OneLanguage, Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.reasons import ReasonInBothLanguages
@@ -39,11 +39,6 @@ SUMMARY = Length(max=400, message=_("Write at most 400 characters."))
 TEXT = Length(max=20_000, message=_("Write at most 20,000 characters."))
 TITLE = OneLanguage(_("Write a title, in English or in Norwegian."))
 MARKS = _("Lines and lists stay as you paste them. **Bold** and [links](https://…) work.")
-
-
-def as_id(value: object) -> UUID:
-    """Parse the id of a choice. Raises ValueError if it is invalid."""
-    return value if isinstance(value, UUID) else UUID(str(value))
 
 
 class TimeAndPlaceForm(ZonedForm):

@@ -8,12 +8,12 @@ from wtforms import SelectField
 from wtforms.validators import DataRequired
 
 from portal.core.errors import TooOften
-from portal.events.forms.events import as_id
 from portal.events.forms.fields import LINE, email_field, ticket_choices
 from portal.events.queries.tickets import free_tickets
 from portal.events.service.registrations import Attendee
 from portal.models import Event
 from portal.platform import throttle, tokens
+from portal.web.forms.choices import as_id
 from portal.web.forms.fields import Trimmed
 from portal.web.forms.form import Form
 

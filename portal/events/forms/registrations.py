@@ -21,7 +21,6 @@ from portal.aid.forms import ALL_LISTED, ASK_FIRST, DECLARED_TO_STAFF, LIST_FIRS
 from portal.core.errors import Clash, Mistake
 from portal.core.wording import N_, Sentence
 from portal.events import policy
-from portal.events.forms.events import as_id
 from portal.events.forms.fields import (
     LINE,
     NO_ADDRESS,
@@ -41,6 +40,7 @@ from portal.events.service.registrations import REGISTERED, Attendee, Booking
 from portal.models import Actor, Event, Standing, TicketType
 from portal.platform import language, throttle, tokens
 from portal.platform.auth.who import current_actor, request_time
+from portal.web.forms.choices import as_id
 from portal.web.forms.fields import Prose, Trimmed
 from portal.web.forms.form import Form
 from portal.web.forms.organisations import OrganisationField

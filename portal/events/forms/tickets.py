@@ -11,11 +11,11 @@ from wtforms.validators import DataRequired, Length, NumberRange, Optional
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from portal.aid.queries.ledger import all_schemes, schemes
-from portal.events.forms.events import as_id
 from portal.events.queries.tickets import quotas_of
 from portal.events.service.tickets import QuotaTerms, TicketTerms
 from portal.models import AidScheme, Event, Quota, TicketType, VatCode
 from portal.platform import language
+from portal.web.forms.choices import as_id
 from portal.web.forms.fields import NewKey, OneLanguage, Prose, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices

@@ -9,11 +9,12 @@ from wtforms.validators import InputRequired, Length, NumberRange, Optional, Val
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from portal.aid.queries.ledger import schemes
-from portal.initiatives.forms.initiatives import LINE, as_id
+from portal.initiatives.forms.initiatives import LINE
 from portal.initiatives.queries import catalogue as queries
 from portal.initiatives.service.catalogue import ItemTerms
 from portal.models import AidScheme, CatalogueItem, HelpAudience, HelpKind, HelpUnit, VatCode
 from portal.platform.language import says
+from portal.web.forms.choices import as_id, as_optional_id
 from portal.web.forms.fields import MarkedText, NewKey, OneLanguage, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
@@ -112,7 +113,7 @@ class ItemForm(Form):
             tiers=[tier for tier in queries.tiers() if tier.id in tier_ids],
             price_ore=price, vat_code=self.vat_code.data if price else None,
             worth_ore=self.worth_ore.data if self.scheme.data else None,
-            scheme_id=as_id(self.scheme.data) if self.scheme.data else None,
+            scheme_id=as_optional_id(self.scheme.data),
             answer_days=self.answer_days.data, yearly=self.yearly.data,
             is_open=bool(self.is_open.data), **{name: self[name].data or "" for name in names},
         )  # fmt: skip

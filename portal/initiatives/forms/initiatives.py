@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Sequence
 from typing import Any, Self
-from uuid import UUID
 
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, Field, SelectField, SelectMultipleField
@@ -17,6 +16,7 @@ from portal.initiatives.service.initiatives import Colleague, ContractTerms, Ini
 from portal.models import Initiative, InitiativeContract, InitiativeRole, PartnerRole
 from portal.platform import language
 from portal.platform.auth.who import current_actor, request_time
+from portal.web.forms.choices import as_id
 from portal.web.forms.fields import DayField, MarkedText, NewKey, OneLanguage, Trimmed
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.uploads import UploadField
@@ -25,11 +25,6 @@ from portal.web.forms.words import WordField, choices
 LINE = Length(max=120, message=_("Write at most 120 characters."))
 SUMMARY = Length(max=300, message=_("Write at most 300 characters."))
 TEXT = Length(max=10_000, message=_("Write at most 10,000 characters."))
-
-
-def as_id(value: object) -> UUID:
-    """Parse the id of a choice. Raises ValueError if it is invalid."""
-    return value if isinstance(value, UUID) else UUID(str(value))
 
 
 class InitiativeForm(Form):

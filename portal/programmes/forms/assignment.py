@@ -8,8 +8,8 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
 from portal.models import Application
-from portal.programmes.forms.programmes import as_id
 from portal.programmes.queries import reviews as queries
+from portal.web.forms.choices import as_optional_id
 from portal.web.forms.fields import Prose, WholeField
 from portal.web.forms.form import BlankForm, Form
 
@@ -24,7 +24,7 @@ class GiveForm(BlankForm):
     """To whom an application is given."""
 
     reviewer_id = SelectField(
-        _("Give it to"), coerce=lambda value: as_id(value) if value else None,
+        _("Give it to"), coerce=as_optional_id,
         validators=[InputRequired(_("Choose somebody who reads in this stage."))],
     )  # fmt: skip
 

@@ -16,12 +16,11 @@ from portal.programmes.forms.programmes import (
     MARKS,
     SUMMARY,
     TEXT,
-    as_id,
     team_choices,
-    with_present,
 )
 from portal.programmes.queries import calls as queries
 from portal.programmes.service.calls import CallTerms, Limits
+from portal.web.forms.choices import as_id, as_optional_id, keep_choice
 from portal.web.forms.fields import (
     DayField,
     MarkedText,
@@ -83,7 +82,9 @@ class CallForm(ZonedForm):
     def about(cls, *subjects: Any) -> Self:
         """Offer the team as contacts; a contact who has left it stays as a choice."""
         form: Self = super().about(*subjects)
-        form.contact_id.choices = with_present(team_choices(), subjects[0], "contact")
+        form.contact_id.choices = team_choices()
+        if contact := getattr(subjects[0], "contact", None):
+            keep_choice(form.contact_id, contact.id, contact.name)
         return form
 
     def terms(self) -> CallTerms:
@@ -105,7 +106,7 @@ class NewCallForm(CallForm):
         description=_("With its questions, terms and assessment; with its text, where you write"
                       " none; and with its agreement, if the cohort has none yet. You can change"
                       " all of it before you publish."),
-        coerce=lambda value: as_id(value) if value else None,
+        coerce=as_optional_id,
     )  # fmt: skip
 
     @classmethod

@@ -12,11 +12,11 @@ from portal.core.wording import Bilingual
 from portal.models import Cohort, Programme
 from portal.platform import cluster, language
 from portal.platform.auth.who import current_actor, request_time
-from portal.programmes.forms.programmes import as_id
 from portal.programmes.queries import cohort_companies as queries
 from portal.programmes.queries import milestone_templates as template_queries
 from portal.programmes.queries.cohort_companies import CompanyFilter
 from portal.programmes.service.milestone_templates import TemplateWords
+from portal.web.forms.choices import as_id
 from portal.web.forms.fields import DayField, MarkedText, NewKey, Prose, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.ticks import TickField

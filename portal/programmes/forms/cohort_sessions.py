@@ -9,9 +9,9 @@ from wtforms.validators import DataRequired, InputRequired, Length, NumberRange
 
 from portal.models import Cohort, CohortSession
 from portal.programmes.forms.lengths_of_time import MinutesField
-from portal.programmes.forms.programmes import as_id
 from portal.programmes.queries import cohort_sessions as queries
 from portal.programmes.service.cohort_sessions import SessionWords
+from portal.web.forms.choices import as_id
 from portal.web.forms.fields import MarkedText, NewKey, Trimmed
 from portal.web.forms.form import Edited, EditedVersion, Form
 from portal.web.forms.ticks import TickField

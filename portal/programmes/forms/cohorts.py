@@ -9,7 +9,7 @@ from wtforms import BooleanField, RadioField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, Length, Optional
 
-from portal.models import Cohort, Milestone, Participation, Person
+from portal.models import Cohort, Milestone, Participation
 from portal.platform import cluster
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import localized_text
@@ -19,6 +19,7 @@ from portal.programmes.queries.cohorts import is_untouched
 from portal.programmes.queries.milestones import planned_together
 from portal.programmes.queries.programmes import programmes
 from portal.programmes.service.milestones import MilestoneWords
+from portal.web.forms.choices import keep_choice
 from portal.web.forms.fields import DayField, Prose, Trimmed
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.organisations import OrganisationField
@@ -53,13 +54,10 @@ class AdmitForm(ReasonInBothLanguages, ForOrganisationForm):
         return form
 
 
-def people_choices(participation: Participation, present: Person | None) -> list[SelectChoice]:
-    """Return the people of a company as choices; one who has left stays while chosen."""
+def people_choices(participation: Participation) -> list[SelectChoice]:
+    """Return the people of a company as choices."""
     ours = people_of(participation.organisation_id, now=request_time())
-    people = [SelectChoice(str(person.id), person.name) for person in ours]
-    if present is not None and present.id not in {person.id for person in ours}:
-        people.append(SelectChoice(str(present.id), present.name))
-    return people
+    return [SelectChoice(str(person.id), person.name) for person in ours]
 
 
 def as_choice(value: object) -> str:
@@ -81,7 +79,7 @@ class ResponsibleForm(Form):
     def about(cls, participation: Participation) -> Self:
         """Offer the people of the company; while nobody is named, that is somebody's choice."""
         form = cls(data={"responsible_id": str(participation.responsible_id or "")})
-        form.responsible_id.choices = people_choices(participation, None)
+        form.responsible_id.choices = people_choices(participation)
         if participation.responsible_id is None:
             form.responsible_id.choices.insert(0, SelectChoice("", _("Choose somebody.")))
         return form
@@ -179,10 +177,10 @@ class MilestoneFields(Form):
     )
     owner_id = SelectField(_("Who sees to it?"), coerce=as_choice)
 
-    def offer_people(self, participation: Participation, present: Person | None) -> None:
+    def offer_people(self, participation: Participation) -> None:
         """Offer the people of the company, and nobody."""
         nobody = SelectChoice("", _("Nobody in particular"))
-        self.owner_id.choices = [nobody, *people_choices(participation, present)]
+        self.owner_id.choices = [nobody, *people_choices(participation)]
 
     def words(self) -> MilestoneWords:
         """Return what was planned."""
@@ -201,7 +199,7 @@ class MilestoneForm(MilestoneFields):
     def about(cls, participation: Participation) -> Self:
         """Begin with an empty milestone of a company."""
         form = cls()
-        form.offer_people(participation, None)
+        form.offer_people(participation)
         return form
 
 
@@ -212,7 +210,9 @@ class EditMilestoneForm(Edited, MilestoneFields):
     def about(cls, milestone: Milestone) -> Self:
         """Begin with what is planned."""
         form = cls(obj=milestone)
-        form.offer_people(milestone.participation, milestone.owner)
+        form.offer_people(milestone.participation)
+        if milestone.owner:
+            keep_choice(form.owner_id, str(milestone.owner.id), milestone.owner.name)
         if form.edited_version.data is None:
             form.edited_version.data = milestone.version
         return form

@@ -10,9 +10,9 @@ from wtforms.validators import InputRequired, Length, NumberRange
 from portal.models import Application, CallStage
 from portal.platform import language
 from portal.platform.auth.who import request_time
-from portal.programmes.forms.programmes import as_id
 from portal.programmes.queries import interviews as queries
 from portal.programmes.service.interviews import MOST_AT_ONCE, InterviewSeries
+from portal.web.forms.choices import as_id
 from portal.web.forms.fields import Trimmed, WholeField
 from portal.web.forms.form import BlankForm
 from portal.web.forms.times import ZonedField, ZonedForm

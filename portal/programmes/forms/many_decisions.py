@@ -17,7 +17,6 @@ from portal.models import CallStage, Outcome
 from portal.platform.auth.who import current_actor
 from portal.platform.language import say
 from portal.programmes.forms.decisions import TEXT
-from portal.programmes.forms.programmes import as_id
 from portal.programmes.forms.ranking import read_places
 from portal.programmes.queries import many_decisions as queries
 from portal.programmes.queries import results
@@ -27,6 +26,7 @@ from portal.programmes.rules.decisions import unknown_gap, without_feedback
 from portal.programmes.rules.scores import Cut
 from portal.programmes.rules.stages import next_stage
 from portal.programmes.service.decisions import DecisionWords
+from portal.web.forms.choices import as_id
 from portal.web.forms.fields import Prose
 from portal.web.forms.form import Form
 from portal.web.forms.reasons import ReasonInBothLanguages

@@ -15,7 +15,6 @@ from portal.platform.cluster import today
 from portal.platform.language import localized_text
 from portal.programmes import policy
 from portal.programmes.forms.lengths_of_time import MinutesField
-from portal.programmes.forms.programmes import as_id
 from portal.programmes.queries.mentor_sessions import own_participations
 from portal.programmes.rules.cohorts import MILESTONE_NEAR
 from portal.programmes.rules.mentor_sessions import (
@@ -26,6 +25,7 @@ from portal.programmes.rules.mentor_sessions import (
 )
 from portal.programmes.service.mentor_reports import Notes
 from portal.programmes.service.mentor_sessions import Appointment
+from portal.web.forms.choices import as_id
 from portal.web.forms.fields import DayField, Label, Prose, Trimmed
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.times import ClockField, ZonedField

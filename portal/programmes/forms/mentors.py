@@ -15,12 +15,12 @@ from portal.models import Mentor, Mentoring, Participation, Service
 from portal.platform import language
 from portal.platform.auth.who import request_time
 from portal.programmes.forms.lengths_of_time import HoursField
-from portal.programmes.forms.programmes import as_id
 from portal.programmes.queries.mentor_matches import candidates
 from portal.programmes.queries.reviews import trades
 from portal.programmes.rules.mentors import Candidate, propose
 from portal.programmes.service.mentorings import Terms
 from portal.programmes.service.mentors import Absence, Profile, profile_values
+from portal.web.forms.choices import as_id
 from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.newcomers import InvitationForm

@@ -1,7 +1,6 @@
 """What staff fill in about programmes, cohorts and agreements."""
 
 from typing import Self
-from uuid import UUID
 
 from flask_babel import lazy_gettext as _
 from wtforms import SelectField
@@ -12,6 +11,7 @@ from portal.models import Cohort, ProgrammeKind
 from portal.platform.auth.who import current_actor, request_time
 from portal.programmes.queries import programmes as queries
 from portal.programmes.service.programmes import RETENTION_MONTHS, CohortTerms, ProgrammeWords
+from portal.web.forms.choices import as_id, keep_choice
 from portal.web.forms.fields import (
     DayField,
     MarkedText,
@@ -29,11 +29,6 @@ SUMMARY = Length(max=400, message=_("Write at most 400 characters."))
 TEXT = Length(max=20_000, message=_("Write at most 20,000 characters."))
 MARKS = _("Lines and lists stay as you paste them. **Bold** and [links](https://…) work.")
 NAME = OneLanguage(_("Write a name, in English or in Norwegian."))
-
-
-def as_id(value: object) -> UUID:
-    """Read the id of what was chosen. Raises ValueError for what is none."""
-    return value if isinstance(value, UUID) else UUID(str(value))
 
 
 class ProgrammeForm(Form):
@@ -123,7 +118,9 @@ class CohortForm(Form):
     def about(cls, *subjects: object) -> Self:
         """Offer the team as managers; a manager who has left it stays as a choice."""
         form: Self = super().about(*subjects)
-        form.manager_id.choices = with_present(team_choices(), subjects[0], "manager")
+        form.manager_id.choices = team_choices()
+        if manager := getattr(subjects[0], "manager", None):
+            keep_choice(form.manager_id, manager.id, manager.name)
         return form
 
     def terms(self) -> CohortTerms:
@@ -171,11 +168,3 @@ class AgreementForm(Form):
         """Begin with the latest version, which is seldom far from the next."""
         latest = next(iter(queries.agreements(cohort)), None)
         return cls(obj=latest, data={"edited_version": latest.number if latest else 0})
-
-
-def with_present(offered: list[SelectChoice], subject: object, role: str) -> list[SelectChoice]:
-    """Return the people offered, and whoever has the role now even if no longer of the team."""
-    present = getattr(subject, role, None)
-    if present is None or any(choice.value == present.id for choice in offered):
-        return offered
-    return [*offered, SelectChoice(present.id, present.name)]

@@ -13,9 +13,9 @@ from portal.models import CallStage
 from portal.platform import cluster
 from portal.platform.newcomers import InvitedPerson
 from portal.programmes.forms.decisions import TEXT
-from portal.programmes.forms.programmes import as_id
 from portal.programmes.queries import reviews as queries
 from portal.programmes.rules.answer_values import is_email
+from portal.web.forms.choices import as_id
 from portal.web.forms.fields import Prose
 from portal.web.forms.form import Form
 from portal.web.forms.newcomers import InvitationFields

@@ -25,11 +25,11 @@ from portal.models import (
     RubricCriterion,
 )
 from portal.platform.language import say, says
-from portal.programmes.forms.programmes import as_id
 from portal.programmes.queries.reviews import ties_named, trades
 from portal.programmes.service.conflicts import ConflictDetails
 from portal.programmes.service.reviewers import Commitment
 from portal.programmes.service.reviews import Opinion, ScoreInput, find_missing
+from portal.web.forms.choices import as_id
 from portal.web.forms.fields import Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.words import choices

@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from datetime import timedelta
 from typing import Any, Self
-from uuid import UUID
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
@@ -19,17 +18,13 @@ from portal.excellence.assessments.service.preparation import TaskWords
 from portal.excellence.indicators.service.readings import ValuesOfDay
 from portal.models import Assessment, AssessmentScore
 from portal.platform.auth.who import current_actor, request_time
+from portal.web.forms.choices import as_id
 from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.uploads import UploadField
 
 TEXT = Length(max=5000, message=_("Write at most 5,000 characters."))
 LINE = Length(max=200, message=_("Write at most 200 characters."))
-
-
-def as_id(value: object) -> UUID:
-    """Parse the id of a choice. Raises ValueError if it is invalid."""
-    return value if isinstance(value, UUID) else UUID(str(value))
 
 
 class BeginForm(Form):

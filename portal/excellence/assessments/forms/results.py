@@ -11,7 +11,7 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, NumberRange, Optional
 from wtforms.widgets import CheckboxInput, ListWidget
 
-from portal.excellence.assessments.forms.preparation import LINE, TEXT, TaskForm, as_id
+from portal.excellence.assessments.forms.preparation import LINE, TEXT, TaskForm
 from portal.excellence.assessments.queries import assessments as queries
 from portal.excellence.assessments.queries import packs
 from portal.excellence.assessments.service.results import (
@@ -22,6 +22,7 @@ from portal.excellence.assessments.service.results import (
 from portal.excellence.indicators.rules import misses_minimum
 from portal.models import Assessment, AssessmentScore
 from portal.platform.language import says
+from portal.web.forms.choices import as_id
 from portal.web.forms.fields import DayField, Prose, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.uploads import UploadField

@@ -2,7 +2,6 @@
 
 from datetime import date, timedelta
 from typing import Any, Self
-from uuid import UUID
 
 from flask_babel import lazy_gettext as _
 from wtforms import Field, SelectField
@@ -24,17 +23,13 @@ from portal.excellence.indicators.service.documents import DocumentWords
 from portal.excellence.indicators.service.office import PostWords
 from portal.models import Cluster, EvidenceDocument, OfficePost
 from portal.platform.auth.who import current_actor, request_time
+from portal.web.forms.choices import as_id, as_optional_id, keep_choice
 from portal.web.forms.fields import DayField, Label, NewKey, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.uploads import UploadField
 
 LINE = Length(max=200, message=_("Write at most 200 characters."))
 DAY = timedelta(days=1)
-
-
-def as_id(value: object) -> UUID:
-    """Read the id of who was chosen. Raises ValueError for what is none."""
-    return value if isinstance(value, UUID) else UUID(str(value))
 
 
 class ColleagueField(SelectField):  # type: ignore[misc]  # WTForms has no type hints
@@ -50,7 +45,7 @@ class HolderField(SelectField):  # type: ignore[misc]  # as above
     """Somebody who works for the cluster or did before, unless their name is written."""
 
     def __init__(self, label: Label, **kwargs: Any) -> None:
-        super().__init__(label, coerce=lambda value: as_id(value) if value else None, **kwargs)
+        super().__init__(label, coerce=as_optional_id, **kwargs)
         people = colleagues(now=request_time(), former=True)
         nobody = SelectChoice("", _("Choose, or write a name"))
         self.choices = [nobody, *(SelectChoice(each.id, each.name) for each in people)]
@@ -202,7 +197,7 @@ class EditPostForm(Edited, PostFields):
         """Fill in the stored values."""
         form = cls(obj=post, data={"last_on": post.to_on - DAY if post.to_on else None})
         if post.person and post.person.pseudonymised_at:  # chosen for no other post
-            form.person_id.choices.append(SelectChoice(post.person.id, post.person.name))
+            keep_choice(form.person_id, post.person.id, post.person.name)
         if form.edited_version.data is None:
             form.edited_version.data = post.version
         return form

@@ -14,7 +14,7 @@ from wtforms.widgets import CheckboxInput, ListWidget
 
 from portal.core.errors import present
 from portal.core.wording import Bilingual
-from portal.governance.strategy.forms.texts import LINE, TextsForm, as_id
+from portal.governance.strategy.forms.texts import LINE, TextsForm
 from portal.governance.strategy.queries import consultations as queries
 from portal.governance.strategy.queries import strategies as strategy_queries
 from portal.governance.strategy.service.consultations import (
@@ -33,6 +33,7 @@ from portal.models import (
 )
 from portal.platform.auth.who import current_actor
 from portal.platform.language import in_order, localized_text
+from portal.web.forms.choices import as_optional_id
 from portal.web.forms.fields import DayField, NewKey, OneLanguage, Prose, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.reasons import ReasonInBothLanguages
@@ -55,7 +56,7 @@ class ConsultationForm(TextsForm):
                       " their own."),
         widget=ListWidget(prefix_label=False),
         option_widget=CheckboxInput(),
-        coerce=as_id,
+        coerce=as_optional_id,
     )  # fmt: skip
     audience = SelectField(
         _("Who reads what came in"),
@@ -231,7 +232,7 @@ class VerdictForm(ReasonInBothLanguages):
         _("Thoughts"),
         widget=ListWidget(prefix_label=False),
         option_widget=CheckboxInput(),
-        coerce=as_id,
+        coerce=as_optional_id,
         validators=[InputRequired(_("Choose at least one thought."))],
         invalid_choice_message=_("Somebody has answered one of these meanwhile. Choose again."),
     )
@@ -295,8 +296,8 @@ class VerdictForm(ReasonInBothLanguages):
         return Verdict(
             outcome=self.outcome.data,
             reason=self.reason_by_language(),
-            aim_id=as_id(id) if kind == AIM else None,
-            action_id=as_id(id) if kind == ACTION else None,
+            aim_id=as_optional_id(id) if kind == AIM else None,
+            action_id=as_optional_id(id) if kind == ACTION else None,
         )
 
 

@@ -1,6 +1,6 @@
 """What is asked about the strategy, its aims and actions, and the review of a year."""
 
-from typing import Any, Self
+from typing import Self
 from uuid import UUID
 
 from flask_babel import gettext
@@ -25,7 +25,6 @@ from portal.governance.strategy.forms.texts import (
     TEXT,
     Hundredths,
     TextsForm,
-    as_id,
 )
 from portal.governance.strategy.queries import strategies as queries
 from portal.governance.strategy.service.strategies import ActionTerms, AimTerms, StrategyTerms
@@ -40,6 +39,7 @@ from portal.models import (
 from portal.platform import cluster
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import localized_text
+from portal.web.forms.choices import as_optional_id, keep_choice
 from portal.web.forms.fields import (
     DayField,
     MarkedText,
@@ -141,10 +141,10 @@ class ActionForm(AimForm):
 
     owner_id = SelectField(
         _("Who answers for it"),
-        coerce=as_id,
+        coerce=as_optional_id,
         validators=[InputRequired(_("Choose who answers for it."))],
     )
-    body_id = SelectField(_("Which body drives it"), coerce=as_id, validators=[Optional()])
+    body_id = SelectField(_("Which body drives it"), coerce=as_optional_id, validators=[Optional()])
     due_on = DayField(_("Until when"), validators=[Optional()])
     measure_en = Trimmed(
         _("What is counted, in English"),
@@ -157,12 +157,10 @@ class ActionForm(AimForm):
     target = Hundredths(_("Target"), render_kw={"inputmode": "decimal"})
     strategy: Strategy
 
-    def offer(self, present: Body | None = None) -> Self:
-        """Offer people and bodies; the `present` body stays as a choice, though it is dissolved."""
+    def offer(self) -> Self:
+        """Offer people and bodies."""
         people = {row.id: row.name for row in people_in_charge(now=request_time())}
-        bodies = [*queries.bodies(actor=current_actor())]
-        if present and present not in bodies:
-            bodies.append(present)
+        bodies = queries.bodies(actor=current_actor())
         self.owner_id.choices = [SelectChoice(id, name) for id, name in people.items()]
         self.body_id.choices = [SelectChoice("", _("None"))] + [
             SelectChoice(body.id, localized_text(body, "name")) for body in bodies
@@ -234,23 +232,20 @@ class EditActionForm(Edited, ActionForm):
 
     @classmethod
     def about(cls, *subjects: StrategyAction) -> Self:
-        """Offer whoever answers for it, though they may sit nowhere any more."""
-        form: Self = with_owner(super().about(*subjects).offer(subjects[0].body), subjects[0])
-        form.strategy = subjects[0].aim.strategy
+        """Offer its owner, who may sit nowhere any more, and its body, which may be dissolved."""
+        action = subjects[0]
+        form: Self = super().about(action).offer()
+        form.strategy = action.aim.strategy
+        keep_choice(form.owner_id, action.owner_id, action.owner.name)
+        if action.body:
+            keep_choice(form.body_id, action.body.id, localized_text(action.body, "name"))
         return form
-
-
-def with_owner(form: Any, action: StrategyAction) -> Any:
-    """Add the current owner of an action to the choices."""
-    if action.owner_id not in [choice.value for choice in form.owner_id.choices]:
-        form.owner_id.choices.append(SelectChoice(action.owner_id, action.owner.name))
-    return form
 
 
 class OwnerForm(Form):
     """Who answers for an action from now on."""
 
-    owner_id = SelectField(_("Who answers for it"), coerce=as_id)
+    owner_id = SelectField(_("Who answers for it"), coerce=as_optional_id)
 
     @classmethod
     def about(cls, action: StrategyAction) -> Self:
@@ -258,7 +253,8 @@ class OwnerForm(Form):
         form = cls(obj=action)
         people = people_in_charge(now=request_time())
         form.owner_id.choices = [SelectChoice(row.id, row.name) for row in people]
-        return with_owner(form, action)  # type: ignore[no-any-return]  # the same form
+        keep_choice(form.owner_id, action.owner_id, action.owner.name)
+        return form
 
 
 class UpdateForm(Form):
@@ -309,7 +305,7 @@ class AdoptForm(Form):
     resolution_id = SelectField(
         _("Resolution"),
         description=_("Of a board or the members’ assembly, adopted since the draft was begun."),
-        coerce=as_id,
+        coerce=as_optional_id,
         validators=[InputRequired(_("Choose the resolution that adopted it."))],
     )
 
@@ -335,7 +331,7 @@ class AdoptForm(Form):
 class AdoptFirstForm(Form):
     """Who adopted a strategy before the portal knew any, and when."""
 
-    body_id = SelectField(_("Who adopted it"), coerce=as_id)
+    body_id = SelectField(_("Who adopted it"), coerce=as_optional_id)
     decided_on = DayField(_("On which day"), validators=[InputRequired(_("Choose the day."))])
     offered: dict[UUID, Body]
 

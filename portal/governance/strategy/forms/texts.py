@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from decimal import Decimal
 from typing import Any
-from uuid import UUID
 
 from flask_babel import lazy_gettext as _
 from wtforms.validators import Length
@@ -19,11 +18,6 @@ TEXT = Length(max=20_000, message=_("Write at most 20,000 characters."))
 MARKS = _("Lines and lists stay as you paste them. **Bold** and [links](https://…) work.")
 #: Who reads the strategy, or what came in.
 READERS = (GovernanceAudience.MEMBERS, GovernanceAudience.EVERYBODY)
-
-
-def as_id(value: object) -> UUID | None:
-    """Parse the id of a choice; empty is None. Raises ValueError if it is invalid."""
-    return UUID(str(value)) if value else None
 
 
 class TextsForm(Form):

@@ -22,6 +22,7 @@ from portal.platform.auth.who import current_actor, request_time
 from portal.platform.cluster import today
 from portal.platform.language import says
 from portal.platform.money import amount
+from portal.web.forms.choices import keep_choice
 from portal.web.forms.form import BlankForm, Edited, Form
 
 WHY = 2000
@@ -121,8 +122,7 @@ class DraftForm(Edited, InvoiceFields):
             SelectChoice(str(tier.id), tier_with_price(tier, offers, row.organisation.size))
             for tier in offers.tiers
         ]
-        if str(row.tier_id) not in {choice.value for choice in form.tier.choices}:
-            form.tier.choices.append(SelectChoice(str(row.tier_id), says(row.tier, "name")))
+        keep_choice(form.tier, str(row.tier_id), says(row.tier, "name"))
         return form
 
     def tier_id(self) -> UUID:
