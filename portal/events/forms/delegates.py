@@ -9,7 +9,7 @@ from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, Field, SelectField, SelectMultipleField, SubmitField, TelField
 from wtforms.fields import SelectChoice
-from wtforms.validators import DataRequired, InputRequired, Length, Optional
+from wtforms.validators import DataRequired, InputRequired, Optional
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from portal.aid.forms import ALL_LISTED, ASK_FIRST, DECLARED_TO_STAFF, LIST_FIRST
@@ -36,18 +36,18 @@ from portal.models import Delegate, DelegateState, Event
 from portal.platform import language
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import MarkedText, Prose, Trimmed
+from portal.web.forms.fields import MarkedText, Prose, Trimmed, max_length
 from portal.web.forms.form import BlankForm, Form
 from portal.web.forms.reasons import ReasonInBothLanguages
 
-REASON = Length(max=1000, message=_("Write at most 1,000 characters."))
+REASON = max_length(1000)
 
 
 def phone_field() -> TelField:
     """Make a field for a number to call somebody on."""
     return TelField(
         _("Phone"),
-        validators=[Length(max=40, message=_("Write at most 40 characters."))],
+        validators=[max_length(40)],
         filters=[lambda text: " ".join((text or "").split())],
         render_kw=OFF,
     )
@@ -288,7 +288,7 @@ class MessageForm(ChosenForm):
         ),
         validators=[
             DataRequired(_("Write the message.")),
-            Length(max=5000, message=_("Write at most 5,000 characters.")),
+            max_length(5000),
         ],
     )
     preview = SubmitField(_("Preview"))

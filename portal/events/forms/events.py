@@ -12,7 +12,6 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import (
     DataRequired,
     InputRequired,
-    Length,
     NumberRange,
     Optional,
     StopValidation,
@@ -27,16 +26,24 @@ from portal.models import Event, EventState, MembershipTier, Person
 from portal.platform import language
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import MarkedText, NewKey, OneLanguage, Prose, Trimmed, WholeField
+from portal.web.forms.fields import (
+    MarkedText,
+    NewKey,
+    OneLanguage,
+    Prose,
+    Trimmed,
+    WholeField,
+    max_length,
+)
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.reasons import ReasonInBothLanguages
 from portal.web.forms.times import ZonedField, ZonedForm, zone_choices
 from portal.web.forms.uploads import PictureField
 
-LINE = Length(max=120, message=_("Write at most 120 characters."))
-SHORT = Length(max=300, message=_("Write at most 300 characters."))
-SUMMARY = Length(max=400, message=_("Write at most 400 characters."))
-TEXT = Length(max=20_000, message=_("Write at most 20,000 characters."))
+LINE = max_length(120)
+SHORT = max_length(300)
+SUMMARY = max_length(400)
+TEXT = max_length(20_000)
 TITLE = OneLanguage(_("Write a title, in English or in Norwegian."))
 MARKS = _("Lines and lists stay as you paste them. **Bold** and [links](https://…) work.")
 
@@ -371,7 +378,7 @@ class MoveForm(ReasonInBothLanguages, Edited, TimeAndPlaceForm):
         description=_("Everybody who is registered reads this."),
         validators=[
             DataRequired(_("Write a sentence that delegates will understand.")),
-            Length(max=1000, message=_("Write at most 1,000 characters.")),
+            max_length(1000),
         ],
     )
 
@@ -403,7 +410,7 @@ class CancelForm(ReasonInBothLanguages, BlankForm):
         description=_("Everybody who is registered reads this, and it stands on the page."),
         validators=[
             DataRequired(_("Write a sentence that delegates will understand.")),
-            Length(max=1000, message=_("Write at most 1,000 characters.")),
+            max_length(1000),
         ],
     )
 

@@ -15,9 +15,9 @@ from portal.events.queries.registrations import Colleague
 from portal.events.queries.tickets import Availability
 from portal.models import TicketType
 from portal.platform import language
-from portal.web.forms.fields import DisplayValue, Label, Validator
+from portal.web.forms.fields import DisplayValue, Label, Validator, max_length
 
-LINE = Length(max=120, message=_("Write at most 120 characters."))
+LINE = max_length(120)
 ADDRESS = Email(_("Write a whole e-mail address, such as name@example.org."), allow_smtputf8=False)
 LONG_ADDRESS = Length(max=254, message=_("This address is too long."))
 OFF = {"autocomplete": "off"}

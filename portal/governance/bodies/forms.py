@@ -7,7 +7,7 @@ from uuid import UUID
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, HiddenField, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import DataRequired, InputRequired, Length, NumberRange, Optional
+from wtforms.validators import DataRequired, InputRequired, NumberRange, Optional
 
 from portal.core.addresses import email_address
 from portal.governance.bodies import policy
@@ -37,15 +37,16 @@ from portal.web.forms.fields import (
     Prose,
     Trimmed,
     WholeField,
+    max_length,
 )
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.newcomers import ADDRESS, InvitationFields
 from portal.web.forms.organisations import OrganisationField
 from portal.web.forms.words import WordField, choices
 
-LINE = Length(max=120, message=_("Write at most 120 characters."))
-TEXT = Length(max=20_000, message=_("Write at most 20,000 characters."))
-MESSAGE = Length(max=2000, message=_("Write at most 2,000 characters."))
+LINE = max_length(120)
+TEXT = max_length(20_000)
+MESSAGE = max_length(2000)
 MARKS = _("Lines and lists stay as you paste them. **Bold** and [links](https://…) work.")
 
 

@@ -5,7 +5,7 @@ from typing import Self
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, Field, SelectField, SelectMultipleField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, Length, NumberRange, Optional, ValidationError
+from wtforms.validators import InputRequired, NumberRange, Optional, ValidationError
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from portal.aid.queries.ledger import schemes
@@ -15,12 +15,12 @@ from portal.initiatives.service.catalogue import ItemTerms
 from portal.models import AidScheme, CatalogueItem, HelpAudience, HelpKind, HelpUnit, VatCode
 from portal.platform.language import says
 from portal.web.forms.choices import as_id, as_optional_id
-from portal.web.forms.fields import MarkedText, NewKey, OneLanguage, Trimmed, WholeField
+from portal.web.forms.fields import MarkedText, NewKey, OneLanguage, Trimmed, WholeField, max_length
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
 from portal.web.money import KronerField
 
-TEXT = Length(max=3000, message=_("Write at most 3,000 characters."))
+TEXT = max_length(3000)
 
 
 class ItemForm(Form):

@@ -6,7 +6,7 @@ from typing import Any, Self
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, Field, SelectField, SelectMultipleField
 from wtforms.fields import SelectChoice
-from wtforms.validators import Email, InputRequired, Length
+from wtforms.validators import Email, InputRequired
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from portal.core.addresses import email_address
@@ -17,14 +17,14 @@ from portal.models import Initiative, InitiativeContract, InitiativeRole, Partne
 from portal.platform import language
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import DayField, MarkedText, NewKey, OneLanguage, Trimmed
+from portal.web.forms.fields import DayField, MarkedText, NewKey, OneLanguage, Trimmed, max_length
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.uploads import UploadField
 from portal.web.forms.words import WordField, choices
 
-LINE = Length(max=120, message=_("Write at most 120 characters."))
-SUMMARY = Length(max=300, message=_("Write at most 300 characters."))
-TEXT = Length(max=10_000, message=_("Write at most 10,000 characters."))
+LINE = max_length(120)
+SUMMARY = max_length(300)
+TEXT = max_length(10_000)
 
 
 class InitiativeForm(Form):
@@ -141,7 +141,7 @@ class ColleagueForm(BlankForm):
         [
             InputRequired(_("Write the address of their account.")),
             Email(_("Write a whole e-mail address, such as name@example.org.")),
-            Length(max=254, message=_("Write at most 254 characters.")),
+            max_length(254),
         ],
         filters=[email_address],
         description=_("The address of their account here."),

@@ -7,7 +7,7 @@ from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, Field, RadioField, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, Length, NumberRange, StopValidation, ValidationError
+from wtforms.validators import InputRequired, NumberRange, StopValidation, ValidationError
 
 from portal.aid.forms import declaration
 from portal.core.vocabulary import Word
@@ -20,11 +20,11 @@ from portal.platform import throttle
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.cluster import today
 from portal.platform.language import translate
-from portal.web.forms.fields import DayField, NewKey, Prose, WholeField
+from portal.web.forms.fields import DayField, NewKey, Prose, WholeField, max_length
 from portal.web.forms.form import BlankForm, Form, SeenVersion
 from portal.web.forms.words import WordField, choices
 
-TEXT = Length(max=3000, message=_("Write at most 3,000 characters."))
+TEXT = max_length(3000)
 SOME = NumberRange(1, 1000, message=_("Write a number from 1 to 1,000."))
 #: The rate limit: each request appears on the desks of those who answer.
 REQUESTS = "30 per 1 day"

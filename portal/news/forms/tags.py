@@ -6,17 +6,17 @@ from uuid import UUID
 from flask_babel import lazy_gettext as _
 from wtforms import SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import DataRequired, Length
+from wtforms.validators import DataRequired
 
 from portal.core.alphabet import name_key
 from portal.models import Tag
 from portal.news.queries import tags as queries
 from portal.news.service.tags import Labels
 from portal.platform import language
-from portal.web.forms.fields import Trimmed
+from portal.web.forms.fields import Trimmed, max_length
 from portal.web.forms.form import Edited, Form
 
-SHORT = Length(max=60, message=_("Write at most 60 characters."))
+SHORT = max_length(60)
 
 
 class NewTagForm(Form):

@@ -6,11 +6,11 @@ from uuid import UUID
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, HiddenField, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, Length
+from wtforms.validators import InputRequired
 
 from portal.platform.auth.who import current_actor
 from portal.programmes.queries.answers import Questionnaire
-from portal.web.forms.fields import Prose
+from portal.web.forms.fields import Prose, max_length
 from portal.web.forms.form import BlankForm, Form
 from portal.web.forms.organisations import OrganisationField
 
@@ -78,5 +78,5 @@ class WithdrawForm(BlankForm):
     reason = Prose(
         _("Why do you withdraw?"),
         description=_("You need not say. The programme team reads it."),
-        validators=[Length(max=1000, message=_("Write at most 1,000 characters."))],
+        validators=[max_length(1000)],
     )

@@ -5,12 +5,12 @@ from typing import Self
 from flask_babel import lazy_gettext as _
 from wtforms import HiddenField, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, Length, NumberRange, Optional
+from wtforms.validators import InputRequired, NumberRange, Optional
 
 from portal.models import Application
 from portal.programmes.queries import reviews as queries
 from portal.web.forms.choices import as_optional_id
-from portal.web.forms.fields import Prose, WholeField
+from portal.web.forms.fields import Prose, WholeField, max_length
 from portal.web.forms.form import BlankForm, Form
 
 
@@ -52,5 +52,5 @@ class AgreedForm(Form):
     )
     reason = Prose(
         _("Why you agreed on it"),
-        validators=[Length(max=4000, message=_("Write at most 4,000 characters."))],
+        validators=[max_length(4000)],
     )

@@ -6,7 +6,7 @@ from flask import request
 from flask_babel import lazy_gettext as _
 from wtforms import SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import DataRequired, InputRequired, Length, NumberRange, Optional
+from wtforms.validators import DataRequired, InputRequired, NumberRange, Optional
 
 from portal.models import Call, Cohort, Measure
 from portal.platform import language
@@ -29,6 +29,7 @@ from portal.web.forms.fields import (
     Prose,
     Trimmed,
     WholeField,
+    max_length,
 )
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.reasons import ReasonInBothLanguages
@@ -142,12 +143,12 @@ class CriterionForm(Form):
         description=_("A sentence that is true or not: “Your company is younger than five years.”"),
         validators=[
             OneLanguage(_("Write the term, in English or in Norwegian.")),
-            Length(max=300, message=_("Write at most 300 characters.")),
+            max_length(300),
         ],
     )
     text_nb = Trimmed(
         _("Term in Norwegian"),
-        validators=[Length(max=300, message=_("Write at most 300 characters."))],
+        validators=[max_length(300)],
     )
 
     measure = SelectField(
@@ -191,6 +192,6 @@ class CancelCallForm(ReasonInBothLanguages):
         description=_("Everybody who has begun or sent an application reads this."),
         validators=[
             DataRequired(_("Write a sentence that applicants will understand.")),
-            Length(max=1000, message=_("Write at most 1,000 characters.")),
+            max_length(1000),
         ],
     )

@@ -6,7 +6,7 @@ from uuid import UUID
 from flask import request
 from flask_babel import lazy_gettext as _
 from wtforms.fields import SelectChoice
-from wtforms.validators import DataRequired, InputRequired, Length, NumberRange, Optional
+from wtforms.validators import DataRequired, InputRequired, NumberRange, Optional
 
 from portal.core.wording import Bilingual
 from portal.models import Cohort, Programme
@@ -17,12 +17,20 @@ from portal.programmes.queries import milestone_templates as template_queries
 from portal.programmes.queries.cohort_companies import CompanyFilter
 from portal.programmes.service.milestone_templates import TemplateWords
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import DayField, MarkedText, NewKey, Prose, Trimmed, WholeField
+from portal.web.forms.fields import (
+    DayField,
+    MarkedText,
+    NewKey,
+    Prose,
+    Trimmed,
+    WholeField,
+    max_length,
+)
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.ticks import TickField
 
-LINE = Length(max=160, message=_("Write at most 160 characters."))
-TEXT = Length(max=5000, message=_("Write at most 5,000 characters."))
+LINE = max_length(160)
+TEXT = max_length(5000)
 #: What a list of companies sends along with those that are ticked: nothing is filled in yet.
 TICKED = "ticked"
 

@@ -8,16 +8,16 @@ from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms import HiddenField, RadioField
 from wtforms.fields import SelectChoice
-from wtforms.validators import DataRequired, InputRequired, Length
+from wtforms.validators import DataRequired, InputRequired
 
 from portal.models import ParticipationState
 from portal.programmes.queries.cohort_endings import CohortEnding
 from portal.programmes.service.cohort_endings import ClosingPlan
-from portal.web.forms.fields import Prose
+from portal.web.forms.fields import Prose, max_length
 from portal.web.forms.form import BlankForm
 from portal.web.forms.reasons import ReasonInBothLanguages
 
-SHORT = Length(max=1000, message=_("Write at most 1,000 characters."))
+SHORT = max_length(1000)
 UNDERSTOOD = _("Write a sentence that all of them will understand.")
 GRADUATES = SelectChoice("graduates", _("Graduates"))
 FINISHES = SelectChoice("finishes", _("Has finished without graduating"))

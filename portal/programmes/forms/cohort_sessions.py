@@ -5,19 +5,19 @@ from uuid import UUID
 
 from flask_babel import lazy_gettext as _
 from wtforms.fields import SelectChoice
-from wtforms.validators import DataRequired, InputRequired, Length, NumberRange
+from wtforms.validators import DataRequired, InputRequired, NumberRange
 
 from portal.models import Cohort, CohortSession
 from portal.programmes.forms.lengths_of_time import MinutesField
 from portal.programmes.queries import cohort_sessions as queries
 from portal.programmes.service.cohort_sessions import SessionWords
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import MarkedText, NewKey, Trimmed
+from portal.web.forms.fields import MarkedText, NewKey, Trimmed, max_length
 from portal.web.forms.form import Edited, EditedVersion, Form
 from portal.web.forms.ticks import TickField
 from portal.web.forms.times import ZonedField
 
-LINE = Length(max=160, message=_("Write at most 160 characters."))
+LINE = max_length(160)
 
 
 class SessionFields(Form):
@@ -38,12 +38,12 @@ class SessionFields(Form):
     place = Trimmed(
         _("Where?"),
         description=_("A room, or a link to join."),
-        validators=[Length(max=300, message=_("Write at most 300 characters."))],
+        validators=[max_length(300)],
     )
     text = MarkedText(
         _("More about it"),
         description=_("Stands in the letter, too. **Bold**, - lists and [links](https://…) work."),
-        validators=[Length(max=4000, message=_("Write at most 4,000 characters."))],
+        validators=[max_length(4000)],
     )
 
     def words(self) -> SessionWords:

@@ -7,7 +7,7 @@ from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, RadioField, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import DataRequired, InputRequired, Length, Optional
+from wtforms.validators import DataRequired, InputRequired, Optional
 
 from portal.models import Cohort, Milestone, Participation
 from portal.platform import cluster
@@ -20,13 +20,13 @@ from portal.programmes.queries.milestones import planned_together
 from portal.programmes.queries.programmes import programmes
 from portal.programmes.service.milestones import MilestoneWords
 from portal.web.forms.choices import keep_choice
-from portal.web.forms.fields import DayField, Prose, Trimmed
+from portal.web.forms.fields import DayField, Prose, Trimmed, max_length
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.organisations import OrganisationField
 from portal.web.forms.reasons import ReasonInBothLanguages
 
-SHORT = Length(max=1000, message=_("Write at most 1,000 characters."))
-TEXT = Length(max=4000, message=_("Write at most 4,000 characters."))
+SHORT = max_length(1000)
+TEXT = max_length(4000)
 
 
 class AdmitForm(ReasonInBothLanguages, ForOrganisationForm):
@@ -166,7 +166,7 @@ class MilestoneFields(Form):
         description=_("As a fact that can be shown: “First paying customer abroad”."),
         validators=[
             DataRequired(_("Write what you mean to reach.")),
-            Length(max=160, message=_("Write at most 160 characters.")),
+            max_length(160),
         ],
     )
     description = Prose(

@@ -7,7 +7,7 @@ from uuid import UUID
 from flask_babel import lazy_gettext as _
 from wtforms import Field, HiddenField, RadioField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, Length, NumberRange, Optional
+from wtforms.validators import InputRequired, NumberRange, Optional
 
 from portal.models import Application, Outcome
 from portal.platform.language import say, says
@@ -16,13 +16,13 @@ from portal.programmes.queries.decisions import ApprovedDecisions, Checklist, Ch
 from portal.programmes.rules import decisions as rules
 from portal.programmes.service import decisions as service
 from portal.programmes.service.decisions import Check, DecisionWords
-from portal.web.forms.fields import Prose, Trimmed, WholeField
+from portal.web.forms.fields import Prose, Trimmed, WholeField, max_length
 from portal.web.forms.form import BlankForm, EditedVersion, Form
 from portal.web.forms.reasons import ReasonInBothLanguages
 from portal.web.forms.words import WordField, choices
 
-NOTE = Length(max=300, message=_("Write at most 300 characters."))
-TEXT = Length(max=4000, message=_("Write at most 4,000 characters."))
+NOTE = max_length(300)
+TEXT = max_length(4000)
 
 
 class ChecklistForm(Form):

@@ -3,11 +3,11 @@
 from typing import Any, Self
 
 from flask_babel import lazy_gettext as _
-from wtforms.validators import DataRequired, InputRequired, Length
+from wtforms.validators import DataRequired, InputRequired
 
 from portal.models import Application, Call
 from portal.programmes.forms.applications import ForOrganisationForm
-from portal.web.forms.fields import Prose
+from portal.web.forms.fields import Prose, max_length
 from portal.web.forms.reasons import ReasonInBothLanguages
 from portal.web.forms.times import ZonedField, ZonedForm
 
@@ -25,7 +25,7 @@ class ExtensionForm(ReasonInBothLanguages, ZonedForm):
         description=_("The applicant reads this, and it stays on the record."),
         validators=[
             DataRequired(_("Write a sentence that the applicant will understand.")),
-            Length(max=1000, message=_("Write at most 1,000 characters.")),
+            max_length(1000),
         ],
     )
 

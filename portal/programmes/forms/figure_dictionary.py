@@ -6,7 +6,6 @@ from uuid import UUID
 
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, Field, SelectField
-from wtforms.validators import Length
 
 from portal.models import (
     Figure,
@@ -25,13 +24,13 @@ from portal.programmes.service.figure_dictionary import (
     field_name,
     field_values,
 )
-from portal.web.forms.fields import OneLanguage, Trimmed
+from portal.web.forms.fields import OneLanguage, Trimmed, max_length
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
 
 NAME = OneLanguage(_("Write a name, in English or in Norwegian."))
-LINE = Length(max=120, message=_("Write at most 120 characters."))
-HELP = Length(max=300, message=_("Write at most 300 characters."))
+LINE = max_length(120)
+HELP = max_length(300)
 #: What is suggested to a programme that asks for nothing yet.
 USUAL = FigurePlan(at_start=True, rhythm=FigureRhythm.YEAR, at_end=True, afterwards=True)
 

@@ -22,7 +22,7 @@ from portal.programmes.rules.answers import NOT_A_NUMBER, NOT_AN_AMOUNT
 from portal.programmes.rules.figure_times import OVER
 from portal.programmes.rules.figure_values import guess_meant, is_counted_whole, read_figure
 from portal.programmes.service.figure_answers import SubmittedAnswer, SubmittedFigure
-from portal.web.forms.fields import DisplayValue, NewKey, Prose, Trimmed
+from portal.web.forms.fields import DisplayValue, NewKey, Prose, Trimmed, max_length
 from portal.web.forms.form import BlankForm, EditedVersion, Form
 from portal.web.forms.words import WordField, choices
 
@@ -125,7 +125,7 @@ class FiguresForm(Form):
     fate = SelectField(_("How is the company?"), coerce=WordField(CompanyFate))
     reply = Prose(
         _("Your answer to our question"),
-        validators=[Length(max=1000, message=_("Write at most 1,000 characters."))],
+        validators=[max_length(1000)],
     )
     filled = False
 
@@ -283,7 +283,7 @@ class EnterFiguresForm(FiguresForm):
         description=_("For example: by telephone from Kari Nes, or the annual report."),
         validators=[
             DataRequired(_("Write where you know it from.")),
-            Length(max=200, message=_("Write at most 200 characters.")),
+            max_length(200),
         ],
     )
 
@@ -323,7 +323,7 @@ class QuestionForm(BlankForm):
         description=_("The company reads this in a letter, and answers by its link."),
         validators=[
             DataRequired(_("Write what you want to know.")),
-            Length(max=1000, message=_("Write at most 1,000 characters.")),
+            max_length(1000),
         ],
     )
 
@@ -336,7 +336,7 @@ class WaiveFiguresForm(BlankForm):
         description=_("Stands in the timeline of each company whose figures are given up."),
         validators=[
             DataRequired(_("Say why.")),
-            Length(max=1000, message=_("Write at most 1,000 characters.")),
+            max_length(1000),
         ],
     )
 

@@ -5,7 +5,7 @@ from typing import Self
 from flask_babel import lazy_gettext as _
 from wtforms import RadioField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, Length, NumberRange
+from wtforms.validators import InputRequired, NumberRange
 
 from portal.models import Application, CallStage
 from portal.platform import language
@@ -13,7 +13,7 @@ from portal.platform.auth.who import request_time
 from portal.programmes.queries import interviews as queries
 from portal.programmes.service.interviews import MOST_AT_ONCE, InterviewSeries
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import Trimmed, WholeField
+from portal.web.forms.fields import Trimmed, WholeField, max_length
 from portal.web.forms.form import BlankForm
 from portal.web.forms.times import ZonedField, ZonedForm
 
@@ -41,7 +41,7 @@ class OfferTimesForm(ZonedForm):
     place = Trimmed(
         _("Where"),
         description=_("A room, or the link to a video meeting."),
-        validators=[Length(max=300, message=_("Write at most 300 characters."))],
+        validators=[max_length(300)],
     )
 
     @classmethod

@@ -7,7 +7,7 @@ from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, RadioField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, Length, NumberRange, Optional, ValidationError
+from wtforms.validators import InputRequired, NumberRange, Optional, ValidationError
 
 from portal.models import MentorSession, Participation, SessionSide, SessionWord
 from portal.platform.auth.who import current_actor, request_time
@@ -26,12 +26,12 @@ from portal.programmes.rules.mentor_sessions import (
 from portal.programmes.service.mentor_reports import Notes
 from portal.programmes.service.mentor_sessions import Appointment
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import DayField, Label, Prose, Trimmed
+from portal.web.forms.fields import DayField, Label, Prose, Trimmed, max_length
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.times import ClockField, ZonedField
 
-LINE = Length(max=300, message=_("Write at most 300 characters."))
-TEXT = Length(max=4000, message=_("Write at most 4,000 characters."))
+LINE = max_length(300)
+TEXT = max_length(4000)
 #: As long as the title of a milestone.
 MOST_IN_POINT = 160
 HELD = "held"

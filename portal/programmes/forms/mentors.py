@@ -7,7 +7,7 @@ from flask_babel import gettext, ngettext
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, RadioField, SelectField, SelectMultipleField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, Length, NumberRange, Optional
+from wtforms.validators import InputRequired, NumberRange, Optional
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from portal.core.alphabet import name_key
@@ -21,12 +21,12 @@ from portal.programmes.rules.mentors import Candidate, propose
 from portal.programmes.service.mentorings import Terms
 from portal.programmes.service.mentors import Absence, Profile, profile_values
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed
+from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed, max_length
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.newcomers import InvitationForm
 from portal.web.forms.words import WordField, choices
 
-TEXT = Length(max=2000, message=_("Write at most 2,000 characters."))
+TEXT = max_length(2000)
 
 
 class InviteMentorForm(InvitationForm):
@@ -145,7 +145,7 @@ class TermsFields(Form):
         description=_("Both read it: “A first customer abroad”."),
         validators=[
             InputRequired(_("Write what they are to reach.")),
-            Length(max=300, message=_("Write at most 300 characters.")),
+            max_length(300),
         ],
     )
     hours = HoursField(

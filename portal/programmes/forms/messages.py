@@ -6,19 +6,19 @@ from uuid import UUID
 
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, HiddenField
-from wtforms.validators import InputRequired, Length
+from wtforms.validators import InputRequired
 
 from portal.platform import throttle
 from portal.platform.auth.who import current_actor
 from portal.programmes.queries.messages import Conversation
 from portal.programmes.rules.messages import LONGEST
-from portal.web.forms.fields import Prose
+from portal.web.forms.fields import Prose, max_length
 from portal.web.forms.form import BlankForm
 
 #: The rate limit for each person; one message may go to a dozen people.
 MOST = "30 per 1 hour"
 WRITTEN = InputRequired(_("Write something first."))
-SHORT_ENOUGH = Length(max=LONGEST, message=_("Write at most 5,000 characters."))
+SHORT_ENOUGH = max_length(LONGEST)
 
 
 class SeenForm(BlankForm):

@@ -4,7 +4,7 @@ from typing import Self
 
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, Field
-from wtforms.validators import DataRequired, InputRequired, Length, ValidationError
+from wtforms.validators import DataRequired, InputRequired, ValidationError
 
 from portal.aid.forms import declaration
 from portal.models import Application, Offer, Participation
@@ -12,11 +12,11 @@ from portal.platform.auth.who import current_actor
 from portal.platform.language import say
 from portal.programmes.queries.offers import next_on_waiting_list
 from portal.programmes.rules import offers as rules
-from portal.web.forms.fields import Prose, Trimmed
+from portal.web.forms.fields import Prose, Trimmed, max_length
 from portal.web.forms.form import BlankForm, Form, SeenVersion
 from portal.web.forms.reasons import ReasonInBothLanguages
 
-SHORT = Length(max=1000, message=_("Write at most 1,000 characters."))
+SHORT = max_length(1000)
 CHANGED = _("The agreement was changed since you opened this page. Read it once more, then sign.")
 
 
@@ -28,7 +28,7 @@ class AcceptForm(Form):
         description=_("It stands as a signature under the agreement, with this moment."),
         validators=[
             DataRequired(_("Write your name, as you sign.")),
-            Length(max=120, message=_("Write at most 120 characters.")),
+            max_length(120),
         ],
     )
     agrees = BooleanField(

@@ -5,7 +5,7 @@ from typing import Self
 from flask_babel import lazy_gettext as _
 from wtforms import SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, Length, NumberRange, Optional
+from wtforms.validators import InputRequired, NumberRange, Optional
 
 from portal.models import Cohort, ProgrammeKind
 from portal.platform.auth.who import current_actor, request_time
@@ -20,13 +20,14 @@ from portal.web.forms.fields import (
     Prose,
     Trimmed,
     WholeField,
+    max_length,
 )
 from portal.web.forms.form import Edited, EditedVersion, Form
 from portal.web.forms.words import WordField, choices
 
-LINE = Length(max=120, message=_("Write at most 120 characters."))
-SUMMARY = Length(max=400, message=_("Write at most 400 characters."))
-TEXT = Length(max=20_000, message=_("Write at most 20,000 characters."))
+LINE = max_length(120)
+SUMMARY = max_length(400)
+TEXT = max_length(20_000)
 MARKS = _("Lines and lists stay as you paste them. **Bold** and [links](https://…) work.")
 NAME = OneLanguage(_("Write a name, in English or in Norwegian."))
 

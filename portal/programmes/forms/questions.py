@@ -6,7 +6,7 @@ from typing import ClassVar, Self
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import Length, NumberRange, Regexp
+from wtforms.validators import NumberRange, Regexp
 from wtforms.validators import Optional as MayBeEmpty
 
 from portal.models import CompanyFact, Question, QuestionKind
@@ -15,13 +15,13 @@ from portal.programmes.queries.questions import NewQuestion, earlier_questions
 from portal.programmes.rules.company_facts import facts_for
 from portal.programmes.rules.conditions import Condition, codes_of
 from portal.programmes.service.questions import QuestionWords, condition_of
-from portal.web.forms.fields import NewKey, OneLanguage, Prose, Trimmed, WholeField
+from portal.web.forms.fields import NewKey, OneLanguage, Prose, Trimmed, WholeField, max_length
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
 
-HELP = Length(max=600, message=_("Write at most 600 characters."))
-LABEL = Length(max=300, message=_("Write at most 300 characters."))
-OPTIONS = Length(max=4000, message=_("Write at most 4,000 characters."))
+HELP = max_length(600)
+LABEL = max_length(300)
+OPTIONS = max_length(4000)
 
 
 class SectionForm(Form):
@@ -32,12 +32,12 @@ class SectionForm(Form):
         description=_("For example: About your company."),
         validators=[
             OneLanguage(_("Write a title, in English or in Norwegian.")),
-            Length(max=120, message=_("Write at most 120 characters.")),
+            max_length(120),
         ],
     )
     title_nb = Trimmed(
         _("Title in Norwegian"),
-        validators=[Length(max=120, message=_("Write at most 120 characters."))],
+        validators=[max_length(120)],
     )
 
 
@@ -90,7 +90,7 @@ class QuestionForm(Form):
     unit = Trimmed(
         _("Unit"),
         description=_("Stands after the number: people, NOK, per cent."),
-        validators=[Length(max=30, message=_("Write at most 30 characters."))],
+        validators=[max_length(30)],
     )
     currency = Trimmed(
         _("Currency"),

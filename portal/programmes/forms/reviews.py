@@ -8,7 +8,6 @@ from wtforms import BooleanField, Field, RadioField, SelectMultipleField
 from wtforms.fields import SelectChoice
 from wtforms.validators import (
     InputRequired,
-    Length,
     NumberRange,
     Optional,
     ValidationError,
@@ -30,12 +29,12 @@ from portal.programmes.service.conflicts import ConflictDetails
 from portal.programmes.service.reviewers import Commitment
 from portal.programmes.service.reviews import Opinion, ScoreInput, find_missing
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import Prose, Trimmed, WholeField
+from portal.web.forms.fields import Prose, Trimmed, WholeField, max_length
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.words import choices
 
-TEXT = Length(max=4000, message=_("Write at most 4,000 characters."))
-LINE = Length(max=300, message=_("Write at most 300 characters."))
+TEXT = max_length(4000)
+LINE = max_length(300)
 #: More names than anybody has ties to.
 MOST_TIES = 50
 LONGEST_NAME = 200

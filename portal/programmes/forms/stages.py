@@ -4,18 +4,18 @@ from typing import Self
 
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, SelectField
-from wtforms.validators import InputRequired, Length, NumberRange, Optional
+from wtforms.validators import InputRequired, NumberRange, Optional
 
 from portal.models import CallStage, CommentRule, StageKind
 from portal.programmes.forms.programmes import LINE, NAME
 from portal.programmes.service.rubric import CriterionWords
 from portal.programmes.service.stages import StagePlan
-from portal.web.forms.fields import DayField, NewKey, OneLanguage, Trimmed, WholeField
+from portal.web.forms.fields import DayField, NewKey, OneLanguage, Trimmed, WholeField, max_length
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.times import ZonedField
 from portal.web.forms.words import WordField, choices
 
-WORDS = Length(max=300, message=_("Write at most 300 characters."))
+WORDS = max_length(300)
 
 
 class StageForm(Form):

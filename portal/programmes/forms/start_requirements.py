@@ -5,17 +5,17 @@ from typing import Self
 from flask_babel import lazy_gettext as _
 from wtforms import RadioField, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, Length
+from wtforms.validators import InputRequired
 
 from portal.models import Programme, StartRule
 from portal.platform import language
 from portal.programmes.queries.start_requirements import StartItem
 from portal.programmes.service.start_requirements import WHY, RequirementWords
-from portal.web.forms.fields import NewKey, Prose, Trimmed
+from portal.web.forms.fields import NewKey, Prose, Trimmed, max_length
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
 
-LINE = Length(max=160, message=_("Write at most 160 characters."))
+LINE = max_length(160)
 
 
 def rule_field(description: str = "") -> SelectField:
@@ -75,7 +75,7 @@ class StartItemForm(Form):
     waived_because = Prose(
         _("Why does it begin without it?"),
         description=_("Both the team and the company read this."),
-        validators=[Length(max=1000, message=_("Write at most 1,000 characters."))],
+        validators=[max_length(1000)],
     )
 
     @classmethod

@@ -8,7 +8,6 @@ from wtforms import BooleanField, Field, FieldList, FormField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import (
     InputRequired,
-    Length,
     NumberRange,
     StopValidation,
     ValidationError,
@@ -22,14 +21,14 @@ from portal.programmes.forms.offers import AcceptForm
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.support import PlaceUse, UnusedAid
 from portal.programmes.rules.support import SupportKind, SupportLine, support_lines
-from portal.web.forms.fields import NewKey, Trimmed, WholeField
+from portal.web.forms.fields import NewKey, Trimmed, WholeField, max_length
 from portal.web.forms.form import EditedVersion, Form
 from portal.web.forms.words import choices
 from portal.web.money import KronerField
 
 #: The most lines that a package can have.
 LINES = 8
-TITLE = Length(max=120, message=_("Write at most 120 characters."))
+TITLE = max_length(120)
 SAVED_MEANWHILE = _(
     "A colleague saved this while you were writing. Open the page in another tab to see what they"
     " wrote. When you send again, yours takes its place."

@@ -11,11 +11,11 @@ from uuid_utils.compat import uuid7
 from wtforms import Field, HiddenField, IntegerField, StringField, TextAreaField
 from wtforms.fields import DateField
 from wtforms.form import BaseForm
-from wtforms.validators import ValidationError
+from wtforms.validators import Length, ValidationError
 
 from portal.core.amounts import read_number
 from portal.core.dates import is_meant, read_day
-from portal.platform.language import LANGUAGES
+from portal.platform.language import LANGUAGES, number
 from portal.web.markdown import MOST_LEVELS, count_levels
 
 #: What stands at a field, and what looks at its answer.
@@ -111,6 +111,12 @@ class MarkedText(Prose):
                 "At most %(most)s lists or quotations may stand in each other.", most=MOST_LEVELS
             )
             raise ValidationError(message)
+
+
+def max_length(characters: int) -> Length:
+    """Return a validator that limits a text; its number is written in the reader's language."""
+    most = LazyString(number, characters)
+    return Length(max=characters, message=_("Write at most %(most)s characters.", most=most))
 
 
 class OneLanguage:

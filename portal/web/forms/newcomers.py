@@ -3,17 +3,17 @@
 from flask_babel import lazy_gettext as _
 from wtforms import SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import Email, InputRequired, Length
+from wtforms.validators import Email, InputRequired
 
 from portal.core.addresses import email_address, name_beside
 from portal.platform import language
 from portal.platform.newcomers import InvitedPerson
-from portal.web.forms.fields import Trimmed
+from portal.web.forms.fields import Trimmed, max_length
 from portal.web.forms.form import BlankForm, Form
 
 ADDRESS = (
     Email(_("Write a whole e-mail address, such as name@example.org.")),
-    Length(max=254, message=_("Write at most 254 characters.")),
+    max_length(254),
 )
 
 
@@ -27,7 +27,7 @@ class InvitationFields(Form):
     )
     name = Trimmed(
         _("Name, if they are new here"),
-        validators=[Length(max=120, message=_("Write at most 120 characters."))],
+        validators=[max_length(120)],
     )
     language = SelectField(
         _("Language, if they are new here"),

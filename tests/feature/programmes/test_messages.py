@@ -192,6 +192,13 @@ def test_what_is_no_message_is_refused_and_kept_in_its_box(
     assert said(session) == []
 
 
+def test_the_limit_of_a_text_is_written_in_the_readers_language(browser, application, founder):
+    browser.language = "nb"
+    browser.sign_in(founder)
+    page = write(browser, application, "a" * 5001, expect=422)
+    assert page.select_one("#text-error").text == "Skriv høyst 5\xa0000 tegn."
+
+
 @pytest.mark.parametrize("text", ["<b onclick=x>&amp;</b>", "=cmd|' /C calc'!A0", "%(name)s %d"])
 def test_text_stays_text_on_the_page_and_in_the_letter(
     browser, session, application, founder, text

@@ -7,7 +7,6 @@ from flask_babel import lazy_gettext as _
 from wtforms import Field
 from wtforms.validators import (
     DataRequired,
-    Length,
     Optional,
     ValidationError,
 )
@@ -16,10 +15,10 @@ from portal.excellence.assessments.forms.preparation import TEXT
 from portal.excellence.assessments.queries import packs
 from portal.excellence.assessments.queries.packs import FrozenQuestion
 from portal.platform.auth.who import current_actor
-from portal.web.forms.fields import NewKey, Prose, WholeField
+from portal.web.forms.fields import NewKey, Prose, WholeField, max_length
 from portal.web.forms.form import BlankForm, Edited, Form
 
-QUESTION = Length(max=2000, message=_("Write at most 2,000 characters."))
+QUESTION = max_length(2000)
 
 
 class ExpertScoreForm(Form):

@@ -8,7 +8,7 @@ from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms import Field, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import DataRequired, InputRequired, Length, Optional, ValidationError
+from wtforms.validators import DataRequired, InputRequired, Optional, ValidationError
 
 from portal.excellence.assessments import rules
 from portal.excellence.assessments.queries import assessments as queries
@@ -19,12 +19,12 @@ from portal.excellence.indicators.service.readings import ValuesOfDay
 from portal.models import Assessment, AssessmentScore
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed, WholeField
+from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed, WholeField, max_length
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.uploads import UploadField
 
-TEXT = Length(max=5000, message=_("Write at most 5,000 characters."))
-LINE = Length(max=200, message=_("Write at most 200 characters."))
+TEXT = max_length(5000)
+LINE = max_length(200)
 
 
 class BeginForm(Form):

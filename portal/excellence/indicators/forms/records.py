@@ -9,7 +9,6 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import (
     DataRequired,
     InputRequired,
-    Length,
     NumberRange,
     Optional,
     ValidationError,
@@ -24,11 +23,11 @@ from portal.excellence.indicators.service.office import PostWords
 from portal.models import Cluster, EvidenceDocument, OfficePost
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.choices import as_id, as_optional_id, keep_choice
-from portal.web.forms.fields import DayField, Label, NewKey, Trimmed, WholeField
+from portal.web.forms.fields import DayField, Label, NewKey, Trimmed, WholeField, max_length
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.uploads import UploadField
 
-LINE = Length(max=200, message=_("Write at most 200 characters."))
+LINE = max_length(200)
 DAY = timedelta(days=1)
 
 

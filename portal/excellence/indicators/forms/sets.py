@@ -23,11 +23,19 @@ from portal.excellence.indicators.sheets import (
 from portal.models import Indicator, IndicatorUnit
 from portal.platform.indicators import CALCULATIONS
 from portal.platform.language import NAMES, number, say, translate
-from portal.web.forms.fields import DayField, DisplayValue, NewKey, Prose, Trimmed, WholeField
+from portal.web.forms.fields import (
+    DayField,
+    DisplayValue,
+    NewKey,
+    Prose,
+    Trimmed,
+    WholeField,
+    max_length,
+)
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.uploads import UploadField
 
-LINE = Length(max=200, message=_("Write at most 200 characters."))
+LINE = max_length(200)
 TEXT = Length(max=200_000, message=_("This list is too long."))
 NEEDED = _("Write a number.")
 

@@ -8,15 +8,15 @@ from flask_babel import LazyString
 from flask_babel import lazy_gettext as _
 from wtforms import SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import DataRequired, Length, Optional
+from wtforms.validators import DataRequired, Optional
 
 from portal.models import Body, BodyKind, GovernanceAudience, Resolution
 from portal.platform.language import localized_text
-from portal.web.forms.fields import DayField, MarkedText, Prose, Trimmed, Validator
+from portal.web.forms.fields import DayField, MarkedText, Prose, Trimmed, Validator, max_length
 from portal.web.forms.words import WordField, choices
 
-LINE = Length(max=160, message=_("Write at most 160 characters."))
-TEXT = Length(max=10_000, message=_("Write at most 10,000 characters."))
+LINE = max_length(160)
+TEXT = max_length(10_000)
 
 
 def as_id(value: object) -> UUID | None:

@@ -7,7 +7,7 @@ from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms import RadioField, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, Length, NumberRange, Optional, Regexp
+from wtforms.validators import InputRequired, NumberRange, Optional, Regexp
 
 from portal.governance.meetings import policy
 from portal.governance.meetings.forms.fields import (
@@ -22,7 +22,7 @@ from portal.governance.meetings.service.items import ItemWords
 from portal.governance.meetings.service.meetings import MeetingFacts
 from portal.models import AgendaItem, AgendaPurpose, BodyMeeting, Person
 from portal.platform.auth.who import current_actor, request_time
-from portal.web.forms.fields import NewKey, Trimmed, WholeField
+from portal.web.forms.fields import NewKey, Trimmed, WholeField, max_length
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.times import ZonedField
 from portal.web.forms.uploads import UploadField
@@ -52,7 +52,7 @@ class MeetingFields(Form):
             Regexp(
                 r"https?://\S+$", message=_("Write the whole address, beginning with https://.")
             ),
-            Length(max=500, message=_("Write at most 500 characters.")),
+            max_length(500),
         ],
     )
 

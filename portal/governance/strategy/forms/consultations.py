@@ -9,7 +9,7 @@ from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, SelectField, SelectMultipleField
 from wtforms.fields import SelectChoice
-from wtforms.validators import DataRequired, InputRequired, Length, NumberRange, ValidationError
+from wtforms.validators import DataRequired, InputRequired, NumberRange, ValidationError
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from portal.core.errors import present
@@ -34,7 +34,15 @@ from portal.models import (
 from portal.platform.auth.who import current_actor
 from portal.platform.language import in_order, localized_text
 from portal.web.forms.choices import as_optional_id
-from portal.web.forms.fields import DayField, NewKey, OneLanguage, Prose, Trimmed, WholeField
+from portal.web.forms.fields import (
+    DayField,
+    NewKey,
+    OneLanguage,
+    Prose,
+    Trimmed,
+    WholeField,
+    max_length,
+)
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.reasons import ReasonInBothLanguages
 from portal.web.forms.words import WordField, choices
@@ -130,12 +138,12 @@ class QuestionForm(Form):
     options_en = Prose(
         _("What can be chosen, in English"),
         description=_("One on each line. For a choice alone."),
-        validators=[Length(max=2000, message=_("Write at most 2,000 characters."))],
+        validators=[max_length(2000)],
     )
     options_nb = Prose(
         _("What can be chosen, in Norwegian"),
         description=_("In the same order."),
-        validators=[Length(max=2000, message=_("Write at most 2,000 characters."))],
+        validators=[max_length(2000)],
     )
     required = BooleanField(_("Nobody sends their answer without this one"))
     satisfaction = BooleanField(
@@ -242,7 +250,7 @@ class VerdictForm(ReasonInBothLanguages):
         description=_("Everybody reads this who reads the thought."),
         validators=[
             DataRequired(_("Say why. Whoever gave the thought reads it.")),
-            Length(max=4000, message=_("Write at most %(max)d characters.")),
+            max_length(4000),
         ],
     )
     into = SelectField(_("Where it went"))

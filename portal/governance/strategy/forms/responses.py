@@ -6,13 +6,13 @@ from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, Field, RadioField, SubmitField
 from wtforms.fields import SelectChoice
-from wtforms.validators import Length, StopValidation
+from wtforms.validators import StopValidation
 
 from portal.core.wording import Bilingual
 from portal.governance.strategy.service.responses import ResponseData, field_of, saved_answers
 from portal.models import ConsultationQuestion, ConsultationQuestionKind, ConsultationResponse
 from portal.platform.language import localized_text
-from portal.web.forms.fields import Prose, Validator
+from portal.web.forms.fields import Prose, Validator, max_length
 from portal.web.forms.form import EditedVersion, Form
 
 #: What each number of a rating says, whatever is asked: how good something is, or how important.
@@ -57,7 +57,7 @@ def field_for(question: ConsultationQuestion) -> Field:
     label = localized_text(question, "label")
     validators: list[Validator] = [AnsweredToSend() if question.required else OptionalAnswer()]
     if question.kind is ConsultationQuestionKind.TEXT:
-        longest = Length(max=5000, message=_("Write at most 5,000 characters."))
+        longest = max_length(5000)
         return Prose(label, validators=[*validators, longest])
     none = [] if question.required else [SelectChoice("", _("No answer"))]
     return RadioField(label, choices=[*options_of(question), *none], validators=validators)

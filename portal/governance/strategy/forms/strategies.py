@@ -10,7 +10,6 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import (
     DataRequired,
     InputRequired,
-    Length,
     NumberRange,
     Optional,
     ValidationError,
@@ -48,6 +47,7 @@ from portal.web.forms.fields import (
     Prose,
     Trimmed,
     WholeField,
+    max_length,
 )
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.words import WordField, choices
@@ -269,7 +269,7 @@ class UpdateForm(Form):
     note = Prose(
         _("A word about it"),
         description=_("What was done, or what stands in the way. Readers of the strategy see it."),
-        validators=[Length(max=1000, message=_("Write at most 1,000 characters."))],
+        validators=[max_length(1000)],
     )
     key = NewKey()
     measured = False
@@ -359,7 +359,7 @@ class MistakeForm(BlankForm):
                       " other draft."),
         validators=[
             DataRequired(_("Write in a sentence what went wrong.")),
-            Length(max=1000, message=_("Write at most 1,000 characters.")),
+            max_length(1000),
         ],
     )  # fmt: skip
 

@@ -5,16 +5,22 @@ from decimal import Decimal
 from typing import Any
 
 from flask_babel import lazy_gettext as _
-from wtforms.validators import Length
 
 from portal.core.amounts import read_number
 from portal.models import GovernanceAudience
 from portal.platform import language
-from portal.web.forms.fields import TOO_MANY, DisplayValue, MarkedText, OneLanguage, Trimmed
+from portal.web.forms.fields import (
+    TOO_MANY,
+    DisplayValue,
+    MarkedText,
+    OneLanguage,
+    Trimmed,
+    max_length,
+)
 from portal.web.forms.form import Form
 
-LINE = Length(max=200, message=_("Write at most 200 characters."))
-TEXT = Length(max=20_000, message=_("Write at most 20,000 characters."))
+LINE = max_length(200)
+TEXT = max_length(20_000)
 MARKS = _("Lines and lists stay as you paste them. **Bold** and [links](https://…) work.")
 #: Who reads the strategy, or what came in.
 READERS = (GovernanceAudience.MEMBERS, GovernanceAudience.EVERYBODY)

@@ -7,7 +7,7 @@ from uuid import UUID
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import DataRequired, InputRequired, Length, NumberRange, StopValidation
+from wtforms.validators import DataRequired, InputRequired, NumberRange, StopValidation
 
 from portal.governance.meetings.forms.replacement import ReplacementMixin
 from portal.governance.votes.queries import ballots as queries
@@ -22,13 +22,14 @@ from portal.web.forms.fields import (
     Prose,
     Trimmed,
     WholeField,
+    max_length,
 )
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.times import ZonedField
 from portal.web.forms.words import WordField, choices
 
-LINE = Length(max=160, message=_("Write at most 160 characters."))
-TEXT = Length(max=8000, message=_("Write at most 8,000 characters."))
+LINE = max_length(160)
+TEXT = max_length(8000)
 A_TIME = InputRequired(_("Choose a day and a time."))
 
 
@@ -163,6 +164,6 @@ class CancelForm(BlankForm):
         description=_("Members read it on the page of the vote."),
         validators=[
             DataRequired(_("Write the reason.")),
-            Length(max=1000, message=_("Write at most 1,000 characters.")),
+            max_length(1000),
         ],
     )

@@ -5,7 +5,7 @@ from wtforms import EmailField
 from wtforms.validators import Email, InputRequired, Length
 
 from portal.core.addresses import email_address
-from portal.web.forms.fields import Prose
+from portal.web.forms.fields import Prose, max_length
 from portal.web.forms.form import BlankForm
 from portal.web.forms.organisations import OrganisationField
 
@@ -30,5 +30,5 @@ class CandidateForm(BlankForm):
     about_them = Prose(
         _("About them"),
         description=_("Members read it before they vote."),
-        validators=[Length(max=1000, message=_("Write at most 1,000 characters."))],
+        validators=[max_length(1000)],
     )

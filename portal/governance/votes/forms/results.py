@@ -5,14 +5,14 @@ from typing import Self
 from flask_babel import lazy_gettext as _
 from wtforms import HiddenField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, Length, NumberRange
+from wtforms.validators import InputRequired, NumberRange
 
 from portal.governance.meetings.forms.replacement import ReplacedForm
 from portal.governance.votes.forms.ballots import as_id
 from portal.governance.votes.presentation import name_option
 from portal.governance.votes.service.results import Counts, read_elected
 from portal.models import Ballot
-from portal.web.forms.fields import Label, Prose, WholeField
+from portal.web.forms.fields import Label, Prose, WholeField, max_length
 from portal.web.forms.form import Form
 from portal.web.forms.ticks import TickField
 
@@ -40,7 +40,7 @@ class CountsForm(Form):
     notes = Prose(
         _("Notes for the protocol"),
         description=_("Who counted, and what else belongs into it."),
-        validators=[Length(max=4000, message=_("Write at most 4,000 characters."))],
+        validators=[max_length(4000)],
     )
 
     @classmethod

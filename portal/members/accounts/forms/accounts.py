@@ -5,7 +5,7 @@ from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, HiddenField, PasswordField, SelectField, TelField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, Length, StopValidation
+from wtforms.validators import InputRequired, StopValidation
 
 from portal.core.phones import split_phone
 from portal.extensions import db
@@ -25,7 +25,7 @@ from portal.models import Person
 from portal.platform import language, passwords
 from portal.platform.auth.who import current_actor
 from portal.platform.language import NAMES, say
-from portal.web.forms.fields import NewKey
+from portal.web.forms.fields import NewKey, max_length
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.times import zone_choices
 
@@ -198,7 +198,7 @@ class ProfileForm(Edited, Form):
     name = name_field(_("Your name"))
     phone = TelField(
         _("Phone"),
-        [Length(max=30)],
+        [max_length(30)],
         filters=[lambda text: " ".join((text or "").split())],
         description=_("Our staff see it. Who else does is your choice."),
         render_kw={"autocomplete": "tel", "maxlength": 30},

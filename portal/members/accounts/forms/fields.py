@@ -11,7 +11,7 @@ from portal.core.addresses import email_address
 from portal.members.accounts.rules import passwords
 from portal.platform import cluster
 from portal.platform.language import say
-from portal.web.forms.fields import Label, Prose, Trimmed, Validator
+from portal.web.forms.fields import Label, Prose, Trimmed, Validator, max_length
 
 LONGEST_NAME, LONGEST_TEXT = 120, 2000
 #: We greet people by name, so strangers could have us send others an address to click on.
@@ -45,7 +45,7 @@ def name_field(label: Label, **more: Any) -> Trimmed:
         label,
         [
             InputRequired(_("Write a name.")),
-            Length(max=LONGEST_NAME, message=_("Write at most %(max)d characters.")),
+            max_length(LONGEST_NAME),
             Regexp(NO_WEB_ADDRESS, message=_("Write a name, without a web address.")),
         ],
         render_kw={"autocomplete": "name", "maxlength": LONGEST_NAME},
@@ -63,7 +63,7 @@ def text_field(
     """Make a field for some lines of text."""
     return kind(
         label,
-        [*validators, Length(max=most, message=_("Write at most %(max)d characters."))],
+        [*validators, max_length(most)],
         render_kw={"maxlength": most},
         **more,
     )
@@ -75,7 +75,7 @@ def line_field(
     """Make a field for one line of text."""
     return Trimmed(
         label,
-        [*validators, Length(max=most, message=_("Write at most %(max)d characters."))],
+        [*validators, max_length(most)],
         render_kw={"maxlength": most} | more.pop("render_kw", {}),
         **more,
     )

@@ -4,13 +4,13 @@ from typing import Self
 
 from flask_babel import lazy_gettext as _
 from wtforms import RadioField
-from wtforms.validators import DataRequired, InputRequired, Length
+from wtforms.validators import DataRequired, InputRequired
 
 from portal.members.organisations.service.contact_notes import TalkWords
 from portal.models import ContactKind, Organisation
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
-from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed
+from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed, max_length
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
 
@@ -23,7 +23,7 @@ class TalkFields(Form):
         description=_("Staff alone read this."),
         validators=[
             DataRequired(_("Write what it was about.")),
-            Length(max=4000, message=_("Write at most 4,000 characters.")),
+            max_length(4000),
         ],
     )
     kind = RadioField(
@@ -38,7 +38,7 @@ class TalkFields(Form):
     )
     talked_with = Trimmed(
         _("With whom?"),
-        validators=[Length(max=120, message=_("Write at most 120 characters."))],
+        validators=[max_length(120)],
     )
 
     def words(self) -> TalkWords:

@@ -5,7 +5,7 @@ from typing import Any
 from flask_babel import lazy_gettext as _
 from wtforms import Field, SelectField, SelectMultipleField, URLField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, Length, Optional, StopValidation
+from wtforms.validators import InputRequired, Optional, StopValidation
 
 from portal.core.addresses import is_web_address, web_address
 from portal.core.alphabet import name_key
@@ -15,7 +15,7 @@ from portal.members.organisations.service import organisations as organisations_
 from portal.models import OrganisationKind, Service, SizeClass, Tag
 from portal.platform import language
 from portal.platform.language import NAMES
-from portal.web.forms.fields import MarkedText
+from portal.web.forms.fields import MarkedText, max_length
 from portal.web.forms.uploads import PictureField
 from portal.web.forms.words import WordField, choices
 
@@ -49,7 +49,7 @@ class FactsFields:
     )
     website = URLField(
         _("Website"),
-        [Optional(), Length(max=300)],
+        [Optional(), max_length(300)],
         filters=[web_address],
         render_kw={"maxlength": 300, "placeholder": "https://"},
     )
