@@ -7,7 +7,7 @@ from flask import request
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, EmailField, PasswordField, SelectField, SubmitField
 from wtforms.fields import SelectChoice
-from wtforms.validators import DataRequired, Email, EqualTo, StopValidation
+from wtforms.validators import DataRequired, EqualTo, StopValidation
 
 from portal.core.addresses import email_address
 from portal.members.accounts.rules.passwords import weakness
@@ -16,6 +16,7 @@ from portal.platform import passwords, throttle
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import NAMES, current, say
 from portal.site import queries, service
+from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.fields import MarkedText, OneTimeCode, Trimmed, max_length
 from portal.web.forms.form import Edited, Form, earlier_version
 from portal.web.forms.times import zone_choices
@@ -24,7 +25,6 @@ from portal.web.forms.uploads import PictureField
 LONGEST_TEXT = 50_000
 WANTED = _("Write this in both languages: people read the page in theirs.")
 DIFFER = _("The two passwords differ. Write the same one twice.")
-EMAIL = Email(_("Write a whole e-mail address."), allow_smtputf8=False)
 WORDS = ("title_en", "title_nb", "body_en", "body_nb")
 
 
@@ -56,7 +56,7 @@ class ClusterFields:
     )
     sender_address = EmailField(
         _("Sender address"),
-        [DataRequired(_("Write an e-mail address.")), EMAIL],
+        [DataRequired(_("Write an e-mail address.")), *ADDRESS],
         filters=[email_address],
         description=_("E-mail from the portal comes from here, and people answer to it."),
     )
@@ -94,7 +94,7 @@ class SetUpForm(CodeField, ClusterFields, Form):
     )  # fmt: skip
     email = EmailField(
         _("Your e-mail address"),
-        [DataRequired(_("Write your e-mail address.")), EMAIL],
+        [DataRequired(_("Write your e-mail address.")), *ADDRESS],
         filters=[email_address],
         render_kw={"autocomplete": "username"},
     )

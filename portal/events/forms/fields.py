@@ -6,7 +6,6 @@ from typing import Any
 from flask_babel import lazy_gettext as _
 from wtforms import EmailField, HiddenField
 from wtforms.fields import SelectChoice
-from wtforms.validators import Email, Length
 
 from portal.core.addresses import email_address
 from portal.core.wording import N_, Sentence
@@ -15,11 +14,10 @@ from portal.events.queries.registrations import Colleague
 from portal.events.queries.tickets import Availability
 from portal.models import TicketType
 from portal.platform import language
+from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.fields import DisplayValue, Label, Validator, max_length
 
 LINE = max_length(120)
-ADDRESS = Email(_("Write a whole e-mail address, such as name@example.org."), allow_smtputf8=False)
-LONG_ADDRESS = Length(max=254, message=_("This address is too long."))
 OFF = {"autocomplete": "off"}
 
 NO_NAME = Sentence(N_("Write the name."))
@@ -54,7 +52,7 @@ def email_field(label: Label, *validators: Validator, **more: Any) -> EmailField
     """Make a field for somebody's e-mail address."""
     return EmailField(
         label,
-        [*validators, ADDRESS, LONG_ADDRESS],
+        [*validators, *ADDRESS],
         filters=[email_address],
         render_kw=OFF,
         **more,

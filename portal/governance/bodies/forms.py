@@ -28,6 +28,7 @@ from portal.models import (
 from portal.platform import cluster, language
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.newcomers import InvitedPerson
+from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.fields import (
     DayField,
     DisplayValue,
@@ -40,7 +41,7 @@ from portal.web.forms.fields import (
     max_length,
 )
 from portal.web.forms.form import BlankForm, Edited, Form
-from portal.web.forms.newcomers import ADDRESS, InvitationFields
+from portal.web.forms.newcomers import InvitationFields
 from portal.web.forms.organisations import OrganisationField
 from portal.web.forms.words import WordField, choices
 

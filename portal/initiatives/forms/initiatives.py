@@ -6,7 +6,7 @@ from typing import Any, Self
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, Field, SelectField, SelectMultipleField
 from wtforms.fields import SelectChoice
-from wtforms.validators import Email, InputRequired
+from wtforms.validators import InputRequired
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from portal.core.addresses import email_address
@@ -16,6 +16,7 @@ from portal.initiatives.service.initiatives import Colleague, ContractTerms, Ini
 from portal.models import Initiative, InitiativeContract, InitiativeRole, PartnerRole
 from portal.platform import language
 from portal.platform.auth.who import current_actor, request_time
+from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.choices import as_id
 from portal.web.forms.fields import DayField, MarkedText, NewKey, OneLanguage, Trimmed, max_length
 from portal.web.forms.form import BlankForm, Edited, Form
@@ -138,11 +139,7 @@ class ColleagueForm(BlankForm):
 
     email = Trimmed(
         _("E-mail"),
-        [
-            InputRequired(_("Write the address of their account.")),
-            Email(_("Write a whole e-mail address, such as name@example.org.")),
-            max_length(254),
-        ],
+        [InputRequired(_("Write the address of their account.")), *ADDRESS],
         filters=[email_address],
         description=_("The address of their account here."),
     )

@@ -8,7 +8,7 @@ from typing import Any, ClassVar, Self
 from flask import request
 from flask_babel import lazy_gettext as _
 from wtforms import EmailField, Field, SelectField
-from wtforms.validators import DataRequired, Email, Length
+from wtforms.validators import DataRequired
 
 from portal.core.addresses import email_address
 from portal.core.errors import Clash
@@ -22,6 +22,7 @@ from portal.programmes.rules.answers import NOT_A_NUMBER, NOT_AN_AMOUNT
 from portal.programmes.rules.figure_times import OVER
 from portal.programmes.rules.figure_values import guess_meant, is_counted_whole, read_figure
 from portal.programmes.service.figure_answers import SubmittedAnswer, SubmittedFigure
+from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.fields import DisplayValue, NewKey, Prose, Trimmed, max_length
 from portal.web.forms.form import BlankForm, EditedVersion, Form
 from portal.web.forms.words import WordField, choices
@@ -348,13 +349,7 @@ class HandOverForm(BlankForm):
         _("Your colleague’s e-mail address"),
         description=_("We send the link there. Yours works as before."),
         filters=[email_address],
-        validators=[
-            DataRequired(_("Write the e-mail address.")),
-            Email(
-                _("Write a whole e-mail address, such as name@example.org."), allow_smtputf8=False
-            ),
-            Length(max=254, message=_("This address is too long.")),
-        ],
+        validators=[DataRequired(_("Write the e-mail address.")), *ADDRESS],
     )
     key = NewKey()
 

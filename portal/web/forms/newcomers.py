@@ -3,18 +3,14 @@
 from flask_babel import lazy_gettext as _
 from wtforms import SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import Email, InputRequired
+from wtforms.validators import InputRequired
 
 from portal.core.addresses import email_address, name_beside
 from portal.platform import language
 from portal.platform.newcomers import InvitedPerson
+from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.fields import Trimmed, max_length
 from portal.web.forms.form import BlankForm, Form
-
-ADDRESS = (
-    Email(_("Write a whole e-mail address, such as name@example.org.")),
-    max_length(254),
-)
 
 
 class InvitationFields(Form):

@@ -66,6 +66,13 @@ def test_a_new_colleague_is_invited_with_a_role(browser, session, admin, letters
     browser.fill("members.invite_staff", new, expect=422)
 
 
+def test_nobody_is_invited_by_an_address_with_which_they_could_not_sign_in(browser, admin):
+    new = {"email": "bjørn@office.example", "name": "Bjørn", "role": "editor"}
+    page = browser.fill("members.invite_staff", new, expect=422)
+    assert "without letters such as æ, ø or å" in page.select_one("#email-error").text
+    browser.fill("members.invite_staff", new | {"email": "bjorn@blåbær.example"})
+
+
 def test_a_blocked_account_is_not_invited(browser, session, make, admin, letters):
     nina = make.Person(state=PersonState.BLOCKED)
     page = browser.fill("members.invite_staff", {"email": nina.email, "role": "editor"}, expect=422)

@@ -158,8 +158,8 @@ def test_only_what_may_stay_empty_is_called_optional(visitor):
 
 WRONG = [
     ("name", "", "Write what the cluster is called."),
-    ("sender_address", "nobody", "Write a whole e-mail address."),
-    ("email", "nobody@", "Write a whole e-mail address."),
+    ("sender_address", "nobody", "Write a whole e-mail address, such as"),
+    ("email", "nobody@", "Write a whole e-mail address, such as"),
     ("person_name", " ", "Write your name."),
     ("password", "short", "12"),
     ("password", "password1234", "guessed"),

@@ -2,9 +2,10 @@
 
 from flask_babel import lazy_gettext as _
 from wtforms import EmailField
-from wtforms.validators import Email, InputRequired, Length
+from wtforms.validators import InputRequired
 
 from portal.core.addresses import email_address
+from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.fields import Prose, max_length
 from portal.web.forms.form import BlankForm
 from portal.web.forms.organisations import OrganisationField
@@ -16,11 +17,7 @@ class CandidateForm(BlankForm):
     address = EmailField(
         _("E-mail address"),
         filters=[email_address],
-        validators=[
-            InputRequired(_("Write an e-mail address.")),
-            Email(_("Write a whole e-mail address, such as name@example.org.")),
-            Length(max=254, message=_("This address is too long.")),
-        ],
+        validators=[InputRequired(_("Write an e-mail address.")), *ADDRESS],
     )
     organisation = OrganisationField(
         _("For which organisation?"),

@@ -6,7 +6,7 @@ from uuid import UUID
 from flask_babel import lazy_gettext as _
 from wtforms import EmailField, RadioField, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import Email, InputRequired, Length, Optional, StopValidation
+from wtforms.validators import InputRequired, Optional, StopValidation
 
 from portal.core.addresses import email_address
 from portal.governance.votes.forms.ballots import as_id
@@ -14,6 +14,7 @@ from portal.governance.votes.presentation import name_option
 from portal.governance.votes.queries import deputies as queries
 from portal.governance.votes.queries.electorate import VotingRight
 from portal.platform.auth.who import request_time
+from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.form import Form
 from portal.web.forms.ticks import TickField
 
@@ -62,11 +63,7 @@ class DeputyForm(Form):
     address = EmailField(
         _("E-mail address of another member’s representative"),
         filters=[email_address],
-        validators=[
-            Optional(),
-            Email(_("Write a whole e-mail address, such as name@example.org.")),
-            Length(max=254, message=_("This address is too long.")),
-        ],
+        validators=[Optional(), *ADDRESS],
     )
 
     @classmethod

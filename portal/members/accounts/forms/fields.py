@@ -5,12 +5,13 @@ from typing import Any
 
 from flask_babel import lazy_gettext as _
 from wtforms import EmailField, PasswordField
-from wtforms.validators import Email, InputRequired, Length, Regexp, StopValidation
+from wtforms.validators import InputRequired, Regexp, StopValidation
 
 from portal.core.addresses import email_address
 from portal.members.accounts.rules import passwords
 from portal.platform import cluster
 from portal.platform.language import say
+from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.fields import Label, Prose, Trimmed, Validator, max_length
 
 LONGEST_NAME, LONGEST_TEXT = 120, 2000
@@ -25,14 +26,7 @@ def email_field(label: Label, **more: Any) -> EmailField:
     keys = {"autocomplete": "email", "maxlength": 254}
     return EmailField(
         label,
-        [
-            InputRequired(_("Write an e-mail address.")),
-            Email(
-                _("Write a whole e-mail address, such as name@example.org."),
-                allow_smtputf8=False,  # mail servers that take other letters are few
-            ),
-            Length(max=254, message=_("This address is too long.")),
-        ],
+        [InputRequired(_("Write an e-mail address.")), *ADDRESS],
         filters=[email_address],
         render_kw=keys,
         **more,

@@ -8,7 +8,7 @@ from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, EmailField, HiddenField, RadioField, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import Email, InputRequired, Length, Optional
+from wtforms.validators import InputRequired, Optional
 
 from portal.core.addresses import email_address
 from portal.members.accounts.forms import throttling
@@ -22,11 +22,11 @@ from portal.platform.auth.who import current_actor, request_time
 from portal.platform.cluster import today
 from portal.platform.language import says
 from portal.platform.money import amount
+from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.choices import keep_choice
 from portal.web.forms.form import BlankForm, Edited, Form
 
 WHY = 2000
-ADDRESS = Email(_("Write a whole e-mail address, such as name@example.org."), allow_smtputf8=False)
 
 
 class BeginForm(Form):
@@ -78,7 +78,7 @@ class InvoiceFields(Form):
 
     billing_email = EmailField(
         _("Where do invoices go?"),
-        [Optional(), ADDRESS, Length(max=254, message=_("This address is too long."))],
+        [Optional(), *ADDRESS],
         filters=[email_address],
         description=_("An e-mail address that somebody reads."),
         render_kw={"autocomplete": "email", "maxlength": 254},

@@ -6,13 +6,14 @@ from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, EmailField, Field, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import Email, Length, Optional, StopValidation
+from wtforms.validators import Optional, StopValidation
 
 from portal.core.addresses import email_address
 from portal.members.accounts.forms import throttling
 from portal.members.organisations.queries import successions
 from portal.models import Succession
 from portal.platform.auth.who import current_actor
+from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.form import Form
 
 
@@ -22,14 +23,7 @@ class SuccessorForm(Form):
     successor = SelectField(_("Who takes over?"))
     email = EmailField(
         _("Or invite somebody by e-mail"),
-        [
-            Optional(),
-            Email(
-                _("Write a whole e-mail address, such as name@example.org."),
-                allow_smtputf8=False,
-            ),
-            Length(max=254, message=_("This address is too long.")),
-        ],
+        [Optional(), *ADDRESS],
         filters=[email_address],
         description=_("They take over when they accept."),
     )
