@@ -64,7 +64,7 @@ class DocumentFields(Form):
     )
     url = Trimmed(
         _("Or its address on the web"),
-        [LINE],
+        [max_length(2000)],
         description=_("For the office alone: experts get files, and no links."),
     )
     owner_id = ColleagueField(_("Who looks after it?"))

@@ -231,3 +231,11 @@ def test_half_posts_that_follow_one_another_leave_room_for_another_half(desk, of
     beside = post | {"from_on": "2024-01-01", "last_on": ""}
     desk.fill("label.add_post", beside | {"percent": "60"}, expect=422)
     desk.fill("label.add_post", beside)
+
+
+def test_a_link_is_taken_as_long_as_a_store_of_documents_makes_it(desk, make, session):
+    indicator, editor = make.Indicator(code="4.4"), make.staff("editor")
+    url = "https://own.example/Forms/AllItems.aspx?id=" + "%2FDelte%20dokumenter" * 15
+    words = {"title": "Statutes", "url": url, "owner_id": editor.id}
+    desk.fill("label.add_document", words, id=indicator.id)
+    assert session.scalar(select(EvidenceDocument.url)) == url
