@@ -5,8 +5,8 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from uuid import UUID
 
-from sqlalchemy import Select, and_, exists, func, select
-from sqlalchemy.orm import joinedload
+from sqlalchemy import Select, and_, exists, func, select, tuple_
+from sqlalchemy.orm import aliased, joinedload
 
 from portal.core.errors import Missing, Refused, present
 from portal.core.wording import N_, Sentence
@@ -37,6 +37,7 @@ from portal.platform.paging import Order, PageOfRows, page, select_count
 
 #: How many delegates fit in one file, are written to at once, and are counted.
 MOST_IN_FILE, MOST_CHOSEN, MOST_COUNTED = 5000, 200, 1000
+Last = aliased(Delegate)
 SORTS = {
     "name": Delegate.name_key,
     "organisation": Delegate.organisation_key,
@@ -74,6 +75,8 @@ class DelegateFilter:
     alone: bool = False
     begins: str = ""
     sort: str = "name"
+    #: Where a message to many goes on: the last delegate who was listed for it.
+    after: UUID | None = None
 
     @classmethod
     def of(cls, args: Mapping[str, str]) -> "DelegateFilter":
@@ -86,6 +89,7 @@ class DelegateFilter:
             alone=bool(args.get("alone")),
             begins=" ".join(args.get("q", "").split())[:100].strip(),
             sort=sort if sort.removeprefix("-") in SORTS else "name",
+            after=as_id(args.get("after", "")),
         )
         return filters.sorted_by_index()
 
@@ -283,9 +287,11 @@ def delegates_for_file(
 def active_delegates(event: Event, filters: DelegateFilter, *, actor: Actor) -> Sequence[Delegate]:
     """Return the active delegates that match a filter, the confirmed ones first."""
     query = filters.select_from(event, actor=actor).where(Delegate.state.in_(ACTIVE_STATES))
-    without_place = Delegate.state != DelegateState.CONFIRMED
-    ordered = query.order_by(without_place, Delegate.name_key, Delegate.id).limit(MOST_CHOSEN)
-    return db.session.scalars(ordered).all()
+    order = (Delegate.state != DelegateState.CONFIRMED, Delegate.name_key, Delegate.id)
+    if filters.after:
+        last = tuple_(Last.state != DelegateState.CONFIRMED, Last.name_key, Last.id)
+        query = query.join(Last, and_(Last.id == filters.after, tuple_(*order) > last))
+    return db.session.scalars(query.order_by(*order).limit(MOST_CHOSEN)).all()
 
 
 def chosen_delegates(event: Event, ids: Sequence[UUID], *, actor: Actor) -> Sequence[Delegate]:

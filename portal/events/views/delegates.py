@@ -389,13 +389,52 @@ def approval_text(approved: Sequence[Delegate]) -> str:
 def message_delegates(event: Event, form: MessageForm) -> ResponseReturnValue:
     """Write to delegates, to each an e-mail of their own."""
     if not form.accepted:
-        return form.page("events/manage/message.html", event=event)
+        return message_page(event, form, DelegateFilter.of(request.args))
     words = {"subject": form.subject.data or "", "text": form.text.data or ""}
     number = messages.message_delegates(
         event, form.ids.data, **words, actor=current_actor(), now=request_time()
     )
     flash(ngettext("%(num)s e-mail is on its way.", "%(num)s e-mails are on their way.", number))
+    filters = DelegateFilter.of(request.args)
+    if rest := not_listed(event, form, filters):
+        return message_to_rest(event, form, filters, rest=rest)
     return redirect(url_for(".delegates", slug=event.slug))
+
+
+def not_listed(event: Event, form: MessageForm, filters: DelegateFilter) -> Sequence[Delegate]:
+    """Return the next delegates of a list, where a message had no room for all of it."""
+    if "ids" in request.args or not form.ids.choices:
+        return ()
+    listed = {choice.value for choice in form.ids.choices}
+    following = queries.active_delegates(event, after_listed(form, filters), actor=current_actor())
+    return [row for row in following if row.id not in listed]
+
+
+def after_listed(form: MessageForm, filters: DelegateFilter) -> DelegateFilter:
+    """Return the filter for those who follow the readers that a form lists."""
+    return replace(filters, after=form.ids.choices[: queries.MOST_CHOSEN][-1].value)
+
+
+def message_to_rest(
+    event: Event, form: MessageForm, filters: DelegateFilter, *, rest: Sequence[Delegate]
+) -> ResponseReturnValue:
+    """Show a message that was sent once more, with the next delegates as its readers."""
+    following = after_listed(form, filters)
+    form.offer(rest)
+    form.ids.data = [
+        row.id for row in rest if filters.state or row.state is DelegateState.CONFIRMED
+    ]
+    flash(_("It has not gone to those below yet. Send it to them, too."), "warning")
+    args: dict[str, Any] = {**following.to_address(), "after": following.after, "slug": event.slug}
+    return message_page(event, form, following, action=url_for(".message_delegates", **args))
+
+
+def message_page(
+    event: Event, form: MessageForm, filters: DelegateFilter, *, action: str = ""
+) -> ResponseReturnValue:
+    """Show the form of a message, and say so where it lists only a part of the delegates."""
+    most = queries.MOST_CHOSEN if not_listed(event, form, filters) else None
+    return form.page("events/manage/message.html", event=event, most=most, action=action)
 
 
 @bp.route("/audit", methods=["GET", "POST"])

@@ -7,7 +7,9 @@ import pytest
 from openpyxl import load_workbook
 from sqlalchemy import select
 
+from portal.events.queries import delegates as queries
 from portal.models import DelegateState, OutgoingMail
+from tests.support.browser import data_to_submit
 from tests.support.lists import check_three_pages
 from tests.support.statements import recorded_statements
 
@@ -248,3 +250,28 @@ def test_nobody_is_offered_for_approval_once_the_event_is_over(browser, make, ti
     page = browser.get("events.delegates", slug="ibc")
     assert "Approve those who are ticked" not in page.text
     assert "Write to those who are ticked" in page.text
+
+
+@pytest.mark.both_databases
+def test_a_message_to_more_than_fit_in_one_goes_on_to_the_next(
+    browser, session, make, ticket, team, monkeypatch
+):
+    monkeypatch.setattr(queries, "MOST_CHOSEN", 2)
+    roomy = make.ticket(ticket.event, 9)
+    coming = [make.delegate(roomy, name=name) for name in ("Eva", "Bo", "Bo", "Bo", "Ada")]
+    make.delegate(roomy, "requested", name="Abel")
+    page = browser.get("events.message_delegates", slug="ibc")
+    assert "and there are more" in page.text
+    typed, after = {"subject": "Coats", "text": "It is cold."}, {}
+    for _part in range(2):
+        answers = data_to_submit(page.select_one("main form")) | typed
+        page = browser.send("events.message_delegates", answers, expect=200, slug="ibc", **after)
+        assert "It has not gone to those below yet." in page.text
+        typed, after = {}, {"after": page.select_one("main form")["action"].split("after=")[1]}
+    assert "and there are more" not in page.text
+    answers = data_to_submit(page.select_one("main form"))
+    browser.send("events.message_delegates", answers, slug="ibc", **after)
+    mails = session.scalars(select(OutgoingMail)).all()
+    written_to = [mail.recipient for mail in mails if mail.recipient in {d.email for d in coming}]
+    assert sorted(written_to) == sorted(each.email for each in coming)
+    assert all("It is cold." in mail.text and "Abel" not in mail.text for mail in mails)
