@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import Any
 
 from flask import url_for
@@ -52,8 +52,6 @@ OUTSIDER = (
     N_("It is for members, and their membership does not cover it any more. They keep their places"
        " until you cancel them."),
 )  # fmt: skip
-#: So long before registration closes the team finds it among what comes next.
-CLOSES_SOON = timedelta(days=14)
 
 
 def init_app() -> None:
@@ -171,7 +169,7 @@ def lines_of_ends(row: ResultRow, *, now: datetime) -> Iterator[Line]:
         offers = staff_line(EXPIRE, row, number=row.offered, state=DelegateState.OFFERED)
         yield replace(offers, due=row.next_end, waits=False)
     closes = row.registration_closes_at
-    if now < closes <= now + CLOSES_SOON:
+    if now < closes <= now + desk.CLOSES_SOON:
         values = event_values(row, when=InZone(closes, row.zone))
         yield Line(
             title=Sentence(CLOSES[0], values),

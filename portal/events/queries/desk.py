@@ -1,9 +1,9 @@
 """What desks show of the events: places that are offered, where somebody goes, what needs staff."""
 
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 
-from sqlalchemy import ScalarSelect, and_, case, false, func, or_, select
+from sqlalchemy import ColumnElement, ScalarSelect, and_, case, exists, false, func, or_, select
 from sqlalchemy.orm import contains_eager
 
 from portal.extensions import db
@@ -25,6 +25,10 @@ from portal.platform.paging import select_count
 
 #: Counts are capped at this number.
 MANY = 99
+#: So long before registration closes the team finds it among what comes next.
+CLOSES_SOON = timedelta(days=14)
+#: The next so many events are looked at in any case; of all, a desk tells of so many at most.
+NEXT, MOST = 20, 100
 
 
 def own_places(*, actor: Actor, now: datetime) -> Sequence[Delegate]:
@@ -75,11 +79,22 @@ def events_to_decide(*, now: datetime) -> Sequence[ResultRow]:
             number_in(DelegateState.OFFERED).label("offered"), next_end.label("next_end"),
             outsiders(now=now).label("outsiders"),
         )
-        .where(Event.state == EventState.PUBLISHED, Event.ends_at > now)
+        .where(Event.state == EventState.PUBLISHED, Event.ends_at > now, may_need_staff(now=now))
         .order_by(Event.ends_at, Event.id)
-        .limit(20)
+        .limit(MOST)
     )  # fmt: skip
     return db.session.execute(query).all()
+
+
+def may_need_staff(*, now: datetime) -> ColumnElement[bool]:
+    """Return the condition for an event that is near, closes soon, or keeps somebody waiting."""
+    coming = select(Event.id).where(Event.state == EventState.PUBLISHED, Event.ends_at > now)
+    unsettled = (DelegateState.REQUESTED, DelegateState.WAITLISTED, DelegateState.OFFERED)
+    return or_(
+        Event.id.in_(coming.order_by(Event.ends_at, Event.id).limit(NEXT).correlate(None)),
+        Event.registration_closes_at.between(now, now + CLOSES_SOON),
+        exists().where(Delegate.event_id == Event.id, Delegate.state.in_(unsettled)),
+    )
 
 
 def outsiders(*, now: datetime) -> ScalarSelect[str]:

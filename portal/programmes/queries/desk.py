@@ -41,6 +41,12 @@ from portal.programmes.queries.programmes import select_programme_team
 MANY = 99
 #: How many participations a company's desk shows, and how many cohorts a manager's.
 MOST_PLACES, MOST_COHORTS = 4, 6
+#: An application in one of these states can wait for the team.
+WITH_THE_TEAM = (
+    ApplicationState.SUBMITTED,
+    ApplicationState.IN_REVIEW,
+    ApplicationState.WAITLISTED,
+)
 
 
 def calls_with_tasks(actor: Actor) -> Sequence[ResultRow]:
@@ -65,6 +71,7 @@ def calls_with_tasks(actor: Actor) -> Sequence[ResultRow]:
         Call.visible_to(actor)
         .join(Call.cohort)
         .where(Call.state.in_([CallState.PUBLISHED, CallState.DECIDED]))
+        .where(exists().where(Application.call_id == Call.id, Application.state.in_(WITH_THE_TEAM)))
         .with_only_columns(
             Call.id, Call.title_en, Call.title_nb, Call.closes_at, Call.decision_on, Call.zone,
             Call.cohort_id, Call.state, Cohort.state.label("cohort_state"),

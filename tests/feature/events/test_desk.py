@@ -112,3 +112,16 @@ def test_the_next_events_stand_beside_the_desk(browser, make, ticket):
     browser.sign_in(make.colleague(make.Organisation()), now=NOW)
     beside = browser.get("site.desk").select(".grid > div:last-child .rows a")
     assert [link.text for link in beside] == ["IBC"]
+
+
+@pytest.mark.both_databases
+def test_many_nearer_events_hide_none_that_needs_the_team(browser, make, ticket):
+    make.delegate(ticket, "requested")
+    for _week in range(20):
+        make.Event(
+            starts_at=NOW + timedelta(days=40),
+            registration_opens_at=NOW - timedelta(days=1),
+            registration_closes_at=NOW + timedelta(days=30),
+        )
+    browser.sign_in(make.staff("events"), now=NOW)
+    assert list(lines(browser)) == ["To approve for IBC: 1"]

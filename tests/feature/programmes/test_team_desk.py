@@ -185,3 +185,13 @@ def test_no_place_is_free_for_the_next_in_a_cohort_whose_last_day_is_past(
     assert "Offer the free place to the next" in browser.get("site.desk").text
     cohort.starts_on, cohort.ends_on = days(-90).date(), days(-2).date()
     assert "Offer the free place to the next" not in browser.get("site.desk").text
+
+
+@pytest.mark.both_databases
+def test_many_later_calls_hide_none_that_needs_the_team(browser, make, team):
+    call = make.Call(closed=True)
+    make.Application(call=call, sent=True)
+    for _month in range(20):
+        make.Call()
+    browser.sign_in(team)
+    assert browser.get("site.desk").select(f"a[href*='{call.id}'][href*='state=submitted']")
