@@ -44,6 +44,8 @@ from portal.programmes.rules.stages import PLANNED
 
 #: So many stand on a reviewer's desk; nobody reads more in one stage.
 MOST = 500
+#: A reviewer's page shows so many stages, the latest, each with all its reviews.
+MOST_STAGES = 50
 #: How long before they are due reviewers are reminded, and by which name.
 REMINDERS = (("reviews-day", timedelta(days=1)), ("reviews-week", timedelta(days=5)))
 
@@ -136,12 +138,12 @@ def own_reviewers(actor: Actor) -> Sequence[Reviewer]:
         Reviewer.person_id == actor.id, or_(Reviewer.state == ReviewerState.READY, is_asked)
     )
     return db.session.scalars(
-        statement.options(*with_stage()).order_by(Reviewer.id.desc()).limit(50)
+        statement.options(*with_stage()).order_by(Reviewer.id.desc()).limit(MOST_STAGES)
     ).all()
 
 
 def own_reviews(actor: Actor) -> Sequence[ResultRow]:
-    """Return a reviewer's reviews in order of assignment.
+    """Return a reviewer's reviews in order of assignment, in the last stages that they read in.
 
     `open_tie` is false in a blind stage, where it would reveal the applicant. `number` is that of
     `number_of`.
@@ -156,6 +158,8 @@ def own_reviews(actor: Actor) -> Sequence[ResultRow]:
         ConflictOfInterest.state == ConflictState.OPEN,
     )
     begun = select(ReviewScore.id).where(ReviewScore.review_id == Review.id)
+    ready = select(Reviewer.id).filter_by(person_id=actor.id, state=ReviewerState.READY)
+    latest = ready.order_by(Reviewer.id.desc()).limit(MOST_STAGES)
     statement = (
         select(
             Review.id, Review.state, Review.reviewer_id, Application.applicant_name,
@@ -163,13 +167,10 @@ def own_reviews(actor: Actor) -> Sequence[ResultRow]:
             and_(~CallStage.blind, open_tie.exists()).label("open_tie"),
             number.correlate(Review).scalar_subquery().label("number"),
         )
-        .join(Review.reviewer)
         .join(Review.application)
         .join(Review.stage)
-        .where(Reviewer.person_id == actor.id, Reviewer.state == ReviewerState.READY)
-        .where(Review.state != ReviewState.VOID)
+        .where(Review.reviewer_id.in_(latest), Review.state != ReviewState.VOID)
         .order_by(Review.id)
-        .limit(MOST)
     )  # fmt: skip
     return db.session.execute(statement).all()
 

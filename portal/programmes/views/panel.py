@@ -23,7 +23,11 @@ def panel_agenda(stage: CallStage) -> ResponseReturnValue:
     """Show what a panel talks about, who is out for it, and what was decided."""
     items = queries.agenda(stage, actor=current_actor())
     return render_template(
-        "programmes/stages/panel.html", stage=stage, items=items, today=request_time()
+        "programmes/stages/panel.html",
+        stage=stage,
+        items=items,
+        most=queries.MOST,
+        today=request_time(),
     )
 
 

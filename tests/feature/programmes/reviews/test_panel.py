@@ -2,6 +2,8 @@
 
 import pytest
 
+from portal.programmes.queries import panel
+from portal.programmes.queries import reviews as review_queries
 from tests.support.spreadsheets import read_csv, read_xlsx
 
 
@@ -81,3 +83,25 @@ def test_a_reviewer_finds_on_the_desk_what_is_owed(browser, session, make, read)
     session.commit()
     browser.sign_in(ann)
     assert "Read one application" in browser.get("site.desk").text
+
+
+def test_an_agenda_that_leaves_applications_out_says_so(browser, team, read, monkeypatch):
+    monkeypatch.setattr(panel, "MOST", 2)
+    read("Alfa", 90.0)
+    browser.sign_in(team)
+    assert (
+        "with the best scores" not in browser.get("programmes.panel_agenda", id=read.stage.id).text
+    )
+    read("Beta", 80.0)
+    read("Gamma")
+    page = browser.get("programmes.panel_agenda", id=read.stage.id)
+    assert "Only the 2 applications with the best scores stand here." in page.text
+
+
+@pytest.mark.both_databases
+def test_who_has_read_for_years_finds_the_newest_applications(browser, read, monkeypatch):
+    monkeypatch.setattr(review_queries, "MOST", 2)
+    names = ["Alfa", "Beta", "Gamma"]
+    [review] = [read(name, 50.0) for name in names][-1]
+    browser.sign_in(review.reviewer.person)
+    assert [link.text for link in browser.get("programmes.reviews").select(".rows a")] == names
