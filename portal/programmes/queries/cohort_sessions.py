@@ -27,6 +27,9 @@ from portal.programmes.queries.mentor_sessions import LOOK_BACK
 from portal.programmes.queries.programmes import select_programme_team
 from portal.programmes.rules.cohorts import PRESENT
 
+#: Companies see the next few; the team sees all, since it reaches them by no other list.
+NEXT, ALL = 10, 500
+
 
 def cohort_session(id: UUID, *, actor: Actor) -> CohortSession:
     """Return a session with its cohort. Raises Missing otherwise."""
@@ -44,7 +47,7 @@ def same_session(cohort: Cohort, **words: object) -> CohortSession | None:
     return db.session.scalar(statement.limit(1))
 
 
-def coming_sessions(cohort: Cohort, *, now: datetime) -> Sequence[CohortSession]:
+def coming_sessions(cohort: Cohort, *, now: datetime, most: int = NEXT) -> Sequence[CohortSession]:
     """Return the next sessions of a cohort, for whoever may see the cohort."""
     statement = select(CohortSession).where(
         CohortSession.cohort_id == cohort.id,
@@ -52,7 +55,7 @@ def coming_sessions(cohort: Cohort, *, now: datetime) -> Sequence[CohortSession]
         CohortSession.starts_at > now - timedelta(hours=12),
     )
     in_order = statement.order_by(CohortSession.starts_at, CohortSession.id)
-    return db.session.scalars(in_order.limit(10)).all()
+    return db.session.scalars(in_order.limit(most)).all()
 
 
 def last_session_start(cohort: Cohort) -> datetime | None:
@@ -101,14 +104,14 @@ def sessions_cancelled_at(
 
 
 def held_sessions(cohort: Cohort, *, now: datetime) -> Sequence[CohortSession]:
-    """Return the latest sessions that were held, to say who came."""
+    """Return the sessions that were held, the latest first, to say who came."""
     statement = select(CohortSession).where(
         CohortSession.cohort_id == cohort.id,
         CohortSession.cancelled_at.is_(None),
         CohortSession.starts_at <= now,
     )
     latest = statement.order_by(CohortSession.starts_at.desc(), CohortSession.id)
-    return db.session.scalars(latest.limit(5)).all()
+    return db.session.scalars(latest.limit(ALL)).all()
 
 
 def select_unticked_sessions(actor: Actor, *, now: datetime) -> AnySelect | None:

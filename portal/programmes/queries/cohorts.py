@@ -82,7 +82,7 @@ def other_companies(cohort: Cohort, *, actor: Actor) -> Sequence[Row[str, str]]:
         .where(Organisation.id.not_in(actor.organisation_ids))
         .with_only_columns(Organisation.display_name, Organisation.slug)
         .order_by(Organisation.name_key, Organisation.id)
-        .limit(100)
+        .limit(1000)
     )
     return db.session.execute(statement).all()
 

@@ -81,7 +81,7 @@ def followed_companies(
         states=ParticipationState,
         offered=[row for row in applications if row.waiting_rank is None],
         waiting=[row for row in applications if row.waiting_rank is not None],
-        sessions=session_queries.coming_sessions(cohort, now=now),
+        sessions=session_queries.coming_sessions(cohort, now=now, most=session_queries.ALL),
         past_sessions=session_queries.held_sessions(cohort, now=now),
     )
 

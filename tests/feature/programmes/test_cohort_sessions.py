@@ -223,3 +223,18 @@ def test_a_cohort_is_not_shortened_to_end_before_a_session(browser, make, team, 
     assert "a session on 2 May 2040" in page.select_one("#ends_on-error").text
     browser.fill("programmes.edit_cohort", {"ends_on": "2040-05-02"}, id=cohort.id)
     assert cohort.ends_on == date(2040, 5, 2)
+
+
+def test_the_team_reaches_every_session_of_a_year(browser, make, team, cohort):
+    weekly = [make.CohortSession(cohort=cohort, starts_at=days(7 * n + 3)) for n in range(-26, 26)]
+    browser.sign_in(team)
+    page = browser.get("programmes.cohort", id=cohort.id)
+    assert all(page.select(f"a[href*='{each.id}']") for each in weekly)
+
+
+def test_a_company_sees_all_others_of_a_large_cohort(browser, make, cohort, place, founder):
+    for _company in range(101):
+        make.Participation(cohort=cohort, state=ParticipationState.ACTIVE)
+    browser.sign_in(founder)
+    page = browser.get("programmes.cohort", id=cohort.id)
+    assert len(page.select("[aria-labelledby=others] li")) == 101
