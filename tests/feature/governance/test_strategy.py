@@ -363,3 +363,16 @@ def test_aims_and_actions_stay_as_they_were_adopted(office, session, draft, reso
         assert "its words stay as they are" in page.text, name
     titles = [row.title_en for row in (*draft.aims, *aim.actions)]
     assert titles == ["More in projects", "Two workshops"]
+
+
+def test_the_resolution_is_offered_after_many_later_ones(office, make, draft, resolution):
+    for _resolution in range(20):
+        make.Resolution(body=resolution.body, decided_on=today())
+    page = office.get("governance.adopt_strategy", id=draft.id)
+    assert page.select(f"#resolution_id option[value='{resolution.id}']")
+
+
+def test_the_first_version_is_listed_after_twenty_more(office, make):
+    for number in range(1, 22):
+        make.Strategy(number=number, state=StrategyState.REPLACED)
+    assert len(office.get("governance.strategy_versions").select("main a.reach")) == 21

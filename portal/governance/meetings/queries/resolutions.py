@@ -38,8 +38,8 @@ SEARCHED = (
 )  # fmt: skip
 #: So many rows fit into a file; beyond it, one filters.
 MOST_IN_FILE = 5_000
-#: So many earlier resolutions can be chosen to be replaced.
-MOST_REPLACEABLE = 100
+#: So many earlier resolutions can be chosen to be replaced: those of some decades.
+MOST_REPLACEABLE = 2_000
 #: So many stand on the page of a body.
 MOST_OF_BODY = 5
 #: Read by itself: SQLite would join the few that replace another by reading all, for each row.

@@ -24,8 +24,8 @@ from portal.models import (
     seat_counts,
 )
 
-#: So many stand on the page of a body's meetings.
-MOST = 10
+#: So many stand on the page of a body's meetings, and so many when all are asked for.
+MOST, ALL = 10, 2_000
 #: The same proposal within this time counts as a duplicate submission.
 SENT_AGAIN = timedelta(hours=1)
 
@@ -73,11 +73,11 @@ def may_see_papers(id: UUID, *, actor: Actor | None) -> bool:
     return db.session.scalar(query.with_only_columns(WrittenProcedure.id)) is not None
 
 
-def procedures(of: Body, *, actor: Actor) -> Sequence[WrittenProcedure]:
+def procedures(of: Body, *, actor: Actor, most: int = MOST) -> Sequence[WrittenProcedure]:
     """Return what a body resolves or resolved in writing, the latest first, for its titles."""
     rows = WrittenProcedure.known_to(actor).where(WrittenProcedure.body_id == of.id)
     latest = rows.order_by(WrittenProcedure.closes_at.desc(), WrittenProcedure.id.desc())
-    return db.session.scalars(latest.limit(MOST)).all()
+    return db.session.scalars(latest.limit(most)).all()
 
 
 def select_votes(body_id: UUID, *, now: datetime) -> Select[BodySeat]:

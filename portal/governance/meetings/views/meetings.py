@@ -37,11 +37,14 @@ def redirect_to_meeting(meeting: BodyMeeting) -> ResponseReturnValue:
 def meetings(body: Body) -> ResponseReturnValue:
     """List the meetings of a body, and what it resolves in writing."""
     actor = current_actor()
+    most = written_queries.ALL if request.args.get("written") == "all" else written_queries.MOST
+    written = written_queries.procedures(body, actor=actor, most=most + 1)
     return render_template(
         "governance/meetings/list.html",
         body=body,
         meetings=queries.meetings(body, request.args.get("mark"), actor=actor),
-        written=written_queries.procedures(body, actor=actor),
+        written=written[:most],
+        more_written=len(written) > most,
         plans=policy.plans(actor, body),
     )
 
@@ -93,6 +96,7 @@ def meeting(meeting: BodyMeeting) -> ResponseReturnValue:
         meeting=meeting,
         agenda=queries.agenda(meeting, actor=actor),
         owed=queries.open_follow_ups(meeting, actor=actor),
+        most_owed=queries.MOST_OWED,
         corrections=approval.corrections_to_make(meeting, actor=actor),
         prepares=policy.prepares(actor, meeting),
         moves={move.name for move in MEETING.open_to(meeting, actor=actor)},

@@ -30,8 +30,8 @@ from portal.models import (
 from portal.platform import language
 from portal.platform.paging import Order, PageOfRows, page
 
-#: So many reviews, versions and resolutions are listed: those of twenty years.
-MOST = 20
+#: So many reviews, versions and resolutions are listed: more than decades bring.
+MOST = 500
 #: So many bodies are offered to drive an action.
 MOST_BODIES = 500
 #: So many thoughts are shown beside the action that they went into.
