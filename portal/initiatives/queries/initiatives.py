@@ -41,7 +41,7 @@ def initiatives(*, actor: Actor | None) -> Sequence[Initiative]:
     """Return the initiatives that a visitor may see: those that run first."""
     running = case((Initiative.state == InitiativeState.RUNNING, 0), else_=1)
     query = Initiative.visible_to(actor).order_by(running, Initiative.name_en, Initiative.id)
-    return db.session.scalars(query.limit(50)).all()
+    return db.session.scalars(query.limit(500)).all()
 
 
 def initiative(slug: str, *, actor: Actor | None) -> Initiative:
@@ -112,9 +112,8 @@ def contracts(initiative: Initiative, *, actor: Actor) -> Sequence[InitiativeCon
             joinedload(InitiativeContract.file),
         )
     )
-    return db.session.scalars(
-        query.order_by(InitiativeContract.ends_on, InitiativeContract.id).limit(100)
-    ).all()
+    latest = query.order_by(InitiativeContract.ends_on.desc(), InitiativeContract.id.desc())
+    return db.session.scalars(latest.limit(500)).all()[::-1]  # of too many, the oldest go
 
 
 def contract(id: UUID, *, actor: Actor) -> InitiativeContract:

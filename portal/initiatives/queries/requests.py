@@ -154,8 +154,8 @@ def messages(request: HelpRequest) -> Sequence[Row[bool, str, datetime, str]]:
         .join(HelpMessage.author)
         .where(HelpMessage.request_id == request.id)
     )
-    order = (HelpMessage.created_at, HelpMessage.id)
-    return db.session.execute(query.order_by(*order).limit(100)).all()
+    latest = query.order_by(HelpMessage.created_at.desc(), HelpMessage.id.desc())
+    return db.session.execute(latest.limit(500)).all()[::-1]  # of too many, the oldest go
 
 
 def noted_between(request: HelpRequest) -> tuple[datetime | None, datetime | None]:

@@ -35,7 +35,7 @@ from portal.web.exports import download
 def index() -> ResponseReturnValue:
     """List what can be asked for, and the initiatives."""
     actor = find_actor_if_known()
-    items = [each for each in queries.catalogue(actor=actor) if rules.is_offered(each)]
+    items = queries.catalogue(actor=None)  # what is on offer, without what staff see beside it
     return render_template(
         "initiatives/index.html",
         groups=queries.by_giver(items),

@@ -1,0 +1,39 @@
+"""What many years leave behind crowds out nothing that is going on."""
+
+from portal.models import InitiativeState
+from tests.factories.base import days
+
+
+def test_closed_offers_take_no_room_in_the_catalogue(browser, make):
+    centre = make.Initiative()
+    for _offer in range(200):
+        make.CatalogueItem(initiative=centre, name_en="A course", is_open=False)
+    make.CatalogueItem(initiative=centre, name_en="Workshop on sound")
+    browser.sign_in(make.staff("programmes"))
+    assert "Workshop on sound" in browser.get("initiatives.index").text
+
+
+def test_a_new_draft_is_listed_among_many_that_ended(browser, make):
+    for _project in range(50):
+        make.Initiative(name_en="A project", state=InitiativeState.ENDED)
+    make.Initiative(name_en="Virtual studio", state=InitiativeState.DRAFT)
+    browser.sign_in(make.staff("programmes"))
+    assert "Virtual studio" in browser.get("initiatives.index").text
+
+
+def test_a_contract_in_force_is_listed_among_many_that_ended(browser, make, expert):
+    partner = make.InitiativePartner(initiative=expert.initiative)
+    for _contract in range(100):
+        make.InitiativeContract(partner=partner, ends_on=days(-100).date())
+    make.InitiativeContract(partner=partner, title="Of this year")
+    browser.sign_in(expert.person)
+    assert "Of this year" in browser.get("initiatives.manage", slug=expert.initiative.slug).text
+
+
+def test_the_last_message_of_a_long_exchange_is_read(browser, make, item, expert):
+    asked = make.HelpRequest(item=item)
+    for _message in range(100):
+        make.HelpMessage(request=asked, author=expert.person, created_at=days(-1))
+    make.HelpMessage(request=asked, author=expert.person, text="See you on Monday.")
+    browser.sign_in(expert.person)
+    assert "See you on Monday." in browser.get("initiatives.help_request", id=asked.id).text
