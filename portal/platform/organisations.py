@@ -21,6 +21,8 @@ BINDING = (AffiliationRole.REPRESENTATIVE, AffiliationRole.ADMINISTRATOR)
 
 #: No name has a longer word, and SQLite takes no pattern without end.
 LONGEST = 100
+#: More people than belong to any organisation here, be it a university.
+MOST_PEOPLE = 2_000
 #: A Norwegian number as invoices have it: NO 923 609 016 MVA.
 ON_INVOICES = re.compile(r"(?:NO)?([0-9]{9})(?:MVA)?", re.IGNORECASE)
 
@@ -64,7 +66,7 @@ def people_of(organisation_id: UUID, *, now: datetime) -> Sequence[Row[UUID, str
     """Return the ids and names of those who belong to an organisation now, and their roles."""
     people = select_affiliated(organisation_id, now=now).where(Person.state == PersonState.ACTIVE)
     columns = people.with_only_columns(Person.id, Person.name, Affiliation.role)
-    return db.session.execute(columns.limit(200)).all()
+    return db.session.execute(columns.limit(MOST_PEOPLE)).all()
 
 
 def people_to_notify(

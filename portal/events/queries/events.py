@@ -129,7 +129,7 @@ def managed_page(state: EventState, mark: str | None, *, actor: Actor) -> PageOf
 def drafts(*, actor: Actor) -> Sequence[Event]:
     """Return the events that nobody else sees yet, the newest first."""
     query = select_events(EventState.DRAFT, actor=actor)
-    return db.session.scalars(query.order_by(Event.starts_at.desc(), Event.id).limit(25)).all()
+    return db.session.scalars(query.order_by(Event.starts_at.desc(), Event.id).limit(500)).all()
 
 
 def tiers() -> Sequence[MembershipTier]:

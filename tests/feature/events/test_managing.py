@@ -463,3 +463,10 @@ def test_a_double_click_drafts_next_years_event_once(browser, session, team, ibc
     for _click in range(2):
         browser.send("events.duplicate_event", {"key": key["value"]}, slug="ibc")
     assert len(session.scalars(select(Event)).all()) == 2
+
+
+def test_all_drafts_of_a_year_of_weekly_events_are_listed(browser, make):
+    drafts = [make.Event(state="draft") for _week in range(52)]
+    browser.sign_in(make.staff("events"))
+    page = browser.get("events.manage")
+    assert all(page.select(f"a[href*='/{each.slug}/']") for each in drafts)

@@ -146,3 +146,10 @@ def test_services_stand_in_the_order_of_the_alphabet_of_the_reader(browser, make
             plain = [each.translate(str.maketrans("æøå", "{|}")) for each in shown]
             assert plain == sorted(plain), language
             assert len(plain) > 5
+
+
+def test_the_last_of_many_towns_can_be_chosen(browser, make_listed):
+    for number in range(200):
+        make_listed(place=f"Bygd {number}")
+    make_listed(place="Trondheim")
+    assert browser.get("members.directory").select("#place option")[-1].text == "Trondheim"

@@ -25,7 +25,7 @@ BY_NAME = Order(Organisation.name_key, Organisation.id)
 NAMES = ("name", "sector", "offers", "seeks", "size", "place")
 WORDS: Mapping[str, type[Word]] = {"size": SizeClass, "offers": Service, "seeks": Service}
 #: No key of ours is longer, and no more towns are offered.
-LONGEST_KEY, MOST_TOWNS = 80, 200
+LONGEST_KEY, MOST_TOWNS = 80, 2_000
 #: What more organisations than these have is common.
 COMMON = 2_000
 

@@ -31,6 +31,7 @@ from portal.models import (
 )
 from portal.models.members.visibility import counted_as, visible_column
 from portal.platform import cluster, tokens
+from portal.platform.organisations import MOST_PEOPLE
 
 FormerOrganisation = aliased(Organisation)
 
@@ -100,7 +101,7 @@ def active_people(organisation_id: UUID, *, actor: Actor) -> Sequence[ResultRow]
             ),
         )
         .order_by(Person.name, Affiliation.id)
-        .limit(200)
+        .limit(MOST_PEOPLE)
     )
     return db.session.execute(rows).all()
 
@@ -121,7 +122,7 @@ def invitations(organisation_id: UUID, *, actor: Actor) -> Sequence[Invitation]:
     pending = Invitation.visible_to(actor).where(
         Invitation.organisation_id == organisation_id, Invitation.state == InvitationState.PENDING
     )
-    return db.session.scalars(pending.order_by(Invitation.email).limit(100)).all()
+    return db.session.scalars(pending.order_by(Invitation.email).limit(MOST_PEOPLE)).all()
 
 
 def pending_invitation(slug: str, id: UUID, *, actor: Actor) -> Invitation:

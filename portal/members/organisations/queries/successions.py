@@ -18,10 +18,11 @@ from portal.models import (
     PersonState,
     Succession,
 )
+from portal.platform.organisations import MOST_PEOPLE
 from portal.platform.paging import Order, PageOfRows, page
 
 NEWEST = Order(Affiliation.starts_at, Affiliation.id, descending=True)
-MOST_COLLEAGUES = 200
+MOST_COLLEAGUES = MOST_PEOPLE
 
 
 def succession(slug: str, id: UUID, *, actor: Actor) -> Succession:
