@@ -174,8 +174,8 @@ class StoriesForm(Form):
     def about(cls, initiative: Initiative) -> Self:
         """Offer the newest, with those ticked that stand there, however old."""
         form, actor, now = cls(), current_actor(), request_time()
-        own_articles = queries.newest_articles(initiative, actor=actor, now=now)
-        own_events = queries.latest_events(initiative, actor=actor)
+        own_articles = queries.newest_articles(initiative, actor=actor, now=now, most=None)
+        own_events = queries.latest_events(initiative, actor=actor, most=None)
         news = db.session.execute(queries.articles(actor=actor, now=now).limit(queries.TO_CHOOSE))
         events = db.session.execute(queries.events(actor=actor).limit(queries.TO_CHOOSE))
         form.articles.choices = story_choices(own_articles, news.all(), lambda row: row.title)

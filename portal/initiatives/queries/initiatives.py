@@ -159,21 +159,23 @@ def events(*, actor: Actor | None) -> AnySelect:
 
 
 def newest_articles(
-    initiative: Initiative, *, actor: Actor | None, now: datetime
+    initiative: Initiative, *, actor: Actor | None, now: datetime, most: int | None = MOST_SHOWN
 ) -> Sequence[ResultRow]:
-    """Return the newest news about an initiative."""
+    """Return the newest news about an initiative; without `most`, all."""
     link = initiative_article.c
     about = select(link.article_id).where(link.initiative_id == initiative.id)
     query = articles(actor=actor, now=now).where(Article.id.in_(about))
-    return db.session.execute(query.limit(MOST_SHOWN)).all()
+    return db.session.execute(query.limit(most)).all()
 
 
-def latest_events(initiative: Initiative, *, actor: Actor | None) -> Sequence[ResultRow]:
-    """Return the latest events of an initiative."""
+def latest_events(
+    initiative: Initiative, *, actor: Actor | None, most: int | None = MOST_SHOWN
+) -> Sequence[ResultRow]:
+    """Return the latest events of an initiative; without `most`, all."""
     link = initiative_event.c
     about = select(link.event_id).where(link.initiative_id == initiative.id)
     query = events(actor=actor).where(Event.id.in_(about))
-    return db.session.execute(query.limit(MOST_SHOWN)).all()
+    return db.session.execute(query.limit(most)).all()
 
 
 def account(email: str) -> Person | None:

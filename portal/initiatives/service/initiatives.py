@@ -367,8 +367,8 @@ def choose_stories(
     now: datetime,
 ) -> None:
     """Say which news and events stand on the page of an initiative; what one cannot see stays."""
-    own_articles = queries.newest_articles(initiative, actor=actor, now=now)
-    own_events = queries.latest_events(initiative, actor=actor)
+    own_articles = queries.newest_articles(initiative, actor=actor, now=now, most=None)
+    own_events = queries.latest_events(initiative, actor=actor, most=None)
     stored_ids = {
         "articles": [row.id for row in own_articles],
         "events": [row.id for row in own_events],

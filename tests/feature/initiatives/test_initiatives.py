@@ -423,3 +423,12 @@ def test_a_box_that_is_sent_twice_is_ticked_once(browser, make, session, lead):
     browser.sign_in(lead.person)
     browser.fill("initiatives.stories", twice, slug=lead.initiative.slug)
     assert len(session.execute(select(initiative_event)).all()) == 1
+
+
+def test_stories_that_the_page_has_no_room_for_stay_ticked(browser, make, lead):
+    fairs = [make.Event(state="published") for _ in range(7)]
+    browser.sign_in(make.staff("programmes"))
+    slug = lead.initiative.slug
+    browser.fill("initiatives.stories", {"events": [str(each.id) for each in fairs]}, slug=slug)
+    browser.fill("initiatives.stories", {}, slug=slug)
+    assert len(browser.get("initiatives.stories", slug=slug).select("[name=events][checked]")) == 7
