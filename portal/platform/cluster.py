@@ -9,7 +9,8 @@ from zoneinfo import ZoneInfo
 from flask import g
 from sqlalchemy import ColumnElement, Date, SQLColumnExpression, func, select
 
-from portal.models import GRACE, AidScheme, Cluster, MembershipTerms
+from portal.extensions import db
+from portal.models import GRACE, AidScheme, Cluster, MembershipTerms, MembershipTier
 from portal.platform.database import read_columns
 
 COLUMNS = (
@@ -98,6 +99,12 @@ def counting_days(*, now: datetime) -> tuple[date, date]:
     """Return the days that decide whose membership counts: today, and since when grace goes on."""
     day = today(now=now)
     return day, day - grace()
+
+
+def tiers() -> Sequence[MembershipTier]:
+    """Return the kinds of membership, in their order."""
+    query = select(MembershipTier).order_by(MembershipTier.rank, MembershipTier.id)
+    return db.session.scalars(query).all()
 
 
 def forget() -> None:

@@ -13,7 +13,6 @@ from portal.demo.content import Entry, read, texts
 from portal.demo.scenes.aid import SMALL_AID
 from portal.demo.staff import PROGRAMME_LEAD
 from portal.demo.steps import Demo, Step, one
-from portal.initiatives.queries.catalogue import tiers
 from portal.initiatives.queries.requests import RequestedHelp
 from portal.initiatives.service import catalogue, initiatives, reminders, requests
 from portal.initiatives.service.catalogue import ItemTerms
@@ -29,7 +28,7 @@ from portal.models import (
     PartnerRole,
     VatCode,
 )
-from portal.platform.cluster import today
+from portal.platform.cluster import tiers, today
 
 #: What a euro cost on every day of the demo, for the aid that requests bring.
 EURO = Decimal("11.6")

@@ -23,7 +23,7 @@ from portal.events.presentation.events import countries
 from portal.events.queries import events as queries
 from portal.events.service.events import EventTerms, Picture, Relocation
 from portal.models import Event, EventState, MembershipTier, Person
-from portal.platform import language
+from portal.platform import cluster, language
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.choices import as_id
 from portal.web.forms.fields import (
@@ -263,7 +263,7 @@ class EventForm(TimeAndPlaceForm, PictureFields):
             people.append((contact.id, contact.name))
         self.contact_id.choices = [SelectChoice(id, name) for id, name in people]
         self.tier_ids.choices = [
-            SelectChoice(tier.id, language.says(tier, "name")) for tier in queries.tiers()
+            SelectChoice(tier.id, language.says(tier, "name")) for tier in cluster.tiers()
         ]
         if not self.is_submitted():
             self.tier_ids.data = [tier.id for tier in current_tiers]

@@ -17,7 +17,6 @@ from portal.models import (
     DelegateState,
     Event,
     EventState,
-    MembershipTier,
     Person,
     PersonState,
     StaffGrant,
@@ -130,12 +129,6 @@ def drafts(*, actor: Actor) -> Sequence[Event]:
     """Return the events that nobody else sees yet, the newest first."""
     query = select_events(EventState.DRAFT, actor=actor)
     return db.session.scalars(query.order_by(Event.starts_at.desc(), Event.id).limit(500)).all()
-
-
-def tiers() -> Sequence[MembershipTier]:
-    """Return the kinds of membership to choose from."""
-    query = select(MembershipTier).order_by(MembershipTier.rank, MembershipTier.id)
-    return db.session.scalars(query).all()
 
 
 def is_of_team(*, now: datetime) -> ColumnElement[bool]:

@@ -13,13 +13,13 @@ from portal.events.audit_actions import EventAction
 from portal.events.mails import delegates as letters
 from portal.events.queries.delegates import is_blocked, is_given_up
 from portal.events.service.events import require_staff
-from portal.events.service.reminders import was_reminded
 from portal.extensions import db
 from portal.models import Actor, Delegate, Event, Person, Registration, Reminder
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
 from portal.platform.locks import lock
+from portal.platform.reminders import was_reminded
 
 #: The most letters that one message may send.
 MOST = 200

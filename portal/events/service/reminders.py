@@ -1,7 +1,6 @@
 """Reminders, each sent once: offers that end, registration that closes, events that begin soon."""
 
 from datetime import datetime
-from uuid import UUID
 
 from sqlalchemy import func, select
 
@@ -21,6 +20,7 @@ from portal.models import (
     Reminder,
 )
 from portal.platform import audit, mail
+from portal.platform.reminders import was_reminded
 
 
 def remind_of_offer(delegate: Delegate, *, now: datetime) -> bool:
@@ -81,12 +81,6 @@ def remind_of_closing(event: Event, *, now: datetime) -> bool:
         *(events.closes_soon(event, person) for person in due.coordinators(event)),
     )
     return True
-
-
-def was_reminded(subject_id: UUID, rule: str) -> bool:
-    """Tell whether this reminder was sent already."""
-    query = select(Reminder.id).where(Reminder.subject_id == subject_id, Reminder.rule == rule)
-    return db.session.scalar(query) is not None
 
 
 def offered_at(delegate: Delegate) -> datetime:

@@ -13,6 +13,7 @@ from portal.initiatives.forms.initiatives import LINE
 from portal.initiatives.queries import catalogue as queries
 from portal.initiatives.service.catalogue import ItemTerms
 from portal.models import AidScheme, CatalogueItem, HelpAudience, HelpKind, HelpUnit, VatCode
+from portal.platform import cluster
 from portal.platform.language import says
 from portal.web.forms.choices import as_id, as_optional_id
 from portal.web.forms.fields import MarkedText, NewKey, OneLanguage, Trimmed, WholeField, max_length
@@ -77,7 +78,7 @@ class ItemForm(Form):
     def offer_choices(self, basis: AidScheme | None = None, benefit_key: str = "") -> None:
         """Offer the kinds of membership, benefits, and legal bases, also those that it has."""
         none = SelectChoice("", _("None"))
-        self.tier_ids.choices = [SelectChoice(t.id, says(t, "name")) for t in queries.tiers()]
+        self.tier_ids.choices = [SelectChoice(t.id, says(t, "name")) for t in cluster.tiers()]
         bases = schemes(including=[basis.key] if basis else [])
         self.scheme.choices = [none, *(SelectChoice(str(s.id), says(s, "name")) for s in bases)]
         offered = queries.benefits(including=benefit_key)
@@ -110,7 +111,7 @@ class ItemForm(Form):
         names = ("name_en", "name_nb", "about_en", "about_nb", "benefit_key")
         return ItemTerms(
             kind=self.kind.data, audience=self.audience.data, unit=self.unit.data,
-            tiers=[tier for tier in queries.tiers() if tier.id in tier_ids],
+            tiers=[tier for tier in cluster.tiers() if tier.id in tier_ids],
             price_ore=price, vat_code=self.vat_code.data if price else None,
             worth_ore=self.worth_ore.data if self.scheme.data else None,
             scheme_id=as_optional_id(self.scheme.data),

@@ -22,7 +22,6 @@ from portal.models import (
     Initiative,
     Membership,
     MembershipPeriod,
-    MembershipTier,
     Organisation,
 )
 from portal.models.members.membership import counts_now, is_latest
@@ -124,11 +123,6 @@ def is_asked_for(item: CatalogueItem) -> bool:
         HelpRequest.item_id == item.id, HelpRequest.state.in_((*OPEN_HELP, *PROMISED_HELP))
     )
     return db.session.scalar(query.limit(1)) is not None
-
-
-def tiers() -> Sequence[MembershipTier]:
-    """Return the kinds of membership, the highest first."""
-    return db.session.scalars(select(MembershipTier).order_by(MembershipTier.rank)).all()
 
 
 def benefits(*, including: str = "") -> Sequence[Benefit]:

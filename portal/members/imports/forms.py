@@ -30,10 +30,10 @@ from portal.members.imports.reader.sizes import (
     PEOPLE,
     find_meaning,
 )
-from portal.members.memberships.queries.tiers import tiers
 from portal.members.organisations.forms.organisations import countries
 from portal.members.organisations.forms.people import EXPLAINED
 from portal.models import AffiliationRole, MemberImport, OrganisationKind, SizeClass
+from portal.platform.cluster import tiers
 from portal.platform.language import NAMES, says, translate
 from portal.web.forms.fields import DayField, Label, NewKey, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form

@@ -15,7 +15,7 @@ from portal.models import Article, Audience, Organisation
 from portal.news.forms.articles import LANGUAGES
 from portal.news.queries import articles as queries
 from portal.news.service.articles import Details
-from portal.platform import language
+from portal.platform import cluster, language
 from portal.platform.auth.who import request_time
 from portal.web.forms.fields import Prose, Trimmed, max_length
 from portal.web.forms.form import BlankForm, Edited, EditedVersion, Form
@@ -76,7 +76,7 @@ class DetailsFields(Form):
             success=article.success,
         )
         form.audience.choices = choices(Audience)
-        tiers = [SelectChoice(str(t.id), language.says(t, "name")) for t in queries.tiers()]
+        tiers = [SelectChoice(str(t.id), language.says(t, "name")) for t in cluster.tiers()]
         form.tier_id.choices = [SelectChoice("", _("None")), *tiers]
         tag_labels = ((tag.key, language.says(tag, "label")) for tag in queries.tags())
         form.tags.choices = [

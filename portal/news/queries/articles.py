@@ -20,7 +20,6 @@ from portal.models import (
     ArticleState,
     AuditEvent,
     Membership,
-    MembershipTier,
     Organisation,
     Person,
     StaffGrant,
@@ -213,11 +212,6 @@ def tags(keys: Sequence[str] | None = None) -> Sequence[Tag]:
     """Return the tags to choose from, or those of some keys."""
     query = select(Tag).order_by(Tag.label_en)
     return db.session.scalars(query if keys is None else query.where(Tag.key.in_(keys))).all()
-
-
-def tiers() -> Sequence[MembershipTier]:
-    """Return the kinds of membership, the highest first."""
-    return db.session.scalars(select(MembershipTier).order_by(MembershipTier.rank)).all()
 
 
 def organisations_called(names: Sequence[str]) -> Sequence[Organisation]:

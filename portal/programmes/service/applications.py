@@ -19,6 +19,7 @@ from portal.platform import audit, counters, mail
 from portal.platform.audit import About
 from portal.platform.locks import lock
 from portal.platform.organisations import require_unmerged
+from portal.platform.reminders import was_reminded
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.mails import applications as letters
@@ -28,7 +29,6 @@ from portal.programmes.queries import extensions as extension_queries
 from portal.programmes.queries.answers import Questionnaire
 from portal.programmes.queries.organisations import lock_organisation
 from portal.programmes.queries.programmes import responsible_staff
-from portal.programmes.queries.reminders import was_reminded
 from portal.programmes.rules import answers as answer_rules
 from portal.programmes.rules import applications as rules
 from portal.programmes.rules import calls as call_rules

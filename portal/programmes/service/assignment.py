@@ -25,13 +25,13 @@ from portal.models import (
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.locks import lock
+from portal.platform.reminders import was_reminded
 from portal.platform.versions import short_hash
 from portal.programmes.audit_actions import ReviewAction
 from portal.programmes.mails import reviews as letters
 from portal.programmes.queries import assignment as queries
 from portal.programmes.queries import reviews as review_queries
 from portal.programmes.queries.assignment import DetectedTie
-from portal.programmes.queries.reminders import was_reminded
 from portal.programmes.queries.reviews import REMINDERS
 from portal.programmes.rules import assignment as rules
 from portal.programmes.rules.applications import reminder_of

@@ -12,12 +12,12 @@ from portal.models import Actor, Cohort, Participation, Reminder
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
+from portal.platform.reminders import was_reminded
 from portal.programmes import policy
 from portal.programmes.audit_actions import CohortAction
 from portal.programmes.mails import cohort_letters as letters
 from portal.programmes.queries.cohort_companies import chosen_companies, people_to_notify
 from portal.programmes.queries.cohorts import lock_cohort
-from portal.programmes.queries.reminders import was_reminded
 
 NOBODY = Sentence(N_("None of these companies takes part any more. Look at the list again."))
 #: The reminder rule that marks a letter as sent.

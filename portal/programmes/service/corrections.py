@@ -10,12 +10,12 @@ from portal.models import Actor, Application, ApplicationRevision, ApplicationSt
 from portal.platform import audit, files, mail
 from portal.platform.audit import About
 from portal.platform.locks import lock
+from portal.platform.reminders import was_reminded
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.mails import corrections as letters
 from portal.programmes.queries import answers as queries
 from portal.programmes.queries.applications import applicants_to_notify
-from portal.programmes.queries.reminders import was_reminded
 from portal.programmes.rules import answers as rules
 from portal.programmes.rules.applications import CORRECTION
 from portal.programmes.service import reopenings

@@ -33,13 +33,13 @@ from portal.platform.cluster import today
 from portal.platform.locks import lock
 from portal.platform.mail import Letter
 from portal.platform.organisations import people_to_notify, people_who_bind
+from portal.platform.reminders import was_reminded
 from portal.platform.repeats import is_repeat
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.mails import figures as letters
 from portal.programmes.queries import figure_requests as queries
 from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.queries.register_figures import record_to_use, register_figures
-from portal.programmes.queries.reminders import was_reminded
 from portal.programmes.rules import figure_times as times
 from portal.programmes.rules.figure_times import FigureTime, ParticipationPeriod
 from portal.programmes.rules.register_figures import closure_figure, may_be_looked_up

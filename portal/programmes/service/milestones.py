@@ -23,6 +23,7 @@ from portal.platform.audit import About
 from portal.platform.cluster import today
 from portal.platform.locks import lock
 from portal.platform.organisations import people_of
+from portal.platform.reminders import was_reminded
 from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import CohortAction
@@ -30,7 +31,6 @@ from portal.programmes.mails import cohorts as letters
 from portal.programmes.queries import milestones as queries
 from portal.programmes.queries.cohorts import company_to_notify
 from portal.programmes.queries.programmes import responsible_staff
-from portal.programmes.queries.reminders import was_reminded
 from portal.programmes.rules import cohorts as cohort_rules
 from portal.programmes.service.deadlines import forget_reminder
 from portal.programmes.workflow import MILESTONE

@@ -23,6 +23,7 @@ from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
 from portal.platform.locks import lock
+from portal.platform.reminders import was_reminded
 from portal.programmes import places
 from portal.programmes.audit_actions import ApplicationAction, CohortAction
 from portal.programmes.mails import decisions as letters
@@ -30,7 +31,6 @@ from portal.programmes.queries import cohorts as cohort_queries
 from portal.programmes.queries import offers as queries
 from portal.programmes.queries.applications import applicants_to_notify
 from portal.programmes.queries.programmes import responsible_staff
-from portal.programmes.queries.reminders import was_reminded
 from portal.programmes.rules import offers as rules
 from portal.programmes.service import support
 from portal.programmes.service.cohorts import end_other_waits

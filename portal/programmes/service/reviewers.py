@@ -29,12 +29,12 @@ from portal.platform.cluster import today
 from portal.platform.locks import lock
 from portal.platform.newcomers import InvitedPerson, find_or_make
 from portal.platform.organisations import find_organisation
+from portal.platform.reminders import was_reminded
 from portal.programmes.audit_actions import ReviewAction
 from portal.programmes.mails import reviews as letters
 from portal.programmes.queries import reviews as queries
 from portal.programmes.queries.assignment import select_competitors
 from portal.programmes.queries.programmes import responsible_staff
-from portal.programmes.queries.reminders import was_reminded
 from portal.programmes.rules import stages as stage_rules
 from portal.programmes.service import reviews
 from portal.programmes.workflow import REVIEWER

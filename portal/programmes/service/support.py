@@ -31,13 +31,13 @@ from portal.platform import audit, mail
 from portal.platform.cluster import today
 from portal.platform.exchange_rates import KRONER
 from portal.platform.locks import lock
+from portal.platform.reminders import was_reminded
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction, CohortAction
 from portal.programmes.mails import support as letters
 from portal.programmes.queries.cohorts import nothing_to_sign
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.programmes import responsible_staff
-from portal.programmes.queries.reminders import was_reminded
 from portal.programmes.queries.support import PlaceUse, UnusedAid, unused_aid
 from portal.programmes.rules.cohorts import not_in_cohort
 from portal.programmes.rules.support import SupportKind, share_out, support_lines, value_by_scheme

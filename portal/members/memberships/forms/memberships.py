@@ -9,7 +9,6 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, NumberRange, Optional, Regexp, ValidationError
 
 from portal.members.accounts.forms.fields import line_field, text_field
-from portal.members.memberships.queries import tiers as tiers_queries
 from portal.members.memberships.service import tiers as tiers_service
 from portal.members.memberships.service.memberships import BY_HAND
 from portal.models import EndReason, Membership, MembershipTier, MembershipYear, Organisation
@@ -47,7 +46,7 @@ class PeriodForm(Form):
     def about(cls, subject: Organisation | Membership) -> Self:
         """Offer the tiers, and the year that comes next."""
         form = cls()
-        form.every_tier = {str(tier.id): tier for tier in tiers_queries.tiers()}
+        form.every_tier = {str(tier.id): tier for tier in cluster.tiers()}
         form.tier.choices = [
             SelectChoice(id, says(tier, "name")) for id, tier in form.every_tier.items()
         ]
@@ -62,7 +61,7 @@ class PeriodForm(Form):
 
     def chosen_tier(self) -> MembershipTier:
         """Return the tier that was chosen."""
-        tiers = {str(tier.id): tier for tier in tiers_queries.tiers()}
+        tiers = {str(tier.id): tier for tier in cluster.tiers()}
         return tiers[str(self.tier.data)]
 
 

@@ -11,7 +11,7 @@ from wtforms.validators import InputRequired
 
 from portal.members.accounts.forms import throttling
 from portal.members.accounts.forms.fields import text_field
-from portal.members.memberships.queries import tier_requests, tiers
+from portal.members.memberships.queries import tier_requests
 from portal.members.memberships.rules import periods
 from portal.members.memberships.service.tier_requests import RequestedTier
 from portal.models import Membership, MembershipTier, TierRequestTakes
@@ -52,7 +52,7 @@ class AskForm(Form):
         form = cls()
         current = periods.period_on(membership.periods, today)
         present = current.tier_id if current else None
-        form.every_tier = [t for t in tiers.tiers() if t.open_to_apply or t.id == present]
+        form.every_tier = [t for t in cluster.tiers() if t.open_to_apply or t.id == present]
         form.begins_on = periods.changes_on(membership.periods, today=today, grace=cluster.grace())
         costs = tier_requests.prices(membership.organisation, day=form.begins_on)
         running = periods.period_covering(membership.periods, today)
@@ -95,7 +95,7 @@ class AskForm(Form):
 
     def requested_tier(self) -> RequestedTier:
         """Return the answers as the service takes them."""
-        chosen: dict[str, MembershipTier] = {str(tier.id): tier for tier in tiers.tiers()}
+        chosen: dict[str, MembershipTier] = {str(tier.id): tier for tier in cluster.tiers()}
         return RequestedTier(
             tier=chosen[str(self.tier.data)],
             takes=self.takes.data,

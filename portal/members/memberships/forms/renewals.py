@@ -8,7 +8,6 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import Optional
 
 from portal.members.memberships.forms.memberships import day_field
-from portal.members.memberships.queries import tiers as tiers_queries
 from portal.members.memberships.queries.renewals import SOON
 from portal.models import MembershipTier
 from portal.platform import cluster
@@ -34,7 +33,7 @@ class RenewalsForm(Form):
     def about(cls, *_subjects: object) -> Self:
         """Propose what runs out in the next weeks, or did and has not lapsed."""
         form = cls()
-        form.every_tier = {str(tier.id): tier for tier in tiers_queries.tiers()}
+        form.every_tier = {str(tier.id): tier for tier in cluster.tiers()}
         tiers = [SelectChoice(id, says(tier, "name")) for id, tier in form.every_tier.items()]
         form.tier.choices = [SelectChoice("", _("Every kind")), *tiers]
         if not form.is_submitted():
@@ -44,5 +43,5 @@ class RenewalsForm(Form):
 
     def chosen_tier(self) -> MembershipTier | None:
         """Return the tier that was chosen, if any."""
-        tiers = {str(tier.id): tier for tier in tiers_queries.tiers()}
+        tiers = {str(tier.id): tier for tier in cluster.tiers()}
         return tiers.get(str(self.tier.data))

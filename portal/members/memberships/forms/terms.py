@@ -10,7 +10,6 @@ from wtforms.validators import InputRequired, NumberRange
 from portal.members.accounts.forms.fields import text_field
 from portal.members.memberships.forms.memberships import day_field
 from portal.members.memberships.queries import terms as terms_queries
-from portal.members.memberships.queries import tiers as tiers_queries
 from portal.members.memberships.rules import periods
 from portal.members.memberships.service.terms import Terms
 from portal.models import (
@@ -44,7 +43,7 @@ class ChangeTierForm(Form):
     def about(cls, membership: Membership) -> Self:
         """Offer the tiers, from today; the one that it is of stands first in the form."""
         form = cls()
-        form.every_tier = {str(tier.id): tier for tier in tiers_queries.tiers()}
+        form.every_tier = {str(tier.id): tier for tier in cluster.tiers()}
         form.tier.choices = [
             SelectChoice(id, says(tier, "name")) for id, tier in form.every_tier.items()
         ]
@@ -56,7 +55,7 @@ class ChangeTierForm(Form):
 
     def chosen_tier(self) -> MembershipTier:
         """Return the tier that was chosen."""
-        tiers = {str(tier.id): tier for tier in tiers_queries.tiers()}
+        tiers = {str(tier.id): tier for tier in cluster.tiers()}
         return tiers[str(self.tier.data)]
 
 

@@ -214,12 +214,6 @@ def select_suspended(today: ColumnElement[date]) -> Select[UUID]:
     return select(rests.subquery())
 
 
-def tiers() -> Sequence[MembershipTier]:
-    """Return the kinds of membership, in order."""
-    rows = select(MembershipTier).order_by(MembershipTier.rank, MembershipTier.id)
-    return db.session.scalars(rows).all()
-
-
 def counts(tiers: Sequence[MembershipTier], day: date) -> Sequence[Count]:
     """Return how many members each tier had on a day; more than are counted are not told apart."""
     if not tiers:

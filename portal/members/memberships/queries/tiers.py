@@ -1,9 +1,7 @@
 """Kinds of membership, and the membership that staff work on."""
 
-from collections.abc import Sequence
 from uuid import UUID
 
-from sqlalchemy import select
 from sqlalchemy.orm import joinedload, selectinload
 
 from portal.core.errors import present
@@ -17,12 +15,6 @@ from portal.models import (
 )
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
-
-
-def tiers() -> Sequence[MembershipTier]:
-    """Return the kinds of membership, in order."""
-    rows = select(MembershipTier).order_by(MembershipTier.rank, MembershipTier.id)
-    return db.session.scalars(rows).all()
 
 
 def tier(id: UUID, *, actor: Actor) -> MembershipTier:

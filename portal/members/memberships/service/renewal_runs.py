@@ -15,7 +15,6 @@ from portal.members.memberships.audit_actions import MembershipAction
 from portal.members.memberships.mails import memberships as memberships_mails
 from portal.members.memberships.queries import exclusions
 from portal.members.memberships.queries import renewals as renewals_queries
-from portal.members.memberships.queries import tiers as tiers_queries
 from portal.members.memberships.service.memberships import record
 from portal.members.memberships.service.renewals import add_tallies, lock_run, stop
 from portal.members.memberships.service.tier_requests import close_fulfilled
@@ -102,7 +101,7 @@ def renew(
     last_periods = last_periods_of(ids)
     of_lines = Organisation.id.in_([line.organisation_id for line in lines])
     companies = {row.id: row for row in db.session.scalars(select(Organisation).where(of_lines))}
-    tiers = {tier.id: tier for tier in tiers_queries.tiers()}
+    tiers = {tier.id: tier for tier in cluster.tiers()}
     today = cluster.today(now=now)
     good = [
         line
@@ -177,7 +176,7 @@ def letters(
     renewed: Sequence[tuple[RenewalLine, Organisation]], *, now: datetime
 ) -> Iterator[Letter]:
     """Tell the people of each member that it goes on."""
-    names = {tier.id: tier_name(tier) for tier in tiers_queries.tiers()}
+    names = {tier.id: tier_name(tier) for tier in cluster.tiers()}
     recipients = exclusions.people_to_notify([company.id for _line, company in renewed], now=now)
     of_lines = Membership.id.in_([line.membership_id for line, _company in renewed])
     ends = {

@@ -36,7 +36,7 @@ def requested_role() -> AffiliationRole | None:
 @signed_in(may=policy.membership_staff)
 def member_register() -> ResponseReturnValue:
     """Show the members of a day, with tier and status, and how many there were of each tier."""
-    day, tiers = requested_day(), register.tiers()
+    day, tiers = requested_day(), cluster.tiers()
     show, code = request.args.get("show", ""), request.args.get("tier", "")
     return render_template(
         "members/memberships/register.html",

@@ -17,7 +17,7 @@ def tiers() -> ResponseReturnValue:
     day = cluster.today(now=request_time())
     return render_template(
         "members/memberships/kinds.html",
-        kinds=register.counts(register.tiers(), day),
+        kinds=register.counts(cluster.tiers(), day),
         counted=register.COUNTED,
         costs=tier_costs.costs(day),
     )
