@@ -14,6 +14,7 @@ from portal.extensions import db
 from portal.governance.bodies import mails, policy, rules
 from portal.governance.bodies.audit_actions import BodyAction
 from portal.governance.bodies.queries import seats as queries
+from portal.governance.bodies.queries.electorate import is_member
 from portal.governance.bodies.rules import SeatPeriod
 from portal.governance.bodies.service import requests
 from portal.governance.bodies.service.bodies import require_present
@@ -23,6 +24,7 @@ from portal.governance.bodies.service.successions import (
     HANDED_ON,
     ask_who_follows,
     dropped_successors,
+    predecessors,
 )
 from portal.models import (
     Actor,
@@ -61,6 +63,8 @@ NOT_THERE_YET = N_(
     "The seat counts once whoever has it belongs to %(organisation)s in the portal: they ask to"
     " join it there, or it invites them."
 )
+GIVEN_UP = N_("Nobody has two seats here: %(name)s leaves the earlier one (%(role)s).")
+OWN_DEPUTY = Sentence(N_("Nobody is their own deputy. Choose somebody else."))
 NOT_YOURS = Sentence(N_("Choose somebody who belongs to your organisation in the portal."))
 
 
@@ -90,6 +94,8 @@ def appoint(
     person = newcomers.find_or_make(invited, now=now)
     require_present(body)
     mine = leave_other_seats(body, person, terms, unless=IS_THE_SAME, actor=actor, now=now)
+    if terms.deputy_of_id in {each.id for each in mine}:
+        raise Mistake("deputy_of_id", OWN_DEPUTY)
     seat = give_seat(body, person, terms, actor=actor, now=now)
     for earlier in (*mine, *seats_with_deputies(seat)):
         carry_over(earlier, seat, now=now)
@@ -269,9 +275,8 @@ def hand_on(
     if not seat.awaits_successor:
         require_undecided(seat, now=now)
     person = newcomers.find_or_make(invited, now=now)
-    own = policy.appoints(actor, seat.body) or belongs(person, seat.organisation_id, now=now)
-    if not own:
-        raise Mistake("email", NOT_YOURS)
+    if not policy.appoints(actor, seat.body):
+        require_own_successor(person, seat, now=now)
     vacate(seat, days, actor=actor, now=now)
     terms = SeatTerms(role=seat.role, votes=seat.votes, deputy_of_id=seat.deputy_of_id, days=days)
     others = leave_other_seats(seat.body, person, terms, actor=actor, now=now)
@@ -285,13 +290,22 @@ def hand_on(
     return following
 
 
+def require_own_successor(person: Person, seat: BodySeat, *, now: datetime) -> None:
+    """Let an organisation name only somebody of its own, and end no seat that is not its own."""
+    if not belongs(person, seat.organisation_id, now=now):
+        raise Mistake("email", NOT_YOURS)
+    for other in queries.open_seats(seat.body, now=now):
+        if other.person_id == person.id and other.organisation_id != seat.organisation_id:
+            raise Mistake("email", Sentence(rules.SITS_ALREADY, {"name": person.name}))
+
+
 def own_organisation(
     person: Person, seat: BodySeat, others: Sequence[BodySeat], *, now: datetime
 ) -> UUID | None:
     """Return for whom somebody takes over a seat, where nobody says it.
 
     That is the same organisation if they belong to it, or the one for which they sit there already,
-    or their own. Who belongs to none is expected to join the one that has the seat.
+    or their own, a member first. Who belongs to none is expected to join the one that has the seat.
     """
     if belongs(person, seat.organisation_id, now=now):
         return seat.organisation_id
@@ -302,7 +316,10 @@ def own_organisation(
     own = select(Affiliation.organisation_id).where(
         Affiliation.person_id == person.id, *in_force(Affiliation, now=now)
     )
-    return db.session.scalar(own.order_by(Affiliation.starts_at).limit(1)) or seat.organisation_id
+    in_order = own.join(Affiliation.organisation).order_by(
+        is_member(now=now).desc(), Affiliation.starts_at
+    )
+    return db.session.scalar(in_order.limit(1)) or seat.organisation_id
 
 
 def vacate(seat: BodySeat, days: SeatPeriod, *, actor: Actor, now: datetime) -> None:
@@ -354,6 +371,15 @@ def belongs(person: Person, organisation_id: UUID | None, *, now: datetime) -> b
         (Affiliation.ends_at.is_(None)) | (Affiliation.ends_at > now),
     )
     return db.session.scalar(query.limit(1)) is not None
+
+
+def describe_given_up(seat: BodySeat) -> Sequence[Sentence]:
+    """Say which seats somebody leaves for one that they were appointed to."""
+    return [
+        Sentence(GIVEN_UP, {"name": seat.person.name, "role": earlier.role})
+        for earlier in predecessors(seat)
+        if earlier.person_id == seat.person_id
+    ]
 
 
 def why_inactive(seat: BodySeat, *, now: datetime) -> Sentence | None:

@@ -23,6 +23,8 @@ def appoint(body: Body, form: AppointForm) -> ResponseReturnValue:
     actor, now = current_actor(), request_time()
     seat = service.appoint(body, form.invitee(), form.terms(), actor=actor, now=now)
     flash(_("%(name)s has a seat, and gets a letter about it.", name=seat.person.name), "good")
+    for given_up in service.describe_given_up(seat):
+        flash(translate_sentence(given_up), "info")
     if reason := service.why_inactive(seat, now=now):
         flash(translate_sentence(reason), "wait")
     return redirect(url_for(".body", slug=body.slug))

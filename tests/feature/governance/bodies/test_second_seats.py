@@ -1,0 +1,60 @@
+"""Somebody who sits in a body already, or belongs to two organisations, is given a seat."""
+
+import pytest
+
+from portal.models import SeatRole
+from tests.factories.base import days
+from tests.feature.governance.bodies.conftest import GROUP, seats
+
+
+@pytest.fixture
+def group(make):
+    return make.Body(slug="captions", **GROUP)
+
+
+def test_whoever_makes_the_chair_secretary_reads_that_the_chair_is_given_up(office, make, group):
+    chair = make.BodySeat(body=group, role=SeatRole.CHAIR, person__name="Liv Moe")
+    answers = {"email": chair.person.email, "role": "secretary"}
+    office.fill("governance.appoint", answers, slug=group.slug)
+    page = office.get("governance.body", slug=group.slug)
+    assert "Nobody has two seats here: Liv Moe leaves the earlier one (Chair)." in page.text
+    office.fill("governance.appoint", {"email": make.Person().email}, slug=group.slug)
+    assert "Nobody has two seats" not in office.get("governance.body", slug=group.slug).text
+
+
+def test_nobody_becomes_their_own_deputy(office, session, make, group):
+    seat = make.BodySeat(body=group)
+    answers = {"email": seat.person.email, "deputy_of_id": str(seat.id)}
+    page = office.fill("governance.appoint", answers, slug=group.slug, expect=422)
+    assert "Nobody is their own deputy." in page.text
+    assert [each.ends_at for each in seats(session, body=group)] == [None]
+
+
+@pytest.mark.parametrize("in_person", [False, True])
+def test_an_organisation_ends_no_seat_that_its_successor_has_for_somebody_else(
+    browser, session, make, group, in_person
+):
+    ours, theirs = make.voting_member(), make.voting_member()
+    both = make.colleague(theirs, name="Liv Moe")
+    make.Affiliation(person=both, organisation=ours, role="member")
+    chair = make.BodySeat(
+        body=group, person=both, organisation=None if in_person else theirs, role=SeatRole.CHAIR
+    )
+    empty = make.BodySeat(body=group, organisation=ours, ends_at=days(-1), awaits_successor=True)
+    browser.sign_in(make.colleague(ours))
+    page = browser.fill("governance.hand_on_seat", {"email": both.email}, id=empty.id, expect=422)
+    assert "Liv Moe has a seat here in that time already." in page.text
+    assert (chair.ends_at, empty.awaits_successor) == (None, True)
+    deputy = make.colleague(ours, "member")
+    make.BodySeat(body=group, person=deputy, organisation=ours, deputy_of=empty)
+    browser.fill("governance.hand_on_seat", {"email": deputy.email}, id=empty.id)
+    assert seats(session, person=deputy)[-1].deputy_of is None
+
+
+@pytest.mark.both_databases
+def test_a_successor_of_two_organisations_sits_for_the_member(office, session, make, group):
+    seat = make.BodySeat(body=group, organisation=make.voting_member())
+    member, person = make.voting_member(), make.Affiliation(starts_at=days(-900)).person
+    make.Affiliation(person=person, organisation=member, starts_at=days(-9))
+    office.fill("governance.hand_on_seat", {"email": person.email}, id=seat.id)
+    assert [each.organisation for each in seats(session, person=person)] == [member]
