@@ -33,6 +33,7 @@ def invitation_letter(response: ConsultationResponse, reader: Person) -> Letter:
         subject=N_("What do you think? %(title)s"),
         paragraphs=(
             N_("We ask for your thoughts: “%(title)s”."),
+            whose_voice(response),
             N_("You can answer until %(day)s. It takes a few minutes, and you can change your"
                " answer until then."),
             N_("Afterwards we tell you what became of each of your thoughts."),
@@ -50,9 +51,17 @@ def reminder_letter(response: ConsultationResponse, reader: Person) -> Letter:
         subject=N_("Until %(day)s: %(title)s"),
         paragraphs=(
             draft if response.saved_at else silent,
+            whose_voice(response),
             N_("You can answer until %(day)s. We do not remind you again."),
         ),
     )
+
+
+def whose_voice(response: ConsultationResponse) -> str:
+    """Say for whom somebody answers: who has several voices gets a letter about each."""
+    if response.organisation:
+        return N_("You answer for %(whom)s.")
+    return N_("You answer for yourself.")
 
 
 def letter(

@@ -1,7 +1,13 @@
 """The voice in a consultation of somebody who sits in a body in person."""
 
 import pytest
+from sqlalchemy import select
 
+from portal.core import clock
+from portal.governance.strategy.queries.consultations import any_response
+from portal.governance.strategy.service import responses
+from portal.models import OutgoingMail
+from portal.platform.database import transaction
 from tests.factories.base import days
 
 
@@ -28,3 +34,21 @@ def test_a_voice_in_person_ends_with_the_seat_unless_it_was_sent(browser, make, 
     browser.get("governance.consultation", id=asked.id, expect=status)
     browser.get("governance.consultation_response", id=voice.id, expect=status)
     assert "Tell us what you think" not in browser.get("site.desk").text
+
+
+@pytest.mark.parametrize("write", [responses.invite, responses.remind])
+def test_who_has_two_voices_reads_in_each_letter_which_one_it_is_about(app, session, make, write):
+    firm = make.voting_member(display_name="Nordlys")
+    seat = make.BodySeat(person=make.colleague(firm))
+    new = {"consultation": make.Consultation(bodies=[seat.body]), "invited_at": None}
+    ids = [
+        make.ConsultationResponse(organisation=firm, **new).id,
+        make.ConsultationResponse(organisation=None, person=seat.person, **new).id,
+    ]
+    session.commit()
+    with app.app_context(), transaction():
+        for id in ids:
+            write(any_response(id), now=clock.now())
+    texts = session.scalars(select(OutgoingMail.text)).all()
+    said = [("You answer for Nordlys" in text, "You answer for yourself" in text) for text in texts]
+    assert sorted(said) == [(False, True), (True, False)]
