@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, Select, func, select
+from sqlalchemy import ColumnElement, Label, Row, Select, case, func, select
 
 from portal.extensions import db
 from portal.governance.bodies.queries.electorate import is_member, select_voting_members
@@ -81,7 +81,10 @@ def members(meeting: BodyMeeting, words: str, mark: str | None, *, now: datetime
 
 @dataclass(frozen=True, kw_only=True)
 class MemberAnswers:
-    """How many members come, cannot come, and were there; and what somebody's own answered."""
+    """How many members come, cannot come, and were there; and what somebody's own answered.
+
+    `own` names the members that somebody represents; `presence` is what all of them answered.
+    """
 
     coming: int
     away: int
@@ -89,16 +92,12 @@ class MemberAnswers:
     quorum: Quorum
     represents: bool
     presence: Presence | None
+    own: Sequence[str] = ()
 
 
 def read_answers(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> MemberAnswers:
     """Read what members answered, in one statement: counted, until the minutes are sent."""
-    own = Organisation.id.in_(actor.represented_ids)
-    members = select_members(meeting, now=now).where(own).subquery()
-    own_answer = (
-        select(members).exists().label("represents"),
-        select(func.min(members.c.presence)).scalar_subquery().label("presence"),
-    )
+    own_answer = own_answer_columns(meeting, actor=actor, now=now)
     if quorum := rules.final_quorum(meeting):
         row = db.session.execute(select(*own_answer)).one()
         coming, away, there = 0, 0, meeting.approved_members_there or 0
@@ -110,8 +109,23 @@ def read_answers(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Member
         away=away,
         there=there,
         quorum=quorum,
-        represents=row.represents,
+        represents=row.names is not None,
         presence=row.presence,
+        own=sorted(row.names.split("\n")) if row.names else (),
+    )
+
+
+def own_answer_columns(
+    meeting: BodyMeeting, *, actor: Actor, now: datetime
+) -> tuple[Label[str], Label[Presence | None]]:
+    """Return the `names` of somebody's members, a line each, and the `presence` that all share."""
+    own = Organisation.id.in_(actor.represented_ids)
+    members = select_members(meeting, now=now).where(own).subquery()
+    names, presence = func.aggregate_strings(members.c.display_name, "\n"), members.c.presence
+    all_agree = (func.count(presence) == func.count()) & (func.min(presence) == func.max(presence))
+    return (
+        select(names).scalar_subquery().label("names"),
+        select(case((all_agree, func.min(presence)))).scalar_subquery().label("presence"),
     )
 
 

@@ -236,6 +236,9 @@ def other_readers(
     people = select_people(meeting.body, now=now).where(
         Person.id.in_(expected.difference(notified_ids))
     )
+    if of_members(meeting):  # who answers for a member is asked to approve them instead
+        asked = approval.select_people_to_approve(meeting, now=now).where(Person.id.in_(expected))
+        people = people.where(Person.id.not_in(asked.with_only_columns(Person.id).correlate(None)))
     return db.session.scalars(people.order_by(Person.id)).all()
 
 
