@@ -78,7 +78,10 @@ def select_unconfirmed_hours(actor: Actor, *, now: datetime) -> AnySelect | None
 def select_disputed_hours(
     actor: Actor, *, now: datetime
 ) -> Select[UUID, datetime, str, str] | None:
-    """Select the hours in cohorts of this person of which the two sides say different things."""
+    """Select the hours in cohorts of this person of which the two sides say different things.
+
+    Nobody says what counts of an hour of their own: that of a manager is for all the others.
+    """
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None
     return (
@@ -90,7 +93,9 @@ def select_disputed_hours(
         .join(MentorSession.participation)
         .join(Participation.cohort)
         .join(Participation.organisation)
-        .where(is_up_to(actor, now=now), DISPUTED)
+        .where(is_up_to(actor, now=now) | (Mentor.person_id == Cohort.manager_id))
+        .where(MentorSession.state.in_(REPORTED), DISPUTED)
+        .where(Mentor.person_id != actor.id, actor.is_outside(Participation.organisation_id))
         .order_by(MentorSession.starts_at, MentorSession.id)
         .limit(FEW)
     )  # fmt: skip

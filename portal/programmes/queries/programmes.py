@@ -13,6 +13,7 @@ from portal.core.errors import present
 from portal.extensions import db
 from portal.models import (
     Actor,
+    Affiliation,
     Agreement,
     AnySelect,
     Application,
@@ -131,11 +132,20 @@ def is_up_to(actor: Actor, *, now: datetime) -> ColumnElement[bool]:
     """Return what is true of a participation whose work is on the desk of somebody of the team.
 
     A cohort that is over gets no other manager, so it is everybody's once its own has left.
+    So is a company that the manager belongs to, and decides nothing about.
     """
     is_over = Cohort.state.in_((CohortState.COMPLETED, CohortState.CANCELLED))
     has_left = Cohort.manager_id.not_in(select_programme_team(Person.id, now=now))
     cohorts = select(Cohort.id).where(or_(Cohort.manager_id == actor.id, is_over & has_left))
-    return Participation.cohort_id.in_(cohorts.correlate(None))
+    places = select(Participation.id)
+    of_managers = (
+        places.join(Participation.cohort)
+        .join(Affiliation, Affiliation.person_id == Cohort.manager_id)
+        .where(Affiliation.organisation_id == Participation.organisation_id)
+        .where(*in_force(Affiliation, now=now))
+    )
+    own = places.where(Participation.cohort_id.in_(cohorts.correlate(None)))
+    return Participation.id.in_(own.correlate(None).union_all(of_managers.correlate(None)))
 
 
 def select_programme_team(*columns: Any, now: datetime) -> AnySelect:

@@ -1,4 +1,4 @@
-"""A cohort that is over gets no other manager: what comes of it afterwards is up to the team."""
+"""What a manager cannot see to is up to the team: they have left, or the company is their own."""
 
 import pytest
 from sqlalchemy import select
@@ -60,3 +60,27 @@ def test_what_waited_for_a_manager_who_left_is_on_the_desks_of_the_team(
     grant = session.scalars(select(StaffGrant).filter_by(person_id=team.id)).one()
     grant.starts_at, grant.ends_at = days(-9), days(-1)
     assert line in browser.get("site.desk").text
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(
+    ("cause", "line"),
+    [
+        (answer_figures, "Accept what fits, or ask back."),
+        (leave_aid_unused, "not use of its aid?"),
+        (dispute_hour, "The two say different things."),
+    ],
+)
+def test_what_waits_about_the_managers_own_company_is_on_the_desks_of_the_others(
+    browser, make, team, cause, line
+):
+    cohort = make.Cohort(state=CohortState.RUNNING, manager=team)
+    left = {"state": ParticipationState.LEFT_EARLY, "left_on": days(-5).date()}
+    place = make.Participation(cohort=cohort, joined_on=days(-30).date(), **left)
+    cause(make, place)
+    browser.sign_in(make.staff("programmes"))
+    assert line not in browser.get("site.desk").text
+    make.Affiliation(person=team, organisation=place.organisation)
+    assert line in browser.get("site.desk").text
+    browser.sign_in(team)
+    assert line not in browser.get("site.desk").text
