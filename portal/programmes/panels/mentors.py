@@ -118,8 +118,8 @@ def absent_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
 
 
 def own_week(*, actor: Actor, now: datetime) -> Panel | None:
-    """Lead mentors to their week: one statement."""
-    mentor = None if actor.is_staff_of_any else find_own_mentor(actor=actor)
+    """Lead mentors to their week: one statement. The programme team gets there by the pool."""
+    mentor = None if policy.runs_programmes(actor) else find_own_mentor(actor=actor)
     if mentor is None:
         return None
     context = {"accepted": mentor.accepted_at is not None}

@@ -3,13 +3,12 @@
 from collections.abc import Sequence
 from datetime import datetime
 
-from sqlalchemy import or_, select
+from sqlalchemy import ColumnElement, or_, select
 
 from portal.extensions import db
-from portal.models import Mentor, MentorSession, Person
+from portal.models import Affiliation, Mentor, Mentoring, MentorSession, Participation, Person
 from portal.models.members.people import is_notified
-from portal.platform.organisations import people_to_notify
-from portal.programmes.queries.cohorts import company_to_notify
+from portal.platform.organisations import BINDING, people_to_notify
 
 
 def mentor_to_notify(mentor: Mentor) -> Sequence[Person]:
@@ -25,8 +24,24 @@ def people_of_company(session: MentorSession, *, now: datetime) -> Sequence[Pers
     if participation is None:
         return []
     looks_after = or_(Person.id == participation.responsible_id, Person.id == session.booked_by_id)
-    people = people_to_notify(participation.organisation_id, looks_after, now=now)
-    return people or company_to_notify(participation, now=now)
+    return company_side(participation, session.mentor, looks_after, now=now)
+
+
+def company_side(
+    participation: Participation, mentor: Mentor, concerned: ColumnElement[bool], *, now: datetime
+) -> Sequence[Person]:
+    """Return who is `concerned` in a company, else who binds it; a mentor is the other side."""
+    id, is_other = participation.organisation_id, Person.id != mentor.person_id
+    people = people_to_notify(id, concerned & is_other, now=now)
+    return people or people_to_notify(id, Affiliation.role.in_(BINDING) & is_other, now=now)
+
+
+def people_of_mentoring(mentoring: Mentoring, *, now: datetime) -> Sequence[Person]:
+    """Return who hears on both sides that a mentor follows a company, or does so no more."""
+    participation, mentor = mentoring.participation, mentoring.mentor
+    is_responsible = Person.id == participation.responsible_id
+    company = company_side(participation, mentor, is_responsible, now=now)
+    return [*mentor_to_notify(mentor), *company]
 
 
 def people_of_session(session: MentorSession, *, now: datetime) -> Sequence[Person]:

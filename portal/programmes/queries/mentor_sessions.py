@@ -256,7 +256,7 @@ def select_sessions_on_desk(actor: Actor, *, now: datetime) -> AnySelect:
     )
     unconfirmed = or_(
         is_mentor & MentorSession.mentor_confirmed_at.is_(None),
-        is_company & MentorSession.company_confirmed_at.is_(None),
+        is_company & ~is_mentor & MentorSession.company_confirmed_at.is_(None),
     )
     over = and_(
         MentorSession.state.in_((SessionState.BOOKED, *REPORTED)),

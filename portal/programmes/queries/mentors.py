@@ -218,7 +218,7 @@ def companies_without_mentor() -> Sequence[ResultRow]:
     statement = (
         in_running_cohorts(
             Participation.id, Participation.joined_on, Organisation.display_name,
-            Cohort.name_en, Cohort.name_nb,
+            Participation.organisation_id, Cohort.name_en, Cohort.name_nb,
         )
         .join(Participation.organisation)
         .join(Participation.cohort)

@@ -18,8 +18,7 @@ from portal.programmes.audit_actions import MentorAction
 from portal.programmes.mails import mentors as letters
 from portal.programmes.queries import mentorings as queries
 from portal.programmes.queries import mentors as mentor_queries
-from portal.programmes.queries.cohorts import company_to_notify
-from portal.programmes.queries.mentor_people import mentor_to_notify
+from portal.programmes.queries.mentor_people import people_of_mentoring
 from portal.programmes.rules import mentors as rules
 from portal.programmes.service import mentor_sessions
 from portal.programmes.service.locks import require_in_cohort
@@ -66,8 +65,7 @@ def agree(
     )  # fmt: skip
     db.session.add(mentoring)
     record(MentorAction.AGREED, mentoring, actor=actor, now=now)
-    people = company_to_notify(participation, now=now)
-    mail.queue(*letters.introduction(mentoring, [*mentor_to_notify(mentor), *people]))
+    mail.queue(*letters.introduction(mentoring, people_of_mentoring(mentoring, now=now)))
     return mentoring
 
 
@@ -125,8 +123,7 @@ def end(mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
     mentoring.ended_on = today(now=now)
     cancelled = mentor_sessions.cancel_together(mentoring, actor=actor, now=now)
     record(MentorAction.FINISHED, mentoring, actor=actor, now=now)
-    people = company_to_notify(mentoring.participation, now=now)
-    both = [*mentor_to_notify(mentoring.mentor), *people]
+    both = people_of_mentoring(mentoring, now=now)
     mail.queue(*letters.end_notice(mentoring, both, cancelled=cancelled > 0))
 
 
@@ -135,8 +132,7 @@ def resume(mentoring: Mentoring, *, actor: Actor, now: datetime) -> None:
     if mentoring.mentor in mentor_queries.mentors_for(mentoring.participation, now=now):
         mentoring.ended_on = None
         record(MentorAction.RESUMED, mentoring, actor=actor, now=now)
-        people = company_to_notify(mentoring.participation, now=now)
-        mail.queue(*letters.introduction(mentoring, [*mentor_to_notify(mentoring.mentor), *people]))
+        mail.queue(*letters.introduction(mentoring, people_of_mentoring(mentoring, now=now)))
 
 
 def end_all_of_mentor(mentor: Mentor, *, actor: Actor, now: datetime) -> None:
