@@ -52,7 +52,7 @@ def remind_of_answer(request: HelpRequest, *, now: datetime) -> None:
     waiting = queries.people_who_asked(request, now=now)
     owing = {*queries.people_who_answer(request, now=now)}
     if queries.unknown_aid(request, today=today(now=now)):
-        owing |= {*programme_team(now=now)}
+        owing |= {*programme_team(outside=request.organisation_id, now=now)}
     team = sorted(owing - {*waiting}, key=lambda person: person.id)
     mail.queue(*letters.to_company(request, letters.LATE, waiting))
     mail.queue(*letters.to_team(request, letters.OWED, team))

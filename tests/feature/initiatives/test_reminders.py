@@ -69,6 +69,16 @@ def test_the_programme_team_hears_of_what_waits_for_it_to_confirm_earlier_aid(wr
     assert [to for to, _subject in written(TODAY + 6 * DAY)] == ["yuki@centre.example"]
 
 
+def test_staff_of_the_company_that_asked_owe_it_no_answer(written, make, lead):
+    item = make.CatalogueItem(
+        initiative=lead.initiative, scheme=make.AidScheme(), worth_ore=1000_00
+    )
+    asked = make.HelpRequest(item=item, due_on=TODAY)
+    own = make.staff("programmes")
+    make.Affiliation(person=own, organisation=asked.organisation, role="member")
+    assert own.email not in [to for to, _subject in written(TODAY + DAY)]
+
+
 def test_the_office_owes_an_answer_about_its_own_offers(written, make):
     make.staff("programmes", email="team@cluster.example")
     company = make.Organisation(display_name="Nordlys")
