@@ -219,7 +219,7 @@ def places_to_value(*, today: date) -> Sequence[ResultRow]:
     """Return the places that staff are to enter the worth of, those of the latest cohorts first."""
     query = places_without_worth(today=today).add_columns(
         Participation.joined_on, Cohort.name_en, Cohort.name_nb, Organisation.slug,
-        Organisation.display_name,
+        Organisation.display_name, Participation.organisation_id,
     )  # fmt: skip
     by_cohort = Cohort.starts_on.desc(), Cohort.id, Organisation.name_key
     joined_query = query.join(Participation.cohort).join(Participation.organisation)
@@ -330,6 +330,7 @@ def links_to_judge() -> Sequence[ResultRow]:
         select(
             ControlLink.id, ControlLink.basis, ControlLink.state, Organisation.slug,
             Organisation.display_name.label("child"), Parent.display_name.label("parent"),
+            ControlLink.child_id, ControlLink.parent_id,
         )
         .join(Organisation, Organisation.id == ControlLink.child_id)
         .join(Parent, Parent.id == ControlLink.parent_id)
@@ -380,7 +381,7 @@ def to_register(mark: str | None = None, *, size: int = LINES) -> PageOfRows:
             AidEntry.id, AidEntry.granted_on, cents.label("cents"), amount.label("amount"),
             AidEntry.currency, AidNotice.registered_cents,
             AidEntry.purpose, AidEntry.purpose_nb, AidNotice.register_due_on,
-            Organisation.display_name,
+            Organisation.id.label("organisation_id"), Organisation.display_name,
             Organisation.number, Organisation.slug, Organisation.industry_code, AidScheme.name_en,
             AidScheme.name_nb, as_granted(AidScheme.basis_en), as_granted(AidScheme.basis_nb),
         )

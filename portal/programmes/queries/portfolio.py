@@ -142,7 +142,7 @@ def select_requests(*, actor: Actor) -> AnySelect:
         .where(~is_withdrawn())
         .with_only_columns(
             FigureRequest.id, FigureRequest.state, FigureRequest.fate, Organisation.slug,
-            Organisation.display_name, Organisation.name_key,
+            Organisation.display_name, Organisation.name_key, FigureRequest.organisation_id,
         )
         .order_by(FigureRequest.as_of, FigureRequest.id)
     )  # fmt: skip
