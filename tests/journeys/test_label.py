@@ -49,7 +49,8 @@ def test_the_office_gets_ready_and_experts_read(
     with app.app_context():
         while jobs.run_one():
             pass
-    office.go(office.page.url.removeprefix(office.address))
+    office.sees("Read what the experts read")  # the page opens itself afresh
+    office.check_page()
     office.follow("Read what the experts read")
 
     first, second = visitors(), visitors()

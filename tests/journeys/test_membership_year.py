@@ -118,16 +118,16 @@ def renew_all(tone, worker, year):
     tone.fill("The period ends on this day or earlier", last_day)
     tone.press("Look them up")
     worker()
-    tone.go(tone.page.url.removeprefix(tone.address))
     tone.sees("Who would be renewed")
+    tone.check_page()
     row = tone.page.locator("tr", has_text="Havbris")
     with tone.page.expect_navigation():
         row.get_by_role("button").click()
     tone.check_page()
     tone.press("Renew %(num)s members", num=2)
     worker()
-    tone.go(tone.page.url.removeprefix(tone.address))
     tone.sees("What became of the run")
+    tone.check_page()
 
 
 def leave_and_stay(ida):
