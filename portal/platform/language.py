@@ -19,6 +19,7 @@ from markupsafe import Markup, escape
 from werkzeug.datastructures import LanguageAccept
 from werkzeug.http import parse_accept_header
 
+from portal.core.alphabet import name_key
 from portal.core.vocabulary import Word
 from portal.core.wording import N_, NAMELESS, Bilingual, InZone, Money, Quotation, Sentence
 from portal.extensions import babel
@@ -234,6 +235,11 @@ def localized_text(row: object, field: str = "") -> str:
         return str(own)
     other = texts(f"{field}{between}{second}")
     return OtherLanguage.make(other, second) if other else ""
+
+
+def by_name(row: object) -> str:
+    """Return what lists sort a row by: its name as the reader sees it, in whichever language."""
+    return name_key(localized_text(row, "name"))
 
 
 def in_order(text: Bilingual) -> tuple[str, str]:

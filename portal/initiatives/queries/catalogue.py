@@ -25,6 +25,7 @@ from portal.models import (
     Organisation,
 )
 from portal.models.members.membership import counts_now, is_latest
+from portal.platform.language import by_name
 from portal.platform.moments import moments
 
 Group = tuple[Initiative | None, Sequence[CatalogueItem]]
@@ -36,16 +37,20 @@ def catalogue(*, actor: Actor | None, whose: Initiative | None = None) -> Sequen
     if whose is not None:
         query = query.where(CatalogueItem.initiative_id == whose.id)
     query = query.options(joinedload(CatalogueItem.initiative), selectinload(CatalogueItem.tiers))
-    order = (Initiative.name_en, CatalogueItem.initiative_id, CatalogueItem.name_en)
-    return db.session.scalars(query.order_by(*order, CatalogueItem.id).limit(200)).all()
+    order = (Initiative.name_en, CatalogueItem.initiative_id, CatalogueItem.id)
+    return sorted(db.session.scalars(query.order_by(*order).limit(200)), key=by_giver_and_name)
+
+
+def by_giver_and_name(item: CatalogueItem) -> tuple[str, str, str]:
+    """Return what the catalogue is sorted by; initiatives of one name are kept apart."""
+    giver = item.initiative
+    return by_name(giver) if giver else "", str(item.initiative_id), by_name(item)
 
 
 def office_items(*, actor: Actor) -> Sequence[CatalogueItem]:
     """Return what the office offers itself, also what is closed."""
     query = CatalogueItem.visible_to(actor).where(CatalogueItem.initiative_id.is_(None))
-    return db.session.scalars(
-        query.order_by(CatalogueItem.name_en, CatalogueItem.id).limit(200)
-    ).all()
+    return sorted(db.session.scalars(query.order_by(CatalogueItem.id).limit(200)), key=by_name)
 
 
 def by_giver(items: Sequence[CatalogueItem]) -> Sequence[Group]:

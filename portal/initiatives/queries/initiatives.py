@@ -29,6 +29,7 @@ from portal.models import (
     initiative_event,
 )
 from portal.models.members.membership import shown_to_all
+from portal.platform.language import by_name
 from portal.platform.moments import moments
 
 MOST_SHOWN, TO_CHOOSE = 5, 30
@@ -40,8 +41,9 @@ IS_LIVE = and_(
 def initiatives(*, actor: Actor | None) -> Sequence[Initiative]:
     """Return the initiatives that a visitor may see: those that run first."""
     running = case((Initiative.state == InitiativeState.RUNNING, 0), else_=1)
-    query = Initiative.visible_to(actor).order_by(running, Initiative.name_en, Initiative.id)
-    return db.session.scalars(query.limit(500)).all()
+    query = Initiative.visible_to(actor).order_by(running, Initiative.id)
+    rows = db.session.scalars(query.limit(500))
+    return sorted(rows, key=lambda row: (row.state is not InitiativeState.RUNNING, by_name(row)))
 
 
 def initiative(slug: str, *, actor: Actor | None) -> Initiative:

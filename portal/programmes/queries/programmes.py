@@ -30,6 +30,7 @@ from portal.models import (
     StaffRole,
 )
 from portal.platform.auth.roles import in_force
+from portal.platform.language import by_name
 
 
 def programme(id: UUID, *, actor: Actor) -> Programme:
@@ -70,9 +71,9 @@ def cohort_to_move(id: UUID, move: str, *, actor: Actor) -> CohortMove:
 def programmes(actor: Actor) -> Sequence[Programme]:
     """Return every programme that this person may see, those that still run first."""
     still_run = Programme.archived_at.is_not(None)
-    name = func.coalesce(func.nullif(Programme.name_en, ""), Programme.name_nb)
-    statement = Programme.visible_to(actor).order_by(still_run, name, Programme.id)
-    return db.session.scalars(statement.options(raiseload("*")).limit(100)).all()
+    statement = Programme.visible_to(actor).order_by(still_run, Programme.id)
+    rows = db.session.scalars(statement.options(raiseload("*")).limit(100))
+    return sorted(rows, key=lambda row: (row.archived_at is not None, by_name(row)))
 
 
 def cohorts_of(programme: Programme, *, actor: Actor) -> Sequence[Cohort]:

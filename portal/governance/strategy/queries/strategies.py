@@ -247,7 +247,8 @@ def deciding_bodies() -> Sequence[Body]:
 def bodies(*, actor: Actor) -> Sequence[Body]:
     """Return the bodies that there are now."""
     query = Body.visible_to(actor).where(Body.dissolved_on.is_(None))
-    return db.session.scalars(query.order_by(Body.name_en).limit(MOST_BODIES)).all()
+    rows = db.session.scalars(query.order_by(Body.id).limit(MOST_BODIES))
+    return sorted(rows, key=language.by_name)
 
 
 def is_public() -> bool:

@@ -25,6 +25,7 @@ from portal.models import (
     Person,
     PersonState,
 )
+from portal.platform.language import by_name
 from portal.platform.paging import Order, PageOfRows, page
 
 #: So long the office is reminded of somebody who was elected and has no seat.
@@ -138,7 +139,8 @@ def assembly() -> Body | None:
 def elected_bodies() -> Sequence[Body]:
     """Return the bodies to which members can elect somebody."""
     rows = select(Body).where(Body.kind != BodyKind.ASSEMBLY, Body.dissolved_on.is_(None))
-    return db.session.scalars(rows.order_by(Body.kind, Body.name_en, Body.id)).all()
+    bodies = db.session.scalars(rows.order_by(Body.id))
+    return sorted(bodies, key=lambda body: (body.kind.value, by_name(body)))
 
 
 def live_seats(body_id: UUID, person_id: UUID, *, now: datetime) -> Sequence[BodySeat]:
