@@ -37,3 +37,24 @@ def test_lists_go_by_the_names_that_their_reader_sees(
     browser.sign_in(make.staff("administrator", "programmes", "membership"))
     browser.language = language
     assert names_on(browser.get(endpoint), language) == IN_ORDER[language]
+
+
+def test_indicators_of_a_norwegian_sheet_stand_in_their_groups(browser, make):
+    own = make.IndicatorSet()
+    for group in ("Struktur", "Styring", "Styring", "Finansiering"):
+        make.Indicator(indicator_set=own, group_en="", group_nb=group)
+    browser.sign_in(make.staff("membership"))
+    headings = browser.get("label.index").select("h2[id^=group-]")
+    assert [each.text for each in headings] == ["Struktur", "Styring", "Finansiering"]
+    browser.press("assessments.index", "Begin to get ready")
+    page = browser.open("GET", browser.response.location.partition("/questions")[0])
+    headings = page.select("section[aria-labelledby=questions] h3")
+    assert [each.text for each in headings] == ["Struktur", "Styring", "Finansiering"]
+
+
+def test_a_group_stays_one_where_only_some_of_it_was_translated_before(browser, make):
+    own = make.IndicatorSet()
+    for english in ("", "Structure", ""):
+        make.Indicator(indicator_set=own, group_en=english, group_nb="Struktur")
+    browser.sign_in(make.staff("membership"))
+    assert len(browser.get("label.index").select("h2[id^=group-]")) == 1

@@ -1,13 +1,14 @@
 """Indicators as people read them: values with their unit, formulas in words, the lists behind."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from itertools import groupby
+from operator import attrgetter
 from typing import Any
 
-from portal.core.wording import N_
+from portal.core.wording import N_, Bilingual
 from portal.excellence.indicators.rules import IndicatorStatus, indicator_status
 from portal.models import Indicator, IndicatorReading, IndicatorUnit
 from portal.platform import language
@@ -63,7 +64,18 @@ def by_year(values: Mapping[int, int | None], *, until: int) -> Sequence[YearVal
 
 def by_group(lines: Iterable[IndicatorLine]) -> Sequence[Sequence[IndicatorLine]]:
     """Divide the indicators of a set, which are in order, into their groups."""
-    return [list(group) for _name, group in groupby(lines, lambda each: each.indicator.group_en)]
+    lines = list(lines)
+    group_of = group_name([line.indicator for line in lines])
+    return [list(group) for _name, group in groupby(lines, lambda each: group_of(each.indicator))]
+
+
+def group_name(indicators: Sequence[Indicator]) -> Callable[[Indicator], str]:
+    """Return what tells the groups of a set apart: their names in the language of its sheet.
+
+    The other language has only those that an earlier set had. Where both have all, the reader's.
+    """
+    own, other = map(attrgetter, language.in_order(Bilingual("group_en", "group_nb")))
+    return max(own, other, key=lambda name: sum(bool(name(each)) for each in indicators))
 
 
 def write_value(value: int | None, unit: str | None, calculation: str = "") -> str:

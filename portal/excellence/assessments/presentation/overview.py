@@ -7,6 +7,7 @@ from itertools import groupby
 
 from portal.excellence.assessments.queries import assessments as queries
 from portal.excellence.assessments.rules import Tally
+from portal.excellence.indicators.presentation import group_name
 from portal.excellence.indicators.rules import awaits_minimum, misses_minimum
 from portal.models import (
     Assessment,
@@ -49,7 +50,8 @@ class Overview:
     @property
     def groups(self) -> Sequence[Sequence[AnsweredQuestion]]:
         """The questions by their groups, in the order of the set."""
-        grouped = groupby(self.questions, lambda each: each.indicator.group_en)
+        group_of = group_name([each.indicator for each in self.questions])
+        grouped = groupby(self.questions, lambda each: group_of(each.indicator))
         return [list(group) for _name, group in grouped]
 
     @property
