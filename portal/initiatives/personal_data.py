@@ -17,7 +17,7 @@ HOLDINGS = (
         keys=(InitiativePerson.person_id,),
         belongs_to=by_person(InitiativePerson.person_id),
         exported=(
-            Initiative.name_en, InitiativePerson.role, InitiativePerson.title,
+            Initiative.name_en, Initiative.name_nb, InitiativePerson.role, InitiativePerson.title,
             InitiativePerson.created_at, InitiativePerson.ended_at,
         ),
         joined=lambda rows: rows.join(Initiative, Initiative.id == InitiativePerson.initiative_id),
@@ -31,7 +31,8 @@ HOLDINGS = (
         keys=(HelpRequest.asked_by_id,),
         belongs_to=by_person(HelpRequest.asked_by_id),
         exported=(
-            CatalogueItem.name_en, HelpRequest.wish, HelpRequest.state, HelpRequest.created_at,
+            CatalogueItem.name_en, CatalogueItem.name_nb, HelpRequest.wish, HelpRequest.state,
+            HelpRequest.created_at,
         ),
         joined=lambda rows: rows.join(CatalogueItem, CatalogueItem.id == HelpRequest.item_id),
         on_erasure=Erasure.KEPT,

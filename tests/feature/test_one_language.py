@@ -2,7 +2,9 @@
 
 import pytest
 
+from portal.initiatives.personal_data import HOLDINGS
 from portal.models import BodyKind
+from portal.platform.personal_data import DataSubject
 
 #: In English and in Norwegian; not in the order of either.
 NAMES = (("", "Åpen dag"), ("Advice", "Råd"), ("", "Økonomi"), ("eye tests", ""), ("", "Båt"))
@@ -58,3 +60,14 @@ def test_a_group_stays_one_where_only_some_of_it_was_translated_before(browser, 
         make.Indicator(indicator_set=own, group_en=english, group_nb="Struktur")
     browser.sign_in(make.staff("membership"))
     assert len(browser.get("label.index").select("h2[id^=group-]")) == 1
+
+
+def test_a_copy_of_somebodys_data_names_what_has_a_norwegian_name_only(app, session, make):
+    centre = make.Initiative(name_en="", name_nb="Lydsenteret")
+    person = make.InitiativePerson(initiative=centre).person
+    make.HelpRequest(item=make.CatalogueItem(name_en="", name_nb="Råd"), asked_by=person)
+    session.commit()
+    whose = DataSubject(id=person.id, name=person.name, addresses=())
+    with app.app_context():
+        rows = [row for holding in HOLDINGS for row in holding.rows(whose)]
+    assert [row["name_nb"] for row in rows] == ["Lydsenteret", "Råd"]
