@@ -3,7 +3,7 @@
 import pytest
 
 from portal.initiatives.personal_data import HOLDINGS
-from portal.models import BodyKind
+from portal.models import BodyKind, StartRule
 from portal.platform.personal_data import DataSubject
 
 #: In English and in Norwegian; not in the order of either.
@@ -71,3 +71,17 @@ def test_a_copy_of_somebodys_data_names_what_has_a_norwegian_name_only(app, sess
     with app.app_context():
         rows = [row for holding in HOLDINGS for row in holding.rows(whose)]
     assert [row["name_nb"] for row in rows] == ["Lydsenteret", "Råd"]
+
+
+def test_the_timeline_says_what_was_waived_in_its_readers_language(browser, make):
+    place = make.Participation()
+    owed = make.StartRequirement(
+        programme_id=place.cohort.programme_id, rule=StartRule.MILESTONE, title_en="", title_nb=""
+    )
+    browser.sign_in(make.staff("programmes"))
+    waived = {"answer": "waived", "waived_because": "Senere."}
+    browser.fill("programmes.settle_start", waived, id=place.id, requirement_id=owed.id)
+    browser.language = "nb"
+    page = browser.get("programmes.participation", id=place.id)
+    assert "Senere." in page.select_one(".timeline").text
+    assert "A milestone is planned" not in page.text

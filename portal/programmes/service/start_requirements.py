@@ -6,6 +6,7 @@ from uuid import UUID
 
 from sqlalchemy import delete
 
+from portal.aid.wording import in_both
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
@@ -140,11 +141,10 @@ def mark_requirement(
     if is_done and check is not None:
         check.waived_because, check.checked_at = waived_because, now
         check.checked_by_id = actor.id
-    name = requirement.title_en or requirement.title_nb or requirement.rule.label
     about = About(
         organisation_id=participation.organisation_id,
         note=waived_because,
-        details={"part": name, "part_nb": requirement.title_nb or name},
+        details=audit.in_both("part", in_both(item.title)),
     )
     action = CohortAction.START_SETTLED if is_done else CohortAction.START_MISSING
     audit.record(action, participation, actor=actor, now=now, about=about)
