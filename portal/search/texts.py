@@ -18,16 +18,23 @@ def join_texts(*parts: str, between: str = " ") -> str:
     return between.join(part for part in parts if part)
 
 
+def title_in(language: str, row: Any, field: str, *, paragraphs: Sequence[str]) -> str:
+    """Return the title of a row in a language; texts without one stand under that of the other."""
+    own = getattr(row, f"{field}_{language}")
+    either = getattr(row, f"{field}_en") or getattr(row, f"{field}_nb")
+    return str(own or (either if any(paragraphs) else ""))
+
+
 def in_both_languages(
     row: Any, address: str, *, title: str, texts: Sequence[str], more: str = ""
 ) -> Iterator[Document]:
-    """Make a document of each language in which a row has a title.
+    """Make a document of each language in which a row has a title or a text.
 
     `title` and `texts` name columns without their language; `more` is the same in both.
     """
     for language in LANGUAGES[:2]:
-        if named := getattr(row, f"{title}_{language}"):
-            paragraphs = [plain(getattr(row, f"{text}_{language}")) for text in texts]
+        paragraphs = [plain(getattr(row, f"{text}_{language}")) for text in texts]
+        if named := title_in(language, row, title, paragraphs=paragraphs):
             yield Document(
                 subject_id=row.id,
                 language=language,

@@ -19,7 +19,7 @@ from portal.models import (
 )
 from portal.platform.language import LANGUAGES
 from portal.search import Document, Source, declare
-from portal.search.texts import in_both_languages, join_texts, plain
+from portal.search.texts import in_both_languages, join_texts, plain, title_in
 
 
 def init_app() -> None:
@@ -42,11 +42,11 @@ def with_parts(
     *,
     part_field: str,
 ) -> Iterator[Document]:
-    """Make a document of each language in which a row has a title, with what its parts say."""
+    """Make a document of each language in which a row or its parts say something."""
     for language in LANGUAGES[:2]:
-        if title := getattr(row, f"title_{language}"):
-            texts = [plain(getattr(row, f"text_{language}"))]
-            texts += [getattr(part, f"{part_field}_{language}") for part in parts]
+        texts = [plain(getattr(row, f"text_{language}"))]
+        texts += [getattr(part, f"{part_field}_{language}") for part in parts]
+        if title := title_in(language, row, "title", paragraphs=texts):
             yield Document(
                 subject_id=row.id,
                 language=language,

@@ -234,3 +234,14 @@ def test_what_is_in_one_language_only_is_found_and_says_so(browser, index, make)
     index()
     page = browser.get("search.results", q="våropptak")
     assert page.select_one(".rows [lang=nb]").a.text == "Våropptak"
+
+
+def test_a_text_is_found_in_a_language_in_which_its_name_was_not_repeated(
+    browser, find, index, make
+):
+    make.Programme(name_en="Medvind", name_nb="", text_en="Customers.", text_nb="Kunder ute.")
+    make.Consultation(title_en="", title_nb="Kaia", text_en="The harbour.", text_nb="Havna.")
+    index()
+    assert find("kundene") == find("medvind") == {"Programmes": ["Medvind"]}
+    browser.sign_in(make.staff("membership"))
+    assert find("harbours") == {"Consultations": ["Kaia"]}
