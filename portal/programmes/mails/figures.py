@@ -76,8 +76,11 @@ def question_letters(request: FigureRequest, people: Iterable[Person]) -> Sequen
     return letters_to(request, people, (subject, texts))
 
 
-def colleague_letter(request: FigureRequest) -> Letter:
-    """Ask a colleague for the figures, at the last address that somebody of the company gave."""
+def colleague_letter(request: FigureRequest, *, written_in: str = "") -> Letter:
+    """Ask a colleague for the figures, at the last address that somebody of the company gave.
+
+    Unless another language is named, it is in that of the page on which the address was given.
+    """
     subject = N_("%(company)s on %(day)s: a few figures")
     texts = (
         N_("A colleague thinks that you know the figures of %(company)s as they were on %(day)s."),
@@ -86,7 +89,7 @@ def colleague_letter(request: FigureRequest) -> Letter:
     )
     return Letter(
         address=request.contact_email.split()[-1],
-        language=language.current(),
+        language=written_in or language.current(),
         **letter_content(request, (subject, texts), TAKE_OVER),
         button=(ANSWER, mail.link(link_path(request, to_colleague=True))),
     )

@@ -27,7 +27,7 @@ from portal.models import (
     Person,
     Reminder,
 )
-from portal.platform import audit, language, mail
+from portal.platform import audit, cluster, language, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
 from portal.platform.locks import lock
@@ -154,7 +154,9 @@ def write_to_company(request: FigureRequest, letter: Write, *, now: datetime) ->
     mail.queue(*letter(request, people))
     colleagues = request.contact_email.split()
     if colleagues and not queries.is_blocked_address(colleagues[-1]):
-        mail.queue(letters.colleague_letter(request))
+        # The language of the worker, or of staff, says nothing of what the colleague reads.
+        like = request.contact or cluster.profile()
+        mail.queue(letters.colleague_letter(request, written_in=like.language if like else ""))
 
 
 def remind(request: FigureRequest, *, now: datetime) -> None:
