@@ -133,3 +133,36 @@ def test_there_is_no_notice_of_what_others_gave_or_was_taken_back(browser, make,
     browser.sign_in(make.colleague(company, "administrator"))
     for entry, status in ((declared, 404), (back, 404), (given, 200)):
         browser.get("aid.notice", id=entry.id, expect=status)
+
+
+def test_without_a_legal_basis_on_offer_pages_say_so_and_lead_to_them(
+    browser, session, make, company, staff
+):
+    make.AidHistory(organisation_id=company.id)
+    cohort, scheme = make.Cohort(), session.scalars(select(AidScheme)).one()
+    make.Agreement(cohort_id=cohort.id)
+    pages = {"programmes.write_package": {"id": cohort.id}, "aid.grant": {"slug": "fjordlyd"}}
+    browser.sign_in(staff)
+    browser.press("aid.edit_scheme", "Stop offering it", id=scheme.id)
+    for endpoint, values in pages.items():
+        page = browser.get(endpoint, **values)
+        assert "No legal basis is offered" in page.select_one(".empty").text
+        assert page.select_one(".empty a")["href"] == "/aid/#schemes"
+        assert not page.select("main form")
+    typed = {"lines-0-kind": "hours", "lines-0-quantity": "20", "lines-0-scheme": "small"}
+    page = browser.send("programmes.write_package", typed, id=cohort.id, expect=422)
+    assert page.select_one(".empty")
+    assert page.select_one("[name=lines-0-quantity]")["value"] == "20"
+    browser.press("aid.edit_scheme", "Offer it again", id=scheme.id)
+    for endpoint, values in pages.items():
+        assert not browser.get(endpoint, **values).select(".empty")
+
+
+def test_a_place_keeps_its_legal_basis_when_none_is_offered(browser, session, make, company, staff):
+    cohort, scheme = make.Cohort(), session.scalars(select(AidScheme)).one()
+    make.Agreement(cohort_id=cohort.id)
+    browser.sign_in(staff)
+    hours = {"lines-0-quantity": "20", "lines-0-worth": "1150"}
+    browser.fill("programmes.write_package", hours, id=cohort.id)
+    browser.press("aid.edit_scheme", "Stop offering it", id=scheme.id)
+    browser.fill("programmes.write_package", {"lines-0-quantity": "10"}, id=cohort.id)
