@@ -10,7 +10,7 @@ from uuid import UUID
 from sqlalchemy import case, exists, func, select
 
 from portal.core.errors import Refused
-from portal.core.wording import N_, Sentence
+from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -25,6 +25,7 @@ from portal.models import (
     ResultRow,
     requested_figure,
 )
+from portal.platform import cluster
 from portal.programmes.queries.figure_requests import UNANSWERED
 from portal.programmes.queries.portfolio_changes import select_starts_and_nows, start_and_now
 from portal.programmes.queries.portfolio_scope import (
@@ -51,6 +52,9 @@ TOO_MANY = Sentence(
 #: More times than any programme asks at: one a month for forty years.
 MOST_TIMES = 500
 ORDER = list(FigureMoment)
+ASKED_UNTIL = N_("%(name)s (asked until %(day)s)")
+#: Passes on a name that staff wrote; it needs no translation.
+AS_NAMED = "%(name)s"
 
 
 class Time(NamedTuple):
@@ -79,6 +83,20 @@ class ChangeRow:
     figure: Figure
     change: Change
     turned_down: Change
+
+
+def distinct_name(figure: Figure, among: Sequence[Figure]) -> Sentence:
+    """Return what a figure is called; an archived one says so where another has taken its name."""
+    name = Bilingual.of(figure, "name")
+    taken = {
+        text.casefold()
+        for each in among
+        for text in (each.name_en, each.name_nb)
+        if text and each is not figure
+    }
+    if figure.archived_at and taken & {name.en.casefold(), name.nb.casefold()}:
+        return Sentence(ASKED_UNTIL, {"name": name, "day": cluster.today(now=figure.archived_at)})
+    return Sentence(AS_NAMED, {"name": name})
 
 
 def requested_figures(scope: Scope) -> Sequence[Figure]:

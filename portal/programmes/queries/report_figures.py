@@ -2,10 +2,12 @@
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
+from dataclasses import asdict
 from uuid import UUID
 
 from sqlalchemy import Row, select
 
+from portal.aid.wording import in_both
 from portal.extensions import db
 from portal.models import (
     PORTAL,
@@ -18,7 +20,7 @@ from portal.models import (
     Programme,
     StaffRole,
 )
-from portal.programmes.queries.portfolio import requested_figures
+from portal.programmes.queries.portfolio import distinct_name, requested_figures
 from portal.programmes.queries.portfolio_changes import (
     First,
     select_starts_and_nows,
@@ -42,7 +44,7 @@ def figures(programme: Programme, period: Period) -> ReportSection:
     for figure in requested:
         own = changes[figure.key]
         counted = {id: own[id] for id in companies if id in own and own[id].counted}
-        number = report_number(figure, counted, companies=len(own))
+        number = report_number(figure, counted, companies=len(own), among=requested)
         numbers.append(number)
         rows += [
             (companies[id].display_name, number.name, (each.before or 0) / 100, each.now / 100)
@@ -56,14 +58,14 @@ def figures(programme: Programme, period: Period) -> ReportSection:
 
 
 def report_number(
-    figure: Figure, changes: Mapping[UUID, Change], *, companies: int
+    figure: Figure, changes: Mapping[UUID, Change], *, companies: int, among: Sequence[Figure] = ()
 ) -> ReportNumber:
     """Add up the changes that count of so many companies; per cents are averaged."""
     share = len(changes) if figure.unit is FigureUnit.PERCENT and changes else 1
     before = sum(each.before or 0 for each in changes.values()) // share
     return ReportNumber(
         key=f"figure.{figure.key}",
-        name={"en": figure.name_en, "nb": figure.name_nb},
+        name=asdict(in_both(distinct_name(figure, among))),
         unit=UNITS.get(figure.unit, "hundredths"),
         before=None if figure.total is FigureTotal.SUM else before,
         value=sum(each.now for each in changes.values()) // share,

@@ -19,7 +19,7 @@ from portal.models import (
     ResultRow,
 )
 from portal.platform import cluster
-from portal.platform.language import says
+from portal.platform.language import say, says
 from portal.programmes import policy
 from portal.programmes.forms.figures import read_shown_at
 from portal.programmes.presentation.figures import describe_change, describe_missing, name_time
@@ -39,6 +39,7 @@ KINDS = (("csv", N_("Download as CSV")), ("xlsx", N_("Download as Excel")))
 WORDING = {
     "company_states": CompanyFate,
     "name_time": name_time,
+    "distinct_name": queries.distinct_name,
     "describe_change": describe_change,
     "describe_missing": describe_missing,
 }
@@ -121,8 +122,8 @@ def file_rows(
     values: Mapping[tuple[UUID, str], queries.Value],
 ) -> Iterator[Sequence[object]]:
     """Write a heading and one row for each time at which a company was asked."""
-    names = [str(says(figure, "name")) for figure in figures]
-    headings = map(figure_heading, figures)
+    names = [str(say(queries.distinct_name(figure, figures))) for figure in figures]
+    headings = map(figure_heading, figures, names)
     yield [
         _("Company"), _("Organisation number"), _("Participation"), _("Asked"), _("As of"),
         _("Answer"), _("How the company is"), *headings, _("From public registers"),
@@ -141,10 +142,10 @@ def file_rows(
         ]  # fmt: skip
 
 
-def figure_heading(figure: Figure) -> str:
+def figure_heading(figure: Figure, name: str = "") -> str:
     """Return the name of a figure, with its unit where the name does not say it."""
     unit = {FigureUnit.MONEY: _("NOK"), FigureUnit.PERCENT: "%"}.get(figure.unit)
-    name = str(says(figure, "name"))
+    name = name or str(says(figure, "name"))
     return f"{name} ({unit})" if unit else name
 
 

@@ -8,6 +8,7 @@ import pytest
 from openpyxl import load_workbook
 from sqlalchemy import select
 
+from portal.extensions import db
 from portal.models import (
     ApplicationState,
     CompanyFate,
@@ -18,7 +19,10 @@ from portal.models import (
     FigureUnit,
     FigureValue,
     ParticipationState,
+    Programme,
 )
+from portal.programmes.queries.report_figures import figures
+from portal.programmes.queries.report_sections import Period
 from tests.support.statements import recorded_statements
 
 M, S = FigureMoment, FigureRequestState
@@ -330,3 +334,31 @@ def test_fifty_companies_with_five_years_cost_no_more_than_ten(
             counted.append(len(statements))
     assert counted[:2] == counted[2:]
     assert max(counted) <= 12, counted
+
+
+def test_a_figure_that_is_not_asked_any_more_counts_and_is_told_from_its_namesake(
+    app, browser, make, team, cohort, tell, employees
+):
+    place = tell("Alfa", 2, 5)
+    browser.sign_in(team)
+    browser.send("programmes.move_figure", id=employees.id, move="archive")
+    page = browser.get("programmes.cohort_figures", id=cohort.id)
+    assert "asked until" not in page.text
+    assert "2 → 5" in page.text
+    namesake = make.Figure(key="employees_2", name_en="Employees", name_nb="Ansatte")
+    make.FigureRequest(
+        participation=place, moment=M.AFTERWARDS, months=12, as_of=date(2027, 8, 31),
+        figures=[namesake],
+    )  # fmt: skip
+    names = ["Employees (asked until 2 March 2026)", "Employees"]
+    page = browser.get("programmes.cohort_figures", id=cohort.id)
+    assert [each.text for each in page.select("tbody th")][:2] == names
+    browser.get("programmes.export_cohort_figures", id=cohort.id, kind="csv")
+    assert names[0] in browser.response.text.replace("\u00a0", " ")
+    programme_id = cohort.programme_id
+    with app.app_context():
+        period = Period(date(2026, 1, 1), date(2027, 12, 31), today=date(2027, 12, 31))
+        section = figures(db.session.get_one(Programme, programme_id), period)
+    assert [each.name["nb"] for each in section.numbers] == [
+        "Ansatte (spurt om fram til 2.\u00a0mars 2026)", "Ansatte",
+    ]  # fmt: skip
