@@ -45,6 +45,15 @@ class Term:
         begins_before = self.ends_at is None or seat.starts_at < self.ends_at
         return begins_before and (seat.ends_at is None or seat.ends_at > self.starts_at)
 
+    def is_over(self, *, now: datetime) -> bool:
+        """Tell whether all of this term lies in the past."""
+        return self.ends_at is not None and self.ends_at <= now
+
+    def precedes(self, seat: BodySeat, *, now: datetime) -> bool:
+        """Tell whether this term ends before a seat begins, or began before it and is over."""
+        ends_before = self.is_over(now=seat.starts_at)
+        return ends_before or (self.starts_at < seat.starts_at and self.is_over(now=now))
+
 
 def first_moment(day: date, *, zone: str) -> datetime:
     """Return when a day begins where the cluster is."""

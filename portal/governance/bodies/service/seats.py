@@ -64,6 +64,9 @@ NOT_THERE_YET = N_(
     " join it there, or it invites them."
 )
 GIVEN_UP = N_("Nobody has two seats here: %(name)s leaves the earlier one (%(role)s).")
+BEFORE_THE_SEAT = Sentence(
+    N_("This term is over before the seat begins. Enter it as a seat of its own.")
+)
 OWN_DEPUTY = Sentence(N_("Nobody is their own deputy. Choose somebody else."))
 NOT_YOURS = Sentence(N_("Choose somebody who belongs to your organisation in the portal."))
 
@@ -132,9 +135,14 @@ def leave_other_seats(
     """End a person's other seats in a body before they get one on these terms.
 
     Return those seats: a deputy who becomes a member has one, and a member who becomes the chair.
-    Seats stay that are like the terms in all that `unless` names.
+    Seats stay that are like the terms in all that `unless` names, or that come after them.
     """
-    own_seats = [each for each in queries.open_seats(body, now=now) if each.person_id == person.id]
+    term = rules.term_between(terms.days, zone=language.zone(), now=now)
+    own_seats = [
+        each
+        for each in queries.open_seats(body, now=now)
+        if each.person_id == person.id and not term.precedes(each, now=now)
+    ]
     others = [
         each for each in own_seats if any(getattr(each, n) != getattr(terms, n) for n in unless)
     ]
@@ -146,7 +154,7 @@ def leave_other_seats(
 def answer_request(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
     """Answer whoever asked for a seat and has one now; the rules that they accepted then hold."""
     request = requests.open_request(seat.body, seat.person)
-    if request is None:
+    if request is None or is_past(seat, now=now):
         return
     requests.answer(request, "accept", actor=actor, now=now)
     if request.rules_id and not seat.rules_id:
@@ -182,9 +190,14 @@ def give_seat(
     return seat
 
 
+def is_past(seat: BodySeat, *, now: datetime) -> bool:
+    """Tell whether a seat is over: a new one is then entered only for the record."""
+    return seat.ends_at is not None and seat.ends_at <= now
+
+
 def announce(seat: BodySeat, *, now: datetime) -> None:
     """Write to somebody about their seat, unless it is long over."""
-    if seat.ends_at is None or seat.ends_at > now:
+    if not is_past(seat, now=now):
         page = f"/boards/seats/{seat.id}/rules" if mails.has_rules_to_accept(seat) else None
         link = newcomers.link_for(seat.person, page or f"/boards/{seat.body.slug}", now=now)
         belongs = why_not_there(seat.person, seat.organisation, now=now) is None
@@ -328,6 +341,8 @@ def vacate(seat: BodySeat, days: SeatPeriod, *, actor: Actor, now: datetime) -> 
     That may be a day that has passed: what a meeting decided is entered later.
     """
     term = rules.term_between(days, zone=language.zone(), now=now)
+    if term.ends_at and term.starts_at < term.ends_at <= seat.starts_at:
+        raise Mistake("ends_on", BEFORE_THE_SEAT)
     if not seat.awaits_successor:
         close(seat, HANDED_ON, actor=actor, now=term.starts_at)
     seat.awaits_successor = False

@@ -22,7 +22,7 @@ def appoint(body: Body, form: AppointForm) -> ResponseReturnValue:
         return form.page("governance/bodies/appoint.html", body=body)
     actor, now = current_actor(), request_time()
     seat = service.appoint(body, form.invitee(), form.terms(), actor=actor, now=now)
-    flash(_("%(name)s has a seat, and gets a letter about it.", name=seat.person.name), "good")
+    flash_new(seat)
     for given_up in service.describe_given_up(seat):
         flash(translate_sentence(given_up), "info")
     if reason := service.why_inactive(seat, now=now):
@@ -44,10 +44,20 @@ def hand_on_seat(seat: BodySeat, form: NextTermForm) -> ResponseReturnValue:
     following = service.hand_on(
         seat, form.invitee(), form.days(), organisation=organisation, actor=actor, now=now
     )
-    flash(_("%(name)s has a seat, and gets a letter about it.", name=following.person.name), "good")
+    flash_new(following)
     if reason := service.why_inactive(following, now=now):
         flash(translate_sentence(reason), "wait")
     return redirect(back)
+
+
+def flash_new(seat: BodySeat) -> None:
+    """Say that a seat is entered, and whether its holder hears of it."""
+    name = seat.person.name
+    if service.is_past(seat, now=request_time()):
+        said = _("The term of %(name)s is entered. It is over, so there is no letter.", name=name)
+    else:
+        said = _("%(name)s has a seat, and gets a letter about it.", name=name)
+    flash(said, "good")
 
 
 @bp.post("/boards/seats/<uuid:id>/end")

@@ -1,0 +1,60 @@
+"""The office enters a term that lies before a seat which is there already."""
+
+import pytest
+
+from portal.models import SeatRole
+from tests.factories.base import days
+from tests.feature.governance.bodies.conftest import GROUP, seats, subjects
+
+
+@pytest.fixture
+def group(make):
+    return make.Body(slug="captions", **GROUP)
+
+
+@pytest.fixture
+def chair(make, group):
+    return make.BodySeat(
+        body=group, role=SeatRole.CHAIR, person__name="Liv Moe", starts_at=days(-100)
+    )
+
+
+def term(first, last):
+    return {"starts_on": str(days(first).date()), "ends_on": str(days(last).date())}
+
+
+def test_the_chair_stays_when_her_years_as_a_member_are_entered(office, session, group, chair):
+    earlier = {"email": chair.person.email} | term(-800, -200)
+    office.fill("governance.appoint", earlier, slug=group.slug)
+    assert (chair.ends_at, len(seats(session, body=group))) == (None, 2)
+    page = office.get("governance.body", slug=group.slug)
+    assert "The term of Liv Moe is entered. It is over, so there is no letter." in page.text
+    assert subjects(session) == set()
+
+
+def test_a_past_term_that_reaches_into_her_seat_is_refused(office, group, chair):
+    earlier = {"email": chair.person.email} | term(-800, -90)
+    page = office.fill("governance.appoint", earlier, slug=group.slug, expect=422)
+    assert "Liv Moe has a seat here in that time already." in page.text
+    assert chair.ends_at is None
+
+
+def test_who_is_to_be_chair_can_be_a_member_until_then(office, group, chair):
+    chair.starts_at = days(30)
+    meanwhile = {"email": chair.person.email} | term(-10, 20)
+    office.fill("governance.appoint", meanwhile, slug=group.slug)
+    assert chair.ends_at is None
+
+
+def test_a_seat_is_not_handed_on_for_a_time_before_it(office, chair):
+    page = office.fill("governance.hand_on_seat", term(-800, -200), id=chair.id, expect=422)
+    assert "This term is over before the seat begins." in page.text
+    assert chair.ends_at is None
+
+
+def test_a_past_term_does_not_answer_who_asks_to_come_back(office, make, group):
+    request = make.SeatRequest(body=group)
+    waiting = request.state
+    earlier = {"email": request.person.email} | term(-800, -200)
+    office.fill("governance.appoint", earlier, slug=group.slug)
+    assert request.state is waiting
