@@ -42,6 +42,7 @@ from portal.models import (
     WrittenAnswer,
     WrittenChoice,
 )
+from portal.platform import language
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.fields import NewKey
 from portal.web.forms.form import BlankForm, Edited, Form
@@ -145,10 +146,9 @@ class ResolutionForm(BlankForm):
         there = votes_on(item, now=request_time())
         form: Self = type(cls.__name__, (cls,), vote_fields(there.seats))()
         form.item, form.there = item, there
-        form.earlier = {
-            each.id: each
-            for each in queries.replaceable(item.meeting.body_id, actor=current_actor())
-        }
+        held_on = language.day_of(item.meeting.starts_at, language.zone())
+        earlier = queries.replaceable(item.meeting.body_id, until=held_on, actor=current_actor())
+        form.earlier = {each.id: each for each in earlier}
         form.replaces_id.choices = resolution_choices(form.earlier.values())
         people = [row for row in people_in_charge(now=request_time()) if row.id not in there.out]
         form.owner_id.choices = people_choices(people)

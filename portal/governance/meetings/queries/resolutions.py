@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from datetime import date
 from typing import Any
 from uuid import UUID
 
@@ -244,10 +245,10 @@ def follow_up(id: UUID, *, actor: Actor) -> FollowUp:
     return present(db.session.scalar(rows.options(joinedload(FollowUp.resolution))))
 
 
-def replaceable(body_id: UUID, *, actor: Actor) -> Sequence[Resolution]:
-    """Return the resolutions of a body that hold, and that a new one may replace."""
+def replaceable(body_id: UUID, *, until: date = date.max, actor: Actor) -> Sequence[Resolution]:
+    """Return the resolutions of a body, up to a day, that hold and that a new one may replace."""
     rows = Resolution.visible_to(actor).where(
-        Resolution.body_id == body_id, ~Resolution.is_replaced()
+        Resolution.body_id == body_id, Resolution.decided_on <= until, ~Resolution.is_replaced()
     )
     newest = rows.order_by(Resolution.decided_on.desc(), Resolution.id.desc())
     return db.session.scalars(newest.limit(MOST_REPLACEABLE)).all()

@@ -44,6 +44,7 @@ from portal.platform.locks import lock
 
 TOO_FEW = N_("Too few are there to decide this: %(there)s, and it takes %(needed)s. Put it off.")
 REPLACED = N_("This was replaced already, by %(number)s.")
+CAME_LATER = Sentence(N_("That was resolved after this meeting. Choose an earlier one, or none."))
 OF_ANOTHER = Sentence(N_("Another body resolved this. Choose one of this body."))
 STEPPED_OUT = Sentence(N_("They stepped out of this item. Choose somebody else."))
 WHO = Sentence(N_("Choose who sees to it by that day."))
@@ -124,6 +125,7 @@ def resolve(
     if words.owner_id and has_stepped_out(item.id, words.owner_id):
         raise Mistake("owner_id", STEPPED_OUT)
     on = language.day_of(item.meeting.starts_at, language.zone())
+    require_earlier(replaces, than=on)
     check_follow_up(words, decided_on=on)
     require_voters(there.seats, votes)
     resolution = Resolution(id=key, item_id=item.id, decided_on=on)
@@ -134,6 +136,12 @@ def resolve(
         )
         db.session.add(answer)
     return resolution
+
+
+def require_earlier(old: Resolution | None, *, than: date) -> None:
+    """Refuse that a meeting which is entered late replaces what was resolved after it."""
+    if old and old.decided_on > than:
+        raise Mistake("replaces_id", CAME_LATER)
 
 
 def require_voters(seats: Sequence[BodySeat], votes: Sequence[NamedVote]) -> None:

@@ -90,3 +90,18 @@ def test_what_is_wrong_is_told_at_its_field(browser, session, kari, answers, fie
 def test_who_only_has_a_seat_enters_none(browser, board, per):
     browser.sign_in(per)
     browser.get("governance.enter_meeting", slug="styret", expect=403)
+
+
+@pytest.mark.both_databases
+def test_it_replaces_nothing_that_was_resolved_after_it(browser, make, board, past_meeting, kari):
+    past_meeting.starts_at = days(-30)
+    before = make.Resolution(body=board, decided_on=days(-60).date())
+    after = make.Resolution(body=board, decided_on=days(-5).date())
+    browser.sign_in(kari)
+    where = {"id": past_meeting.items[0].id}
+    options = browser.get("governance.resolve", **where).select("[name=replaces_id] option")
+    assert [each["value"] for each in options if each["value"]] == [str(before.id)]
+    adopted = {"outcome": "adopted", "title": "A loan", "text": "We borrow."}
+    browser.fill(
+        "governance.resolve", adopted | {"replaces_id": str(after.id)}, expect=422, **where
+    )
