@@ -11,6 +11,7 @@ from portal.core.hooks import hook_into
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.governance import desk_query
 from portal.governance.bodies.queries.seats import has_left
+from portal.governance.bodies.rules import first_moment
 from portal.governance.desk_query import DeskLineKind, DeskQuery, DeskRow, columns
 from portal.governance.strategy import policy, rules
 from portal.governance.strategy.queries import strategies as queries
@@ -115,12 +116,12 @@ def silent_actions(*, actor: Actor, now: datetime) -> DeskQuery:
         StrategyAction.first_id, StrategyAction.id
     )
     has_update = exists().where(of_action, StrategyReading.read_on > cutoff)
-    last = select(func.max(StrategyReading.created_at)).where(of_action).correlate(StrategyAction)
-    since = func.coalesce(last.scalar_subquery(), StrategyAction.created_at)
+    last = select(func.max(StrategyReading.read_on)).where(of_action).correlate(StrategyAction)
+    since = {"text": cast(last.scalar_subquery(), String), "at": StrategyAction.created_at}
     title = {"name_en": StrategyAction.title_en, "name_nb": StrategyAction.title_nb}
     return (
         Strategy.visible_to(actor)
-        .with_only_columns(*columns(id=StrategyAction.id, at=since, **title))
+        .with_only_columns(*columns(id=StrategyAction.id, **since, **title))
         .select_from(StrategyAction)
         .join(StrategyAction.aim)
         .join(StrategyAim.strategy)
@@ -174,12 +175,13 @@ def missing_review(row: DeskRow) -> Line:
 
 def silent_action(row: DeskRow) -> Line:
     """Ask whoever answers for an action how far it is."""
+    read_on = date.fromisoformat(row.text) if row.text else None
     return Line(
         title=Sentence(N_("How far is “%(title)s”?"), title_values(row)),
         why=Sentence(N_("A figure and a word are enough. Readers of the strategy see them.")),
         endpoint="governance.update_strategy_action",
         values={"id": row.id},
-        since=row.at,
+        since=first_moment(read_on, zone=language.zone()) if read_on else row.at,
     )
 
 

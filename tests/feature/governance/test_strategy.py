@@ -173,12 +173,16 @@ def test_whoever_answers_for_an_action_updates_it_and_its_history_is_kept(browse
     assert asked not in browser.get("site.desk").text
 
 
+@pytest.mark.both_databases
 def test_the_desk_says_since_when_nothing_was_told_of_an_action(browser, make):
     action = make.StrategyAction(aim=make.StrategyAim())
     make.BodySeat(person=action.owner)
     last = days(-100)
     make.StrategyReading(action_id=action.id, read_on=last.date(), created_at=last)
     browser.sign_in(action.owner)
+    assert f"Since {last.day} {last:%B %Y}" in browser.get("site.desk").text
+    earlier = {"value": "20", "read_on": str(days(-200).date())}
+    browser.fill("governance.update_strategy_action", earlier, id=action.id)
     assert f"Since {last.day} {last:%B %Y}" in browser.get("site.desk").text
 
 
