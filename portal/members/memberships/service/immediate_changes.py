@@ -69,9 +69,10 @@ def renew_at_once(
     require_one_approver(membership, tier, from_on)
     span = {"from_on": from_on, "to_on": to_on}
     period = renew(membership, tier, **span, actor=actor, now=now)
-    for request in close_fulfilled({membership.id: tier.id}, actor=actor, now=now):
-        note_return(membership, from_on, now=now)
-        announce_grant(request, from_on, now=now)
+    if period is membership.periods[-1]:  # an earlier one is not the next that was asked for
+        for request in close_fulfilled({membership.id: tier.id}, actor=actor, now=now):
+            note_return(membership, from_on, now=now)
+            announce_grant(request, from_on, now=now)
     answer_application(membership, (from_on, to_on), actor=actor, now=now)
     return period
 

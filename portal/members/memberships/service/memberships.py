@@ -162,7 +162,8 @@ def renew(
     lock_organisation(membership.organisation)
     lock_membership(membership, now=now)
     periods, grace = periods_of(membership), cluster.grace()
-    if not periods or periods[-1].tier_id != tier.id:
+    is_past = any(to_on <= each.from_on <= cluster.today(now=now) for each in periods)
+    if not is_past and (not periods or periods[-1].tier_id != tier.id):
         seats.require_seats_for_people(membership.organisation_id, tier)
     if wrong := memberships.wrong_period(periods, from_on, to_on=to_on):
         raise Mistake("from_on", wrong)

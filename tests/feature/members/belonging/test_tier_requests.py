@@ -239,6 +239,27 @@ def test_renewing_by_hand_answers_who_asked_for_it(browser, make, member, asked,
     assert request.state is TierRequestState.GRANTED
 
 
+def test_an_earlier_year_does_not_answer_who_asks_for_the_next(
+    browser, make, member, asked, silver, letters
+):
+    row = member(YEAR)
+    request = asked(row, NEXT, silver)
+    browser.sign_in(make.staff("membership"))
+    earlier = {"from_on": "2025-01-01", "to_on": "2026-01-01"}
+    browser.fill("members.renew", earlier, slug=row.organisation.slug)
+    assert (request.state, letters(request.asked_by.email)) == (TierRequestState.ASKED, [])
+
+
+def test_an_earlier_year_may_be_of_a_kind_that_the_member_has_outgrown(browser, make, member, gold):
+    row, gold.seats = member(YEAR), 1
+    for _each in range(2):
+        make.colleague(row.organisation, "member")
+    browser.sign_in(make.staff("membership"))
+    where, small = {"slug": row.organisation.slug}, {"tier": str(gold.id)}
+    browser.fill("members.renew", small, expect=422, **where)
+    browser.fill("members.renew", small | {"from_on": "2025-01-01", "to_on": "2026-01-01"}, **where)
+
+
 def test_administrators_hear_of_it_where_nobody_has_the_role(make, member, asked, letters):
     administrator = make.staff("administrator")
     asked(member(YEAR))
