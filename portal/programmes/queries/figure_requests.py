@@ -239,7 +239,8 @@ def earlier_requests(place: Participation | Application) -> Sequence[ResultRow]:
 def end_reported_elsewhere(place: Participation | Application) -> CompanyFate | None:
     """Return that a company closed or was sold, if its last answer since it joined says so.
 
-    An answer from before a merge may be that of the company that it bought.
+    An answer from before a merge may be that of the company that it bought. What staff enter
+    afterwards about an earlier day takes nothing back.
     """
     merged_since = exists().where(
         MergeRecord.kept_organisation_id == place.organisation_id,
@@ -247,19 +248,20 @@ def end_reported_elsewhere(place: Participation | Application) -> CompanyFate | 
         MergeRecord.answered_at >= FigureRequest.answered_at,
     )
     came_on = place.joined_on if isinstance(place, Participation) else today(now=place.created_at)
-    last = (
-        select(FigureRequest.fate)
-        .where(
-            FigureRequest.organisation_id == place.organisation_id,
-            FigureRequest.as_of >= came_on,
-            FigureRequest.answered_at.is_not(None),
-            ~merged_since,
-        )
-        .order_by(FigureRequest.answered_at.desc())
-        .limit(1)
+    is_own_word = LaterRequest.accepted_at.is_distinct_from(LaterRequest.answered_at)
+    taken_back = exists().where(
+        LaterRequest.organisation_id == place.organisation_id,
+        LaterRequest.answered_at > FigureRequest.answered_at,
+        LaterRequest.as_of >= case((is_own_word, came_on), else_=FigureRequest.as_of),
     )
-    fate = db.session.scalar(last)
-    return fate if fate in times.OVER else None
+    ends = select(FigureRequest.fate).where(
+        FigureRequest.organisation_id == place.organisation_id,
+        FigureRequest.as_of >= came_on,
+        FigureRequest.answered_at.is_not(None),
+        FigureRequest.fate.in_(times.OVER),
+    )
+    holding = ends.where(~merged_since, ~taken_back)
+    return db.session.scalar(holding.order_by(FigureRequest.answered_at.desc()).limit(1))
 
 
 def plan_of(programme_id: UUID) -> Sequence[PlannedFigure]:

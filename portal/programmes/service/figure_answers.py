@@ -7,7 +7,7 @@ from uuid import UUID
 
 from sqlalchemy import select
 
-from portal.core.errors import Mistake, Refused
+from portal.core.errors import Mistake, Refused, present
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import (
@@ -188,9 +188,10 @@ def propagate_closure(
     request: FigureRequest, *, was_over: bool, actor: Actor, now: datetime
 ) -> None:
     """Apply a closure or sale to the company's other requests, or undo that."""
+    place = request.participation or present(request.application)
     if request.fate in OVER:
         waive_elsewhere(request, actor=actor, now=now)
-    elif was_over:
+    elif was_over and not queries.end_reported_elsewhere(place):
         ask_elsewhere(request, now=now)
 
 
