@@ -87,6 +87,17 @@ def test_a_resolution_that_was_replaced_adopts_nothing(office, make, draft, reso
     assert "2026-7" not in page.text
 
 
+@pytest.mark.both_databases
+def test_a_strategy_is_typed_in_after_it_was_adopted(office, make, draft):
+    make.StrategyAim(strategy=draft)
+    _earlier, last, new = (make.Resolution(decided_on=today() - timedelta(n)) for n in (90, 60, 30))
+    make.Strategy(number=9, resolution=last)
+    page = office.get("governance.adopt_strategy", id=draft.id)
+    assert [each["value"] for each in page.select("#resolution_id option")] == ["", str(new.id)]
+    office.fill("governance.adopt_strategy", {"resolution_id": str(new.id)}, id=draft.id)
+    assert draft.state is StrategyState.ADOPTED
+
+
 def test_only_what_can_have_adopted_it_is_offered(office, make, session, draft):
     make.StrategyAim(strategy=draft)
     group, day = make.Body(kind="working_group"), today()
@@ -118,7 +129,7 @@ def test_the_first_strategy_may_have_been_adopted_before_the_portal(office, make
     make.StrategyAim(strategy=draft)
     board = make.Body(slug="board")
     page = office.get("governance.adopt_strategy", id=draft.id)
-    assert "No board has adopted anything since this draft was begun." in page.text
+    assert "No board has resolved anything that can have adopted this draft." in page.text
     assert page.find("a", string="It was adopted before we used this portal")
     tomorrow = (today() + timedelta(days=1)).isoformat()
     told = {"body_id": str(board.id), "decided_on": tomorrow}

@@ -304,7 +304,9 @@ class AdoptForm(Form):
 
     resolution_id = SelectField(
         _("Resolution"),
-        description=_("Of a board or the members’ assembly, adopted since the draft was begun."),
+        description=_(
+            "Of a board or the members’ assembly, at most half a year older than the draft."
+        ),
         coerce=as_optional_id,
         validators=[InputRequired(_("Choose the resolution that adopted it."))],
     )

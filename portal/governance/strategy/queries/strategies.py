@@ -1,7 +1,7 @@
 """Versions of the strategy, their actions with the figures of today, and reviews."""
 
 from collections.abc import Collection, Mapping, Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Select, exists, or_, select
@@ -32,6 +32,9 @@ from portal.platform.paging import Order, PageOfRows, page
 
 #: So many reviews, versions and resolutions are listed: more than decades bring.
 MOST = 500
+#: A strategy is often adopted on paper, and typed in afterwards.
+TYPED_IN_WITHIN = timedelta(days=183)
+Adoption = aliased(Resolution)
 #: So many bodies are offered to drive an action.
 MOST_BODIES = 500
 #: So many thoughts are shown beside the action that they went into.
@@ -204,15 +207,24 @@ def thoughts_in(action: StrategyAction, *, actor: Actor | None) -> Sequence[Cons
 def resolutions(of: Strategy, *, actor: Actor) -> Sequence[Resolution]:
     """Return the resolutions that can have adopted a version.
 
-    A board or the members adopted them since the draft was begun, and no other version with them.
+    A board or the members adopted them, and no other version with them. One from before the draft
+    was begun counts if it is recent, and no other version was adopted after it.
     """
+    begun = language.day_of(of.created_at, language.zone())
+    adopted_later = exists().where(
+        Strategy.id != of.id,
+        Strategy.state.in_(ONCE_IN_FORCE),
+        Strategy.resolution_id == Adoption.id,
+        Adoption.decided_on > Resolution.decided_on,
+    )
     deciding = select(Body.id).where(Body.kind.in_(DECIDING))
     used = select(Strategy.resolution_id).where(Strategy.state.in_(ONCE_IN_FORCE))
     query = Resolution.visible_to(actor).where(
         Resolution.outcome == ResolutionOutcome.ADOPTED,
         ~Resolution.is_replaced(),
         Resolution.body_id.in_(deciding),
-        Resolution.decided_on >= language.day_of(of.created_at, language.zone()),
+        Resolution.decided_on >= begun - TYPED_IN_WITHIN,
+        (Resolution.decided_on >= begun) | ~adopted_later,
         Resolution.id.not_in(used),
     )
     latest = query.order_by(Resolution.decided_on.desc(), Resolution.id.desc()).limit(MOST)

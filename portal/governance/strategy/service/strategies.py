@@ -44,7 +44,7 @@ WRITTEN_ALREADY = Sentence(N_("There is a review of this year already. Change th
 EMPTY = Sentence(N_("Write at least one aim first."))
 NOT_ABOUT_IT = Sentence(
     N_("This resolution cannot have adopted the draft. Choose one that a board or the members"
-       " adopted since it was begun, and that adopted no other version.")
+       " adopted lately, and that adopted no other version.")
 )  # fmt: skip
 NOT_THE_FIRST = Sentence(N_("A strategy is in force already. Choose the resolution for this one."))
 READ_ALREADY = Sentence(N_("Others read this version. Take it back first."))
