@@ -29,7 +29,7 @@ from portal.models.members.organisations import SOLE_PROPRIETOR, Organisation
 from portal.models.members.people import Person
 from portal.models.members.words import StaffRole
 from portal.models.programmes.calls import Agreement, Call, Cohort, Criterion
-from portal.models.programmes.conflicts import select_conflicted_applications
+from portal.models.programmes.conflicts import ConflictOfInterest, select_conflicted_applications
 from portal.models.programmes.deadlines import DeadlineExtension, Reopening
 from portal.models.programmes.stages import CallStage
 from portal.models.programmes.words import (
@@ -207,12 +207,21 @@ class Application(WithReason, Row):
         """Select what this person may see: their organisations' own; programme staff what was sent.
 
         Staff also see a draft, since they help to fill it in by phone, but none that a conflict of
-        interest keeps them from. Every way to an application goes through here: page, list, file,
-        search, export.
+        interest keeps them from, unless they are its applicants. Every way to an application goes
+        through here: page, list, file, search, export.
         """
         if actor.works_on(StaffRole.PROGRAMMES):
-            return select(cls).where(cls.id.not_in(select_conflicted_applications(actor)))
+            return select(cls).where(cls.id.not_in(select_closed_applications(actor)))
         return select(cls).where(cls.organisation_id.in_(actor.organisation_ids))
+
+
+def select_closed_applications(actor: Actor) -> Select[UUID]:
+    """Select what a conflict keeps staff from: they still apply for their own organisations."""
+    conflicted = select_conflicted_applications(actor)
+    if not actor.standings:
+        return conflicted
+    own = select(Application.id).where(Application.organisation_id.in_(actor.organisation_ids))
+    return conflicted.where(ConflictOfInterest.application_id.not_in(own.correlate(None)))
 
 
 class Answer(Row):
@@ -378,9 +387,7 @@ class Offer(WithReason, Row):
     def visible_to(cls, actor: Actor) -> Select[Offer]:
         """Select what this person may see: programme staff all, applicants their own."""
         if actor.works_on(StaffRole.PROGRAMMES):
-            return select(cls).where(
-                cls.application_id.not_in(select_conflicted_applications(actor))
-            )
+            return select(cls).where(cls.application_id.not_in(select_closed_applications(actor)))
         own = Application.organisation_id.in_(actor.organisation_ids)
         return select(cls).join(Application).where(or_(false(), own))
 

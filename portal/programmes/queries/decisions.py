@@ -174,7 +174,8 @@ def count_pending(call: Call, *, actor: Actor) -> Mapping[DecisionState, int]:
         .exists()
     )
     statement = (
-        select(ApplicationDecision.state, func.count())
+        ApplicationDecision.visible_to(actor)
+        .with_only_columns(ApplicationDecision.state, func.count())
         .where(ApplicationDecision.state.in_(PENDING_DECISIONS), of_this_call)
         .group_by(ApplicationDecision.state)
     )

@@ -32,6 +32,7 @@ from portal.models import (
     StaffRole,
     StartRequirement,
 )
+from portal.models.programmes.conflicts import select_conflicted_applications
 from portal.platform import cluster
 from portal.platform.paging import select_count
 from portal.programmes.queries.offers import select_promised_places
@@ -90,11 +91,12 @@ def calls_with_tasks(actor: Actor) -> Sequence[ResultRow]:
 
 
 def applications_in(state: ApplicationState, *, actor: Actor) -> Select[UUID]:
-    """Select a call's applications in a state, but for those of one's own organisations."""
+    """Select a call's applications in a state, as far as somebody may judge them."""
     return select(Application.id).where(
         Application.call_id == Call.id,
         Application.state == state,
         actor.is_outside(Application.organisation_id),
+        Application.id.not_in(select_conflicted_applications(actor)),
     )
 
 

@@ -20,6 +20,7 @@ from portal.models import (
     Person,
     ResultRow,
 )
+from portal.models.programmes.conflicts import select_conflicted_applications
 from portal.platform.organisations import BINDING, people_to_notify
 from portal.platform.paging import Order, PageOfRows, page
 from portal.programmes import policy
@@ -134,7 +135,11 @@ def select_waiting_messages(actor: Actor, *, now: datetime) -> AnySelect | None:
         return None
     from_us = ApplicationMessage.from_staff
     own = Application.organisation_id.in_(actor.organisation_ids)
-    to_team = and_(~from_us, actor.is_outside(Application.organisation_id))
+    to_team = and_(
+        ~from_us,
+        actor.is_outside(Application.organisation_id),
+        Application.id.not_in(select_conflicted_applications(actor)),
+    )
     owed = or_(and_(from_us, own), to_team if policy.runs_programmes(actor) else false())
     since = func.min(ApplicationMessage.created_at).label("since")
     return (

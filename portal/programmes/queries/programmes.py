@@ -176,7 +176,8 @@ def responsible_staff(
 ) -> Sequence[Person]:
     """Return who runs a cohort or answers for a call; once they have left the team, all of it.
 
-    Nobody is among them whom a conflict of interest keeps from the application that it is `about`.
+    Nobody is among them whom a conflict of interest keeps from the application that it is `about`,
+    or who belongs to its applicant.
     """
     responsible_id = run.contact_id if isinstance(run, Call) else run.manager_id
     team = select_programme_team(Person, now=now).order_by(Person.name, Person.id)
@@ -184,7 +185,10 @@ def responsible_staff(
         kept_out = select(ConflictOfInterest.person_id).filter_by(
             application_id=about.id, state=ConflictState.UPHELD
         )
-        team = team.where(Person.id.not_in(kept_out))
+        applicants = select(Affiliation.person_id).where(
+            Affiliation.organisation_id == about.organisation_id, *in_force(Affiliation, now=now)
+        )
+        team = team.where(Person.id.not_in(kept_out), Person.id.not_in(applicants))
     people = db.session.scalars(team).all()
     return [person for person in people if person.id == responsible_id] or people
 

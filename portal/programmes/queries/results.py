@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, and_, func, or_, select
+from sqlalchemy import ColumnElement, Select, and_, func, or_, select, union_all
 from sqlalchemy.orm import aliased
 
 from portal.core.wording import MOST_NAMED, Sentence, list_names
@@ -22,6 +22,7 @@ from portal.models import (
     ReviewState,
     StageResult,
 )
+from portal.models.programmes.conflicts import select_conflicted_applications
 from portal.platform.paging import Order, PageOfRows, page, select_count
 from portal.programmes.queries.call_applications import COUNTED, is_pending_decision
 from portal.programmes.queries.reviews import is_owed
@@ -158,6 +159,23 @@ def cut(stage: CallStage, *, places: int, actor: Actor) -> CutResult:
     )
 
 
+def leaves_some_out(stage: CallStage, *, actor: Actor) -> bool:
+    """Tell whether a stage holds applications in question that somebody may not judge."""
+    own = select(Application.id).where(Application.organisation_id.in_(actor.organisation_ids))
+    barred = union_all(own.correlate(None), select_conflicted_applications(actor))
+    statement = (
+        select(Application.id)
+        .join(StageResult, StageResult.application_id == Application.id)
+        .where(StageResult.stage_id == stage.id, Application.id.in_(barred), is_in_question(stage))
+    )
+    return db.session.scalar(statement.limit(1)) is not None
+
+
+def is_in_question(stage: CallStage) -> ColumnElement[bool]:
+    """Return what is true of the applications of a stage that did not end there."""
+    return or_(Application.state.in_(LIVE_STATES), Application.stage_id != stage.id)
+
+
 def some_of(ids: Collection[UUID]) -> Sequence[UUID]:
     """Return so many of some applications as are named in one sentence."""
     return sorted(ids)[:MOST_NAMED]
@@ -170,11 +188,10 @@ def cut_after(stage: CallStage, places: int, *, actor: Actor) -> scores.Cut:
 
 def ranked_scores(stage: CallStage, *, actor: Actor) -> Sequence[tuple[UUID, float]]:
     """Return the scores of a stage, the best first, but for those that ended there."""
-    in_question = or_(Application.state.in_(LIVE_STATES), Application.stage_id != stage.id)
     statement = (
         in_stage(stage, actor=actor)
         .with_only_columns(StageResult.application_id, StageResult.score)
-        .where(StageResult.score.is_not(None), in_question)
+        .where(StageResult.score.is_not(None), is_in_question(stage))
         .order_by(StageResult.score.desc(), StageResult.application_id.desc())
     )
     return [(id, score) for id, score in db.session.execute(statement) if score is not None]

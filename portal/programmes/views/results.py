@@ -34,6 +34,7 @@ def stage(stage: CallStage) -> ResponseReturnValue:
         is_wrong=bool(typed.strip()) and places is None,
         places=places,
         cut=cut,
+        partial=bool(cut) and queries.leaves_some_out(stage, actor=actor),
     )
 
 

@@ -105,3 +105,14 @@ def test_who_has_read_for_years_finds_the_newest_applications(browser, read, mon
     [review] = [read(name, 50.0) for name in names][-1]
     browser.sign_in(review.reviewer.person)
     assert [link.text for link in browser.get("programmes.reviews").select(".rows a")] == names
+
+
+def test_a_line_without_ones_own_company_says_so(browser, make, team, read):
+    [review] = read("Alfa", 90.0)
+    read("Beta", 60.0)
+    browser.sign_in(team)
+    assert "may lie too low" not in browser.get("programmes.stage", id=read.stage.id, places=1).text
+    make.Affiliation(person=team, organisation=review.application.organisation)
+    page = browser.get("programmes.stage", id=read.stage.id, places=1)
+    assert "may lie too low" in page.text
+    assert "Alfa" not in page.main.text
