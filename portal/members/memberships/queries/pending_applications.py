@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from uuid import UUID
 
-from sqlalchemy import String, case, cast, literal, or_, select
+from sqlalchemy import String, case, cast, exists, literal, or_, select
 
 from portal.members.desk_query import TaskQuery
 from portal.models import (
@@ -26,7 +26,7 @@ def select_to_decide(person_id: UUID) -> TaskQuery:
     """Select what somebody of the staff has to answer: theirs, nobody's, or what needs a second.
 
     What was promised first comes first. Nobody decides about an organisation of their own. One
-    whose handler has left the staff or is blocked is nobody's.
+    whose handler has left the staff, is blocked or has joined the applicant is nobody's.
     """
     own = select(Affiliation.organisation_id).where(
         Affiliation.person_id == person_id, Affiliation.ends_at.is_(None)
@@ -42,6 +42,11 @@ def select_to_decide(person_id: UUID) -> TaskQuery:
         )
     )
     first, handler = MembershipApplication.first_approved_by_id, MembershipApplication.handler_id
+    has_joined = exists().where(
+        Affiliation.person_id == handler,
+        Affiliation.organisation_id == MembershipApplication.organisation_id,
+        Affiliation.ends_at.is_(None),
+    )
     return (
         select(
             literal(DECIDE).label("kind"),
@@ -54,7 +59,7 @@ def select_to_decide(person_id: UUID) -> TaskQuery:
         .where(
             MembershipApplication.state == JoiningState.SUBMITTED,
             or_(
-                first.is_(None) & (handler.is_(None) | handler.not_in(colleagues)),
+                first.is_(None) & (handler.is_(None) | handler.not_in(colleagues) | has_joined),
                 first != person_id,
             ),
             MembershipApplication.organisation_id.not_in(own),

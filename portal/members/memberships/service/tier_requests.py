@@ -28,6 +28,7 @@ from portal.members.memberships.service.status_changes import note_return
 from portal.members.memberships.workflow import TIER_REQUEST
 from portal.members.organisations.rules import memberships as memberships_rules
 from portal.members.organisations.service import seats
+from portal.members.organisations.service.affiliations import live_affiliation
 from portal.models import (
     Actor,
     Membership,
@@ -85,7 +86,8 @@ def request_tier(
     db.session.flush()
     record(MembershipAction.REQUEST_SENT, row, note=request.message, actor=actor, now=now)
     staff = exclusions.membership_staff(now=now)
-    mail.queue(*(memberships_mails.tier_requested(row, who=actor, to=each) for each in staff))
+    others = [each for each in staff if not live_affiliation(each.id, membership.organisation_id)]
+    mail.queue(*(memberships_mails.tier_requested(row, who=actor, to=each) for each in others))
     return row
 
 

@@ -277,6 +277,13 @@ def test_staff_are_not_led_to_what_their_own_organisation_asks(browser, make, me
     assert page.select(f"a[href$='{other.id}']")
 
 
+def test_no_letter_asks_staff_to_answer_their_own_organisation(make, member, asked, letters):
+    row, insider, other = member(YEAR), make.staff("membership"), make.staff("membership")
+    make.Affiliation(person=insider, organisation=row.organisation)
+    asked(row)
+    assert (len(letters(insider.email)), len(letters(other.email))) == (0, 1)
+
+
 @pytest.mark.parametrize(("year", "way"), [(2025, "/membership/ask"), (2023, "/join")])
 def test_who_lapsed_too_long_ago_is_led_to_join_again(browser, make, member, year, way):
     organisation = member((f"{year}-01-01", f"{year + 1}-01-01")).organisation
