@@ -162,12 +162,17 @@ def to_holder(
     return [to_delegate(delegate, words, values=values)]
 
 
+def is_held_by(delegate: Delegate, person: Person) -> bool:
+    """Tell whether a place is somebody's own, by whichever of their addresses."""
+    return delegate.person_id == person.id or delegate.email == person.email
+
+
 def to_coordinator(
     delegate: Delegate, words: LetterTemplate, *, values: Mapping[str, object]
 ) -> list[Letter]:
     """Write to whoever registered the delegate, unless they are the same or have left."""
     coordinator = delegate.registration.registered_by
-    if coordinator is None or coordinator.email == delegate.email:
+    if coordinator is None or is_held_by(delegate, coordinator):
         return []
     if not delegate.registration.coordinates_still:
         return []

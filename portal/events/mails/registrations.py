@@ -9,6 +9,7 @@ from portal.events.mails.letters import (
     LetterTemplate,
     about,
     about_event,
+    is_held_by,
     to_delegate,
 )
 from portal.events.queries.delegates import is_blocked
@@ -74,7 +75,7 @@ def registration_letters(registration: Registration) -> list[Letter]:
 def was_registered_by_another(delegate: Delegate) -> bool:
     """Tell whether somebody else registered a delegate."""
     coordinator = delegate.registration.registered_by
-    return coordinator is not None and coordinator.email != delegate.email
+    return coordinator is not None and not is_held_by(delegate, coordinator)
 
 
 def first(delegate: Delegate) -> Letter:

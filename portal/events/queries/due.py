@@ -176,6 +176,7 @@ def registered_others(event: Event, change: str) -> Select[UUID]:
         .join(Registration, Registration.registered_by_id == Person.id)
         .join(Delegate, Delegate.registration_id == Registration.id)
         .where(is_concerned(event, change), Person.email != Delegate.email)
+        .where(Delegate.person_id.is_distinct_from(Person.id))
         .where(Registration.coordinates_still)
     )
 

@@ -98,10 +98,10 @@ def delegates_by_coordinator(delegates: Sequence[Delegate]) -> Mapping[Person, S
 
     Who left the organisation hears no more of them, and who gets the letter anyway needs no copy.
     """
-    read_it = {delegate.email for delegate in delegates}
+    read_it = {key for delegate in delegates for key in (delegate.email, delegate.person_id)}
     names: dict[Person, list[str]] = {}
     for delegate in delegates:
         by = delegate.registration.registered_by
-        if by and by.email not in read_it and delegate.registration.coordinates_still:
+        if by and read_it.isdisjoint((by.email, by.id)) and delegate.registration.coordinates_still:
             names.setdefault(by, []).append(delegate.name)
     return names
