@@ -172,12 +172,16 @@ def contact_of(call: Call, *, now: datetime) -> Person | None:
 
 
 def responsible_staff(
-    run: Cohort | Call, *, about: Application | None = None, now: datetime
+    run: Cohort | Call,
+    *,
+    about: Application | None = None,
+    outside: UUID | None = None,
+    now: datetime,
 ) -> Sequence[Person]:
     """Return who runs a cohort or answers for a call; once they have left the team, all of it.
 
     Nobody is among them whom a conflict of interest keeps from the application that it is `about`,
-    or who belongs to its applicant.
+    or who belongs to its applicant, or to the company that they are to be `outside` of.
     """
     responsible_id = run.contact_id if isinstance(run, Call) else run.manager_id
     team = select_programme_team(Person, now=now).order_by(Person.name, Person.id)
@@ -185,10 +189,12 @@ def responsible_staff(
         kept_out = select(ConflictOfInterest.person_id).filter_by(
             application_id=about.id, state=ConflictState.UPHELD
         )
-        applicants = select(Affiliation.person_id).where(
-            Affiliation.organisation_id == about.organisation_id, *in_force(Affiliation, now=now)
+        team, outside = team.where(Person.id.not_in(kept_out)), about.organisation_id
+    if outside is not None:
+        inside = select(Affiliation.person_id).where(
+            Affiliation.organisation_id == outside, *in_force(Affiliation, now=now)
         )
-        team = team.where(Person.id.not_in(kept_out), Person.id.not_in(applicants))
+        team = team.where(Person.id.not_in(inside))
     people = db.session.scalars(team).all()
     return [person for person in people if person.id == responsible_id] or people
 

@@ -197,7 +197,7 @@ def ask_for_call(request: FigureRequest, *, now: datetime) -> None:
         return
     if not was_reminded(request.id, queries.CALL):
         db.session.add(Reminder(subject_id=request.id, rule=queries.CALL, sent_at=now))
-        people = responsible_staff(place.cohort, now=now)
+        people = responsible_staff(place.cohort, outside=place.organisation_id, now=now)
         mail.queue(*(letters.call_letter(request, place.cohort, person) for person in people))
 
 

@@ -159,7 +159,8 @@ def hand_in(milestone: Milestone, *, evidence: str, actor: Actor, now: datetime)
     step = make_move("submit", milestone, actor=actor, now=now)
     milestone.submitted_at = now
     record_move("submit", milestone, step, note=evidence, actor=actor, now=now)
-    people = responsible_staff(milestone.participation.cohort, now=now)
+    place = milestone.participation
+    people = responsible_staff(place.cohort, outside=place.organisation_id, now=now)
     recipients = [person for person in people if person.id != actor.id]
     mail.queue(*letters.handed_in(milestone, recipients))
 

@@ -187,7 +187,7 @@ def notify_postponement(
     if was_reminded(about.id, reason.text):
         return
     db.session.add(Reminder(subject_id=about.id, rule=reason.text, sent_at=now))
-    people = responsible_staff(cohort, now=now)
+    people = responsible_staff(cohort, outside=company.id, now=now)
     mail.queue(
         *(
             letters.postponement_notice(company, cohort, reason, to=person, until=until)

@@ -7,6 +7,7 @@ from portal.models import (
     AidKind,
     CohortState,
     FigureRequestState,
+    OutgoingMail,
     ParticipationState,
     SessionState,
     SessionWord,
@@ -84,3 +85,13 @@ def test_what_waits_about_the_managers_own_company_is_on_the_desks_of_the_others
     assert line in browser.get("site.desk").text
     browser.sign_in(team)
     assert line not in browser.get("site.desk").text
+
+
+def test_what_the_managers_own_company_hands_in_goes_to_the_others(browser, session, make, team):
+    cohort = make.Cohort(state=CohortState.RUNNING, manager=team)
+    place = make.Participation(cohort=cohort, state=ParticipationState.ACTIVE)
+    milestone, other = make.Milestone(participation=place), make.staff("programmes")
+    make.Affiliation(person=team, organisation=place.organisation)
+    browser.sign_in(make.colleague(place.organisation, "administrator"))
+    browser.fill("programmes.hand_in", {"evidence": "A signed contract."}, id=milestone.id)
+    assert session.scalars(select(OutgoingMail.recipient)).all() == [other.email]
