@@ -40,7 +40,7 @@ from portal.programmes.audit_actions import CohortAction, MentorAction, Programm
 from portal.programmes.queries import programmes
 from portal.programmes.queries.cohort_sessions import open_sessions
 from portal.programmes.queries.cohorts import lock_cohort
-from portal.programmes.queries.company_needs import UNANSWERED
+from portal.programmes.queries.figure_requests import UNANSWERED, is_past
 from portal.programmes.rules.cohorts import EDITABLE, PRESENT
 
 #: How a company's part in a cohort ends.
@@ -133,7 +133,7 @@ def companies(cohort: Cohort) -> Sequence[ResultRow]:
     achieved = theirs.where(Milestone.state == MilestoneState.ACHIEVED)
     others = theirs.where(Milestone.state.not_in((MilestoneState.ACHIEVED, MilestoneState.DROPPED)))
     figures = exists().where(FigureRequest.participation_id == Participation.id)
-    owes = figures.where(is_one_of(FigureRequest.state, UNANSWERED))
+    owes = figures.where(is_one_of(FigureRequest.state, UNANSWERED), ~is_past())
     answered = figures.where(FigureRequest.state == FigureRequestState.ANSWERED)
     booked = exists().where(
         MentorSession.participation_id == Participation.id,

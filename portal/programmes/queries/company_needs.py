@@ -36,7 +36,6 @@ from portal.models import (
     CompanyRecord,
     ContactNote,
     FigureRequest,
-    FigureRequestState,
     Mentoring,
     MentorSession,
     Milestone,
@@ -49,11 +48,11 @@ from portal.models import (
 from portal.models.base import is_one_of
 from portal.platform import cluster
 from portal.programmes.audit_actions import FigureAction
+from portal.programmes.queries.figure_requests import UNANSWERED, is_past
 from portal.programmes.queries.mentorings import counts_for_mentoring
 from portal.programmes.rules.cohort_needs import SILENT_AFTER, Need, SignOfLife
 from portal.programmes.rules.cohorts import EDITABLE, PRESENT
 
-UNANSWERED = (FigureRequestState.OPEN, FigureRequestState.RETURNED)
 #: Only companies that take part in a running cohort need somebody.
 FOLLOWED = and_(Participation.state.in_(PRESENT), Cohort.state == CohortState.RUNNING)
 OwnAnswer = aliased(FigureRequest)
@@ -110,6 +109,7 @@ def first_day_owed(*conditions: ColumnElement[bool]) -> ColumnElement[date]:
     owed = select(func.min(FigureRequest.due_on)).where(
         FigureRequest.participation_id == Participation.id,
         is_one_of(FigureRequest.state, UNANSWERED),
+        ~is_past(),
         *conditions,
     )
     return owed.correlate(Participation).scalar_subquery()

@@ -398,7 +398,8 @@ def is_past() -> ColumnElement[bool]:
     The later request replaces it, unless it is that of the start.
     """
     again = exists().where(
-        LaterRequest.participation_id == FigureRequest.participation_id,
+        (LaterRequest.participation_id == FigureRequest.participation_id)
+        | (LaterRequest.application_id == FigureRequest.application_id),
         LaterRequest.as_of > FigureRequest.as_of,
         ~is_withdrawn(LaterRequest),
     )

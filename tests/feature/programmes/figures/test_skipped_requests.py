@@ -1,0 +1,51 @@
+"""A request that a later one replaced is owed on no desk: not the company's, nor that of staff."""
+
+from datetime import date
+
+import pytest
+
+from portal.models import ApplicationState, FigureMoment, FigureRequestState
+from tests.factories import days
+
+
+@pytest.fixture
+def skipped(make, later, place):
+    """The company let March pass, and told its figures of June."""
+    later(2026, 7, 1)
+    make.FigureRequest(
+        participation=place, moment=FigureMoment.DURING, months=6, as_of=date(2026, 6, 2),
+        state=FigureRequestState.ANSWERED, answered_at=days(-20),
+    )  # fmt: skip
+    return make.FigureRequest(
+        participation=place, moment=FigureMoment.DURING, months=3, as_of=date(2026, 3, 2),
+        due_on=date(2026, 3, 23),
+    )  # fmt: skip
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("moment", [FigureMoment.DURING, FigureMoment.START])
+def test_staff_and_company_agree_on_what_is_owed(browser, cohort, skipped, founder, team, moment):
+    is_owed = moment is FigureMoment.START
+    skipped.moment, skipped.months = moment, 0 if is_owed else 3
+    browser.sign_in(founder)
+    assert ("Tell a few figures" in browser.get("site.desk").text) is is_owed
+    browser.sign_in(team)
+    assert ("owes figures" in browser.get("site.desk").text) is is_owed
+    assert ("Owes figures since" in browser.get("programmes.cohort", id=cohort.id).text) is is_owed
+    ending = browser.get("programmes.end_cohort", id=cohort.id, move="complete")
+    assert bool(ending.select("[name^=figures_]")) is is_owed
+
+
+@pytest.mark.both_databases
+def test_an_applicant_who_skipped_a_year_has_one_line(browser, make, cohort, company, founder):
+    application = make.Application(
+        call=make.Call(cohort=cohort, closed=True), organisation=company, sent=True,
+        state=ApplicationState.UNSUCCESSFUL, figures_agreed_at=days(-800), ended_at=days(-740),
+    )  # fmt: skip
+    for months, ago in ((12, -375), (24, -10)):
+        make.FigureRequest(
+            participation=None, application=application, organisation=company, months=months,
+            moment=FigureMoment.AFTERWARDS, as_of=days(ago).date(),
+        )  # fmt: skip
+    browser.sign_in(founder)
+    assert browser.get("site.desk").text.count("Tell a few figures") == 1
