@@ -143,7 +143,7 @@ def select_milestones_on_desk(actor: Actor, *, now: datetime) -> AnySelect | Non
     mine = Participation.organisation_id.in_(actor.organisation_ids)
     due = Milestone.due_on <= cluster.today(now=now) + MILESTONE_NEAR * 4
     missed = Milestone.state == MilestoneState.MISSED
-    near = and_(Milestone.state.in_(EDITABLE), due)
+    near = and_(Milestone.state.in_(EDITABLE), due, Participation.state.in_(AT_WORK))
     parts = []
     if actor.organisation_ids:
         parts.append(select_waiting(mine, or_(missed, near)))

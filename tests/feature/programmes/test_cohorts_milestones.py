@@ -289,6 +289,15 @@ def test_who_has_left_misses_nothing_more(app, session, milestone, place, at, st
     assert mails(session) == []
 
 
+def test_the_desk_of_a_paused_company_asks_for_no_milestone(browser, milestone, place, founder):
+    milestone.due_on = days(-3).date()
+    browser.sign_in(founder)
+    assert "Hand it in by" in browser.get("site.desk").text
+    place.state = ParticipationState.PAUSED
+    browser.sign_in(founder)
+    assert "Hand it in by" not in browser.get("site.desk").text
+
+
 def test_a_paused_company_misses_nothing_and_has_a_week_more_when_it_goes_on(
     app, browser, session, milestone, place, manager, at
 ):
