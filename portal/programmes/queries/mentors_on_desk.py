@@ -6,6 +6,8 @@ from uuid import UUID
 from sqlalchemy import (
     BigInteger,
     ColumnElement,
+    Float,
+    Numeric,
     Select,
     and_,
     case,
@@ -105,7 +107,9 @@ def select_full_mentors(actor: Actor, *, now: datetime) -> AnySelect | None:
     """Select the mentors of this person's cohorts who have agreed on all the hours they give."""
     if not actor.works_on(StaffRole.PROGRAMMES):
         return None
-    agreed = func.sum(Mentoring.hours * 1.0 / months_agreed())
+    total = cast(func.sum(Mentoring.hours * 1.0 / months_agreed()), Numeric)
+    # Rounded, or thirds would add up to a little less or more than the whole that the pool shows.
+    agreed = cast(func.round(total, 6), Float)
     own = func.sum(case((Cohort.manager_id == actor.id, 1), else_=0))
     return (
         select(Mentor.id, Person.name, Mentor.hours_a_month, agreed.label("agreed"))

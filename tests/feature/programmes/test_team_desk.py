@@ -67,6 +67,16 @@ def test_a_mentor_who_gave_all_their_time_is_named(browser, make, team, place):
     assert "Ola Berg has no time left Hours agreed a month: 4 of 4." in line
 
 
+@pytest.mark.both_databases
+def test_thirds_of_hours_add_up_as_in_the_pool(browser, make, team, cohort):
+    mentor = make.Mentor(hours_a_month=2)
+    for each in (1, 4, 1):  # in three months
+        place = make.Participation(cohort=cohort, state=ParticipationState.ACTIVE)
+        make.Mentoring(mentor=mentor, participation=place, hours=each, began_on=days(-10).date())
+    browser.sign_in(team)
+    assert any("no time left" in each for each in lines(browser))
+
+
 def test_a_mentor_who_goes_away_or_stops_is_named_with_the_companies(
     browser, make, team, cohort, place
 ):
