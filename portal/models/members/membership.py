@@ -162,17 +162,22 @@ class MembershipPeriod(Row):
 LaterPeriod = aliased(MembershipPeriod)
 
 
+def not_suspended(today: date | SQLColumnExpression[date]) -> ColumnElement[bool]:
+    """Return what is true of a membership whose suspension, if any, is over or yet to begin."""
+    return or_(
+        Membership.suspended_from.is_(None),
+        Membership.suspended_from > today,
+        Membership.suspended_to <= today,
+    )
+
+
 def counts_now(
     today: date | SQLColumnExpression[date], grace_since: date | SQLColumnExpression[date]
 ) -> Sequence[ColumnElement[bool]]:
     """Return what is true of a membership and a period of it that count today, grace included."""
     return (
         or_(Membership.ends_on.is_(None), Membership.ends_on > today),
-        or_(
-            Membership.suspended_from.is_(None),
-            Membership.suspended_from > today,
-            Membership.suspended_to <= today,
-        ),
+        not_suspended(today),
         MembershipPeriod.membership_id == Membership.id,
         MembershipPeriod.from_on <= today,
         MembershipPeriod.to_on > grace_since,

@@ -40,6 +40,7 @@ from portal.models import (
     TierPrice,
     VatCode,
 )
+from portal.models.members.membership import not_suspended
 from portal.platform import cluster
 from portal.platform.paging import Order, PageOfRows, page
 
@@ -120,7 +121,7 @@ def select_due(*, now: datetime) -> TaskQuery:
             MembershipPeriod.to_on > today - cluster.grace(),
             MembershipPeriod.to_on <= today + SOON,
             or_(Membership.ends_on.is_(None), seconds_left > cluster.grace().total_seconds()),
-            or_(Membership.suspended_from.is_(None), Membership.suspended_to <= today),
+            not_suspended(today),
             ~renewed,
         )
         .having(func.count() > 0)

@@ -28,6 +28,14 @@ def test_staff_are_asked_to_renew_who_runs_out_soon_or_did(make, member, browser
     assert form["value"] <= "2026-11-14"
 
 
+@pytest.mark.both_databases
+def test_a_suspension_to_come_keeps_nobody_off_the_desk(make, member, browser):
+    for first in (date(2026, 12, 11), date(2027, 2, 1)):
+        member(("2026-01-01", "2027-01-01"), suspended_from=first, suspended_to=date(2027, 3, 1))
+    browser.sign_in(make.staff("membership"))
+    assert any("Renew 2 memberships" in line for line in lines(browser))
+
+
 def test_nobody_is_asked_where_all_are_renewed(make, member, browser):
     member(("2026-01-01", "2027-01-01"), ("2027-01-01", "2028-01-01"))
     browser.sign_in(make.staff("membership"))
