@@ -356,6 +356,16 @@ def test_a_membership_runs_until_the_one_that_goes_on_begins(
 
 
 @pytest.mark.both_databases
+def test_staff_change_the_membership_that_the_page_shows_after_a_merge(browser, make, merged):
+    later = make.MembershipPeriod(from_on=days(30).date()).membership
+    running = make.MembershipPeriod(membership=make.Membership(number=later.number + 50)).membership
+    merged(running.organisation, later.organisation)
+    slug = later.organisation.slug
+    browser.fill("members.change_invoices", {"invoice_reference": "PO 4711"}, slug=slug)
+    assert "PO 4711" in browser.get("members.membership", slug=slug).text
+
+
+@pytest.mark.both_databases
 @pytest.mark.parametrize(("side", "other"), [("child", "parent"), ("parent", "child")])
 def test_two_links_to_one_company_become_the_one_that_was_confirmed_for_longest(
     session, make, merged, side, other

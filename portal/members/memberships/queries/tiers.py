@@ -6,7 +6,11 @@ from sqlalchemy.orm import joinedload, selectinload
 
 from portal.core.errors import present
 from portal.extensions import db
-from portal.members.organisations.queries.organisations import membership_of, own_organisation
+from portal.members.organisations.queries.organisations import (
+    LONGEST_LASTING,
+    membership_of,
+    own_organisation,
+)
 from portal.models import (
     Actor,
     Membership,
@@ -29,7 +33,7 @@ def membership(slug: str, *, actor: Actor) -> Membership:
         Membership.visible_to(actor)
         .join(Organisation, Organisation.id == Membership.organisation_id)
         .where(Organisation.slug == slug, still)
-        .order_by(Membership.number.desc())
+        .order_by(*LONGEST_LASTING)
         .limit(1)
         .options(selectinload(Membership.periods), joinedload(Membership.organisation))
     )

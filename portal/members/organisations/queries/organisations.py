@@ -34,6 +34,8 @@ from portal.platform import cluster, tokens
 from portal.platform.organisations import MOST_PEOPLE
 
 FormerOrganisation = aliased(Organisation)
+#: Of an organisation's memberships, the first in this order is the one that is shown and changed.
+LONGEST_LASTING = func.coalesce(Membership.ends_on, date.max).desc(), Membership.number.desc()
 
 
 def organisation(slug: str, *, actor: Actor) -> Organisation:
@@ -190,7 +192,7 @@ def membership_of(organisation_id: UUID, *, actor: Actor) -> Membership | None:
     rows = (
         Membership.visible_to(actor)
         .where(Membership.organisation_id == organisation_id)
-        .order_by(func.coalesce(Membership.ends_on, date.max).desc(), Membership.number.desc())
+        .order_by(*LONGEST_LASTING)
         .limit(1)
         .options(joinedload(Membership.periods).joinedload(MembershipPeriod.tier))
     )
