@@ -40,7 +40,7 @@ from portal.platform.auth.who import request_time
 from portal.platform.cluster import aid_years, today
 from portal.platform.exchange_rates import KRONER, rate_on, rate_to_compare, write_rate
 from portal.platform.language import day, say, says
-from portal.web.forms.fields import DayField, Label, NewKey, Prose, Trimmed, WholeField, max_length
+from portal.web.forms.fields import DayField, Label, MaxLength, NewKey, Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.organisations import OrganisationField
 from portal.web.money import KronerField
@@ -53,10 +53,10 @@ FAR_FROM_LAST = N_(
     "This is far from the last rate that we know, %(rate)s on %(day)s. Look where the comma is."
 )
 NAME_THE_LAW = InputRequired(_("Name the law or the regulation."))
-WORDS = max_length(200)
+WORDS = MaxLength(200)
 REASON = [
     InputRequired(_("Write why.")),
-    max_length(1000),
+    MaxLength(1000),
 ]
 
 

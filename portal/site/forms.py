@@ -17,7 +17,7 @@ from portal.platform.auth.who import current_actor, request_time
 from portal.platform.language import NAMES, current, say
 from portal.site import queries, service
 from portal.web.forms.addresses import ADDRESS
-from portal.web.forms.fields import MarkedText, OneTimeCode, Trimmed, max_length
+from portal.web.forms.fields import MarkedText, MaxLength, OneTimeCode, Trimmed
 from portal.web.forms.form import Edited, Form, earlier_version
 from portal.web.forms.times import zone_choices
 from portal.web.forms.uploads import PictureField
@@ -43,10 +43,10 @@ class ClusterFields:
 
     name = Trimmed(
         _("Name of the cluster"),
-        [DataRequired(_("Write what the cluster is called.")), max_length(80)],
+        [DataRequired(_("Write what the cluster is called.")), MaxLength(80)],
     )
     place = Trimmed(
-        _("Place"), [max_length(80)], description=_("The town you are in. It stands in the foot.")
+        _("Place"), [MaxLength(80)], description=_("The town you are in. It stands in the foot.")
     )
     logo = PictureField(
         _("Logo"),
@@ -89,7 +89,7 @@ class SetUpForm(CodeField, ClusterFields, Form):
     """Everything that an empty portal must know. Codes may be tried only so often."""
 
     person_name = Trimmed(
-        _("Your name"), [DataRequired(_("Write your name.")), max_length(120)],
+        _("Your name"), [DataRequired(_("Write your name.")), MaxLength(120)],
         render_kw={"autocomplete": "name"},
     )  # fmt: skip
     email = EmailField(
@@ -180,16 +180,16 @@ def cluster_fields() -> tuple[str, ...]:
 class PageForm(Edited, Form):
     """A page's text in both languages; `preview` shows it without publishing."""
 
-    title_en = Trimmed(_("Heading in English"), [DataRequired(WANTED), max_length(120)])
+    title_en = Trimmed(_("Heading in English"), [DataRequired(WANTED), MaxLength(120)])
     body_en = MarkedText(
         _("Text in English"),
-        [DataRequired(WANTED), max_length(LONGEST_TEXT)],
+        [DataRequired(WANTED), MaxLength(LONGEST_TEXT)],
         render_kw={"lang": "en"},
     )
-    title_nb = Trimmed(_("Heading in Norwegian"), [DataRequired(WANTED), max_length(120)])
+    title_nb = Trimmed(_("Heading in Norwegian"), [DataRequired(WANTED), MaxLength(120)])
     body_nb = MarkedText(
         _("Text in Norwegian"),
-        [DataRequired(WANTED), max_length(LONGEST_TEXT)],
+        [DataRequired(WANTED), MaxLength(LONGEST_TEXT)],
         render_kw={"lang": "nb"},
     )
     preview = SubmitField(_("Preview"))

@@ -36,18 +36,18 @@ from portal.models import Delegate, DelegateState, Event
 from portal.platform import language
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import MarkedText, Prose, Trimmed, max_length
+from portal.web.forms.fields import MarkedText, MaxLength, Prose, Trimmed
 from portal.web.forms.form import BlankForm, Form
 from portal.web.forms.reasons import ReasonInBothLanguages
 
-REASON = max_length(1000)
+REASON = MaxLength(1000)
 
 
 def phone_field() -> TelField:
     """Make a field for a number to call somebody on."""
     return TelField(
         _("Phone"),
-        validators=[max_length(40)],
+        validators=[MaxLength(40)],
         filters=[lambda text: " ".join((text or "").split())],
         render_kw=OFF,
     )
@@ -288,7 +288,7 @@ class MessageForm(ChosenForm):
         ),
         validators=[
             DataRequired(_("Write the message.")),
-            max_length(5000),
+            MaxLength(5000),
         ],
     )
     preview = SubmitField(_("Preview"))

@@ -28,22 +28,22 @@ from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.choices import as_id
 from portal.web.forms.fields import (
     MarkedText,
+    MaxLength,
     NewKey,
     OneLanguage,
     Prose,
     Trimmed,
     WholeField,
-    max_length,
 )
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.reasons import ReasonInBothLanguages
 from portal.web.forms.times import ZonedField, ZonedForm, zone_choices
 from portal.web.forms.uploads import PictureField
 
-LINE = max_length(120)
-SHORT = max_length(300)
-SUMMARY = max_length(400)
-TEXT = max_length(20_000)
+LINE = MaxLength(120)
+SHORT = MaxLength(300)
+SUMMARY = MaxLength(400)
+TEXT = MaxLength(20_000)
 TITLE = OneLanguage(_("Write a title, in English or in Norwegian."))
 MARKS = _("Lines and lists stay as you paste them. **Bold** and [links](https://…) work.")
 
@@ -378,7 +378,7 @@ class MoveForm(ReasonInBothLanguages, Edited, TimeAndPlaceForm):
         description=_("Everybody who is registered reads this."),
         validators=[
             DataRequired(_("Write a sentence that delegates will understand.")),
-            max_length(1000),
+            MaxLength(1000),
         ],
     )
 
@@ -410,7 +410,7 @@ class CancelForm(ReasonInBothLanguages, BlankForm):
         description=_("Everybody who is registered reads this, and it stands on the page."),
         validators=[
             DataRequired(_("Write a sentence that delegates will understand.")),
-            max_length(1000),
+            MaxLength(1000),
         ],
     )
 

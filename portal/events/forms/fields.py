@@ -15,9 +15,9 @@ from portal.events.queries.tickets import Availability
 from portal.models import TicketType
 from portal.platform import language
 from portal.web.forms.addresses import ADDRESS
-from portal.web.forms.fields import DisplayValue, Label, Validator, max_length
+from portal.web.forms.fields import DisplayValue, Label, MaxLength, Validator
 
-LINE = max_length(120)
+LINE = MaxLength(120)
 OFF = {"autocomplete": "off"}
 
 NO_NAME = Sentence(N_("Write the name."))

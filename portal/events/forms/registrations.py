@@ -41,7 +41,7 @@ from portal.models import Actor, Event, Standing, TicketType
 from portal.platform import language, throttle, tokens
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import Prose, Trimmed, max_length
+from portal.web.forms.fields import MaxLength, Prose, Trimmed
 from portal.web.forms.form import Form
 from portal.web.forms.organisations import OrganisationField
 
@@ -73,7 +73,7 @@ class PeopleForm(Form):
     )
     note = Prose(
         _("Anything the event team should know?"),
-        validators=[max_length(1000)],
+        validators=[MaxLength(1000)],
     )
     declares = BooleanField(ALL_LISTED)
     undeclared = LIST_FIRST

@@ -16,12 +16,12 @@ from portal.events.service.tickets import QuotaTerms, TicketTerms
 from portal.models import AidScheme, Event, Quota, TicketType, VatCode
 from portal.platform import language
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import NewKey, OneLanguage, Prose, Trimmed, WholeField, max_length
+from portal.web.forms.fields import MaxLength, NewKey, OneLanguage, Prose, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
 from portal.web.money import KronerField
 
-LINE = max_length(120)
+LINE = MaxLength(120)
 NAME = OneLanguage(_("Write a name, in English or in Norwegian."))
 
 
@@ -73,11 +73,11 @@ class TicketForm(Form):
     name_nb = Trimmed(_("Name in Norwegian"), validators=[LINE])
     about_en = Prose(
         _("What it gives, in English"),
-        validators=[max_length(400)],
+        validators=[MaxLength(400)],
     )
     about_nb = Prose(
         _("What it gives, in Norwegian"),
-        validators=[max_length(400)],
+        validators=[MaxLength(400)],
     )
     price_ore = KronerField(
         _("Price for one person, excluding VAT"),

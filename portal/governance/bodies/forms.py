@@ -33,21 +33,21 @@ from portal.web.forms.fields import (
     DayField,
     DisplayValue,
     MarkedText,
+    MaxLength,
     NewKey,
     OneLanguage,
     Prose,
     Trimmed,
     WholeField,
-    max_length,
 )
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.newcomers import InvitationFields
 from portal.web.forms.organisations import OrganisationField
 from portal.web.forms.words import WordField, choices
 
-LINE = max_length(120)
-TEXT = max_length(20_000)
-MESSAGE = max_length(2000)
+LINE = MaxLength(120)
+TEXT = MaxLength(20_000)
+MESSAGE = MaxLength(2000)
 MARKS = _("Lines and lists stay as you paste them. **Bold** and [links](https://…) work.")
 
 

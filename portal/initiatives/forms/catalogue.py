@@ -16,12 +16,12 @@ from portal.models import AidScheme, CatalogueItem, HelpAudience, HelpKind, Help
 from portal.platform import cluster
 from portal.platform.language import says
 from portal.web.forms.choices import as_id, as_optional_id
-from portal.web.forms.fields import MarkedText, NewKey, OneLanguage, Trimmed, WholeField, max_length
+from portal.web.forms.fields import MarkedText, MaxLength, NewKey, OneLanguage, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
 from portal.web.money import KronerField
 
-TEXT = max_length(3000)
+TEXT = MaxLength(3000)
 
 
 class ItemForm(Form):

@@ -18,14 +18,14 @@ from portal.platform import language
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import DayField, MarkedText, NewKey, OneLanguage, Trimmed, max_length
+from portal.web.forms.fields import DayField, MarkedText, MaxLength, NewKey, OneLanguage, Trimmed
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.uploads import UploadField
 from portal.web.forms.words import WordField, choices
 
-LINE = max_length(120)
-SUMMARY = max_length(300)
-TEXT = max_length(10_000)
+LINE = MaxLength(120)
+SUMMARY = MaxLength(300)
+TEXT = MaxLength(10_000)
 
 
 class InitiativeForm(Form):

@@ -20,11 +20,11 @@ from portal.platform import throttle
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.cluster import today
 from portal.platform.language import translate
-from portal.web.forms.fields import DayField, NewKey, Prose, WholeField, max_length
+from portal.web.forms.fields import DayField, MaxLength, NewKey, Prose, WholeField
 from portal.web.forms.form import BlankForm, Form, SeenVersion
 from portal.web.forms.words import WordField, choices
 
-TEXT = max_length(3000)
+TEXT = MaxLength(3000)
 SOME = NumberRange(1, 1000, message=_("Write a number from 1 to 1,000."))
 #: The rate limit: each request appears on the desks of those who answer.
 REQUESTS = "30 per 1 day"

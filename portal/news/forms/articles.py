@@ -14,7 +14,7 @@ from portal.news.service.articles import Text, text_values
 from portal.platform import language, throttle
 from portal.platform.auth.who import current_actor
 from portal.platform.language import NAMES, say
-from portal.web.forms.fields import MarkedText, NewKey, Prose, Trimmed, max_length
+from portal.web.forms.fields import MarkedText, MaxLength, NewKey, Prose, Trimmed
 from portal.web.forms.form import Edited, Form, earlier_version
 from portal.web.forms.uploads import PictureField
 
@@ -23,7 +23,7 @@ MARKS = _(
     " for a link."
 )
 PROPOSALS = "10 per 1 hour"
-LENGTH_OF_STORY = max_length(40_000)
+LENGTH_OF_STORY = MaxLength(40_000)
 LANGUAGES = [SelectChoice(key, name) for key, name in NAMES.items()]
 
 
@@ -34,13 +34,13 @@ class TextFields(Form):
         _("Title"),
         [
             DataRequired(_("Write a title.")),
-            max_length(140),
+            MaxLength(140),
         ],
     )
     standfirst = Prose(
         _("Standfirst"),
         description=_("One or two sentences that make people read on. They stand in lists."),
-        validators=[max_length(400)],
+        validators=[MaxLength(400)],
     )
     body = MarkedText(
         _("Story"),
@@ -57,13 +57,13 @@ class TextFields(Form):
         _("What the picture shows"),
         description=_("Needed with a picture, unless it is decoration. Read aloud to people who do"
                       " not see it."),
-        validators=[max_length(300)],
+        validators=[MaxLength(300)],
     )  # fmt: skip
     decorative = BooleanField(_("The picture is only decoration and says nothing"))
     credit = Trimmed(
         _("Credit"),
         description=_("Who took the picture, as it should stand beside it."),
-        validators=[max_length(140)],
+        validators=[MaxLength(140)],
     )
     preview = SubmitField(_("Preview"))
     shown = False

@@ -17,7 +17,7 @@ from portal.news.queries import articles as queries
 from portal.news.service.articles import Details
 from portal.platform import cluster, language
 from portal.platform.auth.who import request_time
-from portal.web.forms.fields import Prose, Trimmed, max_length
+from portal.web.forms.fields import MaxLength, Prose, Trimmed
 from portal.web.forms.form import BlankForm, Edited, EditedVersion, Form
 from portal.web.forms.times import ZonedField, ZonedForm
 from portal.web.forms.words import WordField, choices
@@ -33,14 +33,14 @@ class DetailsFields(Form):
         description=_("Small letters, digits and hyphens. The old address leads here for good."),
         validators=[
             DataRequired(_("Write an address.")),
-            max_length(60),
+            MaxLength(60),
         ],
     )
     language = SelectField(_("Language"), choices=LANGUAGES)
     byline = Trimmed(
         _("Written by"),
         description=_("As it stands below the title. Leave it empty for no name."),
-        validators=[max_length(140)],
+        validators=[MaxLength(140)],
     )
     audience = SelectField(
         _("For whom"),
@@ -52,7 +52,7 @@ class DetailsFields(Form):
     members = Prose(
         _("Members that it is about"),
         description=_("One a line, by the name in the list of members."),
-        validators=[max_length(4000)],
+        validators=[MaxLength(4000)],
     )
     success = BooleanField(
         _("A success story"),
@@ -197,7 +197,7 @@ class ReturnForm(BlankForm):
     note = Prose(
         _("What should change?"),
         description=_("The editors read it in the history of the article."),
-        validators=[max_length(1000)],
+        validators=[MaxLength(1000)],
     )
 
 
@@ -213,6 +213,6 @@ class DeclineForm(BlankForm):
         description=_("Whoever proposed it reads this."),
         validators=[
             DataRequired(_("Write a sentence that the proposer will understand.")),
-            max_length(1000),
+            MaxLength(1000),
         ],
     )

@@ -13,10 +13,10 @@ from portal.models import Tag
 from portal.news.queries import tags as queries
 from portal.news.service.tags import Labels
 from portal.platform import language
-from portal.web.forms.fields import Trimmed, max_length
+from portal.web.forms.fields import MaxLength, Trimmed
 from portal.web.forms.form import Edited, Form
 
-SHORT = max_length(60)
+SHORT = MaxLength(60)
 
 
 class NewTagForm(Form):

@@ -10,7 +10,7 @@ from wtforms.validators import InputRequired
 
 from portal.platform.auth.who import current_actor
 from portal.programmes.queries.answers import Questionnaire
-from portal.web.forms.fields import Prose, max_length
+from portal.web.forms.fields import MaxLength, Prose
 from portal.web.forms.form import BlankForm, Form
 from portal.web.forms.organisations import OrganisationField
 
@@ -78,5 +78,5 @@ class WithdrawForm(BlankForm):
     reason = Prose(
         _("Why do you withdraw?"),
         description=_("You need not say. The programme team reads it."),
-        validators=[max_length(1000)],
+        validators=[MaxLength(1000)],
     )

@@ -10,7 +10,7 @@ from wtforms.validators import InputRequired, NumberRange, Optional
 from portal.models import Application
 from portal.programmes.queries import reviews as queries
 from portal.web.forms.choices import as_optional_id
-from portal.web.forms.fields import Prose, WholeField, max_length
+from portal.web.forms.fields import MaxLength, Prose, WholeField
 from portal.web.forms.form import BlankForm, Form
 
 
@@ -52,5 +52,5 @@ class AgreedForm(Form):
     )
     reason = Prose(
         _("Why you agreed on it"),
-        validators=[max_length(4000)],
+        validators=[MaxLength(4000)],
     )

@@ -24,12 +24,12 @@ from portal.web.forms.choices import as_id, as_optional_id, keep_choice
 from portal.web.forms.fields import (
     DayField,
     MarkedText,
+    MaxLength,
     NewKey,
     OneLanguage,
     Prose,
     Trimmed,
     WholeField,
-    max_length,
 )
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.reasons import ReasonInBothLanguages
@@ -143,12 +143,12 @@ class CriterionForm(Form):
         description=_("A sentence that is true or not: “Your company is younger than five years.”"),
         validators=[
             OneLanguage(_("Write the term, in English or in Norwegian.")),
-            max_length(300),
+            MaxLength(300),
         ],
     )
     text_nb = Trimmed(
         _("Term in Norwegian"),
-        validators=[max_length(300)],
+        validators=[MaxLength(300)],
     )
 
     measure = SelectField(
@@ -192,6 +192,6 @@ class CancelCallForm(ReasonInBothLanguages):
         description=_("Everybody who has begun or sent an application reads this."),
         validators=[
             DataRequired(_("Write a sentence that applicants will understand.")),
-            max_length(1000),
+            MaxLength(1000),
         ],
     )

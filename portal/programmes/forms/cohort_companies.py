@@ -20,17 +20,17 @@ from portal.web.forms.choices import as_id
 from portal.web.forms.fields import (
     DayField,
     MarkedText,
+    MaxLength,
     NewKey,
     Prose,
     Trimmed,
     WholeField,
-    max_length,
 )
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.ticks import TickField
 
-LINE = max_length(160)
-TEXT = max_length(5000)
+LINE = MaxLength(160)
+TEXT = MaxLength(5000)
 #: What a list of companies sends along with those that are ticked: nothing is filled in yet.
 TICKED = "ticked"
 

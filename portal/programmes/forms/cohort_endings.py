@@ -13,11 +13,11 @@ from wtforms.validators import DataRequired, InputRequired
 from portal.models import ParticipationState
 from portal.programmes.queries.cohort_endings import CohortEnding
 from portal.programmes.service.cohort_endings import ClosingPlan
-from portal.web.forms.fields import Prose, max_length
+from portal.web.forms.fields import MaxLength, Prose
 from portal.web.forms.form import BlankForm
 from portal.web.forms.reasons import ReasonInBothLanguages
 
-SHORT = max_length(1000)
+SHORT = MaxLength(1000)
 UNDERSTOOD = _("Write a sentence that all of them will understand.")
 GRADUATES = SelectChoice("graduates", _("Graduates"))
 FINISHES = SelectChoice("finishes", _("Has finished without graduating"))

@@ -12,12 +12,12 @@ from portal.programmes.forms.lengths_of_time import MinutesField
 from portal.programmes.queries import cohort_sessions as queries
 from portal.programmes.service.cohort_sessions import SessionWords
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import MarkedText, NewKey, Trimmed, max_length
+from portal.web.forms.fields import MarkedText, MaxLength, NewKey, Trimmed
 from portal.web.forms.form import Edited, EditedVersion, Form
 from portal.web.forms.ticks import TickField
 from portal.web.forms.times import ZonedField
 
-LINE = max_length(160)
+LINE = MaxLength(160)
 
 
 class SessionFields(Form):
@@ -38,12 +38,12 @@ class SessionFields(Form):
     place = Trimmed(
         _("Where?"),
         description=_("A room, or a link to join."),
-        validators=[max_length(300)],
+        validators=[MaxLength(300)],
     )
     text = MarkedText(
         _("More about it"),
         description=_("Stands in the letter, too. **Bold**, - lists and [links](https://…) work."),
-        validators=[max_length(4000)],
+        validators=[MaxLength(4000)],
     )
 
     def words(self) -> SessionWords:

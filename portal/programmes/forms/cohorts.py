@@ -20,13 +20,13 @@ from portal.programmes.queries.milestones import planned_together
 from portal.programmes.queries.programmes import programmes
 from portal.programmes.service.milestones import MilestoneWords
 from portal.web.forms.choices import keep_choice
-from portal.web.forms.fields import DayField, Prose, Trimmed, max_length
+from portal.web.forms.fields import DayField, MaxLength, Prose, Trimmed
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.organisations import OrganisationField
 from portal.web.forms.reasons import ReasonInBothLanguages
 
-SHORT = max_length(1000)
-TEXT = max_length(4000)
+SHORT = MaxLength(1000)
+TEXT = MaxLength(4000)
 
 
 class AdmitForm(ReasonInBothLanguages, ForOrganisationForm):
@@ -166,7 +166,7 @@ class MilestoneFields(Form):
         description=_("As a fact that can be shown: “First paying customer abroad”."),
         validators=[
             DataRequired(_("Write what you mean to reach.")),
-            max_length(160),
+            MaxLength(160),
         ],
     )
     description = Prose(

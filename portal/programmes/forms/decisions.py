@@ -16,13 +16,13 @@ from portal.programmes.queries.decisions import ApprovedDecisions, Checklist, Ch
 from portal.programmes.rules import decisions as rules
 from portal.programmes.service import decisions as service
 from portal.programmes.service.decisions import Check, DecisionWords
-from portal.web.forms.fields import Prose, Trimmed, WholeField, max_length
+from portal.web.forms.fields import MaxLength, Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, EditedVersion, Form
 from portal.web.forms.reasons import ReasonInBothLanguages
 from portal.web.forms.words import WordField, choices
 
-NOTE = max_length(300)
-TEXT = max_length(4000)
+NOTE = MaxLength(300)
+TEXT = MaxLength(4000)
 
 
 class ChecklistForm(Form):

@@ -7,7 +7,7 @@ from wtforms.validators import DataRequired, InputRequired
 
 from portal.models import Application, Call
 from portal.programmes.forms.applications import ForOrganisationForm
-from portal.web.forms.fields import Prose, max_length
+from portal.web.forms.fields import MaxLength, Prose
 from portal.web.forms.reasons import ReasonInBothLanguages
 from portal.web.forms.times import ZonedField, ZonedForm
 
@@ -25,7 +25,7 @@ class ExtensionForm(ReasonInBothLanguages, ZonedForm):
         description=_("The applicant reads this, and it stays on the record."),
         validators=[
             DataRequired(_("Write a sentence that the applicant will understand.")),
-            max_length(1000),
+            MaxLength(1000),
         ],
     )
 

@@ -24,13 +24,13 @@ from portal.programmes.service.figure_dictionary import (
     field_name,
     field_values,
 )
-from portal.web.forms.fields import OneLanguage, Trimmed, max_length
+from portal.web.forms.fields import MaxLength, OneLanguage, Trimmed
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
 
 NAME = OneLanguage(_("Write a name, in English or in Norwegian."))
-LINE = max_length(120)
-HELP = max_length(300)
+LINE = MaxLength(120)
+HELP = MaxLength(300)
 #: What is suggested to a programme that asks for nothing yet.
 USUAL = FigurePlan(at_start=True, rhythm=FigureRhythm.YEAR, at_end=True, afterwards=True)
 

@@ -23,7 +23,7 @@ from portal.programmes.rules.figure_times import OVER
 from portal.programmes.rules.figure_values import guess_meant, is_counted_whole, read_figure
 from portal.programmes.service.figure_answers import SubmittedAnswer, SubmittedFigure
 from portal.web.forms.addresses import ADDRESS
-from portal.web.forms.fields import DisplayValue, NewKey, Prose, Trimmed, max_length
+from portal.web.forms.fields import DisplayValue, MaxLength, NewKey, Prose, Trimmed
 from portal.web.forms.form import BlankForm, EditedVersion, Form
 from portal.web.forms.words import WordField, choices
 
@@ -126,7 +126,7 @@ class FiguresForm(Form):
     fate = SelectField(_("How is the company?"), coerce=WordField(CompanyFate))
     reply = Prose(
         _("Your answer to our question"),
-        validators=[max_length(1000)],
+        validators=[MaxLength(1000)],
     )
     filled = False
 
@@ -284,7 +284,7 @@ class EnterFiguresForm(FiguresForm):
         description=_("For example: by telephone from Kari Nes, or the annual report."),
         validators=[
             DataRequired(_("Write where you know it from.")),
-            max_length(200),
+            MaxLength(200),
         ],
     )
 
@@ -324,7 +324,7 @@ class QuestionForm(BlankForm):
         description=_("The company reads this in a letter, and answers by its link."),
         validators=[
             DataRequired(_("Write what you want to know.")),
-            max_length(1000),
+            MaxLength(1000),
         ],
     )
 
@@ -337,7 +337,7 @@ class WaiveFiguresForm(BlankForm):
         description=_("Stands in the timeline of each company whose figures are given up."),
         validators=[
             DataRequired(_("Say why.")),
-            max_length(1000),
+            MaxLength(1000),
         ],
     )
 

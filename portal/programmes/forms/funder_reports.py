@@ -13,12 +13,12 @@ from portal.models import BudgetLine, Programme
 from portal.platform import language
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
-from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed, WholeField, max_length
+from portal.web.forms.fields import DayField, MaxLength, NewKey, Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 
 TITLE = [
     InputRequired(_("Write what it is.")),
-    max_length(120),
+    MaxLength(120),
 ]
 LATE = N_("This line is for %(year)s. Correct the day, or tick that it was another year.")
 
@@ -42,7 +42,7 @@ class HandOverForm(BlankForm):
 
     comment = Prose(
         _("What do you want to say to the funder?"),
-        [max_length(5000)],
+        [MaxLength(5000)],
         description=_("It stands before the numbers."),
     )
     is_final = BooleanField(

@@ -13,7 +13,7 @@ from portal.platform.auth.who import request_time
 from portal.programmes.queries import interviews as queries
 from portal.programmes.service.interviews import MOST_AT_ONCE, InterviewSeries
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import Trimmed, WholeField, max_length
+from portal.web.forms.fields import MaxLength, Trimmed, WholeField
 from portal.web.forms.form import BlankForm
 from portal.web.forms.times import ZonedField, ZonedForm
 
@@ -41,7 +41,7 @@ class OfferTimesForm(ZonedForm):
     place = Trimmed(
         _("Where"),
         description=_("A room, or the link to a video meeting."),
-        validators=[max_length(300)],
+        validators=[MaxLength(300)],
     )
 
     @classmethod

@@ -26,12 +26,12 @@ from portal.programmes.rules.mentor_sessions import (
 from portal.programmes.service.mentor_reports import Notes
 from portal.programmes.service.mentor_sessions import Appointment
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import DayField, Label, Prose, Trimmed, max_length
+from portal.web.forms.fields import DayField, Label, MaxLength, Prose, Trimmed
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.times import ClockField, ZonedField
 
-LINE = max_length(300)
-TEXT = max_length(4000)
+LINE = MaxLength(300)
+TEXT = MaxLength(4000)
 #: As long as the title of a milestone.
 MOST_IN_POINT = 160
 HELD = "held"

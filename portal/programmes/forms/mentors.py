@@ -21,12 +21,12 @@ from portal.programmes.rules.mentors import Candidate, propose
 from portal.programmes.service.mentorings import Terms
 from portal.programmes.service.mentors import Absence, Profile, profile_values
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed, max_length
+from portal.web.forms.fields import DayField, MaxLength, NewKey, Prose, Trimmed
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.newcomers import InvitationForm
 from portal.web.forms.words import WordField, choices
 
-TEXT = max_length(2000)
+TEXT = MaxLength(2000)
 
 
 class InviteMentorForm(InvitationForm):
@@ -145,7 +145,7 @@ class TermsFields(Form):
         description=_("Both read it: “A first customer abroad”."),
         validators=[
             InputRequired(_("Write what they are to reach.")),
-            max_length(300),
+            MaxLength(300),
         ],
     )
     hours = HoursField(

@@ -12,13 +12,13 @@ from portal.platform import throttle
 from portal.platform.auth.who import current_actor
 from portal.programmes.queries.messages import Conversation
 from portal.programmes.rules.messages import LONGEST
-from portal.web.forms.fields import Prose, max_length
+from portal.web.forms.fields import MaxLength, Prose
 from portal.web.forms.form import BlankForm
 
 #: The rate limit for each person; one message may go to a dozen people.
 MOST = "30 per 1 hour"
 WRITTEN = InputRequired(_("Write something first."))
-SHORT_ENOUGH = max_length(LONGEST)
+SHORT_ENOUGH = MaxLength(LONGEST)
 
 
 class SeenForm(BlankForm):

@@ -12,11 +12,11 @@ from portal.platform.auth.who import current_actor
 from portal.platform.language import say
 from portal.programmes.queries.offers import next_on_waiting_list
 from portal.programmes.rules import offers as rules
-from portal.web.forms.fields import Prose, Trimmed, max_length
+from portal.web.forms.fields import MaxLength, Prose, Trimmed
 from portal.web.forms.form import BlankForm, Form, SeenVersion
 from portal.web.forms.reasons import ReasonInBothLanguages
 
-SHORT = max_length(1000)
+SHORT = MaxLength(1000)
 CHANGED = _("The agreement was changed since you opened this page. Read it once more, then sign.")
 
 
@@ -28,7 +28,7 @@ class AcceptForm(Form):
         description=_("It stands as a signature under the agreement, with this moment."),
         validators=[
             DataRequired(_("Write your name, as you sign.")),
-            max_length(120),
+            MaxLength(120),
         ],
     )
     agrees = BooleanField(

@@ -15,19 +15,19 @@ from portal.web.forms.choices import as_id, keep_choice
 from portal.web.forms.fields import (
     DayField,
     MarkedText,
+    MaxLength,
     NewKey,
     OneLanguage,
     Prose,
     Trimmed,
     WholeField,
-    max_length,
 )
 from portal.web.forms.form import Edited, EditedVersion, Form
 from portal.web.forms.words import WordField, choices
 
-LINE = max_length(120)
-SUMMARY = max_length(400)
-TEXT = max_length(20_000)
+LINE = MaxLength(120)
+SUMMARY = MaxLength(400)
+TEXT = MaxLength(20_000)
 MARKS = _("Lines and lists stay as you paste them. **Bold** and [links](https://…) work.")
 NAME = OneLanguage(_("Write a name, in English or in Norwegian."))
 

@@ -15,13 +15,13 @@ from portal.programmes.queries.questions import NewQuestion, earlier_questions
 from portal.programmes.rules.company_facts import facts_for
 from portal.programmes.rules.conditions import Condition, codes_of
 from portal.programmes.service.questions import QuestionWords, condition_of
-from portal.web.forms.fields import NewKey, OneLanguage, Prose, Trimmed, WholeField, max_length
+from portal.web.forms.fields import MaxLength, NewKey, OneLanguage, Prose, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
 
-HELP = max_length(600)
-LABEL = max_length(300)
-OPTIONS = max_length(4000)
+HELP = MaxLength(600)
+LABEL = MaxLength(300)
+OPTIONS = MaxLength(4000)
 
 
 class SectionForm(Form):
@@ -32,12 +32,12 @@ class SectionForm(Form):
         description=_("For example: About your company."),
         validators=[
             OneLanguage(_("Write a title, in English or in Norwegian.")),
-            max_length(120),
+            MaxLength(120),
         ],
     )
     title_nb = Trimmed(
         _("Title in Norwegian"),
-        validators=[max_length(120)],
+        validators=[MaxLength(120)],
     )
 
 
@@ -90,7 +90,7 @@ class QuestionForm(Form):
     unit = Trimmed(
         _("Unit"),
         description=_("Stands after the number: people, NOK, per cent."),
-        validators=[max_length(30)],
+        validators=[MaxLength(30)],
     )
     currency = Trimmed(
         _("Currency"),

@@ -11,7 +11,7 @@ from wtforms.widgets import CheckboxInput, ListWidget
 from portal.models import Application
 from portal.platform.language import says
 from portal.programmes.queries.answers import sections_of
-from portal.web.forms.fields import NewKey, Prose, max_length
+from portal.web.forms.fields import MaxLength, NewKey, Prose
 from portal.web.forms.reasons import ReasonInBothLanguages
 from portal.web.forms.times import ZonedField, ZonedForm
 
@@ -31,7 +31,7 @@ class ReopenForm(ReasonInBothLanguages, ZonedForm):
         description=_("The applicant reads this, in an e-mail and on the application."),
         validators=[
             DataRequired(_("Write a sentence that the applicant will understand.")),
-            max_length(1000),
+            MaxLength(1000),
         ],
     )
     until = ZonedField(

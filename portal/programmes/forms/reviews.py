@@ -29,12 +29,12 @@ from portal.programmes.service.conflicts import ConflictDetails
 from portal.programmes.service.reviewers import Commitment
 from portal.programmes.service.reviews import Opinion, ScoreInput, find_missing
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import Prose, Trimmed, WholeField, max_length
+from portal.web.forms.fields import MaxLength, Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.words import choices
 
-TEXT = max_length(4000)
-LINE = max_length(300)
+TEXT = MaxLength(4000)
+LINE = MaxLength(300)
 #: More names than anybody has ties to.
 MOST_TIES = 50
 LONGEST_NAME = 200

@@ -10,12 +10,12 @@ from portal.models import CallStage, CommentRule, StageKind
 from portal.programmes.forms.programmes import LINE, NAME
 from portal.programmes.service.rubric import CriterionWords
 from portal.programmes.service.stages import StagePlan
-from portal.web.forms.fields import DayField, NewKey, OneLanguage, Trimmed, WholeField, max_length
+from portal.web.forms.fields import DayField, MaxLength, NewKey, OneLanguage, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.times import ZonedField
 from portal.web.forms.words import WordField, choices
 
-WORDS = max_length(300)
+WORDS = MaxLength(300)
 
 
 class StageForm(Form):

@@ -11,11 +11,11 @@ from portal.models import Programme, StartRule
 from portal.platform import language
 from portal.programmes.queries.start_requirements import StartItem
 from portal.programmes.service.start_requirements import WHY, RequirementWords
-from portal.web.forms.fields import NewKey, Prose, Trimmed, max_length
+from portal.web.forms.fields import MaxLength, NewKey, Prose, Trimmed
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
 
-LINE = max_length(160)
+LINE = MaxLength(160)
 
 
 def rule_field(description: str = "") -> SelectField:
@@ -75,7 +75,7 @@ class StartItemForm(Form):
     waived_because = Prose(
         _("Why does it begin without it?"),
         description=_("Both the team and the company read this."),
-        validators=[max_length(1000)],
+        validators=[MaxLength(1000)],
     )
 
     @classmethod

@@ -21,14 +21,14 @@ from portal.programmes.forms.offers import AcceptForm
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.support import PlaceUse, UnusedAid
 from portal.programmes.rules.support import SupportKind, SupportLine, support_lines
-from portal.web.forms.fields import NewKey, Trimmed, WholeField, max_length
+from portal.web.forms.fields import MaxLength, NewKey, Trimmed, WholeField
 from portal.web.forms.form import EditedVersion, Form
 from portal.web.forms.words import choices
 from portal.web.money import KronerField
 
 #: The most lines that a package can have.
 LINES = 8
-TITLE = max_length(120)
+TITLE = MaxLength(120)
 SAVED_MEANWHILE = _(
     "A colleague saved this while you were writing. Open the page in another tab to see what they"
     " wrote. When you send again, yours takes its place."

@@ -113,10 +113,17 @@ class MarkedText(Prose):
             raise ValidationError(message)
 
 
-def max_length(characters: int) -> Length:
-    """Return a validator that limits a text; its number is written in the reader's language."""
-    most = LazyString(number, characters)
-    return Length(max=characters, message=_("Write at most %(most)s characters.", most=most))
+class MaxLength(Length):  # type: ignore[misc]  # WTForms has no type hints
+    """Limit a text to so many characters."""
+
+    def __init__(self, characters: int) -> None:
+        super().__init__(max=characters)
+
+    def __call__(self, _form: BaseForm, field: Field) -> None:
+        """Refuse a longer one, with the number as its reader writes it."""
+        if len(field.data or "") > self.max:
+            message = gettext("Write at most %(most)s characters.", most=number(self.max))
+            raise ValidationError(message)
 
 
 class OneLanguage:

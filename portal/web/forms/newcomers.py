@@ -9,7 +9,7 @@ from portal.core.addresses import email_address, name_beside
 from portal.platform import language
 from portal.platform.newcomers import InvitedPerson
 from portal.web.forms.addresses import ADDRESS
-from portal.web.forms.fields import Trimmed, max_length
+from portal.web.forms.fields import MaxLength, Trimmed
 from portal.web.forms.form import BlankForm, Form
 
 
@@ -23,7 +23,7 @@ class InvitationFields(Form):
     )
     name = Trimmed(
         _("Name, if they are new here"),
-        validators=[max_length(120)],
+        validators=[MaxLength(120)],
     )
     language = SelectField(
         _("Language, if they are new here"),

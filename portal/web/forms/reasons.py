@@ -7,7 +7,7 @@ from flask_babel import lazy_gettext as _
 
 from portal.core.wording import Bilingual
 from portal.platform import language
-from portal.web.forms.fields import Prose, max_length
+from portal.web.forms.fields import MaxLength, Prose
 from portal.web.forms.form import Form
 
 
@@ -22,7 +22,7 @@ class ReasonInBothLanguages(Form):
         _("The same in Norwegian"),
         description=_("Left empty, those who read Norwegian get what you wrote above, and a word"
                       " about its language."),
-        validators=[max_length(4000)],
+        validators=[MaxLength(4000)],
     )  # fmt: skip
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:

@@ -15,10 +15,10 @@ from portal.excellence.assessments.forms.preparation import TEXT
 from portal.excellence.assessments.queries import packs
 from portal.excellence.assessments.queries.packs import FrozenQuestion
 from portal.platform.auth.who import current_actor
-from portal.web.forms.fields import NewKey, Prose, WholeField, max_length
+from portal.web.forms.fields import MaxLength, NewKey, Prose, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 
-QUESTION = max_length(2000)
+QUESTION = MaxLength(2000)
 
 
 class ExpertScoreForm(Form):

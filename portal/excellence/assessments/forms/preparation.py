@@ -19,12 +19,12 @@ from portal.excellence.indicators.service.readings import ValuesOfDay
 from portal.models import Assessment, AssessmentScore
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.choices import as_id
-from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed, WholeField, max_length
+from portal.web.forms.fields import DayField, MaxLength, NewKey, Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.uploads import UploadField
 
-TEXT = max_length(5000)
-LINE = max_length(200)
+TEXT = MaxLength(5000)
+LINE = MaxLength(200)
 
 
 class BeginForm(Form):

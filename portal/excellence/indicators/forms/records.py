@@ -23,11 +23,11 @@ from portal.excellence.indicators.service.office import PostWords
 from portal.models import Cluster, EvidenceDocument, OfficePost
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.choices import as_id, as_optional_id, keep_choice
-from portal.web.forms.fields import DayField, Label, NewKey, Trimmed, WholeField, max_length
+from portal.web.forms.fields import DayField, Label, MaxLength, NewKey, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.uploads import UploadField
 
-LINE = max_length(200)
+LINE = MaxLength(200)
 DAY = timedelta(days=1)
 
 
@@ -64,7 +64,7 @@ class DocumentFields(Form):
     )
     url = Trimmed(
         _("Or its address on the web"),
-        [max_length(2000)],
+        [MaxLength(2000)],
         description=_("For the office alone: experts get files, and no links."),
     )
     owner_id = ColleagueField(_("Who looks after it?"))

@@ -26,16 +26,16 @@ from portal.platform.language import NAMES, number, say, translate
 from portal.web.forms.fields import (
     DayField,
     DisplayValue,
+    MaxLength,
     NewKey,
     Prose,
     Trimmed,
     WholeField,
-    max_length,
 )
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.uploads import UploadField
 
-LINE = max_length(200)
+LINE = MaxLength(200)
 TEXT = Length(max=200_000, message=_("This list is too long."))
 NEEDED = _("Write a number.")
 

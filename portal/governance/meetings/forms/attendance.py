@@ -17,7 +17,7 @@ from portal.governance.meetings.queries import members as member_queries
 from portal.models import BodyMeeting, Presence
 from portal.platform.auth.who import request_time
 from portal.platform.paging import PageOfRows
-from portal.web.forms.fields import Trimmed, max_length
+from portal.web.forms.fields import MaxLength, Trimmed
 from portal.web.forms.form import BlankForm
 from portal.web.forms.ticks import TickField
 
@@ -88,7 +88,7 @@ class MembersForm(AttendanceForm):
     ticked_before = HiddenField()
     looked_for = Trimmed(
         _("Look for another member"),
-        [max_length(200)],
+        [MaxLength(200)],
         description=_("Who is ticked is saved first. Then you see the members with this name."),
     )
     member_page: PageOfRows

@@ -12,11 +12,11 @@ from wtforms.validators import DataRequired, Optional
 
 from portal.models import Body, BodyKind, GovernanceAudience, Resolution
 from portal.platform.language import localized_text
-from portal.web.forms.fields import DayField, MarkedText, Prose, Trimmed, Validator, max_length
+from portal.web.forms.fields import DayField, MarkedText, MaxLength, Prose, Trimmed, Validator
 from portal.web.forms.words import WordField, choices
 
-LINE = max_length(160)
-TEXT = max_length(10_000)
+LINE = MaxLength(160)
+TEXT = MaxLength(10_000)
 
 
 def as_id(value: object) -> UUID | None:

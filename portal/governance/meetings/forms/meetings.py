@@ -22,7 +22,7 @@ from portal.governance.meetings.service.items import ItemWords
 from portal.governance.meetings.service.meetings import MeetingFacts
 from portal.models import AgendaItem, AgendaPurpose, BodyMeeting, Person
 from portal.platform.auth.who import current_actor, request_time
-from portal.web.forms.fields import NewKey, Trimmed, WholeField, max_length
+from portal.web.forms.fields import MaxLength, NewKey, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.times import ZonedField
 from portal.web.forms.uploads import UploadField
@@ -52,7 +52,7 @@ class MeetingFields(Form):
             Regexp(
                 r"https?://\S+$", message=_("Write the whole address, beginning with https://.")
             ),
-            max_length(500),
+            MaxLength(500),
         ],
     )
 

@@ -36,12 +36,12 @@ from portal.platform.language import in_order, localized_text
 from portal.web.forms.choices import as_optional_id
 from portal.web.forms.fields import (
     DayField,
+    MaxLength,
     NewKey,
     OneLanguage,
     Prose,
     Trimmed,
     WholeField,
-    max_length,
 )
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.reasons import ReasonInBothLanguages
@@ -138,12 +138,12 @@ class QuestionForm(Form):
     options_en = Prose(
         _("What can be chosen, in English"),
         description=_("One on each line. For a choice alone."),
-        validators=[max_length(2000)],
+        validators=[MaxLength(2000)],
     )
     options_nb = Prose(
         _("What can be chosen, in Norwegian"),
         description=_("In the same order."),
-        validators=[max_length(2000)],
+        validators=[MaxLength(2000)],
     )
     required = BooleanField(_("Nobody sends their answer without this one"))
     satisfaction = BooleanField(
@@ -250,7 +250,7 @@ class VerdictForm(ReasonInBothLanguages):
         description=_("Everybody reads this who reads the thought."),
         validators=[
             DataRequired(_("Say why. Whoever gave the thought reads it.")),
-            max_length(4000),
+            MaxLength(4000),
         ],
     )
     into = SelectField(_("Where it went"))

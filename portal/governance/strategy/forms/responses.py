@@ -12,7 +12,7 @@ from portal.core.wording import Bilingual
 from portal.governance.strategy.service.responses import ResponseData, field_of, saved_answers
 from portal.models import ConsultationQuestion, ConsultationQuestionKind, ConsultationResponse
 from portal.platform.language import localized_text
-from portal.web.forms.fields import Prose, Validator, max_length
+from portal.web.forms.fields import MaxLength, Prose, Validator
 from portal.web.forms.form import EditedVersion, Form
 
 #: What each number of a rating says, whatever is asked: how good something is, or how important.
@@ -57,7 +57,7 @@ def field_for(question: ConsultationQuestion) -> Field:
     label = localized_text(question, "label")
     validators: list[Validator] = [AnsweredToSend() if question.required else OptionalAnswer()]
     if question.kind is ConsultationQuestionKind.TEXT:
-        longest = max_length(5000)
+        longest = MaxLength(5000)
         return Prose(label, validators=[*validators, longest])
     none = [] if question.required else [SelectChoice("", _("No answer"))]
     return RadioField(label, choices=[*options_of(question), *none], validators=validators)

@@ -42,12 +42,12 @@ from portal.web.forms.choices import as_optional_id, keep_choice
 from portal.web.forms.fields import (
     DayField,
     MarkedText,
+    MaxLength,
     NewKey,
     OneLanguage,
     Prose,
     Trimmed,
     WholeField,
-    max_length,
 )
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.words import WordField, choices
@@ -269,7 +269,7 @@ class UpdateForm(Form):
     note = Prose(
         _("A word about it"),
         description=_("What was done, or what stands in the way. Readers of the strategy see it."),
-        validators=[max_length(1000)],
+        validators=[MaxLength(1000)],
     )
     key = NewKey()
     measured = False
@@ -361,7 +361,7 @@ class MistakeForm(BlankForm):
                       " other draft."),
         validators=[
             DataRequired(_("Write in a sentence what went wrong.")),
-            max_length(1000),
+            MaxLength(1000),
         ],
     )  # fmt: skip
 

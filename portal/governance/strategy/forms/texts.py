@@ -13,14 +13,14 @@ from portal.web.forms.fields import (
     TOO_MANY,
     DisplayValue,
     MarkedText,
+    MaxLength,
     OneLanguage,
     Trimmed,
-    max_length,
 )
 from portal.web.forms.form import Form
 
-LINE = max_length(200)
-TEXT = max_length(20_000)
+LINE = MaxLength(200)
+TEXT = MaxLength(20_000)
 MARKS = _("Lines and lists stay as you paste them. **Bold** and [links](https://…) work.")
 #: Who reads the strategy, or what came in.
 READERS = (GovernanceAudience.MEMBERS, GovernanceAudience.EVERYBODY)

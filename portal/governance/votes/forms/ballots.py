@@ -17,19 +17,19 @@ from portal.platform.language import says
 from portal.web.forms.fields import (
     DayField,
     MarkedText,
+    MaxLength,
     NewKey,
     OneLanguage,
     Prose,
     Trimmed,
     WholeField,
-    max_length,
 )
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.times import ZonedField
 from portal.web.forms.words import WordField, choices
 
-LINE = max_length(160)
-TEXT = max_length(8000)
+LINE = MaxLength(160)
+TEXT = MaxLength(8000)
 A_TIME = InputRequired(_("Choose a day and a time."))
 
 
@@ -164,6 +164,6 @@ class CancelForm(BlankForm):
         description=_("Members read it on the page of the vote."),
         validators=[
             DataRequired(_("Write the reason.")),
-            max_length(1000),
+            MaxLength(1000),
         ],
     )

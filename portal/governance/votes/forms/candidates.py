@@ -6,7 +6,7 @@ from wtforms.validators import InputRequired
 
 from portal.core.addresses import email_address
 from portal.web.forms.addresses import ADDRESS
-from portal.web.forms.fields import Prose, max_length
+from portal.web.forms.fields import MaxLength, Prose
 from portal.web.forms.form import BlankForm
 from portal.web.forms.organisations import OrganisationField
 
@@ -27,5 +27,5 @@ class CandidateForm(BlankForm):
     about_them = Prose(
         _("About them"),
         description=_("Members read it before they vote."),
-        validators=[max_length(1000)],
+        validators=[MaxLength(1000)],
     )

@@ -12,7 +12,7 @@ from portal.governance.votes.forms.ballots import as_id
 from portal.governance.votes.presentation import name_option
 from portal.governance.votes.service.results import Counts, read_elected
 from portal.models import Ballot
-from portal.web.forms.fields import Label, Prose, WholeField, max_length
+from portal.web.forms.fields import Label, MaxLength, Prose, WholeField
 from portal.web.forms.form import Form
 from portal.web.forms.ticks import TickField
 
@@ -40,7 +40,7 @@ class CountsForm(Form):
     notes = Prose(
         _("Notes for the protocol"),
         description=_("Who counted, and what else belongs into it."),
-        validators=[max_length(4000)],
+        validators=[MaxLength(4000)],
     )
 
     @classmethod

@@ -25,7 +25,7 @@ from portal.models import Person
 from portal.platform import language, passwords
 from portal.platform.auth.who import current_actor
 from portal.platform.language import NAMES, say
-from portal.web.forms.fields import NewKey, max_length
+from portal.web.forms.fields import MaxLength, NewKey
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.times import zone_choices
 
@@ -198,7 +198,7 @@ class ProfileForm(Edited, Form):
     name = name_field(_("Your name"))
     phone = TelField(
         _("Phone"),
-        [max_length(30)],
+        [MaxLength(30)],
         filters=[lambda text: " ".join((text or "").split())],
         description=_("Our staff see it. Who else does is your choice."),
         render_kw={"autocomplete": "tel", "maxlength": 30},

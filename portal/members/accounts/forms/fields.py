@@ -12,7 +12,7 @@ from portal.members.accounts.rules import passwords
 from portal.platform import cluster
 from portal.platform.language import say
 from portal.web.forms.addresses import ADDRESS
-from portal.web.forms.fields import Label, Prose, Trimmed, Validator, max_length
+from portal.web.forms.fields import Label, MaxLength, Prose, Trimmed, Validator
 
 LONGEST_NAME, LONGEST_TEXT = 120, 2000
 #: We greet people by name, so strangers could have us send others an address to click on.
@@ -39,7 +39,7 @@ def name_field(label: Label, **more: Any) -> Trimmed:
         label,
         [
             InputRequired(_("Write a name.")),
-            max_length(LONGEST_NAME),
+            MaxLength(LONGEST_NAME),
             Regexp(NO_WEB_ADDRESS, message=_("Write a name, without a web address.")),
         ],
         render_kw={"autocomplete": "name", "maxlength": LONGEST_NAME},
@@ -57,7 +57,7 @@ def text_field(
     """Make a field for some lines of text."""
     return kind(
         label,
-        [*validators, max_length(most)],
+        [*validators, MaxLength(most)],
         render_kw={"maxlength": most},
         **more,
     )
@@ -69,7 +69,7 @@ def line_field(
     """Make a field for one line of text."""
     return Trimmed(
         label,
-        [*validators, max_length(most)],
+        [*validators, MaxLength(most)],
         render_kw={"maxlength": most} | more.pop("render_kw", {}),
         **more,
     )

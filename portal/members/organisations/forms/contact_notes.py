@@ -10,7 +10,7 @@ from portal.members.organisations.service.contact_notes import TalkWords
 from portal.models import ContactKind, Organisation
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
-from portal.web.forms.fields import DayField, NewKey, Prose, Trimmed, max_length
+from portal.web.forms.fields import DayField, MaxLength, NewKey, Prose, Trimmed
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
 
@@ -23,7 +23,7 @@ class TalkFields(Form):
         description=_("Staff alone read this."),
         validators=[
             DataRequired(_("Write what it was about.")),
-            max_length(4000),
+            MaxLength(4000),
         ],
     )
     kind = RadioField(
@@ -38,7 +38,7 @@ class TalkFields(Form):
     )
     talked_with = Trimmed(
         _("With whom?"),
-        validators=[max_length(120)],
+        validators=[MaxLength(120)],
     )
 
     def words(self) -> TalkWords:

@@ -15,7 +15,7 @@ from portal.members.organisations.service import organisations as organisations_
 from portal.models import OrganisationKind, Service, SizeClass, Tag
 from portal.platform import language
 from portal.platform.language import NAMES
-from portal.web.forms.fields import MarkedText, max_length
+from portal.web.forms.fields import MarkedText, MaxLength
 from portal.web.forms.uploads import PictureField
 from portal.web.forms.words import WordField, choices
 
@@ -49,7 +49,7 @@ class FactsFields:
     )
     website = URLField(
         _("Website"),
-        [Optional(), max_length(300)],
+        [Optional(), MaxLength(300)],
         filters=[web_address],
         render_kw={"maxlength": 300, "placeholder": "https://"},
     )
