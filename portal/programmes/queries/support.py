@@ -37,6 +37,7 @@ from portal.models import (
 from portal.platform.cluster import today
 from portal.platform.exchange_rates import KRONER
 from portal.programmes.queries.cohorts import participation
+from portal.programmes.queries.mentor_sessions import DISPUTED
 from portal.programmes.queries.programmes import is_up_to
 from portal.programmes.rules.cohorts import PRESENT
 from portal.programmes.rules.support import SupportKind, SupportLine, draw, support_lines
@@ -249,7 +250,9 @@ def part_of(entry: AidEntry) -> str | None:
 def held_hours(place: Participation) -> int:
     """Return how many hours a company has had with mentors, a begun one counted whole."""
     minutes = select(func.coalesce(func.sum(MentorSession.minutes), 0)).where(
-        MentorSession.participation_id == place.id, MentorSession.state == SessionState.HELD
+        MentorSession.participation_id == place.id,
+        MentorSession.state == SessionState.HELD,
+        ~DISPUTED,  # no aid is granted for an hour of which one side says that it was not held
     )
     return ceil(int(db.session.scalar(minutes) or 0) / 60)
 

@@ -300,3 +300,14 @@ def test_a_place_whose_worth_nobody_entered_is_not_said_to_be_worth_nothing(
     assert not page.select("main form")
     earlier = browser.open("GET", page.select_one(".empty a")["href"])
     assert earlier.select_one("#place [selected]")["value"] == str(place.id)
+
+
+def test_a_disputed_hour_is_not_used_until_it_is_settled(browser, session, make, signed):
+    place = signed(("hours", 2, "small"))
+    said = {"mentor_said": "held", "mentor_confirmed_at": days(-8), "company_said": "company"}
+    hour = make.MentorSession(
+        participation=place, state=SessionState.HELD, starts_at=days(-9), minutes=60, **said
+    )
+    assert "0 of 2" in browser.get("programmes.grant_hours", id=place.id).text
+    hour.company_confirmed_at = days(-1)
+    assert "1 of 2" in browser.get("programmes.grant_hours", id=place.id).text
