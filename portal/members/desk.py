@@ -40,6 +40,7 @@ from portal.models import (
     TierRequest,
     TierRequestState,
 )
+from portal.models.members.membership import not_suspended
 from portal.platform import cluster
 from portal.platform.auth.roles import helps_here
 from portal.platform.cluster import today
@@ -244,7 +245,7 @@ def invitations(person_id: UUID, *, now: datetime) -> TaskQuery:
 
 def last_periods(
     *, actor: Actor, until: date, now: datetime
-) -> Sequence[Row[str, str, date, bool]]:
+) -> Sequence[Row[str, str, date, bool, bool]]:
     """Return the memberships of this person's organisations that run out by a day."""
     last_day = func.max(MembershipPeriod.to_on)
     has_request = exists().where(
@@ -256,6 +257,7 @@ def last_periods(
             Organisation.slug,
             last_day.label("to_on"),
             has_request.label("has_asked"),
+            not_suspended(today(now=now)).label("is_renewable"),
         )
         .join(Membership, Membership.organisation_id == Organisation.id)
         .join(MembershipPeriod, MembershipPeriod.membership_id == Membership.id)

@@ -325,7 +325,7 @@ def renewal_lines(*, actor: Actor, now: datetime) -> Iterator[Line]:
         yield Line(
             title=Sentence(N_("The membership of %(name)s is due for renewal"), {"name": row.name}),
             why=Sentence(
-                renewal_advice(is_over=is_over, has_asked=row.has_asked),
+                renewal_advice(is_over=is_over, has_asked=row.has_asked, renews=row.is_renewable),
                 {"day": row.to_on - timedelta(days=1), "lapse": row.to_on + cluster.grace()},
             ),
             endpoint="members.membership",
@@ -334,12 +334,14 @@ def renewal_lines(*, actor: Actor, now: datetime) -> Iterator[Line]:
         )
 
 
-def renewal_advice(*, is_over: bool, has_asked: bool) -> str:
+def renewal_advice(*, is_over: bool, has_asked: bool, renews: bool = True) -> str:
     """Say what people do about a membership that runs out, or `is_over` and not renewed."""
     if has_asked:
         return N_("You have asked us about it already. We owe you the answer; you need do nothing.")
     if is_over:
         return N_("The last period ended on %(day)s. Renew it before it lapses on %(lapse)s.")
+    if not renews:
+        return N_("It runs until %(day)s, and is not renewed while it is suspended.")
     return N_("It runs until %(day)s. You need do nothing but tell us if it should end.")
 
 

@@ -351,6 +351,9 @@ def test_a_member_is_told_of_renewal(browser, make):
     make.MembershipPeriod(membership=membership, **days)
     browser.sign_in(make.colleague(organisation))
     assert "due for renewal" in browser.get("site.desk").text
+    assert "You need do nothing" in browser.get("site.desk").text
+    membership.suspended_from = today() - timedelta(days=3)
+    assert "is not renewed while it is suspended" in browser.get("site.desk").text
 
 
 def test_the_home_page_shows_members_in_one_statement(browser, make):
