@@ -39,6 +39,12 @@ RIVALS = [
 pytestmark = [pytest.mark.on_postgresql, pytest.mark.usefixtures("no_throttle")]
 
 
+@pytest.fixture(autouse=True)
+def _needs_postgresql(dialect: str) -> None:
+    if dialect == "sqlite":
+        pytest.skip("On SQLite only one writes at a time")
+
+
 def send(sample: SamplePortal, row: Row) -> int:
     """Send a form as somebody who may, and return the status."""
     body = sample.resolve(row.to.body)

@@ -6,6 +6,7 @@ from contextlib import contextmanager
 from functools import partial
 from unittest.mock import patch
 
+import pytest
 from flask import Flask
 from sqlalchemy import text
 
@@ -27,6 +28,8 @@ def meanwhile(
 
     What `other` raises is raised at the end. For PostgreSQL.
     """
+    if app.config["SQLALCHEMY_DATABASE_URI"].startswith("sqlite"):
+        pytest.skip("On SQLite only one writes at a time")
     step, begun = getattr(*after), []
 
     def run() -> None:
