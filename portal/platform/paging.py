@@ -21,7 +21,9 @@ from sqlalchemy import (
     tuple_,
 )
 
+from portal.core.errors import Refused
 from portal.core.legible import without_controls
+from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import AnySelect
 
@@ -30,6 +32,9 @@ SIZE = 25
 LONGEST_MARK = 4000
 #: What a database calls a whole number ends here.
 MOST = 2**31
+#: The rows of one spreadsheet.
+MOST_IN_FILE = 50_000
+TOO_MANY = N_("These are more than %(most)s rows, too many for one file. Filter the list first.")
 
 
 @dataclass(frozen=True)
@@ -105,6 +110,15 @@ def fetch(rows: AnySelect) -> list[Any]:
     if len(selected) == 1 and selected[0]["expr"] is selected[0]["entity"]:
         return list(db.session.scalars(rows).unique().all())
     return list(db.session.execute(rows).all())
+
+
+def fetch_for_file(rows: AnySelect, *, most: int | None = None) -> list[Any]:
+    """Fetch a whole list. Raises Refused where it is too long: a cut file would pass for whole."""
+    most = most or MOST_IN_FILE
+    fetched = fetch(rows.limit(most + 1))
+    if len(fetched) > most:
+        raise Refused(Sentence(TOO_MANY, {"most": most}))
+    return fetched
 
 
 def select_count(rows: AnySelect, *, up_to: int) -> Select[int]:

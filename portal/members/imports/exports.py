@@ -2,8 +2,11 @@
 
 from collections import Counter
 from collections.abc import Iterator
+from datetime import date
+from uuid import UUID
 
-from sqlalchemy import func, select
+from sqlalchemy import ScalarSelect, func, select
+from sqlalchemy.orm import aliased
 
 from portal.core.vocabulary import Word
 from portal.extensions import db
@@ -24,12 +27,17 @@ from portal.models import (
     Person,
 )
 from portal.platform.language import NAMES, current, say, translate
+from portal.platform.paging import fetch_for_file
 
-#: The rows of one spreadsheet.
-MOST = 50_000
-#: Names stand in one column, and nobody is in the list who left.
-LEFT_OUT = {"given_name", "middle_name", "family_name", "left_on"}
-EVERY_FIELD = tuple(field for field in FIELDS if field.key not in LEFT_OUT)
+#: Names stand in one column.
+LEFT_OUT = {"given_name", "middle_name", "family_name"}
+#: The day of a resignation stands last, so that the other columns have the places that people know.
+EVERY_FIELD = tuple(
+    sorted(
+        (field for field in FIELDS if field.key not in LEFT_OUT),
+        key=lambda field: field.key == "left_on",
+    )
+)
 
 
 def headings() -> list[str]:
@@ -37,18 +45,20 @@ def headings() -> list[str]:
     return [translate(field.label) for field in EVERY_FIELD]
 
 
-def export_rows(*, actor: Actor) -> Iterator[list[object]]:
-    """Return a row for each person in each organisation, with the organisation's membership."""
-    names = names_of_tiers()
-    for row in db.session.execute(select_export(actor=actor)).mappings():
-        values = dict(row) | {"language": NAMES.get(row["speaks"] or "", "")}
-        values["tier"] = names.get(row["code"] or "", "")
-        values["last_on"] = row["to_on"] and day_before(row["to_on"])
+def export_rows(*, actor: Actor, day: date = date.max) -> Iterator[list[object]]:
+    """Return a row for each person in each organisation, with its membership as of a day."""
+    names, rows = names_of_tiers(), select_export(actor=actor, day=day)
+    keys = rows.selected_columns.keys()
+    for row in fetch_for_file(rows):
+        values = dict(zip(keys, row, strict=True)) | {"language": NAMES.get(row.speaks or "", "")}
+        values["tier"] = names.get(row.code or "", "")
+        values["last_on"] = row.to_on and day_before(row.to_on)
+        values["left_on"] = row.ends_on and day_before(row.ends_on)
         yield [cell_text(values.get(field.key)) for field in EVERY_FIELD]
 
 
-def select_export(*, actor: Actor) -> AnySelect:
-    """Select organisations with their people, and the last period of a membership that goes on."""
+def select_export(*, actor: Actor, day: date = date.max) -> AnySelect:
+    """Select organisations with their people, and the last period of a membership not yet over."""
     last = (
         select(func.max(MembershipPeriod.from_on))
         .where(MembershipPeriod.membership_id == Membership.id)
@@ -56,13 +66,12 @@ def select_export(*, actor: Actor) -> AnySelect:
         .scalar_subquery()
     )
     period = (MembershipPeriod.membership_id == Membership.id) & (MembershipPeriod.from_on == last)
-    mine = (Membership.organisation_id == Organisation.id) & Membership.ends_on.is_(None)
     here = (Affiliation.organisation_id == Organisation.id) & Affiliation.ends_at.is_(None)
     return (
         Organisation.visible_to(actor)
         .outerjoin(Affiliation, here)
         .outerjoin(Person, Person.id == Affiliation.person_id)
-        .outerjoin(Membership, mine)
+        .outerjoin(Membership, Membership.id == latest_membership(day))
         .outerjoin(MembershipPeriod, period)
         .outerjoin(MembershipTier, MembershipTier.id == MembershipPeriod.tier_id)
         .with_only_columns(
@@ -72,10 +81,23 @@ def select_export(*, actor: Actor) -> AnySelect:
             Person.email, Person.phone, Affiliation.role, Affiliation.title,
             Person.language.label("speaks"), MembershipTier.code, MembershipPeriod.from_on,
             MembershipPeriod.to_on, Membership.billing_email, Membership.invoice_reference,
+            Membership.ends_on,
         )
         .order_by(Organisation.name_key, Organisation.id, Person.name_key, Person.id)
-        .limit(MOST)
     )  # fmt: skip
+
+
+def latest_membership(day: date) -> ScalarSelect[UUID]:
+    """Select the membership of an organisation that lasts longest, unless it is over on a day."""
+    own = aliased(Membership)
+    return (
+        select(own.id)
+        .where(own.organisation_id == Organisation.id, own.ends_on.is_(None) | (own.ends_on > day))
+        .order_by(own.ends_on.desc().nulls_first(), own.id)
+        .limit(1)
+        .correlate(Organisation)
+        .scalar_subquery()
+    )
 
 
 def cell_text(value: object) -> object:

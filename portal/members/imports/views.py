@@ -15,7 +15,7 @@ from portal.members.imports.reader.layout import find_other_contacts, find_unuse
 from portal.members.imports.workflow import BEFORE_WRITING
 from portal.members.memberships.queries.two_person_rule import requires_two
 from portal.models import ImportState, MemberImport
-from portal.platform import mail
+from portal.platform import cluster, mail
 from portal.platform.approvals import still_counts
 from portal.web import exports
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
@@ -143,7 +143,8 @@ def invite_people(form: Form) -> ResponseReturnValue:
 def export_members() -> ResponseReturnValue:
     """Give organisations, people and memberships as a list that can be imported again."""
     empty = request.args.get("rows") == "none"
-    rows = [] if empty else imports_exports.export_rows(actor=current_actor())
+    day = cluster.today(now=request_time())
+    rows = [] if empty else imports_exports.export_rows(actor=current_actor(), day=day)
     return exports.download(
         request.args.get("kind", "csv"), "members", [imports_exports.headings(), *rows]
     )

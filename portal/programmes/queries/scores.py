@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 from sqlalchemy.orm import joinedload, selectinload
 
-from portal.extensions import db
 from portal.models import Actor, CallStage, Review, Reviewer, ReviewState
+from portal.platform.paging import fetch_for_file
 
 #: How many reviews fit in one file.
 MOST = 20_000
@@ -22,4 +22,4 @@ def reviews_for_file(stage: CallStage, *, actor: Actor) -> Sequence[Review]:
         selectinload(Review.scores),
     )
     ordered = whole.order_by(Review.application_id, Review.id)
-    return db.session.scalars(ordered.limit(MOST)).all()
+    return fetch_for_file(ordered, most=MOST)

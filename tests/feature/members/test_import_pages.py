@@ -1,6 +1,7 @@
 """The pages of an import: columns matched by hand, downloads, refusals, work that goes on."""
 
 import csv as reader
+from datetime import timedelta
 from io import BytesIO, StringIO
 
 import pytest
@@ -19,6 +20,7 @@ from portal.models import (
     StaffGrant,
 )
 from tests.factories.base import days
+from tests.factories.members import today
 from tests.feature.members.import_steps import (
     FJORD,
     HEADINGS,
@@ -130,7 +132,25 @@ def test_the_download_can_be_imported_again_and_changes_nothing(
     _content, row = round_trip(browser, session, work, kind)
     wrong = session.scalars(select(ImportRow.findings).where(ImportRow.verdict == "wrong")).all()
     assert (row.tallies, wrong) == ({"same": 4}, [])
-    assert len(row.columns) == len(row.headings) == 20
+    assert len(row.columns) == len(row.headings) == 21
+
+
+def test_a_member_that_has_given_notice_is_downloaded_with_its_last_day(
+    browser, session, work, make
+):
+    tier, last = make.MembershipTier(code="gold", name_en="Gold"), today() + timedelta(days=9)
+    for name, ends_on in (("Leaves", last + timedelta(days=1)), ("Left", today())):
+        membership = make.Membership(
+            organisation=make.Organisation(display_name=name), billing_email="pay@ol.example",
+            ends_on=ends_on, end_reason="resigned",
+        )  # fmt: skip
+        make.MembershipPeriod(membership=membership, tier=tier)
+    content, row = round_trip(browser, session, work, "csv")
+    leaves, left = reader.DictReader(StringIO(content.decode("utf-8-sig")), delimiter=";")
+    columns = ("Kind of membership", "E-mail for invoices", "Last day, for those who resigned")
+    assert [leaves[each] for each in columns] == ["Gold", "pay@ol.example", last.isoformat()]
+    assert [left[each] for each in columns] == ["", "", ""]
+    assert row.tallies == {"same": 2}
 
 
 def test_the_download_opens_clean_in_excel(browser, make):

@@ -3,7 +3,6 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Row, Select, func, or_, select, union
@@ -29,7 +28,7 @@ from portal.models import (
     WrittenProcedure,
 )
 from portal.platform.language import localized_text
-from portal.platform.paging import Order, PageOfRows, page
+from portal.platform.paging import Order, PageOfRows, fetch_for_file, page
 
 NEWEST_FIRST = Order(Resolution.decided_on, Resolution.id, descending=True)
 #: Where the words of a filter are looked for.
@@ -118,8 +117,7 @@ def rows_for_file(
         .options(joinedload(Resolution.body), WITH_LATER)
         .order_by(Resolution.decided_on.desc(), Resolution.id.desc())
     )
-    result: Any = db.session.execute(rows.limit(MOST_IN_FILE)).all()
-    return result  # type: ignore[no-any-return]  # of the columns that were added
+    return fetch_for_file(rows, most=MOST_IN_FILE)
 
 
 def bodies_with_resolutions(*, actor: Actor | None) -> Sequence[Body]:

@@ -41,7 +41,9 @@ OVERLAPS = N_(
 )
 STARTS = N_("%(organisation)s becomes a member: %(tier)s, %(first)s to %(last)s")
 GOES_ON = N_("%(organisation)s stays a member: %(tier)s, %(first)s to %(last)s")
-NO_INVOICES = N_("%(organisation)s is no member, so where its invoices go is not kept.")
+NO_INVOICES = N_(
+    "%(organisation)s is no member, or is leaving: where its invoices go is not taken from a list."
+)
 LEAVES = N_("%(organisation)s resigned: its last day as a member is %(last)s")
 
 

@@ -135,8 +135,8 @@ TABLE = (
     ),
     (
         "left_on", N_("Last day, for those who resigned"), MEMBERSHIP,
-        "siste dag for de som har meldt seg ut|resigned|resignation date|left|left on|utmeldt|"
-        "utmeldt dato|utmeldingsdato|utmeldelsesdato",
+        "siste dag for dem som har meldt seg ut|siste dag for de som har meldt seg ut|resigned|"
+        "resignation date|left|left on|utmeldt|utmeldt dato|utmeldingsdato|utmeldelsesdato",
     ),
     (
         "billing_email", N_("E-mail for invoices"), MEMBERSHIP,

@@ -7,7 +7,6 @@ from datetime import datetime
 from sqlalchemy import ColumnElement
 from sqlalchemy.orm import aliased
 
-from portal.extensions import db
 from portal.models import (
     DECIDED_JOINING,
     QUEUED_JOINING,
@@ -21,11 +20,9 @@ from portal.models import (
     ResultRow,
 )
 from portal.models.base import is_one_of
-from portal.platform.paging import Order, PageOfRows, page
+from portal.platform.paging import Order, PageOfRows, fetch_for_file, page
 
 Handler = aliased(Person)
-#: The rows of one spreadsheet.
-MOST = 20_000
 MINE, NOBODYS = "mine", "nobodys"
 QUEUE, LATE = "queue", "late"
 #: What may be asked of the list by name: whose turn, and what became of it.
@@ -64,7 +61,7 @@ def every_application(
     order = order_of(filters)
     columns = [column.desc() if order.descending else column for column in order.columns]
     rows = select_applications(filters, actor=actor, now=now).order_by(*columns)
-    return db.session.execute(rows.limit(MOST)).all()
+    return fetch_for_file(rows)
 
 
 def order_of(filters: ApplicationFilter) -> Order:

@@ -23,7 +23,7 @@ from sqlalchemy import (
 from sqlalchemy.orm import aliased
 
 from portal.extensions import db
-from portal.members.memberships.queries.role_register import MOST, end_of_day
+from portal.members.memberships.queries.role_register import end_of_day
 from portal.members.organisations.rules import memberships
 from portal.models import (
     AnySelect,
@@ -39,7 +39,7 @@ from portal.models import (
 )
 from portal.models.members.membership import counts_now, is_latest
 from portal.platform import cluster
-from portal.platform.paging import Order, PageOfRows, page
+from portal.platform.paging import Order, PageOfRows, fetch_for_file, page
 
 #: Up to how many of a kind a page counts, so that it costs the same however many there are. The
 #: file of the register counts them all.
@@ -71,7 +71,7 @@ def members(day: date, show: str, code: str, *, mark: str | None) -> PageOfRows:
 def members_for_export(day: date, show: str, code: str) -> Sequence[ResultRow]:
     """Return the register on a day for a spreadsheet."""
     rows = select_members(day, statuses(show), code).order_by(Membership.number)
-    return db.session.execute(rows.limit(MOST)).all()
+    return fetch_for_file(rows)
 
 
 def statuses(show: str) -> tuple[str, ...]:

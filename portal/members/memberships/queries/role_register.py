@@ -7,7 +7,6 @@ from zoneinfo import ZoneInfo
 
 from sqlalchemy import Row, Select, or_, select
 
-from portal.extensions import db
 from portal.models import (
     Affiliation,
     AffiliationRole,
@@ -19,10 +18,8 @@ from portal.models import (
     StaffRole,
 )
 from portal.platform import language
-from portal.platform.paging import Order, PageOfRows, page
+from portal.platform.paging import Order, PageOfRows, fetch_for_file, page
 
-#: The rows of one spreadsheet.
-MOST = 50_000
 NEWEST_ROLE = Order(Affiliation.starts_at, Affiliation.id, descending=True)
 NEWEST_GRANT = Order(StaffGrant.starts_at, StaffGrant.id, descending=True)
 
@@ -63,7 +60,7 @@ def roles(day: date, role: AffiliationRole | None, mark: str | None) -> PageOfRo
 def roles_for_export(day: date, role: AffiliationRole | None) -> Sequence[ResultRow]:
     """Return who had a role on a day for a spreadsheet."""
     rows = select_roles(day, role).order_by(Organisation.name_key, Person.name_key)
-    return db.session.execute(rows.limit(MOST)).all()
+    return fetch_for_file(rows)
 
 
 def select_grants(day: date) -> Select[UUID, datetime, str, StaffRole]:
@@ -87,4 +84,4 @@ def staff(day: date, mark: str | None) -> PageOfRows:
 def grants_for_export(day: date) -> Sequence[Row[UUID, datetime, str, StaffRole]]:
     """Return who had a role in the staff on a day for a spreadsheet."""
     rows = select_grants(day).order_by(StaffGrant.starts_at)
-    return db.session.execute(rows.limit(MOST)).all()
+    return fetch_for_file(rows)

@@ -20,10 +20,8 @@ from portal.models import (
     members_on,
 )
 from portal.platform.names import are_called
-from portal.platform.paging import Order, PageOfRows, page
+from portal.platform.paging import Order, PageOfRows, fetch_for_file, page
 
-#: The rows of one spreadsheet.
-MOST = 50_000
 BY_NAME = Order(Organisation.name_key, Organisation.id)
 OLDEST_REQUEST = Order(JoinRequest.created_at, JoinRequest.id)
 
@@ -52,7 +50,7 @@ def organisations_for_export(
     """Return the organisations of a list at once, for a spreadsheet."""
     rows = select_organisations(search, unconfirmed, actor=actor, without=without)
     in_order = rows.order_by(Organisation.name_key, Organisation.id)
-    return db.session.scalars(in_order.limit(MOST)).all()
+    return fetch_for_file(in_order)
 
 
 def organisations(
