@@ -42,6 +42,9 @@ LONGEST_QUERY = 16 * 1024
 AS_SENT = "=&%+/:,;@!$'()*?"
 
 NOTHING = Sentence(N_("There is no such page, or it is not for you. Check the address."))
+GONE = Sentence(
+    N_("What this form was for is not there any more, or it is not for you. Nothing was saved.")
+)
 QUICKER = Sentence(
     N_("Somebody else changed this at the same moment. Nothing of yours was saved: go back, look"
        " at it again, and send it once more.")
@@ -99,7 +102,7 @@ BY_STATUS = {
 def init_app(app: Flask) -> None:
     """Give every refusal a page with a sentence on it."""
     app.before_request(refuse_what_no_address_holds)
-    app.register_error_handler(Missing, lambda error: explain(NOTHING, 404))
+    app.register_error_handler(Missing, explain_missing)
     app.register_error_handler(NotAllowed, lambda error: explain(error.reason, 403))
     app.register_error_handler(SecondFactorRequired, lead_to_factors)
     app.register_error_handler(OnlyEvidence, lead_to_evidence)
@@ -170,6 +173,11 @@ def plainly(reason: Sentence, status: int, written: unsent_forms.SentForm | None
 def wants_json() -> bool:
     """Tell whether a script of ours is asking, which wants the sentence alone."""
     return request.accept_mimetypes.best == "application/json"
+
+
+def explain_missing(_error: Missing) -> ResponseReturnValue:
+    """Say that there is nothing here. Who sent a form typed no address that they could check."""
+    return explain(NOTHING if request.method in SAFE else GONE, 404)
 
 
 def explain_throttle(error: TooOften) -> Response:

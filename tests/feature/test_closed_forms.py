@@ -1,6 +1,7 @@
 """Forms say when they are opened that their subject has moved on, before anybody types."""
 
 from datetime import timedelta
+from uuid import uuid4
 
 import pytest
 
@@ -235,3 +236,12 @@ def test_what_was_typed_before_the_subject_moved_on_is_kept(browser, make, asked
     typed = {"title": "", "body": "An hour of writing."} | asked
     page = browser.send("news.edit_text", typed, expect=status, id=article.id)
     assert "An hour of writing." in page.select("textarea[name=body]")[0].text
+
+
+def test_a_form_whose_subject_is_gone_does_not_blame_the_address(browser, make):
+    browser.sign_in(make.staff("events"))
+    gone = uuid4()
+    assert "Check the address" in browser.get("events.edit_ticket", id=gone, expect=404).text
+    page = browser.send("events.edit_ticket", {"name_en": "Stand pass"}, id=gone, expect=404)
+    assert "is not there any more, or it is not for you. Nothing was saved." in page.text
+    assert "Check the address" not in page.text
