@@ -93,3 +93,10 @@ def test_a_membership_is_suspended_once_at_a_time():
     assert wrong_suspension(member(), day, None) is None
     assert wrong_suspension(member(), later, day) is not None
     assert wrong_suspension(member(suspended_from=day), later, None) is not None
+
+
+def test_a_suspension_before_the_last_one_is_told_when_that_ends():
+    suspended = member(suspended_from=date(2026, 4, 1), suspended_to=date(2026, 5, 1))
+    wrong = wrong_suspension(suspended, date(2025, 1, 1), date(2025, 2, 1))
+    assert wrong.values == {"day": date(2026, 4, 30)}
+    assert wrong_suspension(suspended, date(2026, 5, 1), None) is None

@@ -21,6 +21,7 @@ OVERLAPS = Sentence(N_("This period overlaps another that is already there."))
 NO_LENGTH = Sentence(N_("The last day must come after the first."))
 ENDS_TOO_EARLY = Sentence(N_("The first day after must come later than the first day."))
 SUSPENDED_ALREADY = Sentence(N_("This membership is suspended already."))
+SUSPENDED_BEFORE = N_("A new suspension must come after the last one, which lasts until %(day)s.")
 OUTSIDE = Sentence(N_("There is no period of membership on this day. Renew it first."))
 SAME_TIER = Sentence(N_("It is this kind of membership already."))
 TOO_LATE = Sentence(
@@ -120,8 +121,10 @@ def period_to_take_back(
 def wrong_suspension(membership: Membership, from_on: date, to_on: date | None) -> Sentence | None:
     """Say why a suspension cannot be as asked."""
     before, after = membership.suspended_from, membership.suspended_to
-    if before and (after is None or from_on < after):
+    if before and after is None:
         return SUSPENDED_ALREADY
+    if before and after and from_on < after:
+        return Sentence(SUSPENDED_BEFORE, {"day": after - timedelta(days=1)})
     return ENDS_TOO_EARLY if to_on and to_on <= from_on else None
 
 
