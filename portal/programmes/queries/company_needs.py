@@ -46,6 +46,7 @@ from portal.models import (
     SessionState,
 )
 from portal.models.base import is_one_of
+from portal.models.programmes.cohorts import first_day_in_cohort
 from portal.platform import cluster
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.queries.figure_requests import UNANSWERED, is_past
@@ -88,12 +89,6 @@ def needed_since(*, actor: Actor, now: datetime) -> Days:
         Need.HOURS: case((has_used_all_hours(), literal(today, Date))),
     }
     return {need: days[need] for need in Need}
-
-
-def first_day_in_cohort() -> ColumnElement[date]:
-    """Return on which day a company began: the cohort's first, unless it joined later."""
-    joined_later = Participation.joined_on > Cohort.starts_on
-    return case((joined_later, Participation.joined_on), else_=Cohort.starts_on)
 
 
 def first_milestone(*conditions: ColumnElement[bool]) -> ColumnElement[date]:

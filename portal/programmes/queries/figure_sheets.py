@@ -20,7 +20,7 @@ from portal.models import (
     Participation,
     ResultRow,
 )
-from portal.programmes.queries.company_needs import first_day_in_cohort
+from portal.models.programmes.cohorts import first_day_in_cohort
 from portal.programmes.queries.figure_requests import figure_request, request_by_link
 from portal.programmes.queries.portfolio_scope import is_second_place
 from portal.programmes.queries.register_figures import record_to_use, register_figures
