@@ -13,6 +13,7 @@ from portal.aid.queries.ledger import (
     counted_with,
     entries_about,
     grants_about,
+    schemes,
     without_history,
 )
 from portal.core import clock
@@ -40,7 +41,13 @@ from portal.programmes.queries.cohorts import participation
 from portal.programmes.queries.mentor_sessions import DISPUTED
 from portal.programmes.queries.programmes import is_up_to
 from portal.programmes.rules.cohorts import PRESENT
-from portal.programmes.rules.support import SupportKind, SupportLine, draw, support_lines
+from portal.programmes.rules.support import (
+    SupportKind,
+    SupportLine,
+    draw,
+    support_lines,
+    value_by_scheme,
+)
 
 #: How a company stands that left before its cohort was over.
 LEFT = (ParticipationState.LEFT_EARLY, ParticipationState.TERMINATED)
@@ -278,3 +285,9 @@ def accepted_agreement(place: Participation) -> Agreement | None:
             Offer.application_id == place.application_id, Offer.state == OfferState.ACCEPTED
         )
     )
+
+
+def has_archived_basis(agreement: Agreement) -> bool:
+    """Tell whether a place brings aid on a legal basis that is not offered any more."""
+    keys = value_by_scheme(support_lines(agreement.support))
+    return bool(keys) and any(scheme.archived_at for scheme in schemes(including=keys))

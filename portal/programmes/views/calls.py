@@ -20,6 +20,7 @@ from portal.programmes.queries import extensions as extension_queries
 from portal.programmes.queries import programmes as programme_queries
 from portal.programmes.queries import questions as question_queries
 from portal.programmes.queries import stages as stage_queries
+from portal.programmes.queries import support as support_queries
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.questions import CallPreview
 from portal.programmes.rules import calls as rules
@@ -193,6 +194,7 @@ def publish_call(call: Call, form: Form) -> ResponseReturnValue:
     return form.page(
         "programmes/calls/publish.html", call=call, lacking=lacking, cautions=cautions,
         brings_nothing=agreement is not None and not agreement.support,
+        has_old_basis=agreement is not None and support_queries.has_archived_basis(agreement),
     )  # fmt: skip
 
 

@@ -166,3 +166,19 @@ def test_a_place_keeps_its_legal_basis_when_none_is_offered(browser, session, ma
     browser.fill("programmes.write_package", hours, id=cohort.id)
     browser.press("aid.edit_scheme", "Stop offering it", id=scheme.id)
     browser.fill("programmes.write_package", {"lines-0-quantity": "10"}, id=cohort.id)
+
+
+def test_who_publishes_a_call_is_told_of_a_legal_basis_that_is_not_offered(
+    browser, session, make, company, staff
+):
+    call, scheme = (
+        make.Call(state="draft", published_at=None),
+        session.scalars(select(AidScheme)).one(),
+    )
+    make.Agreement(cohort_id=call.cohort_id)
+    browser.sign_in(staff)
+    hours = {"lines-0-quantity": "20", "lines-0-worth": "1150"}
+    browser.fill("programmes.write_package", hours, id=call.cohort_id)
+    assert "not offered any more" not in browser.get("programmes.publish_call", id=call.id).text
+    browser.press("aid.edit_scheme", "Stop offering it", id=scheme.id)
+    assert "not offered any more" in browser.get("programmes.publish_call", id=call.id).text
