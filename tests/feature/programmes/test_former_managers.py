@@ -3,9 +3,13 @@
 import pytest
 from sqlalchemy import select
 
+from portal.core import clock
+from portal.core.wording import Sentence
+from portal.extensions import db
 from portal.models import (
     AidKind,
     CohortState,
+    FigureRequest,
     FigureRequestState,
     OutgoingMail,
     ParticipationState,
@@ -13,6 +17,9 @@ from portal.models import (
     SessionWord,
     StaffGrant,
 )
+from portal.platform.database import transaction
+from portal.programmes.service.figure_requests import ask_for_call
+from portal.programmes.service.support import notify_postponement
 from tests.factories.base import days
 
 
@@ -94,4 +101,31 @@ def test_what_the_managers_own_company_hands_in_goes_to_the_others(browser, sess
     make.Affiliation(person=team, organisation=place.organisation)
     browser.sign_in(make.colleague(place.organisation, "administrator"))
     browser.fill("programmes.hand_in", {"evidence": "A signed contract."}, id=milestone.id)
+    assert session.scalars(select(OutgoingMail.recipient)).all() == [other.email]
+
+
+def answer_no_letter(make, place):
+    request = make.FigureRequest(participation=place)
+    return lambda: ask_for_call(db.session.get(FigureRequest, request.id), now=clock.now())
+
+
+def fail_to_sign(make, place):
+    reason = Sentence("There is no room.")
+    company, cohort = place.organisation, place.cohort
+    return lambda: notify_postponement(company, cohort, reason, about=place, now=clock.now())
+
+
+@pytest.mark.parametrize("trouble", [answer_no_letter, fail_to_sign])
+def test_the_others_hear_of_trouble_with_the_managers_own_company(
+    app, session, make, team, trouble
+):
+    cohort = make.Cohort(state=CohortState.RUNNING, manager=team)
+    place = make.Participation(cohort=cohort, state=ParticipationState.ACTIVE)
+    other = make.staff("programmes")
+    make.Affiliation(person=team, organisation=place.organisation)
+    report = trouble(make, place)
+    session.commit()
+    with app.app_context(), transaction():
+        report()
+    session.rollback()
     assert session.scalars(select(OutgoingMail.recipient)).all() == [other.email]
