@@ -17,6 +17,7 @@ from portal.governance.meetings.queries.calendars import is_called
 from portal.governance.meetings.rules import SILENCE
 from portal.models import (
     Actor,
+    BodyKind,
     BodyMeeting,
     BodyMeetingState,
     BodySeat,
@@ -165,24 +166,30 @@ def meetings_to_come(*, actor: Actor, now: datetime) -> DeskQuery | None:
     """Select the meetings that somebody is called to."""
     if not actor.seats:
         return None
-    return select(*columns(number=count_answers(actor), **OF_MEETING)).where(
+    answered = case((has_answered(actor), 1), else_=0)
+    return select(*columns(number=answered, **OF_MEETING)).where(
         is_called(actor, now=now),
         BodyMeeting.state == BodyMeetingState.CALLED,
         BodyMeeting.starts_at.between(now, now + COMING),
     )
 
 
-def count_answers(actor: Actor) -> ColumnElement[int]:
-    """Count the actor's attendance answers, for themselves and for their members."""
+def has_answered(actor: Actor) -> ColumnElement[bool]:
+    """Return the condition that the actor has answered; in the assembly, for each member."""
     seats = select(BodySeat.id).where(BodySeat.person_id == actor.id)
-    counts = [
-        select(func.count()).where(answer.meeting_id == BodyMeeting.id, mine).scalar_subquery()
-        for answer, mine in (
-            (MeetingAttendance, MeetingAttendance.seat_id.in_(seats)),
-            (MemberAttendance, MemberAttendance.organisation_id.in_(actor.represented_ids)),
-        )
-    ]
-    return counts[0] + counts[1]
+    in_person = exists().where(
+        MeetingAttendance.meeting_id == BodyMeeting.id, MeetingAttendance.seat_id.in_(seats)
+    )
+    members = {each.organisation_id for each in actor.standings if each.member}
+    members &= set(actor.represented_ids)
+    if not members:
+        return in_person
+    answers = select(func.count()).where(
+        MemberAttendance.meeting_id == BodyMeeting.id, MemberAttendance.organisation_id.in_(members)
+    )
+    assembly = [seat.body_id for seat in actor.seats if seat.kind is BodyKind.ASSEMBLY]
+    for_all = answers.scalar_subquery() == len(members)
+    return case((BodyMeeting.body_id.in_(assembly), for_all), else_=in_person)
 
 
 def meeting_to_come(row: DeskRow) -> Line:

@@ -54,3 +54,30 @@ def test_who_has_a_seat_and_speaks_for_a_member_gets_the_minutes_once(
         jobs.write_to_members(**arguments)
     [letter] = mails()
     assert letter.subject.startswith("Approve the minutes")
+
+
+@pytest.mark.both_databases
+def test_the_desk_asks_until_each_member_has_an_answer(browser, make, meeting):
+    meeting.starts_at, done = days(10), "You have said whether you come"
+    first, second = make.voting_member(), make.voting_member()
+    both = make.colleague(first)
+    make.Affiliation(person=both, organisation=second, role="representative")
+    make.Affiliation(person=both, organisation=make.Organisation(), role="representative")
+    browser.sign_in(make.colleague(first))
+    browser.press("governance.meeting", "I am coming", id=meeting.id)
+    assert done in browser.get("site.desk").text
+    browser.sign_in(both)
+    assert "say whether you come" in browser.get("site.desk").text
+    browser.press("governance.meeting", "I am coming", id=meeting.id)
+    assert done in browser.get("site.desk").text
+
+
+def test_a_chair_who_answered_in_person_is_asked_for_a_member_too(browser, make, meeting):
+    meeting.starts_at = days(10)
+    chair = make.BodySeat(body=meeting.body, role=SeatRole.CHAIR).person
+    browser.sign_in(chair)
+    assert "say whether you come" in browser.get("site.desk").text
+    browser.press("governance.meeting", "I am coming", id=meeting.id)
+    assert "You have said whether you come" in browser.get("site.desk").text
+    make.Affiliation(person=chair, organisation=make.voting_member(), role="representative")
+    assert "say whether you come" in browser.get("site.desk").text
