@@ -255,7 +255,7 @@ def add_contract(
     """Add a contract with a partner; what is sent twice under one key is added once."""
     if existing := db.session.get(InitiativeContract, key):
         return existing
-    row = InitiativeContract(id=key, partner=partner, title=terms.title)
+    row = InitiativeContract(id=key, partner=partner, title=terms.title, created_at=now)
     write_contract(row, terms, actor=actor)
     about = audit.About(note=terms.title, internal=True)
     action = InitiativeAction.CONTRACT_ADDED

@@ -129,3 +129,16 @@ def test_the_contract_of_a_partner_that_is_added_again_is_reminded_of(
         browser.send("initiatives.end_partner", id=partner.id)
     subject = "The contract with Berlin Cluster ends on 1 July 2026"
     assert written(date(2026, 5, 2)) == [(lead.person.email, subject)]
+
+
+def test_a_contract_that_is_entered_after_its_end_brings_no_letter(
+    browser, written, make, at, lead
+):
+    at(NOW)
+    partner = make.InitiativePartner(initiative=lead.initiative, organisation=None, name="Berlin")
+    browser.sign_in(lead.person)
+    for last in (TODAY - DAY, TODAY):
+        terms = {"title": "Licences", "starts_on": "2020-01-01", "ends_on": f"{last}"}
+        browser.fill("initiatives.add_contract", terms, id=partner.id)
+    subject = "The contract with Berlin ended on 30 April 2026"
+    assert written(TODAY + DAY) == [(lead.person.email, subject)]
