@@ -4,11 +4,23 @@ from datetime import date, datetime, timedelta
 from functools import partial
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, String, case, cast, exists, extract, func, select
+from sqlalchemy import (
+    ColumnElement,
+    Select,
+    SQLColumnExpression,
+    String,
+    case,
+    cast,
+    exists,
+    extract,
+    func,
+    select,
+)
+from sqlalchemy.orm import aliased
 
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.governance import desk_query
-from portal.governance.bodies.queries.seats import has_left
+from portal.governance.bodies.queries.seats import LEADING, has_left
 from portal.governance.bodies.rules import DAY, first_moment
 from portal.governance.desk_query import DeskLineKind, DeskQuery, DeskRow, columns
 from portal.governance.meetings import policy
@@ -26,10 +38,13 @@ from portal.models import (
     MeetingAttendance,
     MeetingMinutes,
     MemberAttendance,
+    Person,
+    PersonState,
     Presence,
     Recusal,
     Resolution,
     WrittenAnswer,
+    WrittenChoice,
     WrittenProcedure,
     WrittenState,
     seat_counts,
@@ -282,50 +297,73 @@ def led_by(actor: Actor) -> list[UUID]:
     return [id for id in actor.body_ids if actor.leads(id)]
 
 
+def leading_seats(body_id: SQLColumnExpression[UUID], *, now: datetime) -> Select[UUID]:
+    """Select the seats of those who lead a body and can sign in."""
+    query = select(BodySeat.id).join(BodySeat.person).where(Person.state == PersonState.ACTIVE)
+    return query.where(
+        BodySeat.body_id == body_id, BodySeat.role.in_(LEADING), *seat_counts(now=now)
+    )
+
+
 def proposals_to_count(*, actor: Actor, now: datetime) -> DeskQuery | None:
-    """Select the proposals that wait, for those who lead the body, to say what they replace."""
-    if not (led := led_by(actor)):
+    """Select the proposals that wait, for those who lead the body, to say what they replace.
+
+    Whoever stepped out cannot count them; where no other leads, the office does.
+    """
+    if not (led := led_by(actor)) and not policy.office(actor):
         return None
+    theirs: ColumnElement[bool] = WrittenProcedure.body_id.in_(led)
+    if policy.office(actor):
+        out = aliased(BodySeat)
+        stepped_out = exists().where(
+            WrittenAnswer.procedure_id == WrittenProcedure.id,
+            WrittenAnswer.choice == WrittenChoice.STEPPED_OUT,
+            WrittenAnswer.seat_id == out.id,
+            out.person_id == BodySeat.person_id,
+        )
+        leaders = leading_seats(WrittenProcedure.body_id, now=now)
+        theirs |= ~leaders.where(~stepped_out.correlate(WrittenProcedure, BodySeat)).exists()
     row_columns = columns(
         id=WrittenProcedure.id, text=WrittenProcedure.title, at=WrittenProcedure.closes_at
     )
     return (
-        select(*row_columns)
+        WrittenProcedure.visible_to(actor)
+        .with_only_columns(*row_columns)
         .join(WrittenProcedure.replaces)
-        .where(WrittenProcedure.body_id.in_(led), WrittenProcedure.state == WrittenState.OPEN)
+        .where(theirs, WrittenProcedure.state == WrittenState.OPEN)
         .where(WrittenProcedure.closes_at <= now, Resolution.is_replaced())
     )
 
 
-def meetings_without_minutes(*, actor: Actor, now: datetime) -> DeskQuery | None:
-    """Select the meetings that have begun, of the bodies that somebody leads."""
-    if not (led := led_by(actor)):
+def meetings_to_see_to(
+    *which: ColumnElement[bool], actor: Actor, now: datetime
+) -> DeskQuery | None:
+    """Select meetings of the bodies that somebody leads; for the office, that nobody leads, too."""
+    theirs: ColumnElement[bool] = BodyMeeting.body_id.in_(led_by(actor))
+    if policy.office(actor):
+        theirs |= ~leading_seats(BodyMeeting.body_id, now=now).exists()
+    elif not led_by(actor):
         return None
+    return select(*columns(**OF_MEETING)).where(theirs, *which)
+
+
+def meetings_without_minutes(*, actor: Actor, now: datetime) -> DeskQuery | None:
+    """Select the meetings that have begun, for those who write their minutes."""
     has_begun = (BodyMeeting.state == BodyMeetingState.CALLED) & (BodyMeeting.starts_at <= now)
-    return select(*columns(**OF_MEETING)).where(
-        BodyMeeting.body_id.in_(led), (BodyMeeting.state == BodyMeetingState.HELD) | has_begun
-    )
+    unwritten = (BodyMeeting.state == BodyMeetingState.HELD) | has_begun
+    return meetings_to_see_to(unwritten, actor=actor, now=now)
 
 
 def minutes_to_correct(*, actor: Actor, now: datetime) -> DeskQuery | None:
-    """Select the minutes in which somebody asks for a correction, for those who lead the body."""
-    if not (led := led_by(actor)):
-        return None
-    return select(*columns(**OF_MEETING)).where(
-        BodyMeeting.body_id.in_(led), BodyMeeting.state == BodyMeetingState.MINUTED, IS_DISPUTED
-    )
+    """Select the minutes in which somebody asks for a correction, for those who write them."""
+    are_sent = BodyMeeting.state == BodyMeetingState.MINUTED
+    return meetings_to_see_to(are_sent, IS_DISPUTED, actor=actor, now=now)
 
 
 def minutes_to_finalise(*, actor: Actor, now: datetime) -> DeskQuery | None:
-    """Select the minutes that everybody had time to read, for those who lead the body."""
-    if not (led := led_by(actor)):
-        return None
+    """Select the minutes that everybody had time to read, for those who write them."""
+    are_sent = BodyMeeting.state == BodyMeetingState.MINUTED
     is_new = exists().where(
         MeetingMinutes.meeting_id == BodyMeeting.id, MeetingMinutes.created_at > now - SILENCE
     )
-    return select(*columns(**OF_MEETING)).where(
-        BodyMeeting.body_id.in_(led),
-        BodyMeeting.state == BodyMeetingState.MINUTED,
-        ~is_new,
-        ~IS_DISPUTED,
-    )
+    return meetings_to_see_to(are_sent, ~is_new, ~IS_DISPUTED, actor=actor, now=now)
