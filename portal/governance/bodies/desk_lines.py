@@ -200,11 +200,12 @@ def body_without_chair(row: DeskRow) -> Line:
 
 
 def own_ending_terms(*, actor: Actor, now: datetime) -> DeskQuery | None:
-    """Select the own seats whose term ends soon, where others give seats."""
+    """Select the own seats that count and whose term ends soon, where others give seats."""
     if not actor.seats:
         return None
     query = select(*columns(at=BodySeat.ends_at, **OF_BODY)).join_from(BodySeat, Body)
-    return query.where(*ends_soon(now=now), BodySeat.person_id == actor.id, ~is_managed_by(actor))
+    own = (BodySeat.person_id == actor.id, Body.id.in_(actor.body_ids))
+    return query.where(*ends_soon(now=now), *own, ~is_managed_by(actor))
 
 
 def own_ending_term(row: DeskRow) -> Line:

@@ -124,3 +124,47 @@ def test_the_term_of_a_chair_is_on_the_desk_again_when_the_successor_drops_out(o
     successor = make.BodySeat(body=chair.body, role=SeatRole.CHAIR, starts_at=chair.ends_at)
     office.send("governance.end_seat", id=successor.id)
     assert "The term of Liv Moe ends" in office.get("site.desk").text
+
+
+def left(make, body, name, **more):
+    """Make a seat whose person left their company yesterday."""
+    return make.BodySeat(body=body, starts_at=days(-90), ends_at=days(-1), reason="left",
+                         awaits_successor=True, person__name=name, **more)  # fmt: skip
+
+
+def test_no_successor_is_asked_for_once_the_body_is_full_again(office, make):
+    board = make.Body(slug="board", size=2)
+    left(make, board, "Liv Moe")
+    office.fill("governance.appoint", {"email": make.Person().email}, slug="board")
+    assert "Name a successor of Liv Moe" in office.get("site.desk").text
+    office.fill("governance.appoint", {"email": make.Person().email}, slug="board")
+    assert "Liv Moe" not in office.get("site.desk").text
+    assert "Waiting for a successor" not in office.get("governance.body", slug="board").text
+
+
+def test_no_successor_is_asked_for_a_role_that_is_taken_or_of_somebody_who_is_back(office, make):
+    group = make.Body(slug="captions", kind=BodyKind.WORKING_GROUP)
+    left(make, group, "Liv Moe", role=SeatRole.CHAIR)
+    firm = make.Organisation(display_name="Strime")
+    back = left(make, group, "Ola Vik", organisation=firm).person
+    chair = {"email": make.Person().email, "role": "chair"}
+    earlier = {"starts_on": f"{days(-400).date()}", "ends_on": f"{days(-100).date()}"}
+    office.fill("governance.appoint", chair | earlier, slug="captions")
+    assert "Name a successor of Liv Moe" in office.get("site.desk").text
+    office.fill("governance.appoint", chair, slug="captions")
+    page = office.get("site.desk").text
+    assert ("Liv Moe" in page, "Name a successor of Ola Vik" in page) == (False, True)
+    office.fill("governance.appoint", {"email": back.email}, slug="captions")
+    assert "Name a successor of Ola Vik" in office.get("site.desk").text  # not for the company
+    again = {"email": back.email, "organisation": "Strime"}
+    office.fill("governance.appoint", again, slug="captions")
+    assert "Name a successor" not in office.get("site.desk").text
+
+
+def test_the_end_of_a_seat_that_does_not_count_leads_to_no_closed_page(browser, make):
+    group = make.Body(slug="closed", name_en="Prices", audience="body", rivals=True)
+    person = make.BodySeat(body=group, ends_at=days(30)).person
+    make.BodySeat(person=person)
+    browser.sign_in(person)
+    browser.get("governance.body", slug="closed", expect=404)
+    assert "Your term in “Prices” ends" not in browser.get("site.desk").text

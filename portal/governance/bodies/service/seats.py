@@ -25,6 +25,7 @@ from portal.governance.bodies.service.successions import (
     ask_who_follows,
     dropped_successors,
     predecessors,
+    stop_waiting,
 )
 from portal.models import (
     Actor,
@@ -187,6 +188,8 @@ def give_seat(
         raise Mistake(*objection)
     db.session.add(seat)
     db.session.flush()
+    if not is_past(seat, now=now):
+        stop_waiting(body, seat, beside=others)
     return seat
 
 

@@ -10,7 +10,8 @@ from sqlalchemy.orm import aliased
 from portal.extensions import db
 from portal.governance.bodies.audit_actions import BodyAction
 from portal.governance.bodies.queries.seats import not_over
-from portal.models import AuditEvent, BodySeat
+from portal.governance.bodies.rules import SINGLE, is_held, takes_room
+from portal.models import AuditEvent, Body, BodySeat
 
 #: Why a seat ended, as its row keeps it.
 HANDED_ON, LEFT = "handed_on", "left"
@@ -56,6 +57,18 @@ def ask_who_follows(seat: BodySeat) -> None:
             earlier.reason = ""
         elif earlier.reason == LEFT:
             earlier.awaits_successor = True
+
+
+def stop_waiting(body: Body, new: BodySeat, *, beside: Sequence[BodySeat]) -> None:
+    """Let no seat wait for a successor once a new one has its person, its role or the last room."""
+    held = [each for each in (new, *beside) if is_held(each, at=new.starts_at)]
+    is_full = body.size is not None and sum(map(takes_room, held)) >= body.size
+    waiting = select(BodySeat).where(BodySeat.body_id == body.id, BodySeat.awaits_successor)
+    for seat in db.session.scalars(waiting).all():
+        is_back = (seat.person_id, seat.organisation_id) == (new.person_id, new.organisation_id)
+        has_role = seat.role is new.role and seat.role in SINGLE
+        if is_back or has_role or (is_full and takes_room(seat)):
+            seat.awaits_successor = False
 
 
 def dropped_successors(seat: BodySeat, *, now: datetime) -> Sequence[BodySeat]:
