@@ -31,6 +31,8 @@ def votes_to_cast(*, actor: Actor, now: datetime) -> DeskQuery | None:
     as_deputy = select(BallotDeputy.organisation_id).where(
         BallotDeputy.ballot_id == BallotEntitlement.ballot_id, BallotDeputy.person_id == actor.id
     )
+    if not actor.represented_ids:  # only who represents a member stands in for another
+        as_deputy = as_deputy.where(BallotDeputy.organisation_id.in_(actor.organisation_ids))
     mine = or_(
         BallotEntitlement.organisation_id.in_(actor.represented_ids),
         BallotEntitlement.organisation_id.in_(as_deputy),

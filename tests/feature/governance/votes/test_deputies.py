@@ -3,6 +3,7 @@
 import pytest
 from sqlalchemy import select
 
+from portal.governance.votes import jobs
 from portal.models import Affiliation, OutgoingMail
 
 
@@ -50,3 +51,19 @@ def test_a_deputy_who_has_left_reads_no_more_what_the_company_voted(
     make.Affiliation(person=cai, organisation=make.voting_member(), role="member")
     browser.sign_in(cai)
     assert "Voted:" not in browser.get("governance.ballot", id=ballot.id).main.text
+
+
+@pytest.mark.both_databases
+def test_a_deputy_from_elsewhere_is_asked_to_vote_only_while_they_may(
+    app, browser, session, make, ballot
+):
+    kim = make.colleague(make.voting_member(), "representative")
+    make.MembershipTerms(outside_deputies=True)
+    browser.fill("governance.name_deputy", {"address": kim.email}, id=ballot.id, slug="strime")
+    with app.app_context():
+        jobs.open_and_close()
+    browser.sign_in(kim)
+    assert "Strime has not voted yet" in browser.get("site.desk").text
+    session.scalars(select(Affiliation).filter_by(person_id=kim.id)).one().role = "member"
+    browser.get("governance.cast_vote", id=ballot.id, slug="strime", expect=403)
+    assert "Strime has not voted yet" not in browser.get("site.desk").text
