@@ -344,14 +344,14 @@ def links_to_judge() -> Sequence[ResultRow]:
 def waiting_for_team(*, today: date, until: date) -> Row[int, int, int, date | None, bool]:
     """Count what waits for the programme team: links, places without worth, and grants to register.
 
-    With them comes the first day by which a grant has to be registered, of those due by a day, and
-    whether open offers bring aid that has no rate of exchange today.
+    With them comes the first day by which a grant has to be registered, unless it is after `until`,
+    and whether open offers bring aid that has no rate of exchange today.
     """
     links = select(ControlLink.id).where(waits_for_judgement()).limit(MOST_COUNTED).subquery()
     due = (
         select(AidNotice.register_due_on)
         .join(AidNotice.entry)
-        .where(ledger.is_to_register(), AidNotice.register_due_on <= until)
+        .where(ledger.is_to_register())
         .order_by(AidNotice.register_due_on)
         .limit(MOST_COUNTED)
         .subquery()
@@ -361,7 +361,9 @@ def waiting_for_team(*, today: date, until: date) -> Row[int, int, int, date | N
         select(func.count()).select_from(links).scalar_subquery(),
         select(func.count()).select_from(places).scalar_subquery(),
         select(func.count()).select_from(due).scalar_subquery(),
-        select(func.min(due.c.register_due_on)).scalar_subquery(),
+        select(func.min(due.c.register_due_on))
+        .where(due.c.register_due_on <= until)
+        .scalar_subquery(),
         and_(select(AidHold.id).exists(), ~has_rate(EURO, today)),
     )
     return db.session.execute(query).one()
