@@ -69,6 +69,7 @@ OF_TEAM = {
     ),
 }
 LATE = N_("It was promised an answer by %(day)s. Answer today.")
+WAS_PROMISED = N_("An answer was promised by %(day)s.")
 AID_UNKNOWN = N_(
     "It counts as aid. Confirm what %(unknown)s was given before: until then nobody can say yes."
 )
@@ -121,8 +122,10 @@ def request_line(row: ResultRow, *, actor: Actor, today: date) -> Line:
     stuck = row.unknown and is_new and not policy.office(actor)
     if row.unknown and is_new:
         why = WAITS_FOR_OFFICE if stuck else AID_UNKNOWN
-    elif is_new and not ours and row.due_on < today:
-        why = LATE
+    elif is_new and row.due_on < today:
+        why = WAS_PROMISED if ours else LATE
+    if ours and row.state is HelpState.OFFERED:
+        stuck = not actor.represents(row.organisation_id)
     values = values_of(row)
     return Line(
         title=Sentence(title, values),

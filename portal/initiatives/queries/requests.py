@@ -357,6 +357,7 @@ def request_lines(
                 HelpRequest.delivered_on, HelpRequest.agreed_on, HelpRequest.asked_on
             ).label("since"),
             (null() if unknown is None else unknown).label("unknown"),
+            HelpRequest.organisation_id,
         )
     )  # fmt: skip
 
@@ -448,6 +449,6 @@ def ending_contracts(actor: Actor, *, today: date) -> AnySelect:
             cast(null(), HelpRequest.state.type).label("state"),
             InitiativeContract.title, InitiativeContract.title, name.label("company"),
             InitiativeContract.ends_on, InitiativeContract.starts_on.label("since"),
-            null().label("unknown"),
+            null().label("unknown"), InitiativePartner.organisation_id,
         )
     )  # fmt: skip
