@@ -33,7 +33,7 @@ class EndCohortForm(ReasonInBothLanguages):
 
     seen = HiddenField()
     reason = Prose(
-        _("Why does it end?"),
+        _("Why does the cohort end?"),
         description=_(
             "Applicants read this, and companies that do not graduate or whose milestones are"
             " dropped."

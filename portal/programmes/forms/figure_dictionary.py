@@ -95,6 +95,8 @@ class PlanForm(Form):
     """When a programme asks for each figure of the dictionary; None stands for “Alive or sold”."""
 
     figures: ClassVar[Sequence[Figure]] = ()
+    #: Whether the ticks are only the usual ones, since the programme asks for nothing.
+    is_proposal = False
 
     @classmethod
     def about(cls, programme: Programme) -> Self:
@@ -106,6 +108,7 @@ class PlanForm(Form):
         usual = {} if plan else {each.id if each else None: USUAL for each in entries}
         values = field_values(figures, plan or usual)
         form: Self = type(cls.__name__, (cls,), {"figures": figures, **fields})(data=values)
+        form.is_proposal = not plan
         for figure, parts in form.rows:
             parts[1].choices = choices(FigureRhythm)
             for field in parts:

@@ -151,7 +151,7 @@ WORDS: Mapping[str, Mapping[str, str]] = {
     "figure_state": {word.value: word.label for word in (*FigureRequestState, *CompanyFate)},
     "which_report": {"last": N_("Last report"), "now": N_("Now")},
 }
-NO_COMPANIES = N_("No companies yet.")
+NO_COMPANIES = N_("No company to compare yet.")
 UNITS = {"euro": "EUR", "kroner": "NOK", "hours": N_("hours"), "percent": "%"}
 NOT_DISCLOSED = N_("Not told: it would say something about one or two companies.")
 NOT_TOLD = N_("not told")

@@ -90,7 +90,10 @@ def give_milestone(cohort: Cohort, form: GiveMilestoneForm) -> ResponseReturnVal
 def begin_companies(cohort: Cohort) -> ResponseReturnValue:
     """Let all companies of a cohort begin that owe nothing any more."""
     begun, waiting = cohorts.begin_ready(cohort, actor=current_actor(), now=request_time())
-    flash(ngettext("%(num)s company has begun.", "%(num)s companies have begun.", begun))
-    if waiting:
+    if waiting and not begun:
+        flash(_("No company is ready. The page of each says what is missing."), "warning")
+    else:
+        flash(ngettext("%(num)s company has begun.", "%(num)s companies have begun.", begun))
+    if waiting and begun:
         flash(_("Something is still missing at %(number)s more.", number=waiting), "warning")
     return redirect(url_for(".cohort", id=cohort.id))

@@ -28,7 +28,11 @@ def decide_together(stage: CallStage, form: DecideTogetherForm) -> ResponseRetur
     without = service.prepare_together(stage, chosen, form.words(), actor=actor, now=request_time())
     number = len(chosen) - len(without)
     text = ngettext("%(num)s decision is prepared.", "%(num)s decisions are prepared.", number)
-    approval = _("Somebody else on the team has to approve them.")
+    approval = ngettext(
+        "Somebody else on the team has to approve it.",
+        "Somebody else on the team has to approve them.",
+        number,
+    )
     flash(f"{text} {approval}" if number else text)
     if without:
         names = say(list_names([each.applicant_name for each in without]))

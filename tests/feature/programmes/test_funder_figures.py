@@ -94,3 +94,12 @@ def test_corrected_starts_do_not_hide_that_one_company_alone_has_moved(
     assert "4 → 49" in browser.get("programmes.funder_report", id=year.id).text
     assert 49 not in in_workbook(browser, year, figure)
     assert in_workbook(browser, spring, figure) == (6, 9)
+
+
+def test_companies_that_told_only_their_start_are_not_said_to_be_none(
+    app, browser, session, programme, places, figure, tell
+):
+    for place in places[:3]:
+        tell(place, 2, 4)
+    report = made(app, browser, session, programme)
+    assert "No company to compare yet." in in_workbook(browser, report, figure)

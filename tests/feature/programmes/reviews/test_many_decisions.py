@@ -67,7 +67,7 @@ def test_what_comes_next_is_told_in_the_language_of_the_reader(browser, session,
     words = {"applications": [str(application.id)], "outcome": "offer", "feedback": "Velkommen."}
     browser.send("programmes.decide_together", words, id=read.stage.id)
     page = browser.get("programmes.stage", id=read.stage.id)
-    assert "Noen andre i teamet må godkjenne dem." in page.text
+    assert "Noen andre i teamet må godkjenne den." in page.text
 
 
 def prepared(session):
