@@ -65,3 +65,5 @@ def test_whoever_was_added_by_others_accepts_them_with_the_first_password(
     assert browser.get("members.reset", token=token).select_one("main a[href='/terms']")
     browser.fill("members.reset", {"password": "another tall spruce here"}, token=token)
     assert len(session.scalars(select(ConsentEvent).filter_by(person_id=person.id)).all()) == 2
+    work()
+    assert letters(person.email)[-1].subject == "Your password is set"

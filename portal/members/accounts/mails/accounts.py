@@ -81,6 +81,21 @@ def reset(person: Person, token: str, after: str = "", *, address: str) -> Lette
     )  # fmt: skip
 
 
+def first_password(person: Person) -> Letter:
+    """Tell somebody whom others added that their account has a password now."""
+    return Letter(
+        **mail.to(person),
+        subject=Sentence(N_("Your password is set")),
+        paragraphs=(
+            Sentence(N_("Hello %(name)s,"), {"name": person.name}),
+            Sentence(N_("Your account got its first password just now. If it was not you who chose"
+                        " it, ask for a new password at once.")),
+        ),
+        button=(Sentence(N_("Ask for a new password")), mail.link("/forgotten")),
+        why=ACCOUNT,
+    )  # fmt: skip
+
+
 def password_changed(person: Person) -> Letter:
     """Tell somebody that their password is another one now."""
     return Letter(

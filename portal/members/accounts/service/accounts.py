@@ -315,6 +315,7 @@ def reset_password(
     if texts is not None:
         require_current_texts(texts)
         accept_texts(person, now=now)
+    is_new = person.password_hash is None and person.last_signed_in_at is None
     person.password_hash = password_hash
     if person.verified_at is None and not email_owners.has_others(person.id):
         person.verified_at = now
@@ -323,7 +324,7 @@ def reset_password(
     signals.send(signals.ADDRESS_PROVEN, person, now=now)
     end_sessions(person.id, now=now, reason="password")
     person.browsers_from = now
-    mail.queue(accounts.password_changed(person))
+    mail.queue(accounts.first_password(person) if is_new else accounts.password_changed(person))
     audit.record(MemberAction.RESET_DONE, person, actor=owner_as_actor(person), now=now)
 
 
