@@ -142,23 +142,30 @@ class BodySeat(Row):
         return select(cls).where(or_(seen, cls.person_id == actor.id, waits_for_own))
 
 
-def belongs_there(*, now: datetime | BindParameter[datetime]) -> ColumnElement[bool]:
-    """Return what is true of a seat whose person belongs to the organisation that it is for."""
+def belongs_there(
+    *, now: datetime | BindParameter[datetime], joined_by: datetime | None = None
+) -> ColumnElement[bool]:
+    """Return what is true of a seat whose person belongs to the organisation that it is for.
+
+    With `joined_by` they may have been added to it later than `now`, up to that moment.
+    """
     return exists().where(
         Affiliation.person_id == BodySeat.person_id,
         Affiliation.organisation_id == BodySeat.organisation_id,
-        Affiliation.starts_at <= now,
+        Affiliation.starts_at <= (joined_by or now),
         or_(Affiliation.ends_at.is_(None), Affiliation.ends_at > now),
     )
 
 
-def seat_counts(*, now: datetime | BindParameter[datetime]) -> Sequence[ColumnElement[bool]]:
+def seat_counts(
+    *, now: datetime | BindParameter[datetime], joined_by: datetime | None = None
+) -> Sequence[ColumnElement[bool]]:
     """Return what is true of a seat that gives its rights at a moment."""
     among_rivals = exists().where(Body.id == BodySeat.body_id, Body.rivals).correlate(BodySeat)
     return (
         BodySeat.starts_at <= now,
         or_(BodySeat.ends_at.is_(None), BodySeat.ends_at > now),
-        or_(BodySeat.organisation_id.is_(None), belongs_there(now=now)),
+        or_(BodySeat.organisation_id.is_(None), belongs_there(now=now, joined_by=joined_by)),
         or_(BodySeat.rules_id.is_not(None), ~among_rivals),
     )
 

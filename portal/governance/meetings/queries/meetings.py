@@ -264,9 +264,11 @@ def counts_at(of: BodyMeeting, *, that_day: bool, now: datetime) -> ColumnElemen
     zone = language.zone()
     evening = datetime.combine(language.day_of(of.starts_at, zone), time.max, ZoneInfo(zone))
     came = true() if that_day else MeetingAttendance.presence == Presence.PRESENT
+    # A role in an organisation begins on the day it is entered, so perhaps after such a meeting.
+    joined_by = now if of.called_elsewhere else None
     return or_(
-        and_(*seat_counts(now=min(now, of.starts_at))),
-        and_(came, *seat_counts(now=min(now, evening))),
+        and_(*seat_counts(now=min(now, of.starts_at), joined_by=joined_by)),
+        and_(came, *seat_counts(now=min(now, evening), joined_by=joined_by)),
     )
 
 

@@ -105,3 +105,16 @@ def test_it_replaces_nothing_that_was_resolved_after_it(browser, make, board, pa
     browser.fill(
         "governance.resolve", adopted | {"replaces_id": str(after.id)}, expect=422, **where
     )
+
+
+@pytest.mark.both_databases
+def test_who_came_into_the_portal_after_it_can_have_been_there(browser, make, board, kari):
+    role = make.Affiliation(person=make.Person(name="Bo Berg"), starts_at=days(-1))
+    make.BodySeat(
+        body=board, person=role.person, organisation=role.organisation, starts_at=days(-90)
+    )
+    entered = make.BodyMeeting(body=board, starts_at=days(-9), called_elsewhere="By phone.")
+    called = make.BodyMeeting(body=board, starts_at=days(-9))
+    browser.sign_in(kari)
+    assert "Bo Berg" in browser.get("governance.meeting_attendance", id=entered.id).text
+    assert "Bo Berg" not in browser.get("governance.meeting_attendance", id=called.id).text
