@@ -10,7 +10,15 @@ from portal.governance.votes import jobs, mails
 from portal.governance.votes.queries import letters as letter_queries
 from portal.governance.votes.service.ballots import lock, note_times
 from portal.governance.votes.service.letters import write_to_some
-from portal.models import Ballot, BallotEntitlement, BallotState, Job, Membership, OutgoingMail
+from portal.models import (
+    Ballot,
+    BallotEntitlement,
+    BallotState,
+    BodyKind,
+    Job,
+    Membership,
+    OutgoingMail,
+)
 from portal.platform import mail
 from portal.platform.database import transaction
 from tests.factories.base import days
@@ -62,6 +70,14 @@ def test_a_vote_needs_an_assembly_which_is_made_first(browser, make):
     for endpoint in ("governance.new_ballot", "governance.new_election"):
         link = browser.get(endpoint).select_one(".empty a")
         assert browser.open("GET", link["href"]).h1.text == "Make a board or a group"
+
+
+def test_an_election_needs_a_body_to_elect_to(office, make):
+    make.Body(kind=BodyKind.ASSEMBLY)
+    link = office.get("governance.new_election").select_one(".empty a")
+    assert link.text == "Make a board or a group"
+    make.Body()
+    assert office.get("governance.new_election").select("[name=seats_body_id] option")
 
 
 def test_who_prepares_a_vote_reads_that_no_member_could_vote(browser, make):
