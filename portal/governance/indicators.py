@@ -358,7 +358,7 @@ CALCULATIONS = (
         key="written_strategy",
         label=N_("Strategy in force"),
         unit=IndicatorUnit.PRESENT,
-        formula=N_("The adopted strategy covers this year. Aims in it: %(aims)s."),
+        formula=N_("Aims in an adopted strategy that covers this year: %(aims)s."),
         todo=N_("Write a strategy for these years, and let the board adopt it."),
         endpoint="governance.strategy",
         work_out=written_strategy,
@@ -377,8 +377,8 @@ CALCULATIONS = (
         key="strategy_review",
         label=N_("Review of the strategy"),
         unit=IndicatorUnit.PRESENT,
-        formula=N_("The strategy was adopted in the last three years, and this year or the last was"
-                   " reviewed. Reviews in all: %(reviews)s."),
+        formula=N_("It takes a strategy that was adopted in the last three years, and a review of"
+                   " this year or the last. Reviews in all: %(reviews)s."),
         todo=N_("Write what went well in the year, what did not, and what changes."),
         endpoint="governance.strategy",
         work_out=strategy_review,

@@ -57,6 +57,23 @@ def test_a_value_is_kept_with_the_day_from_which_it_is_so(app, session, make, me
     assert (was, became) == (100_00, 50_00)
 
 
+def test_a_new_cluster_is_not_said_to_have_a_strategy(app, session, office):
+    work_out(app, session)
+    for code, words in (("4.2", "that covers this year: 0."), ("4.5", "It takes a strategy")):
+        id = session.scalar(select(Indicator.id).where(Indicator.code == code))
+        assert words in office.get("label.indicator", id=id).text
+
+
+def test_one_indicator_is_counted_in_the_singular(app, session, office, member):
+    member("Nordlys")
+    work_out(app, session)
+    assert [each.text for each in office.get("label.index").select(".stat span")] == [
+        "has something to show",
+        "is below our own aim",
+        "miss an official minimum",
+    ]
+
+
 def test_an_aim_of_our_own_may_ask_for_more_than_a_number(app, session, office, member, make):
     """The first set aims at half businesses and three kinds of members, and at news in English."""
 
