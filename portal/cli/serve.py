@@ -11,6 +11,7 @@ from portal import create_app
 from portal.cli.parent_process import PATIENCE, until_stdin_closes, watch_parent, watch_stdin
 from portal.cli.ports import check_port
 from portal.config import Settings
+from portal.platform.allocator import share_heap_among_threads
 from portal.web.whole_requests import WholeRequests
 
 #: Workers whose main process was killed leave the port within so many seconds.
@@ -46,6 +47,7 @@ def serve(*, tethered: bool) -> None:
 
 def load(parent: int) -> Flask:
     """Put the portal together in a process of the web server, which ends with its main process."""
+    share_heap_among_threads()
     watch_parent(parent)
     app = create_app()
     threads, most = app.config["SETTINGS"].threads, app.config["MAX_CONTENT_LENGTH"]

@@ -10,7 +10,8 @@ in the ledger, `governance` 20 years of boards with as many members, `initiative
 with up to 20 years of requests for help, and `label` as many members with 20 years of indicators.
 It ends with 1 when a page is over its bar. `make bench ARGS=burst` lets many register at once
 instead, `make bench ARGS=renewals` renews many members, `make bench ARGS=refresh` asks the open
-registers about them: see tests/bench/burst.py, renewals.py and refresh.py.
+registers about them, `make bench ARGS=memory` opens every kind of page: see tests/bench/burst.py,
+renewals.py, refresh.py and memory.py.
 """
 
 import argparse
@@ -29,6 +30,7 @@ from tests.bench import (
     governance,
     initiatives,
     label,
+    memory,
     people,
     refresh,
     renewals,
@@ -37,12 +39,11 @@ from tests.bench.measurement import Cost, measure
 from tests.bench.pages import pages
 from tests.bench.seeding import people as seeded_people
 from tests.bench.seeding import seed
-from tests.bench.servers import floor, portal
+from tests.bench.servers import MEGABYTES, floor, portal
 from tests.support import postgres
 from tests.support.databases import Database, temporary_database
 
 GROWTH = 1.3
-MEGABYTES = 170
 #: How long a search may take, in milliseconds.
 SEARCH = 150
 #: What is seeded, and the pages that are opened then.
@@ -115,13 +116,13 @@ def run(
             selected = [page for page in list_pages(refs)
                       if page.name.startswith(tuple(options.pages.split(",")))]  # fmt: skip
             costs = [measure(running, least, page, requests=requests) for page in selected]
-            memory = running.memory()
-    show(costs, memory=memory)
-    failures += exceeded_limits(costs, memory=memory, where=f"{kind} {size:,}")
+            megabytes = running.memory()
+    show(costs, megabytes=megabytes)
+    failures += exceeded_limits(costs, megabytes=megabytes, where=f"{kind} {size:,}")
     return costs
 
 
-def show(costs: list[Cost], *, memory: float) -> None:
+def show(costs: list[Cost], *, megabytes: float) -> None:
     """Print a line for each page."""
     print(f"{'page':<22}{'stmts':>6}{'CPU ms':>9}{'floor':>8}{'x floor':>9}{'PG ms':>8}"
           f"{'p50':>8}{'p99':>8}{'p50/16':>9}{'p99/16':>9}{'KB':>7}")  # fmt: skip
@@ -129,10 +130,10 @@ def show(costs: list[Cost], *, memory: float) -> None:
         print(f"{cost.page.name:<22}{cost.statements:>6}{cost.cpu:>9.2f}{cost.floor:>8.2f}"
               f"{cost.ratio:>9.1f}{cost.postgres:>8.2f}{cost.p50:>8.2f}{cost.p99:>8.2f}"
               f"{cost.p50_of_16:>9.2f}{cost.p99_of_16:>9.2f}{cost.size / 1024:>7.1f}")  # fmt: skip
-    print(f"memory of the largest web process: {memory:.0f} MB", flush=True)
+    print(f"memory of the largest web process: {megabytes:.0f} MB", flush=True)
 
 
-def exceeded_limits(costs: list[Cost], *, memory: float, where: str) -> list[str]:
+def exceeded_limits(costs: list[Cost], *, megabytes: float, where: str) -> list[str]:
     """Say which pages are over their bars."""
     failures = []
     for cost in costs:
@@ -145,8 +146,8 @@ def exceeded_limits(costs: list[Cost], *, memory: float, where: str) -> list[str
             failures.append(f"{where}, {page.name}: {cost.statements} statements")
         if page.name.startswith("search") and cost.p50 > SEARCH:
             failures.append(f"{where}, {page.name}: {cost.p50:.0f} ms, {SEARCH} allowed")
-    if memory > MEGABYTES:
-        failures.append(f"{where}: {memory:.0f} MB in a web process, {MEGABYTES} allowed")
+    if megabytes > MEGABYTES:
+        failures.append(f"{where}: {megabytes:.0f} MB in a web process, {MEGABYTES} allowed")
     return failures
 
 
@@ -171,6 +172,11 @@ def relative_cpu(cost: Cost) -> float:
 
 
 if __name__ == "__main__":
-    others = {"burst": burst.main, "refresh": refresh.main, "renewals": renewals.main}
+    others = {
+        "burst": burst.main,
+        "refresh": refresh.main,
+        "renewals": renewals.main,
+        "memory": memory.main,
+    }
     chosen = others.get(sys.argv[1] if sys.argv[1:] else "")
     sys.exit(chosen(sys.argv[2:]) if chosen else main())

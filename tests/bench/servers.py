@@ -34,6 +34,8 @@ sys.argv = ["gunicorn", "-b", f"127.0.0.1:{sys.argv[2]}", "-k", "gthread", "--th
             sys.argv[1] + ("()" if sys.argv[3] == "factory" else "")]
 run()
 """
+#: The bar for the memory of a web process.
+MEGABYTES = 170
 SERVERS = {"granian": SERVER, "gunicorn": GUNICORN}
 #: What Granian writes in its log when a worker has loaded the app.
 UP = "Started worker-"
@@ -63,7 +65,7 @@ class Server:
 
     def memory(self) -> float:
         """Return the resident megabytes of its largest process."""
-        return max(_memory(pid) for pid in self.processes())
+        return max(resident_megabytes(pid) for pid in self.processes())
 
     def statements(self, endpoint: str) -> int:
         """Return the most statements that the log tells of for an endpoint."""
@@ -92,7 +94,8 @@ def _cpu(pid: int) -> float:
     return spent / 1_000_000
 
 
-def _memory(pid: int) -> float:
+def resident_megabytes(pid: int) -> float:
+    """Return the memory that a process holds."""
     try:
         lines = Path(f"/proc/{pid}/status").read_text().splitlines()
     except OSError:
