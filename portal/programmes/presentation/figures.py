@@ -55,9 +55,9 @@ def write_source(note: str) -> str:
 
 
 def write_month(day: date) -> str:
-    """Write a month briefly, as below a curve: Mar 26."""
+    """Write a month briefly, as below a curve: Mar ’26, which nobody takes for a day."""
     locale = language.LOCALES[language.current()]
-    return str(format_date(day, "LLL yy", locale=locale)).replace(".", "")
+    return str(format_date(day, "LLL ’yy", locale=locale)).replace(".", "")
 
 
 def name_time(moment: FigureMoment, months: int) -> str:
