@@ -121,7 +121,10 @@ def find_due(
     *,
     today: date,
 ) -> FigureTime | None:
-    """Return the newest time that has come, unless it or a later one was asked about."""
+    """Return the newest time that has come, unless it or a later one was asked about.
+
+    A start of which we heard only after that time comes first: all else is compared with it.
+    """
     if any(each.fate in OVER for each in earlier):
         return None
     past_times = {(each.moment, each.months) for each in earlier}
@@ -134,7 +137,9 @@ def find_due(
         and (time.moment, time.months) not in past_times
         and any(is_asked_at(planned, time) for planned in plan)
     ]
-    return max(due, key=lambda time: time.as_of, default=None)
+    newest = max(due, key=lambda time: time.as_of, default=None)
+    late = (time for time in due if newest and time.known_on and time.known_on >= newest.as_of)
+    return next(late, newest)
 
 
 def is_answered(request: FigureRequest) -> bool:
