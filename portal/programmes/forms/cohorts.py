@@ -18,6 +18,7 @@ from portal.programmes.forms.applications import ForOrganisationForm
 from portal.programmes.queries.cohorts import is_untouched
 from portal.programmes.queries.milestones import planned_together
 from portal.programmes.queries.programmes import programmes
+from portal.programmes.rules.cohorts import usual_first_day
 from portal.programmes.service.milestones import MilestoneWords
 from portal.web.forms.choices import keep_choice
 from portal.web.forms.fields import DayField, MaxLength, Prose, Trimmed
@@ -46,9 +47,9 @@ class AdmitForm(ReasonInBothLanguages, ForOrganisationForm):
 
     @classmethod
     def about(cls, *subjects: Cohort, **_kwargs: object) -> Self:
-        """Propose today, and ask for the day only where the cohort has begun before."""
+        """Propose a first day, and ask for it only where the cohort has begun before."""
         cohort, today = subjects[0], cluster.today(now=request_time())
-        form = cls(data={"joined_on": today})
+        form = cls(data={"joined_on": usual_first_day(cohort, today=today)})
         if cohort.starts_on >= today:
             del form.joined_on
         return form

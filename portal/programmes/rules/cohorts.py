@@ -3,7 +3,7 @@
 from datetime import date, datetime, timedelta
 
 from portal.core.wording import N_, Sentence
-from portal.models import Milestone, MilestoneState, Participation, ParticipationState
+from portal.models import Cohort, Milestone, MilestoneState, Participation, ParticipationState
 from portal.platform import language
 
 #: A milestone that nobody handed in is missed this long after its day.
@@ -56,6 +56,11 @@ def not_overdue(milestone: Milestone, *, now: datetime) -> Sentence | None:
 def is_missed(due_on: date, *, now: datetime) -> bool:
     """Tell whether a day and the week after it are past."""
     return language.day_of(now, language.zone()) > due_on + MISSED_AFTER
+
+
+def usual_first_day(cohort: Cohort, *, today: date) -> date:
+    """Return since when a company takes part that is taken in today, unless staff say."""
+    return cohort.starts_on if cohort.ends_on < today else today
 
 
 def last_day(participation: Participation, *, today: date) -> date:

@@ -84,7 +84,7 @@ def admit(
 ) -> Participation:
     """Take a company into a cohort without an offer, and say why. It waits for a place no more.
 
-    It takes part from today, or `joined_on` an earlier day of the cohort.
+    It takes part from `joined_on`, else from today, or from the start of a cohort that is past.
     What its place brings has to fit under the ceiling, as when a place is offered.
     """
     if not policy.runs(actor, cohort) or actor.belongs_to(organisation.id):
@@ -96,7 +96,7 @@ def admit(
     participation = Participation(
         cohort=cohort,
         organisation=organisation,
-        joined_on=joined_on or today(now=now),
+        joined_on=joined_on or rules.usual_first_day(cohort, today=today(now=now)),
         reason=reason,
         agreement=latest_agreement(cohort.id),
     )
