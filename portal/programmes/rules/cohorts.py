@@ -58,6 +58,16 @@ def is_missed(due_on: date, *, now: datetime) -> bool:
     return language.day_of(now, language.zone()) > due_on + MISSED_AFTER
 
 
+def is_for_the_record(cohort: Cohort) -> bool:
+    """Tell whether a cohort was entered only after its last day."""
+    return cohort.ends_on < language.day_of(cohort.created_at, language.zone())
+
+
+def is_told(participation: Participation) -> bool:
+    """Tell whether a company hears that its part begins and ends: not where that is old news."""
+    return participation.agreement_id is not None or not is_for_the_record(participation.cohort)
+
+
 def usual_first_day(cohort: Cohort, *, today: date) -> date:
     """Return since when a company takes part that is taken in today, unless staff say."""
     return cohort.starts_on if cohort.ends_on < today else today

@@ -42,7 +42,7 @@ from portal.programmes.mails import cohort_endings as letters
 from portal.programmes.queries import cohort_endings as queries
 from portal.programmes.queries import cohort_sessions as session_queries
 from portal.programmes.queries.applications import applicants_to_notify, live_application
-from portal.programmes.queries.cohorts import company_to_notify, lock_cohort, why_it_joined
+from portal.programmes.queries.cohorts import lock_cohort, why_it_joined
 from portal.programmes.queries.decisions import lock_pending_decision
 from portal.programmes.queries.figure_requests import CALL as CALL_REMINDER
 from portal.programmes.queries.offers import lock_open_offer
@@ -152,7 +152,7 @@ def end_participation(
             cohorts.move(
                 participation, "finish", reason=reason, by_language=texts, actor=actor, now=now
             )
-            people = company_to_notify(participation, now=now)
+            people = cohorts.people_to_tell(participation, now=now)
             why = Quotation(texts.en, texts.nb) if texts else reason
             mail.queue(*letters.company_finished(participation, people, reason=why))
     elif participation.id in plan.leavers:
@@ -320,7 +320,7 @@ def reinstate_participation(
         forget_reminder(request.id, CALL_REMINDER)
     about = About(organisation_id=participation.organisation_id, step=step, note=plain_text(reason))
     audit.record(CohortAction.REINSTATED, participation, actor=actor, now=now, about=about)
-    people = company_to_notify(participation, now=now)
+    people = cohorts.people_to_tell(participation, now=now)
     mail.queue(*letters.company_reinstated(participation, people, reason=reason))
 
 

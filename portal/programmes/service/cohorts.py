@@ -109,7 +109,7 @@ def admit(
     about = About(organisation_id=organisation.id, note=reason)
     audit.record(CohortAction.JOINED, participation, actor=actor, now=now, about=about)
     end_waits(participation, waiting, actor=actor, now=now)
-    mail.queue(*letters.welcome(participation, queries.company_to_notify(participation, now=now)))
+    mail.queue(*letters.welcome(participation, people_to_tell(participation, now=now)))
     return participation
 
 
@@ -226,7 +226,7 @@ def move(
         release_aid(participation)
         mentorings.end_all_of_company(participation, actor=actor, now=now)
     if name == "graduate":
-        people = queries.company_to_notify(participation, now=now)
+        people = people_to_tell(participation, now=now)
         mail.queue(*letters.congratulations(participation, people))
 
 
@@ -318,7 +318,7 @@ def take_out(
         raise Refused(TOO_LATE)
     participation.reason = reason
     participation.save_reason(by_language)
-    people = queries.company_to_notify(participation, now=now)
+    people = people_to_tell(participation, now=now)
     mail.queue(*letters.taken_out(participation, people))
     about = About(organisation_id=participation.organisation_id, note=reason)
     audit.record(CohortAction.TAKEN_OUT, participation, actor=actor, now=now, about=about)
@@ -386,13 +386,14 @@ def end_participation(
     mentorings.end_all_of_company(participation, actor=actor, now=now)
 
 
+def people_to_tell(participation: Participation, *, now: datetime) -> Sequence[Person]:
+    """Return who hears that a company's part begins, ends or goes on again."""
+    return queries.company_to_notify(participation, now=now) if rules.is_told(participation) else ()
+
+
 def notify_company(participation: Participation, *, now: datetime) -> None:
     """Write to the company that its part has ended."""
-    mail.queue(
-        *letters.termination_notice(
-            participation, queries.company_to_notify(participation, now=now)
-        )
-    )
+    mail.queue(*letters.termination_notice(participation, people_to_tell(participation, now=now)))
 
 
 def audit_context(participation: Participation, *, actor: Actor, note: str = "") -> About:

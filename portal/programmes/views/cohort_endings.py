@@ -12,6 +12,7 @@ from portal.programmes.queries import cohort_endings as queries
 from portal.programmes.queries import programmes as programme_queries
 from portal.programmes.queries.cohort_endings import CohortEnding
 from portal.programmes.rules import cohort_endings as rules
+from portal.programmes.rules.cohorts import is_for_the_record
 from portal.programmes.service import cohort_endings as service
 from portal.programmes.views.blueprint import bp
 from portal.programmes.workflow import COHORT
@@ -25,7 +26,8 @@ def end_cohort(ending: CohortEnding, form: EndCohortForm) -> ResponseReturnValue
     cohort, actor, now = ending.cohort, current_actor(), request_time()
     if form.accepted:
         service.end_cohort(cohort, ending.move, form.closing_plan(), actor=actor, now=now)
-        flash(_("The cohort is over, and everybody concerned is told."), "good")
+        told = _("The cohort is over, and everybody concerned is told.")
+        flash(_("Saved.") if is_for_the_record(cohort) else told, "good")
         return redirect(url_for(".manage_cohort", id=cohort.id))
     if form.ending.parts.fingerprint != ending.parts.fingerprint:  # somebody was first
         form = EndCohortForm.about(ending)
@@ -50,7 +52,8 @@ def reopen_cohort(cohort: Cohort, form: ReopenCohortForm) -> ResponseReturnValue
         reason = form.reason.data or ""
         both, now = form.reason_by_language(), request_time()
         service.reopen_cohort(cohort, reason=reason, by_language=both, actor=actor, now=now)
-        flash(_("The cohort is back, and everybody concerned is told."), "good")
+        told = _("The cohort is back, and everybody concerned is told.")
+        flash(_("Saved.") if is_for_the_record(cohort) else told, "good")
         return redirect(url_for(".manage_cohort", id=cohort.id))
     closed = rules.not_reopened(queries.last_ending(cohort), actor=actor)
     return form.page("programmes/cohorts/reopen.html", cohort=cohort, closed=closed)

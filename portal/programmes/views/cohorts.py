@@ -32,7 +32,7 @@ from portal.programmes.queries.mentorings import mentorings_of_company
 from portal.programmes.queries.organisations import organisation
 from portal.programmes.queries.register_figures import record_to_use
 from portal.programmes.rules.cohort_needs import Need
-from portal.programmes.rules.cohorts import not_in_cohort
+from portal.programmes.rules.cohorts import is_for_the_record, is_told, not_in_cohort
 from portal.programmes.rules.offers import OVER, cohort_over
 from portal.programmes.rules.register_figures import closure_figure
 from portal.programmes.service import cohorts as service
@@ -91,7 +91,8 @@ def followed_companies(
 def admit(cohort: Cohort, form: AdmitForm) -> ResponseReturnValue:
     """Take a company into a cohort without an application."""
     if not form.accepted:
-        return form.page("programmes/cohorts/admit.html", cohort=cohort, closed=cohort_over(cohort))
+        page, closed = "programmes/cohorts/admit.html", cohort_over(cohort)
+        return form.page(page, cohort=cohort, closed=closed, is_told=not is_for_the_record(cohort))
     company = organisation(form.found_id)
     participation = service.admit(
         cohort,
@@ -118,6 +119,11 @@ def warn_of_unconfirmed(company: Organisation, participation: Participation) -> 
         )  # fmt: skip
 
 
+def flash_told(participation: Participation, text: str) -> None:
+    """Say what happened and that the company is told, unless it got no letter."""
+    flash(text if is_told(participation) else _("Saved."))
+
+
 def redirect_to_cohort(id: UUID) -> ResponseReturnValue:
     """Go back to the page of a company in its cohort."""
     return redirect(url_for(".participation", id=id))
@@ -138,7 +144,7 @@ def participation(participation: Participation) -> ResponseReturnValue:
         takes_part=policy.takes_part(actor, participation), guides=guides,
         closed=closure_figure(record_to_use(participation.organisation)) if guides else None,
         has_desk=guides and support_queries.brings_desk(participation),
-        signs=policy.signs(actor, participation),
+        signs=policy.signs(actor, participation), is_told=is_told(participation),
         signers=() if guides else queries.people_to_sign(participation, now=now),
         joined_because=queries.why_it_joined(participation) if participation.left_on else "",
         start=start_queries.start_items(participation) if participation.state is NEW else (),
@@ -208,7 +214,7 @@ def finish_participation(
         actor=current_actor(),
         now=request_time(),
     )
-    flash(_("The company has finished without graduating, and it is told."))
+    flash_told(participation, _("The company has finished without graduating, and it is told."))
     return redirect_to_cohort(participation.id)
 
 
@@ -234,7 +240,8 @@ def end_participation(participation: Participation, form: EndForm) -> ResponseRe
     actor, now = current_actor(), request_time()
     if form.by_mistake and form.by_mistake.data:
         service.take_out(participation, reason=reason, by_language=texts, actor=actor, now=now)
-        flash(_("The company is out of the cohort again, and it is told. Its place is free."))
+        text = _("The company is out of the cohort again, and it is told. Its place is free.")
+        flash_told(participation, text)
         return redirect(url_for(".cohort", id=participation.cohort_id))
     if form.waits_again and form.waits_again.data:
         service.return_to_waiting_list(
@@ -261,7 +268,7 @@ def readmit(participation: Participation, form: ReadmitForm) -> ResponseReturnVa
         actor=current_actor(),
         now=request_time(),
     )
-    flash(_("The company is back in the cohort, and it is told."))
+    flash_told(participation, _("The company is back in the cohort, and it is told."))
     if settled:
         flash(_("What you took back of its aid is granted again, and counts from today."))
     return redirect_to_cohort(participation.id)
