@@ -212,3 +212,17 @@ def test_pages_read_in_norwegian_too(browser, ibc):
     browser.language = "nb"
     assert browser.get("events.event", slug="ibc-2027").h1.text == "Fellesstand på IBC"
     assert titles(browser.get("events.index")) == ["Fellesstand på IBC"]
+
+
+def test_an_event_whose_tickets_are_all_for_members_invites_nobody_else(browser, make, ibc):
+    def who(endpoint, event):
+        page = browser.get(endpoint, slug=event.slug)
+        return page.find("dt", string="Who may register").find_next("dd").text
+
+    event = make.Event()
+    make.ticket(event, 2, members_only=True)
+    make.ticket(ibc, 2, members_only=True)
+    browser.sign_in(make.staff("events"))
+    for endpoint in ("events.event", "events.manage_event"):
+        assert who(endpoint, event) == "Members"
+        assert who(endpoint, ibc) == "Every organisation that has registered here"
