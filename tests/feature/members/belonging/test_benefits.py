@@ -43,6 +43,14 @@ def test_staff_promise_something_change_it_and_withdraw_it(browser, session, mak
     assert "Not promised any more" in browser.get("members.benefits", id=gold.id).main.text
 
 
+def test_a_use_is_offered_only_where_something_is_promised(browser, make, member, silver):
+    slug, button = member(YEAR).organisation.slug, "Note that a benefit was used"
+    browser.sign_in(make.staff("membership"))
+    assert button not in browser.get("members.membership", slug=slug).main.text
+    make.Benefit(tier=silver)
+    assert button in browser.get("members.membership", slug=slug).main.text
+
+
 def test_what_is_used_is_counted_and_never_more_than_there_is(
     browser, session, make, member, silver
 ):
