@@ -72,7 +72,7 @@ ENTRIES = (
     ),
     AdminEntry(
         label=N_("Register of members"),
-        about=N_("Members, tiers and roles as they were on any day, also as a file."),
+        about=N_("Members, their kinds and roles as they were on any day, also as a file."),
         endpoint="members.member_register",
         rank=22,
         may=membership_staff,
@@ -93,14 +93,14 @@ ENTRIES = (
     ),
     AdminEntry(
         label=N_("Kinds of membership"),
-        about=N_("The tiers that members choose from."),
+        about=N_("What members choose from, with prices and benefits."),
         endpoint="members.tiers",
         rank=50,
         may=membership_staff,
     ),
     AdminEntry(
         label=N_("Terms of membership"),
-        about=N_("Days of grace, notice, coming back, and who decides an exclusion."),
+        about=N_("Days of grace, notice, coming back, and how votes are counted."),
         endpoint="members.membership_terms",
         rank=52,
         may=membership_staff,

@@ -34,4 +34,4 @@ class Audience(Word):
 
     PUBLIC = "public", N_("Everybody")
     MEMBERS = "members", N_("All members")
-    TIER = "tier", N_("Members of one tier and those above it")
+    TIER = "tier", N_("Members of one kind and those above it")

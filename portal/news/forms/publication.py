@@ -47,7 +47,9 @@ class DetailsFields(Form):
         description=_("Others who open its address read the title and the standfirst."),
         coerce=WordField(Audience),
     )
-    tier_id = SelectField(_("Which tier"), description=_("Only where it is for one tier."))
+    tier_id = SelectField(
+        _("Which kind"), description=_("Only where it is for one kind of membership.")
+    )
     tags = SelectMultipleField(_("Tags"))
     members = Prose(
         _("Members that it is about"),
@@ -87,7 +89,7 @@ class DetailsFields(Form):
     def validate_tier_id(self, field: SelectField) -> None:
         """Require a tier where an article is for one."""
         if self.audience.data is Audience.TIER and not field.data:
-            raise StopValidation(_("Choose the tier that it is for."))
+            raise StopValidation(_("Choose the kind of membership that it is for."))
 
     def validate_members(self, field: Prose) -> None:
         """Find every member that is named."""

@@ -258,7 +258,7 @@ def test_a_duplicate_that_was_merged_is_no_second_of_its_name(desk, session, mak
 def test_for_one_tier_it_must_be_said_which(desk, session):
     article = written(desk, session)
     page = desk.fill("news.edit_details", {"audience": "tier"}, id=article.id, expect=422)
-    assert "Choose the tier" in page.select_one("#tier_id-error").text
+    assert "Choose the kind" in page.select_one("#tier_id-error").text
 
 
 @pytest.mark.usefixtures("noon")

@@ -14,6 +14,9 @@ from portal.models import (
     Membership,
     Organisation,
     PriceBand,
+    RenewalLine,
+    RenewalRun,
+    RenewalVerdict,
     TierPrice,
     TierRequest,
     TierRequestState,
@@ -70,6 +73,21 @@ def memberships_that_ask(ids: Sequence[UUID]) -> frozenset[UUID]:
         TierRequest.membership_id.in_(ids), TierRequest.state == TierRequestState.ASKED
     )
     return frozenset(db.session.scalars(statement))
+
+
+def other_kind_is_asked(run: RenewalRun) -> bool:
+    """Tell whether a member that a run is yet to renew waits to be given another kind."""
+    in_run = select(RenewalLine.id).where(
+        RenewalLine.membership_id == TierRequest.membership_id,
+        RenewalLine.run_id == run.id,
+        RenewalLine.tier_id != TierRequest.tier_id,
+        RenewalLine.verdict == RenewalVerdict.RENEW,
+        RenewalLine.outcome.is_(None),
+    )
+    asked = select(TierRequest.id).where(
+        TierRequest.state == TierRequestState.ASKED, in_run.exists()
+    )
+    return db.session.scalar(asked.limit(1)) is not None
 
 
 def open_requests(mark: str | None, *, actor: Actor) -> PageOfRows:

@@ -10,6 +10,7 @@ from portal.members.blueprint import bp
 from portal.members.memberships import policy as memberships_policy
 from portal.members.memberships.forms.renewals import RenewalsForm, StartForm
 from portal.members.memberships.queries import renewals as renewals_queries
+from portal.members.memberships.queries.tier_requests import other_kind_is_asked
 from portal.members.memberships.rules import periods
 from portal.members.memberships.service import renewals as renewals_service
 from portal.models import (
@@ -73,6 +74,7 @@ def renewal_run(run: RenewalRun, form: StartForm) -> ResponseReturnValue:
         show=show,
         found=renewals_queries.renewal_lines(run, show, request.args.get("mark")),
         to_renew=periods.renewal_count(run.tallies),
+        other_kind_is_asked=other_kind_is_asked(run),
     )
 
 

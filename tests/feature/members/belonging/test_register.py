@@ -99,6 +99,13 @@ def test_roles_and_staff_are_told_as_they_were(browser, make):
     assert "Was here" in browser.response.text
 
 
+@pytest.mark.parametrize("endpoint", ["members.register_roles", "members.register_staff"])
+def test_of_a_day_before_the_portal_it_is_not_said_that_nobody_was_there(browser, make, endpoint):
+    browser.sign_in(make.staff("membership"))
+    told = browser.get(endpoint, day="2001-06-01").select_one(".empty").text
+    assert "Roles are known from the day on which they were given here." in told
+
+
 def test_the_register_is_for_staff_who_look_after_membership(browser, make):
     for person in (make.colleague(make.Organisation()), make.staff("programmes")):
         browser.sign_in(person)

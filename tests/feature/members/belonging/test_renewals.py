@@ -243,6 +243,22 @@ def test_who_has_another_kind_or_was_merged_since_the_preview_is_not_renewed(
     assert session.scalar(select(RenewalLine.outcome)) is RenewalOutcome.SKIPPED
 
 
+@pytest.mark.both_databases
+def test_the_preview_warns_of_who_asks_for_another_kind(
+    session, browser, make, member, begun, silver, gold
+):
+    def warnings():
+        return browser.get("members.renewal_run", id=run.id).select(".banner--wait a")
+
+    asker = {"asked_by_id": make.Person().id, "takes": "next_period"}
+    stays, changes = member(YEAR), member(YEAR)
+    session.add(TierRequest(membership=stays, tier=silver, **asker))
+    run = begun()
+    assert not warnings()
+    session.add(TierRequest(membership=changes, tier=gold, **asker))
+    assert [link["href"] for link in warnings()] == ["/admin/membership/requests"]
+
+
 def test_a_run_answers_who_asked_for_the_period_that_it_gives(
     session, browser, make, member, begun, work, silver, gold
 ):
