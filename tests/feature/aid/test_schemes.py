@@ -175,10 +175,12 @@ def test_who_publishes_a_call_is_told_of_a_legal_basis_that_is_not_offered(
         make.Call(state="draft", published_at=None),
         session.scalars(select(AidScheme)).one(),
     )
+    make.questions(call)
     make.Agreement(cohort_id=call.cohort_id)
     browser.sign_in(staff)
     hours = {"lines-0-quantity": "20", "lines-0-worth": "1150"}
     browser.fill("programmes.write_package", hours, id=call.cohort_id)
-    assert "not offered any more" not in browser.get("programmes.publish_call", id=call.id).text
+    warning = "What a place brings stands on a legal basis that is not offered any more"
+    assert warning not in browser.get("programmes.publish_call", id=call.id).text
     browser.press("aid.edit_scheme", "Stop offering it", id=scheme.id)
-    assert "not offered any more" in browser.get("programmes.publish_call", id=call.id).text
+    assert warning in browser.get("programmes.publish_call", id=call.id).text
