@@ -52,7 +52,7 @@ def export_rows(*, actor: Actor, day: date = date.max) -> Iterator[list[object]]
     for row in fetch_for_file(rows):
         values = dict(zip(keys, row, strict=True)) | {"language": NAMES.get(row.speaks or "", "")}
         values["tier"] = names.get(row.code or "", "")
-        values["last_on"] = row.to_on and day_before(row.to_on)
+        values["last_on"] = row.to_on and day_before(min(row.to_on, row.ends_on or date.max))
         values["left_on"] = row.ends_on and day_before(row.ends_on)
         yield [cell_text(values.get(field.key)) for field in EVERY_FIELD]
 

@@ -150,6 +150,7 @@ def test_a_member_that_has_given_notice_is_downloaded_with_its_last_day(
     columns = ("Kind of membership", "E-mail for invoices", "Last day, for those who resigned")
     assert [leaves[each] for each in columns] == ["Gold", "pay@ol.example", last.isoformat()]
     assert [left[each] for each in columns] == ["", "", ""]
+    assert leaves["Last day of membership"] == last.isoformat()
     assert row.tallies == {"same": 2}
 
 
