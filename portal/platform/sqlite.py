@@ -8,12 +8,21 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import Connection, Engine, event
 from sqlalchemy.exc import OperationalError
 
+from portal.config import SettingError
+
+#: The first version that knows RETURNING.
+OLDEST = (3, 35)
 #: How long one writer waits for another before the portal says that it is busy, in seconds.
 PATIENCE = 5.0
 
 
 def init_engine(engine: Engine) -> None:
-    """Set up the connections and transactions of an engine."""
+    """Set up the connections and transactions of an engine. Raises SettingError."""
+    if sqlite3.sqlite_version_info < OLDEST:
+        raise SettingError(
+            f"The portal needs SQLite {OLDEST[0]}.{OLDEST[1]} or newer and this Python has"
+            f" {sqlite3.sqlite_version}: use a newer one, or name a PostgreSQL in DATABASE_URL."
+        )
     event.listen(engine, "connect", connect)
     event.listen(engine, "begin", begin)
 

@@ -185,6 +185,12 @@ def test_a_database_that_does_not_answer_is_told_in_one_sentence(opened, tmp_pat
     )
 
 
+def test_an_sqlite_that_is_too_old_is_told_in_one_sentence(opened, monkeypatch):
+    monkeypatch.setattr("sqlite3.sqlite_version_info", (3, 34, 1))
+    with pytest.raises(SettingError, match=r"needs SQLite 3\.35 or newer"):
+        opened()
+
+
 NEED_A_PORTAL = [
     "backup saved.tar", "setup-code", "search rebuild", "events audit", "programmes audit",
     "members retention", "members take-factors kari@example.org",

@@ -194,7 +194,7 @@ def silent_since(last: date, *, actor: Actor) -> ColumnElement[date]:
     began = [select(day.label("day")) for day in (Participation.joined_on, Cohort.starts_on)]
     heard = union_all(*(each.correlate(Participation, Cohort) for each in [*days, *began]))
     heard_on = func.max(heard.subquery().c.day)
-    return select(heard_on).having(heard_on <= last).scalar_subquery()
+    return select(case((heard_on <= last, heard_on))).scalar_subquery()
 
 
 def mentor_hours() -> Mapping[str, ColumnElement[int]]:

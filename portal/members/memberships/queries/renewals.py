@@ -108,7 +108,7 @@ def select_due(*, now: datetime) -> TaskQuery:
         LaterPeriod.membership_id == MembershipPeriod.membership_id,
         LaterPeriod.to_on > MembershipPeriod.to_on,
     )
-    return (
+    counted = (
         select(
             literal(DUE).label("kind"),
             cast(null(), Membership.id.type).label("id"),
@@ -124,8 +124,9 @@ def select_due(*, now: datetime) -> TaskQuery:
             not_suspended(today),
             ~renewed,
         )
-        .having(func.count() > 0)
+        .subquery()
     )
+    return select(counted).where(counted.c.name.is_not(None))
 
 
 def run(id: UUID, *, actor: Actor) -> RenewalRun:
