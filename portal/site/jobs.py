@@ -64,11 +64,12 @@ def forget_sent_forms() -> None:
 
 
 #: ANALYZE passes over empty tables, and SQLite takes what it knows nothing of for a million rows.
+#: Newer versions write a 0 for the partial indexes of an empty table, which says nothing of it.
 COUNT_EMPTY_TABLES = """
     INSERT INTO sqlite_stat1 (tbl, idx, stat)
     SELECT name, NULL, '1' FROM sqlite_schema
     WHERE type = 'table' AND rootpage > 0 AND name NOT LIKE 'sqlite_%'
-    AND name NOT IN (SELECT tbl FROM sqlite_stat1)
+    AND name NOT IN (SELECT tbl FROM sqlite_stat1 WHERE stat NOT LIKE '0%')
 """
 
 

@@ -12,7 +12,8 @@ def test_the_worker_keeps_statistics(app, session, make, dialect):
     with app.app_context():
         jobs.REGISTRY["site.keep_statistics"]()
     if dialect == "sqlite":
-        counted = session.scalar(text("SELECT stat FROM sqlite_stat1 WHERE tbl = 'organisation'"))
-        assert counted.startswith("30")
+        rows = text("SELECT tbl, max(CAST(stat AS INTEGER)) FROM sqlite_stat1 GROUP BY tbl")
+        counted = dict(session.execute(rows).all())
+        assert counted["organisation"] == 30
         # else a search for the few that wait would begin with all organisations
-        assert session.scalar(text("SELECT stat FROM sqlite_stat1 WHERE tbl = 'exclusion'")) == "1"
+        assert counted["exclusion"] == min(counted.values()) == 1
