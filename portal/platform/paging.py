@@ -3,6 +3,7 @@
 import base64
 import binascii
 import json
+import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import UTC, date, datetime
@@ -30,6 +31,7 @@ from portal.models import AnySelect
 SIZE = 25
 #: No name that a list is sorted by makes a mark as long as this.
 LONGEST_MARK = 4000
+BASE64URL = re.compile(r"[A-Za-z0-9_=-]+")
 #: What a database calls a whole number ends here.
 MOST = 2**31
 #: The rows of one spreadsheet.
@@ -160,7 +162,7 @@ def make_mark(row: object, order: Order, *, back: bool) -> str:
 
 def read_mark(mark: str | None, order: Order) -> PageCursor | None:
     """Read a place in a list; what we never wrote, or for another list, leads to the beginning."""
-    if not mark or len(mark) > LONGEST_MARK:
+    if not mark or len(mark) > LONGEST_MARK or not BASE64URL.fullmatch(mark):
         return None
     try:
         text = base64.urlsafe_b64decode(mark + "=" * (-len(mark) % 4))
