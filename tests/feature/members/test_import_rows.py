@@ -1,6 +1,6 @@
 """What rows of a list do, and what they cannot: seen in the preview before anything is written."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 from sqlalchemy import func, select
@@ -396,3 +396,53 @@ def test_a_membership_that_runs_answers_an_application(browser, session, work, m
     application = make.MembershipApplication(organisation=firm, tier=tier, sent=True)
     written(browser, session, work, csv(MEMBERS, ["Nordlys", "", "gold", "2020-01-01", last]))
     assert application.state == state
+
+
+def test_somebody_who_never_was_here_is_changed_and_found_by_the_new_name(browser, session, work):
+    headings = [*HEADINGS, "Telefon", "Språk"]
+    written(browser, session, work, csv(headings, [*FJORD, "41234560", "norsk"]))
+    married = [*FJORD[:3], "Kari Berg", *FJORD[4:], "99887766", "engelsk"]
+    written(browser, session, work, csv(headings, married))
+    kari = session.scalars(select(Person).filter_by(email=FJORD[4])).one()
+    assert (kari.name, kari.phone, kari.language) == ("Kari Berg", "99887766", "en")
+    assert "Kari Berg" in browser.get("members.staff_people", begins="berg").main.text
+    row = checked(browser, session, work, csv(headings, married))
+    assert verdicts(session, row) == {2: "same"}
+
+
+def test_one_number_beside_two_people_is_that_of_the_first(browser, session, work):
+    two = ["Fjord", "Kari Ås / Ola Li", "kari@fjord.example, ola@fjord.example", "41234560"]
+    written(browser, session, work, csv(["Bedrift", "Kontakt", "E-post", "Telefon"], two))
+    phones = select(Person.name, Person.phone).where(Person.email.like("%@fjord.example"))
+    assert dict(session.execute(phones).all()) == {"Kari Ås": "41234560", "Ola Li": ""}
+
+
+LEAVING = ["Bedrift", "Orgnr", "Medlemskap", "Fra", "Utmeldt"]
+
+
+def test_a_later_list_ends_a_membership_and_does_not_change_its_kind(browser, session, work, make):
+    for code in ("gull", "bronse"):
+        make.MembershipTier(code=code)
+    written(browser, session, work, csv(LEAVING, [*FJORD[:2], "gull", "01.01.2023", ""]))
+    row = checked(browser, session, work, csv(LEAVING, [*FJORD[:2], "bronse", "01.01.2023", ""]))
+    assert "of another kind already" in reasons(session, row)[2, "tier"]
+    left = csv(LEAVING, [*FJORD[:2], "gull", "01.01.2023", "30.06.2025"])
+    written(browser, session, work, left)
+    ended = session.scalars(select(Membership)).one()
+    assert (ended.ends_on, ended.end_reason) == (date(2025, 7, 1), "resigned")
+    assert verdicts(session, checked(browser, session, work, left)) == {2: "same"}
+
+
+@pytest.mark.parametrize("order", [1, -1])
+def test_that_a_member_left_once_does_not_end_the_membership_that_it_began_later(
+    browser, session, work, make, order
+):
+    make.MembershipTier(code="gull")
+    spans = [("01.01.2018", "31.12.2020"), ("01.01.2023", "")][::order]
+    content = csv(LEAVING, *([*FJORD[:2], "gull", *span] for span in spans))
+    for _time in range(2):
+        row = written(browser, session, work, content)
+        assert len(session.scalars(select(Membership).filter_by(ends_on=None)).all()) == 1
+    assert verdicts(session, row) == {2: "same", 3: "same"}
+    page = browser.get("members.member_import", id=row.id, show="same")
+    assert "left on 31 December 2020 and came back later" in page.main.text

@@ -45,6 +45,7 @@ NO_INVOICES = N_(
     "%(organisation)s is no member, or is leaving: where its invoices go is not taken from a list."
 )
 LEAVES = N_("%(organisation)s resigned: its last day as a member is %(last)s")
+CAME_BACK = N_("%(organisation)s left on %(last)s and came back later: it stays a member.")
 
 
 def plan_membership(plan: Plan) -> None:
@@ -77,9 +78,20 @@ def plan_invoices(plan: Plan, company: OrganisationRecord) -> None:
 
 def plan_resignation(plan: Plan, company: OrganisationRecord, last: date) -> None:
     """See whether a membership that is here would end; one that ended stays as it is."""
-    if company.is_member:
+    if not company.is_member:
+        return
+    if joins_after(company, last):
+        plan.add_step(ImportVerdict.SAME, CAME_BACK, organisation=company.name, last=last)
+    else:
         plan.ends_on = last + DAY
         plan.add_step(ImportVerdict.CHANGED, LEAVES, organisation=company.name, last=last)
+
+
+def joins_after(company: OrganisationRecord, day: date) -> bool:
+    """Tell whether a period that is no renewal begins after a day."""
+    live = [each for each in company.periods if each.live]
+    ends = {each.to_on for each in live}
+    return any(each.from_on > day and each.from_on not in ends for each in live)
 
 
 def plan_periods(plan: Plan, company: OrganisationRecord) -> None:
