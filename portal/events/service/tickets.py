@@ -33,7 +33,7 @@ from portal.models import (
 from portal.platform import audit
 from portal.platform.audit import About
 from portal.platform.locks import lock
-from portal.platform.versions import require_version
+from portal.platform.versions import bump_version, require_version
 
 IN_USE = Sentence(N_("People have this ticket, or had it. Take it off sale instead."))
 FIXED = Sentence(N_("People have this ticket, or had it. Make another one for other quotas."))
@@ -185,9 +185,7 @@ def edit_ticket(
     """Change a ticket. What it takes places from is fixed once somebody has it."""
     event = ticket.event
     lock_for_editing(event, actor=actor, now=now)
-    require_version(
-        ticket, version, theirs={name: getattr(ticket, name) for name in terms.columns()}
-    )
+    require_version(ticket, version, theirs=saved_answers(ticket, terms))
     check_price(terms)
     if terms.max_per_organisation != ticket.max_per_organisation:  # a merge may have passed it
         require_maximum(terms.max_per_organisation, largest_delegation(event.id, ticket.id))
@@ -196,10 +194,19 @@ def edit_ticket(
         if was_given_out(ticket):
             raise Mistake("quota_ids", FIXED)
         ticket.quotas = quotas
+        bump_version(ticket)
     check_aid(ticket, terms)
     for name, value in terms.columns().items():
         setattr(ticket, name, value)
     record_change(EventAction.TICKET_EDITED, event, part=terms, actor=actor, now=now)
+
+
+def saved_answers(ticket: TicketType, terms: TicketTerms) -> dict[str, object]:
+    """Return what a ticket says now, for whoever edited an earlier version of it."""
+    answers = {name: getattr(ticket, name) for name in terms.columns()}
+    if ticket.price_ore is None:  # its form shows a tax all the same
+        del answers["vat_code"]
+    return answers | {"quota_ids": [quota.id for quota in ticket.quotas]}
 
 
 def remove_ticket(ticket: TicketType, *, actor: Actor, now: datetime) -> None:
