@@ -144,10 +144,10 @@ def enclose_files(archive: ZipFile, whose: DataSubject, *merged: DataSubject) ->
     left_out, size = [], 0
     with transaction(writing=False):
         for row in uploaded_files(whose, *merged):
-            size += row.size
-            if size > MOST:
+            if size + row.size > MOST:
                 left_out.append(row.name)
                 continue
+            size += row.size
             with suppress(FileNotFoundError):  # a lost file does not stop the export
                 archive.writestr(f"files/{row.id.hex[-8:]}-{row.name}", files.read(row))
     return left_out

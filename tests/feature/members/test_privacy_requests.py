@@ -162,6 +162,10 @@ def test_somebody_takes_a_request_back_and_nobody_else_does(browser, keeper, ses
     keeper.send("members.withdraw_privacy", id=id, expect=404)
     browser.send("members.withdraw_privacy", id=id)
     keeper.send("members.step_privacy_request", {"words": "x"}, id=id, move="check", expect=409)
+    page = keeper.send(
+        "members.step_privacy_request", {"words": "x"}, id=id, move="extend", expect=409
+    )
+    assert "This request is closed." in page.text
 
 
 def test_a_copy_holds_what_is_ones_own_and_nothing_of_others(
@@ -349,3 +353,19 @@ def test_staff_are_told_that_somebody_who_is_blocked_cannot_fetch_a_copy(keeper,
     keeper.fill("members.step_privacy_request", {"words": "Called."}, id=id, move="check")
     page = keeper.get("members.step_privacy_request", id=id, move="finish")
     assert "only if an administrator lifts the block" in page.select_one(".banner--wait").text
+
+
+def test_a_copy_names_the_files_that_are_too_large_for_it(app, browser, session, make):
+    person = make.Person()
+    for name, size in (("film.pdf", data_exports.MOST + 1), ("note.pdf", 4)):
+        row = make.StoredFile(name=name, size=size, uploaded_by_id=person.id)
+        with app.app_context():
+            files.store().put(row.key, b"%PDF")
+    browser.sign_in(person)
+    browser.send("members.ask_for_copy")
+    worked(app)
+    browser.open("GET", f"/files/{only(session, PersonalExport).file_id}")
+    archive = zipfile.ZipFile(io.BytesIO(browser.response.data))
+    enclosed = [name for name in archive.namelist() if name.startswith("files/")]
+    assert [name.partition("-")[2] for name in enclosed] == ["note.pdf"]
+    assert archive.read("README.txt").decode().endswith("\nfilm.pdf\n")
