@@ -149,6 +149,8 @@ def test_those_who_are_ticked_are_approved_in_turn(browser, make, session, ticke
     assert (delegates["Bo"].state, late.state) == (S.CONFIRMED, S.WAITLISTED)
     page = browser.get("events.delegates", slug="ibc")
     assert "1 has a place now. 1 is on the waiting list." in page.select_one("[role=status]").text
+    browser.send("events.deal_with_ticked", {"ids": ids, "deed": "approve"}, slug="ibc")
+    assert "None of them awaits approval." in browser.get("events.delegates", slug="ibc").text
 
 
 def test_without_a_tick_nothing_happens(browser, make, ticket, team, delegates):

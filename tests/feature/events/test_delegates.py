@@ -399,3 +399,24 @@ def test_pages_and_letters_name_a_contact_only_while_they_are_of_the_team(
     browser.fill("events.cancel", {"reason": "No room."}, id=delegate.id)
     text = session.scalars(select(OutgoingMail.text).filter_by(recipient=anna.email)).one()
     assert f"Ask {'Nora Dal' if is_staff else 'us'} whatever you want to know." in text
+
+
+def test_a_ticket_for_members_is_not_offered_to_others_instead(
+    browser, make, ticket, company, boss, anna
+):
+    place = confirmed(make, ticket, company, anna)
+    make.ticket(ticket.event, name_en="Member rate", members_only=True)
+    other = make.ticket(ticket.event)
+    browser.sign_in(boss, now=NOW)
+    page = browser.get("events.change_ticket", id=place.id)
+    assert [each["value"] for each in page.select("#ticket_id option")] == [str(other.id)]
+
+
+def test_what_is_wrong_with_a_chosen_substitute_is_said_at_the_choice(
+    browser, make, ticket, company, boss, anna
+):
+    place = confirmed(make, ticket, company, anna)
+    odd = make.colleague(company, "member", name="www.nordlys.no")
+    browser.sign_in(boss, now=NOW)
+    page = browser.fill("events.substitute", {"who": str(odd.id)}, expect=422, id=place.id)
+    assert page.select("#who-error")

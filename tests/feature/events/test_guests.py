@@ -324,3 +324,16 @@ def test_a_link_promises_no_place_once_its_ticket_has_a_price(browser, session, 
     page = browser.open("GET", link(session))
     assert "This ticket is not given out any more." in page.main.text
     assert not page.select("main form")
+
+
+def test_a_link_leads_to_the_place_that_its_owner_got_meanwhile_by_another_address(
+    browser, make, session, ticket
+):
+    ask(browser)
+    path = link(session)
+    browser.open("GET", f"{path}/calendar.ics", expect=404)
+    anna = make.Person(email="anna@example.org")
+    make.guest(ticket, person=anna, email="anna@work.example")
+    page = browser.open("GET", path)
+    assert "Confirmed" in page.main.text
+    assert not page.select("main form [value=confirm]")

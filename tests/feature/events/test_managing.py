@@ -379,8 +379,10 @@ def test_tickets_and_quotas_are_ordered_renamed_and_removed(browser, make, sessi
 
 
 def test_an_event_is_drafted_again_and_a_draft_is_thrown_away(browser, session, team, ibc):
+    ibc.offers_end_at = NOW + timedelta(days=80)
     browser.send("events.duplicate_event", slug="ibc")
     copy = session.scalar(select(Event).where(Event.state == EventState.DRAFT))
+    assert copy.offers_end_at == ibc.offers_end_at + timedelta(weeks=52)
     assert copy.title_en == ibc.title_en
     assert [ticket.name_en for ticket in copy.tickets] == ["Exhibitor"]
     page = browser.get("events.manage")
@@ -470,3 +472,17 @@ def test_all_drafts_of_a_year_of_weekly_events_are_listed(browser, make):
     browser.sign_in(make.staff("events"))
     page = browser.get("events.manage")
     assert all(page.select(f"a[href*='/{each.slug}/']") for each in drafts)
+
+
+def test_an_event_is_not_moved_to_before_its_registration_opens(browser, team, ibc):
+    ibc.registration_opens_at = NOW + timedelta(days=30)
+    to = {"starts_at": "2027-06-10T10:00", "ends_at": "2027-06-11T18:00", "reason": "Earlier."}
+    page = browser.fill("events.move_event", to, expect=422, slug="ibc")
+    assert "would open after the event is over" in page.select_one("#ends_at-error").text
+
+
+def test_a_free_event_is_kept_as_a_draft_that_lacks_nothing(browser, team):
+    browser.fill("events.make_event", TERMS | {"free_for": "members", "places": "40"})
+    page = browser.open("GET", browser.response.location)
+    assert "The draft is made. Publish it when it is ready." in page.text
+    browser.press("events.manage_event", "Publish", slug="joint-stand-at-ibc")

@@ -1,6 +1,7 @@
 """The picture of an event: what it shows is told, and it is seen where its event is."""
 
 import io
+import json
 
 import pytest
 from PIL import Image
@@ -101,3 +102,10 @@ def test_a_picture_is_taken_away_with_its_words(browser, session, fair):
     session.refresh(fair)
     assert (fair.picture_id, fair.alternative_en, fair.alternative_nb) == (None, None, None)
     assert not browser.get("events.event", slug=fair.slug).select("main img.picture")
+
+
+def test_machines_are_told_of_the_picture(browser, fair):
+    fair.state, fair.published_at = EventState.PUBLISHED, NOW
+    page = browser.get("events.event", slug=fair.slug)
+    data = json.loads(page.select_one("script[type='application/ld+json']").string)
+    assert data["image"] == [shared(page)["og:image"]]

@@ -226,3 +226,9 @@ def test_an_event_whose_tickets_are_all_for_members_invites_nobody_else(browser,
     for endpoint in ("events.event", "events.manage_event"):
         assert who(endpoint, event) == "Members"
         assert who(endpoint, ibc) == "Every organisation that has registered here"
+
+
+def test_the_last_days_before_an_event_are_counted_where_it_is_held(browser, ibc, at):
+    for hour, told in ((21, "tomorrow"), (22, "today")):
+        at(datetime(2027, 9, 9, hour, 30, tzinfo=UTC))
+        assert browser.get("events.event", slug="ibc-2027").select_one("dd .when").text == told

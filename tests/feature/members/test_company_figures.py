@@ -280,3 +280,23 @@ def test_many_members_are_asked_about_a_few_at_a_time_and_the_next_day_only_what
         "/oppdateringer/enheter", "/enheter", f"/regnskap/{numbers[7]}",
         f"/konsernstruktur/{numbers[7]}",
     ]  # fmt: skip
+
+
+def test_a_large_group_is_shown_without_sisters_until_the_register_withdraws_it(
+    make, browser, open_registers, company, work
+):
+    row = company()
+    sisters = [owned(f"4{n}", f"SØSTER {n} AS", "100 %") for n in range(20)]
+    own = owned(LYD, "FJORDLYD AS", "60 %", owned("313", "DATTER AS", "100 %"))
+    mother = owned("312", "MOR AS", "90 %", *sisters, own)
+    open_registers.bodies[f"/konsernstruktur/{LYD}"] = owned("311", "MORMOR AS", "", mother)
+    work()
+    browser.sign_in(make.colleague(row))
+    group = browser.get("members.organisation", slug=row.slug).select_one("[aria-labelledby=group]")
+    tree = group.ul.get_text(" ", strip=True)
+    assert tree == "Mormor AS Mor AS 90 % Fjordlyd AS 60 % Datter AS 100 %"
+    assert "more companies than are shown" in group.text
+    open_registers.statuses[f"/konsernstruktur/{LYD}"] = 410
+    work(days=31)
+    browser.sign_in(make.colleague(row))
+    assert not browser.get("members.organisation", slug=row.slug).select("#group")

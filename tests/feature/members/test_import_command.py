@@ -117,3 +117,12 @@ def test_a_dry_run_says_who_cannot_import_which_rows(run, make):
     staff = make.staff("membership", name="Staff One")
     content = csv(HEADINGS, SKOG, [*FJORD[:3], staff.name, staff.email, ""])
     assert "Rows that a colleague of Staff One has to import: 3" in run(content, "--dry-run").output
+
+
+def test_a_day_that_may_be_two_is_not_guessed(run, make):
+    make.staff("membership")
+    make.MembershipTier(code="gull")
+    result = run(
+        csv(["Bedrift", "Medlemskap", "Fra"], ["Fjord", "gull", "03/04/2026"]), "--dry-run"
+    )
+    assert "This may be 3 April 2026 or 4 March 2026." in " ".join(result.output.split())

@@ -224,3 +224,9 @@ def test_the_sign_in_page_offers_the_issuers(browser, issuer):
     page = browser.get("members.sign_in", next="/account")
     found = [link["href"] for link in page.select("main a") if "Local ID" in link.text]
     assert found == ["/sign-in/with/local?next=/account"]
+
+
+def test_an_answer_in_the_name_of_another_issuer_opens_nothing(browser, session, kari, issuer):
+    back = go_out(browser, issuer)
+    come_back(browser, back, iss=f"{issuer.url}/another", expect={302, 409})
+    assert sessions_of(session) == 0

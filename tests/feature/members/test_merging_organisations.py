@@ -384,3 +384,28 @@ def test_a_proposed_link_stays_for_the_time_before_the_confirmed_one(make, merge
     proposed = make.ControlLink(parent=confirmed.parent, valid_from=date(2020, 1, 1))
     merged(confirmed.child, proposed.child)
     assert (proposed.valid_to, confirmed.valid_to) == (confirmed.valid_from, None)
+
+
+def test_open_invitations_to_the_double_lapse(make, merged):
+    kept, lost = make.Organisation(), make.Organisation()
+    stays, goes = (make.Invitation(organisation=each) for each in (kept, lost))
+    merged(lost, kept)
+    assert stays.state is InvitationState.PENDING
+    assert goes.state is not InvitationState.PENDING
+    assert goes.answered_at is not None
+
+
+def test_the_one_that_is_kept_is_chosen_from_those_that_look_the_same(
+    browser, session, make, staff
+):
+    kept, lost = (make.Organisation(display_name="Nordlys", slug=slug) for slug in ("a", "b"))
+    browser.sign_in(staff["first"])
+    where, why = {"slug": lost.slug}, {"reason": "Registered twice."}
+    page = browser.fill(
+        "members.merge_organisation", why | {"called": "Sørlys"}, expect=422, **where
+    )
+    assert "Nothing is found by this." in page.select_one("#called-error").text
+    browser.fill("members.merge_organisation", why | {"other": str(kept.id)}, **where)
+    browser.sign_in(staff["second"])
+    browser.send("members.approve_merge", id=session.scalars(select(MergeRecord.id)).one())
+    assert lost.merged_into_id == kept.id

@@ -26,8 +26,9 @@ from portal.models import (
     PersonState,
     PrivacyRequest,
     PrivacyState,
+    StoredFile,
 )
-from portal.platform import audit, jobs, mail
+from portal.platform import audit, files, jobs, mail
 from portal.platform.auth import actor_of
 from portal.platform.database import transaction
 from tests.factories.members import LONG_AGO
@@ -425,8 +426,23 @@ def test_a_name_or_an_address_within_a_longer_one_is_somebody_elses(
 def test_the_preview_counts_what_merged_accounts_hold(app, browser, session, make, two_of_us):
     person = make.Person()
     make.Person(state="closed", merged_into_id=person.id)
+    make.Person(state="closed", merged_into_id=person.id, name=person.name)
     ask(app, session, person)
     browser.sign_in(two_of_us[0])
     id = asked(session).id
     browser.fill("members.step_privacy_request", {"words": "Called."}, id=id, move="check")
-    assert asked(session).preview["account"] == 2
+    assert asked(session).preview["account"] == 3
+
+
+def test_a_copy_that_waits_to_be_fetched_goes_with_its_owner(
+    app, browser, another_browser, session, make, two_of_us, work
+):
+    ask(app, session, make.Person()).send("members.ask_for_copy")
+    work()
+    key = session.scalars(select(StoredFile.key)).one()
+    erase(browser, another_browser, session, two_of_us)
+    work()
+    session.rollback()
+    assert session.scalar(select(StoredFile)) is None
+    with app.app_context():
+        assert key not in set(files.every_key())

@@ -16,6 +16,7 @@ from portal.models import (
     FigureRequest,
     FigureValue,
     FunderReport,
+    ImportRow,
     JoiningMessage,
     LoginSession,
     MailState,
@@ -31,6 +32,7 @@ from portal.models import (
 )
 from portal.platform import jobs
 from portal.platform.database import transaction
+from tests.feature.members.import_steps import FJORD, HEADINGS, SKOG, checked, csv, written
 
 #: Written by hand: every rule, and whether it runs at night by itself.
 RULES = {
@@ -346,3 +348,16 @@ def test_figures_and_lists_of_companies_go_after_ten_years_and_totals_stay(
     assert clear(app, admin, session, "figures", "report_lists") == {
         "figures": (0, 0), "report_lists": (0, 0),
     }  # fmt: skip
+
+
+def test_old_lists_lose_their_rows_whether_they_were_written_or_not(
+    app, browser, session, make, work
+):
+    browser.sign_in(make.staff("administrator", "membership"))
+    done = written(browser, session, work, csv(HEADINGS, FJORD))
+    left, fresh = (checked(browser, session, work, csv(HEADINGS, SKOG)) for _each in range(2))
+    done.moved_at = left.moved_at = ago(31)
+    assert clear(app, browser, session, "imports") == {"imports": (2, 2)}
+    assert set(session.scalars(select(ImportRow.import_id))) == {fresh.id}
+    assert (done.state, left.state) == ("done", "discarded")
+    browser.get("members.member_import", id=done.id)

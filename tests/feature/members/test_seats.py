@@ -123,3 +123,13 @@ def test_one_place_is_counted_in_the_singular(browser, make, language, count, fu
     text = browser.get("members.people", slug=firm.slug).main.text
     assert count in text
     assert full in text
+
+
+def test_a_change_of_kind_is_not_taken_back_once_more_people_belong(browser, make, small):
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.change_tier", {"tier": str(make.MembershipTier().id)}, slug=small.slug)
+    for _ in range(2):
+        make.colleague(small)
+    back = "Take the change of kind back"
+    page = browser.press("members.membership", back, expect=409, slug=small.slug)
+    assert "for 2 people, and 3 belong" in page.main.text

@@ -20,7 +20,7 @@ from portal.models import (
     StaffRole,
 )
 from tests.factories.members import today
-from tests.feature.members.conftest import PASSWORD
+from tests.feature.members.conftest import PASSWORD, path_in
 from tests.support.browser import Browser, filled_in
 from tests.support.statements import recorded_statements
 
@@ -313,6 +313,9 @@ def test_an_enquiry_reaches_staff_and_is_answered(browser, another_browser, sess
     assert "Newcomer AS would like to join" in another_browser.get("site.desk").text
     another_browser.press("members.enquiry", "I will answer", id=row.id)
     assert (row.state, row.handled_by_id) == (EnquiryState.TAKEN, staff.id)
+    long = {"note": "x" * 1001}
+    page = another_browser.fill("members.enquiry", long, id=row.id, form=FORM, expect=422)
+    assert page.select("#note-error")
     another_browser.fill("members.enquiry", {"note": "Called him"}, id=row.id, form=FORM)
     assert (row.state, row.note) == (EnquiryState.ANSWERED, "Called him")
     assert "Newcomer" not in another_browser.get("members.enquiries").main.text
@@ -388,3 +391,57 @@ def test_an_enquiry_that_is_sent_twice_is_there_once_unless_it_was_corrected(
         browser.send("members.enquire", answers | {"email": email})
     assert (len(letters("ola@example.org")), len(letters("ola@example.com"))) == (1, 1)
     assert len(session.scalars(select(MembershipEnquiry)).all()) == 2
+
+
+@pytest.mark.both_databases
+def test_people_are_found_by_any_of_their_addresses(browser, session, make, admin):
+    kari = make.Person(name="Kari Nes", email="kari@nes.example")
+    make.Person(name="Karin", email="karin@nes.example")
+    proven = {"domain": "firma.example", "verified_at": clock.now()}
+    session.add(EmailAddress(person=kari, address="k.nes@firma.example", **proven))
+    for typed in (" Kari@Nes.example", "kari@", "k.nes@fir", "Kari Nes <k.nes@firma.example>"):
+        page = browser.get("members.staff_people", begins=typed)
+        assert [row.a.text for row in page.select("main tbody tr")] == ["Kari Nes"], typed
+
+
+def test_an_administrator_is_blocked_by_another(browser, another_browser, make, admin):
+    other = make.staff("administrator")
+    another_browser.sign_in(other)
+    browser.press("members.staff_person", "Block", id=other.id)
+    assert other.state is PersonState.BLOCKED
+    another_browser.get("members.staff_people", expect=401)
+
+
+def test_an_earlier_invitation_leads_to_signing_in_once_a_password_is_chosen(
+    browser, another_browser, admin, letters
+):
+    for _time in range(2):
+        new = {"email": "nina@office.example", "role": "editor", "name": "Nina New"}
+        browser.fill("members.invite_staff", new)
+    first, second = (path_in(letter, "/reset/") for letter in letters(new["email"]))
+    form = another_browser.open("GET", second).select_one("main form")
+    answers = filled_in(form) | {"password": PASSWORD}
+    another_browser.open("POST", second, data=answers, expect=302)
+    another_browser.sign_out()
+    page = another_browser.open("GET", first, follow_redirects=True)
+    assert "You have chosen your password already." in page.text
+
+
+def test_a_membership_does_not_begin_before_the_last_one_is_over(browser, make, gold, at):
+    at(datetime(2028, 2, 29, 12, tzinfo=UTC))
+    row = make.Membership(ends_on=date(2028, 2, 1), end_reason="resigned")
+    where = {"slug": row.organisation.slug}
+    browser.sign_in(make.staff("membership"))
+    page = browser.get("members.start_membership", **where)
+    assert page.select_one("#to_on")["value"] == "2029-03-01"
+    early = {"tier": str(gold.id), "from_on": "2028-01-01"}
+    page = browser.fill("members.start_membership", early, expect=409, **where)
+    assert "31 January 2028" in page.main.text
+
+
+def test_an_agreement_was_not_signed_tomorrow(browser, make):
+    where = {"slug": make.MembershipPeriod().membership.organisation.slug}
+    browser.sign_in(make.staff("membership"))
+    signed = {"agreement_on": today() + timedelta(days=1)}
+    page = browser.fill("members.note_agreement", signed, expect=422, **where)
+    assert "not to come" in page.select_one("#agreement_on-error").text

@@ -231,6 +231,8 @@ def test_details_name_tags_and_members(desk, session, make, member):
     assert "Fjord Media" in aside
     page = desk.fill("news.edit_details", {"members": "Nobody AS"}, id=article.id, expect=422)
     assert "“Nobody AS”" in page.select_one("#members-error").text
+    page = desk.fill("news.edit_details", {"members": "A\n" * 26}, id=article.id, expect=422)
+    assert "at most 25 members" in page.select_one("#members-error").text
 
 
 @pytest.mark.usefixtures("noon")

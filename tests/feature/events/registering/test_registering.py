@@ -350,3 +350,15 @@ def test_a_colleague_who_comes_under_another_address_is_not_offered(
     page = browser.get("events.register", slug="ibc")
     offered = {option["value"] for option in page.select("[name='people-0-who'] option")}
     assert offered & {str(kari.id), str(ola.id)} == {str(ola.id)}
+
+
+def test_a_missing_ticket_and_a_colleague_chosen_twice_are_told_in_their_row(
+    browser, make, event, boss, ticket
+):
+    make.ticket(event)
+    twice = {f"people-{row}-who": str(boss.id) for row in (0, 1)}
+    page = browser.fill("events.register", twice, expect=422, slug="ibc")
+    assert "Choose a ticket." in page.select_one("#people-1-ticket_id-error").text
+    twice |= {f"people-{row}-ticket_id": str(ticket.id) for row in (0, 1)}
+    page = browser.fill("events.register", twice, expect=422, slug="ibc")
+    assert "is here twice" in page.select_one("#people-1-who-error").text

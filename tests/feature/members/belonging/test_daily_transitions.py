@@ -7,6 +7,7 @@ import pytest
 from sqlalchemy import func, select
 
 from portal.members.memberships.jobs import announce_status_changes, look_after_applications
+from portal.members.memberships.service import status_changes
 from portal.models import (
     AuditEvent,
     EndReason,
@@ -167,3 +168,18 @@ def test_a_late_farewell_names_the_last_day(make, member, on, letters):
     on("2026-01-20")
     [letter] = letters(chair.email)
     assert "Its last day was 31 December 2025." in " ".join(letter.text.split())
+
+
+def test_more_members_than_one_lot_are_all_told(session, member, on, monkeypatch):
+    monkeypatch.setattr(status_changes, "LOT", 2)
+    for _each in range(3):
+        member(("2025-01-01", "2026-01-01"))
+    on("2026-01-01")
+    assert session.execute(TOLD).all() == [("renewal_due", date(2026, 1, 1))] * 3
+
+
+def test_who_was_suspended_long_ago_is_told_as_others_are(session, make, member, on):
+    row = member(("2025-01-01", "2026-01-01"))
+    make.FormerSuspension(membership_id=row.id, from_on=date(2025, 3, 1), to_on=date(2025, 6, 1))
+    on("2026-01-01")
+    assert session.execute(TOLD).all() == [("renewal_due", date(2026, 1, 1))]

@@ -62,3 +62,10 @@ def test_the_desk_of_a_renewed_member_tells_the_new_last_day(browser, make, memb
     row = member(("2026-01-01", "2027-01-01"), ("2027-01-01", "2028-01-01"))
     browser.sign_in(make.colleague(row.organisation))
     assert "until 31 December 2027" in browser.get("site.desk").text.replace("\xa0", " ")
+
+
+def test_the_desk_tells_by_when_a_period_that_ended_is_renewed(browser, make, member, at):
+    at(datetime(2027, 1, 10, 12, tzinfo=UTC))
+    browser.sign_in(make.colleague(member(("2026-01-01", "2027-01-01")).organisation))
+    told = "ended on 31 December 2026. Renew it before it lapses on 2 March 2027."
+    assert told in browser.get("site.desk").text

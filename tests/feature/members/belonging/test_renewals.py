@@ -300,3 +300,10 @@ def test_a_run_that_is_begun_twice_is_there_once(browser, session, staff):
     for _time in range(2):
         browser.send("members.new_renewals", answers)
     assert len(session.scalars(select(RenewalRun)).all()) == 1
+
+
+def test_a_run_for_one_kind_leaves_the_others_out(session, member, gold, begun):
+    member(YEAR)
+    row = member(YEAR, tier=gold)
+    begun(tier=str(gold.id))
+    assert session.scalars(select(RenewalLine.membership_id)).all() == [row.id]

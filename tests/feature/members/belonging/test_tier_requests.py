@@ -291,3 +291,18 @@ def test_who_lapsed_too_long_ago_is_led_to_join_again(browser, make, member, yea
     page = browser.get("members.membership", slug=organisation.slug)
     [link] = page.main.select("a[href$='/membership/ask'], a[href='/join']")
     assert link["href"].endswith(way)
+
+
+def test_staff_read_why_they_cannot_agree(browser, make, member, asked, gold):
+    gold.seats, row = 1, member(YEAR)
+    wish = asked(row)
+    browser.sign_in(make.staff("membership"))
+    page = browser.fill("members.tier_request", {"from_on": "2026-06-01"}, expect=422, id=wish.id)
+    assert page.select("#from_on-error")
+    make.colleague(row.organisation)
+    page = browser.fill("members.tier_request", expect=409, id=wish.id)
+    assert "and 2 belong" in page.main.text
+    assert wish.state is TierRequestState.ASKED
+    browser.fill("members.decline_tier_request", {"reason": "Too many."}, id=wish.id)
+    browser.get("members.decline_tier_request", expect=302, id=wish.id)
+    assert "Too many." in browser.open("GET", browser.response.location).main.text

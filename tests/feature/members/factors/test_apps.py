@@ -27,8 +27,9 @@ def test_a_wrong_code_sets_up_nothing(browser, holder, at):
     person = holder()
     browser.sign_in(person, now=NOON)
     browser.send("members.begin_app")
-    page = browser.send("members.set_up_app", {"code": "000000"}, expect=422)
-    assert "not right" in page.select_one("#code-error").text
+    for typed in ("000000", "12345"):
+        page = browser.send("members.set_up_app", {"code": typed}, expect=422)
+        assert "not right" in page.select_one("#code-error").text
     assert person.factor_since is None
 
 
@@ -237,3 +238,10 @@ def test_staff_see_which_kinds_somebody_has_and_nothing_more(
     [panel] = [each for each in page.select("main .panel") if "Second factors" in each.text]
     assert [item.text for item in panel.select("li")] == ["Authenticator app"]
     assert one.secret not in page.prettify().replace(" ", "")
+
+
+def test_what_is_no_code_is_told_at_the_second_step(browser, with_app):
+    enter(browser, with_app().person)
+    for typed, told in (("", "code"), ("12345", "not right")):
+        page = browser.fill("members.second_step", {"code": typed}, expect=422)
+        assert told in page.select_one("#code-error").text

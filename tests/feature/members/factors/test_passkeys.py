@@ -231,3 +231,24 @@ def test_somebody_of_whom_only_the_name_was_read_can_be_locked(app, session, mak
     with app.app_context(), transaction():
         person = db.session.scalars(select(Person).options(load_only(Person.name))).one()
         assert lock_person(person).email == email
+
+
+def test_a_passkey_that_counts_backwards_is_no_second_step_and_confirms_nothing(
+    browser, keyholder, audit_actions, at
+):
+    person, phone = keyholder()
+    phone.count = 7
+    sign_in_with(browser, phone)
+    at(NOON + timedelta(hours=1))
+    phone.count = 3
+    browser.get("members.prove_challenge")
+    browser.send("members.prove", {"credential": phone.sign(browser.response.json)})
+    assert "We refused this passkey" in browser.open("GET", browser.response.location).text
+    browser.get("members.change_password", expect=302)
+    browser.sign_out()
+    enter(browser, person)
+    browser.fill("members.second_step", {"code": "123456"}, expect=422)  # there is no app
+    browser.get("members.passkey_challenge")
+    browser.send("members.second_step", {"credential": phone.sign(browser.response.json)})
+    assert token_of(browser) is None
+    assert audit_actions(person).count("passkey.twin") == 2

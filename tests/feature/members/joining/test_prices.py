@@ -158,3 +158,11 @@ def test_the_next_price_is_told_whatever_changes_before_or_after_it(browser, mak
     make.TierPrice(tier=gold, band=PriceBand.LARGE, price_ore=800_000, from_on=last)
     for size in ("large", ""):
         assert "7,000" in browser.get("members.join", size=size).main.text
+
+
+def test_a_period_that_begins_after_a_price_ends_does_not_keep_it(browser, make, gold, staff):
+    first, after = (today() + timedelta(days=number) for number in (30, 60))
+    typed = make.TierPrice(tier=gold, from_on=first, to_on=after)
+    make.MembershipPeriod(tier=gold, from_on=after, to_on=after + timedelta(days=365))
+    browser.sign_in(staff)
+    browser.send("members.take_away_price", id=typed.id)
