@@ -1,6 +1,6 @@
 """When somebody may have a seat: terms, one chair at a time, no more seats than there are."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
@@ -115,6 +115,19 @@ def is_held(seat: BodySeat, *, at: datetime) -> bool:
 def takes_room(seat: BodySeat) -> bool:
     """Tell whether a seat counts towards the size of its body: it votes and is no deputy's."""
     return seat.votes and seat.deputy_of_id is None
+
+
+def is_full(body: Body, seats: Iterable[BodySeat], *, at: datetime) -> bool:
+    """Tell whether these seats take all the room of a body at a moment."""
+    taken = sum(takes_room(seat) and is_held(seat, at=at) for seat in seats)
+    return body.size is not None and taken >= body.size
+
+
+def deputies_of_nobody(seats: Sequence[BodySeat], *, at: datetime) -> Sequence[BodySeat]:
+    """Return the deputies with a vote whose member's seat is over at a moment."""
+    lasting = {seat.id for seat in seats if seat.ends_at is None or seat.ends_at > at}
+    deputies = [seat for seat in seats if seat.deputy_of_id and seat.votes and is_held(seat, at=at)]
+    return [seat for seat in deputies if seat.deputy_of_id not in lasting]
 
 
 def why_gone(body: Body | None) -> Sentence | None:

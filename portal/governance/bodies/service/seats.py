@@ -190,7 +190,18 @@ def give_seat(
     db.session.flush()
     if not is_past(seat, now=now):
         stop_waiting(body, seat, beside=others)
+        take_over_deputies(body, seat, beside=others, now=now)
     return seat
+
+
+def take_over_deputies(
+    body: Body, new: BodySeat, *, beside: Sequence[BodySeat], now: datetime
+) -> None:
+    """Give whoever fills a body the deputies of its ended seats: each would be a vote too many."""
+    if rules.takes_room(new) and rules.is_full(body, (new, *beside), at=new.starts_at):
+        for deputy in rules.deputies_of_nobody(beside, at=new.starts_at):
+            if not is_past(deputy, now=now):
+                stand_in_for(new, deputy, now=now)
 
 
 def is_past(seat: BodySeat, *, now: datetime) -> bool:

@@ -10,7 +10,7 @@ from sqlalchemy.orm import aliased
 from portal.extensions import db
 from portal.governance.bodies.audit_actions import BodyAction
 from portal.governance.bodies.queries.seats import not_over
-from portal.governance.bodies.rules import SINGLE, is_held, takes_room
+from portal.governance.bodies.rules import SINGLE, is_full, takes_room
 from portal.models import AuditEvent, Body, BodySeat
 
 #: Why a seat ended, as its row keeps it.
@@ -61,13 +61,12 @@ def ask_who_follows(seat: BodySeat) -> None:
 
 def stop_waiting(body: Body, new: BodySeat, *, beside: Sequence[BodySeat]) -> None:
     """Let no seat wait for a successor once a new one has its person, its role or the last room."""
-    held = [each for each in (new, *beside) if is_held(each, at=new.starts_at)]
-    is_full = body.size is not None and sum(map(takes_room, held)) >= body.size
+    full = is_full(body, (new, *beside), at=new.starts_at)
     waiting = select(BodySeat).where(BodySeat.body_id == body.id, BodySeat.awaits_successor)
     for seat in db.session.scalars(waiting).all():
         is_back = (seat.person_id, seat.organisation_id) == (new.person_id, new.organisation_id)
         has_role = seat.role is new.role and seat.role in SINGLE
-        if is_back or has_role or (is_full and takes_room(seat)):
+        if is_back or has_role or (full and takes_room(seat)):
             seat.awaits_successor = False
 
 

@@ -9,7 +9,7 @@ from portal.governance.bodies.service import departures
 from portal.models import SeatRole
 from portal.platform.database import transaction
 from tests.factories.members import today
-from tests.feature.governance.bodies.conftest import seats
+from tests.feature.governance.bodies.conftest import seats, subjects
 from tests.support.erasure import erase
 
 
@@ -94,3 +94,32 @@ def test_the_deputy_stays_with_the_second_successor(office, session, make, board
     second = hand_on(liv)
     [stays] = seats(session, person_id=deputy.id, ends_at=None)
     assert stays.deputy_of == second
+
+
+def test_a_seat_that_waits_is_left_empty(office, session, board, liv):
+    board.size = 1
+    liv.ends_at, liv.reason, liv.awaits_successor = clock.now(), "left", True
+    office.press("governance.body", "Leave it empty", slug="board")
+    assert "Waiting for a successor" not in office.get("governance.body", slug="board").text
+    desk = office.get("site.desk").text
+    assert "Liv Moe" not in desk
+    assert "Empty seats in “The board”: 1" in desk
+    office.send("governance.end_seat", id=liv.id, expect=409)  # pressed twice
+    assert subjects(session) == set()
+
+
+@pytest.mark.both_databases
+def test_the_deputy_of_an_ended_seat_is_no_extra_vote_once_the_board_is_full(
+    office, session, make, board, liv
+):
+    board.size, stays = 3, make.BodySeat(body=board)
+    of_liv, other = (make.BodySeat(body=board, deputy_of=seat).person for seat in (liv, stays))
+    office.send("governance.end_seat", id=liv.id)
+    for newcomer in (make.Person(), make.Person()):
+        office.fill("governance.appoint", {"email": newcomer.email}, slug="board")
+    meeting = make.BodyMeeting(body=board, starts_at=clock.now(), state="held")
+    votes = office.get("governance.meeting", id=meeting.id).find("dt", string="Votes")
+    assert votes.find_next("dd").text == "0 of 3 present; it takes 2 to decide."
+    for deputy, member in ((of_liv, newcomer), (other, stays.person)):
+        [seat] = seats(session, person_id=deputy.id, ends_at=None)
+        assert seat.deputy_of.person == member

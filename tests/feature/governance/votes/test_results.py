@@ -35,10 +35,11 @@ def office(make):
 def vote(browser, make):
     """Let a member vote: `vote(ballot, member, "for")`."""
 
-    def cast(ballot, member, *chosen):
+    def cast(ballot, member, *chosen, expect=302):
         browser.sign_in(make.colleague(member, name=f"Of {member.display_name}"))
         ids = [str(o.id) for o in ballot.options if o.answer in chosen or o.person in chosen]
-        browser.fill("governance.cast_vote", {"chosen": ids}, id=ballot.id, slug=member.slug)
+        where = {"id": ballot.id, "slug": member.slug}
+        return browser.fill("governance.cast_vote", {"chosen": ids}, expect=expect, **where)
 
     return cast
 
@@ -227,6 +228,8 @@ def test_an_election_gives_seats_and_lots_decide_a_tie(
     ada, bo, cai = people
     make.BodySeat(body=board, person=ada)
     vote(ballot, members[0], ada, bo)
+    page = vote(ballot, members[1], ada, bo, cai, expect=422)
+    assert "Choose at most 2" in page.select_one(".errors").text
     vote(ballot, members[1], ada, cai)
     end(ballot)
     browser.sign_in(office)
@@ -257,6 +260,9 @@ def test_nobody_gets_more_votes_than_there_are_seats_to_vote_for(browser, make, 
     counts = {"used": "3", "votes_0": "3", "votes_1": "2", "votes_2": "2"}
     page = browser.fill("governance.enter_counts", counts, expect=422, id=ballot.id)
     assert "it can be 6 at most" in page.text
+    one = {"votes_0": "4", "votes_1": "0"}
+    page = browser.fill("governance.enter_counts", counts | one, expect=422, id=ballot.id)
+    assert "Nobody can have more votes than were cast: 3." in page.text
     browser.fill("governance.enter_counts", counts | {"votes_2": "1"}, id=ballot.id)
 
 
@@ -452,3 +458,16 @@ def test_a_winner_without_an_open_account_is_not_said_to_lack_an_empty_seat(
     assert "no empty seat" not in page.text
     assert "No seat was given to Ada: the account is blocked or closed." in page.text
     assert session.scalar(select(BodySeat)) is None
+
+
+def test_an_election_fills_a_seat_that_waits_for_a_successor(
+    browser, session, make, office, vote, members
+):
+    board, ada = make.Body(size=1), make.Person(name="Ada")
+    left = make.BodySeat(body=board, ends_at=days(-9), reason="left", awaits_successor=True)
+    deputy = make.BodySeat(body=board, deputy_of=left).person
+    elect(browser, make, office, vote, members[:1], ada, board)
+    desk = browser.get("site.desk").text
+    assert not any(line in desk for line in ("Name a successor", "Empty seats", "no seat yet"))
+    stands_in = session.scalars(select(BodySeat).filter_by(person=deputy, ends_at=None)).one()
+    assert stands_in.deputy_of.person == ada
