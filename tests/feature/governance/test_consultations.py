@@ -484,3 +484,12 @@ def test_who_answered_for_a_duplicate_hears_the_outcome(app, theirs, session, ma
     assert letter.recipient == kari.email
     assert f"/consultations/{consultation.id}" in letter.text
     theirs.open("GET", f"/consultations/{consultation.id}")
+
+
+def test_days_run_forwards_and_both_languages_have_the_same_options(office, make):
+    page = office.fill("governance.make_consultation", TEXTS | days_from(9, 8), expect=422)
+    assert "The last day comes before the first." in page.select_one("#closes_on-error").text
+    id = make.Consultation(state="draft").id
+    choice = {"label_en": "Where?", "kind": "choice", "options_en": "A\nB", "options_nb": "A"}
+    page = office.fill("governance.add_consultation_question", choice, id=id, expect=422)
+    assert "Write as many options in both languages." in page.select_one(".errors").text

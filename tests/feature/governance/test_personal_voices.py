@@ -1,5 +1,7 @@
 """The voice in a consultation of somebody who sits in a body in person."""
 
+import re
+
 import pytest
 from sqlalchemy import select
 
@@ -7,6 +9,7 @@ from portal.core import clock
 from portal.governance.strategy.queries.consultations import any_response
 from portal.governance.strategy.service import responses
 from portal.models import OutgoingMail
+from portal.platform import jobs
 from portal.platform.database import transaction
 from tests.factories.base import days
 
@@ -52,3 +55,23 @@ def test_who_has_two_voices_reads_in_each_letter_which_one_it_is_about(app, sess
     texts = session.scalars(select(OutgoingMail.text)).all()
     said = [("You answer for Nordlys" in text, "You answer for yourself" in text) for text in texts]
     assert sorted(said) == [(False, True), (True, False)]
+
+
+def test_who_gave_a_thought_in_person_hears_what_became_of_it(app, office, session, make):
+    seat = make.BodySeat()
+    over = {"opens_on": days(-9).date(), "closes_on": days(-2).date()}
+    asked = make.Consultation(bodies=[seat.body], **over)
+    voice = make.ConsultationResponse(
+        consultation=asked, organisation=None, person=seat.person, sent_at=days(-3)
+    )
+    question = make.ConsultationQuestion(consultation=asked)
+    make.ConsultationAnswer(response=voice, question=question, outcome="taken_up", reason_en="Yes.")
+    office.press("governance.consultation", "Publish what became of it", id=asked.id)
+    with app.app_context():
+        jobs.drain()
+    session.rollback()
+    letter = session.scalars(select(OutgoingMail)).one()
+    assert letter.person_id == seat.person_id
+    assert "Taken up. Yes." in letter.text
+    office.sign_in(seat.person)
+    office.open("GET", re.search(r"/consultations/\S+", letter.text)[0])

@@ -391,3 +391,49 @@ def test_the_first_version_is_listed_after_twenty_more(office, make):
     for number in range(1, 22):
         make.Strategy(number=number, state=StrategyState.REPLACED)
     assert len(office.get("governance.strategy_versions").select("main a.reach")) == 21
+
+
+def test_an_action_without_a_figure_is_told_of_in_words(office, make):
+    action = make.StrategyAction(start=None, target=None, measure_en="", measure_nb="")
+    page = office.fill("governance.update_strategy_action", id=action.id, expect=422)
+    assert not page.select("[name=value]")
+    assert "Write a word about how far it is." in page.select_one("#note-error").text
+    office.fill("governance.update_strategy_action", {"note": "Half way."}, id=action.id)
+    assert "Half way." in office.get("governance.strategy_action", id=action.id).main.text
+    assert "None" not in office.get("governance.strategy").main.text
+
+
+@pytest.mark.both_databases
+def test_an_action_is_taken_out_of_a_draft_with_what_was_told_of_it(office, session, draft):
+    action = write_aim_and_action(office, session, draft)
+    office.fill("governance.update_strategy_action", {"value": "31"}, id=action.id)
+    office.send("governance.remove_strategy_action", id=action.id)
+    assert "Two workshops" not in office.get("governance.strategy_version", id=draft.id).text
+    assert session.scalar(select(StrategyReading)) is None
+
+
+def test_the_next_version_keeps_only_the_days_that_are_in_its_years(office, session, make):
+    aim = make.StrategyAim()
+    for year in (2026, 2028):
+        make.StrategyAction(aim=aim, due_on=date(year, 6, 1))
+    office.fill("governance.begin_strategy", TEXTS | YEARS | {"first_year": "2027"})
+    later = session.scalars(select(Strategy).filter_by(state=StrategyState.DRAFT)).one()
+    assert [action.due_on for action in later.aims[0].actions] == [None, date(2028, 6, 1)]
+
+
+def test_years_run_forwards_and_a_target_is_not_the_start(office, make, draft):
+    page = office.fill("governance.edit_strategy", {"last_year": "2025"}, id=draft.id, expect=422)
+    assert "The last year comes before the first." in page.select_one("#last_year-error").text
+    aim = make.StrategyAim(strategy=draft)
+    same = {"title_en": "Workshops", "measure_en": "Members", "start": "20", "target": "20,0"}
+    page = office.fill("governance.add_strategy_action", same, id=aim.id, expect=422)
+    assert "The target is where it starts." in page.select_one("#target-error").text
+
+
+def test_the_sitemap_names_a_strategy_that_everybody_may_read(browser, make):
+    make.Strategy(audience=GovernanceAudience.EVERYBODY)
+    browser.open("GET", "/sitemap.xml")
+    listed = browser.response.text
+    for page in ("governance.strategy", "governance.consultations"):
+        assert f"{browser.address(page)}</loc>" in listed
+        browser.get(page)

@@ -206,3 +206,23 @@ def test_a_correction_that_is_sent_twice_is_counted_once(
     at(NOW + timedelta(minutes=3))
     browser.fill("initiatives.correct", {"quantity": "0"}, id=id)
     assert sum(session.scalars(select(BenefitUse.quantity))) == 0
+
+
+def test_a_delivery_keeps_to_what_was_agreed_and_a_correction_to_the_ceiling(
+    browser, make, session, member, item, expert, aid
+):
+    ask(browser, make, member, item)
+    answer(browser, only(session), expert.person)
+    id = only(session).id
+    page = browser.fill("initiatives.deliver", {"quantity": "11"}, id=id, expect=422)
+    assert "No more than 10 was agreed." in page.select_one("#quantity-error").text
+    page = browser.fill("initiatives.deliver", {"delivered_on": "2026-04-29"}, id=id, expect=422)
+    assert "agreed later, on 30 April 2026." in page.select_one("#delivered_on-error").text
+    browser.fill("initiatives.deliver", {"quantity": "3", "was_all": "y"}, id=id)
+    make.AidEntry(
+        organisation=member[0], scheme=item.scheme, cents=299_500_00, granted_on=date(2026, 1, 5)
+    )
+    for quantity in ("8", "0"):
+        page = browser.fill("initiatives.correct", {"quantity": quantity}, id=id, expect=422)
+        assert "Nordlys has room for EUR 200" in page.select_one("#quantity-error").text
+    assert (only(session).state, only(session).delivered) == (HelpState.DELIVERED, 3)

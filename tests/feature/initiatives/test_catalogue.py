@@ -72,3 +72,9 @@ def test_an_offer_keeps_a_benefit_that_is_not_promised_any_more(browser, make, i
     assert not browser.get("initiatives.edit_item", id=item.id).select("option[value=story]")
     browser.fill("initiatives.edit_item", {"yearly": "30"}, id=item.id)
     assert (item.benefit_key, item.yearly) == ("room", 30)
+
+
+def test_an_offer_for_some_kinds_of_membership_names_one(browser, member, item, expert):
+    browser.sign_in(expert.person)
+    page = browser.fill("initiatives.edit_item", {"audience": "tiers"}, id=item.id, expect=422)
+    assert "Choose at least one." in page.select_one("#tier_ids-error").text

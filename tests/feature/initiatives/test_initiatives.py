@@ -432,3 +432,17 @@ def test_stories_that_the_page_has_no_room_for_stay_ticked(browser, make, lead):
     browser.fill("initiatives.stories", {"events": [str(each.id) for each in fairs]}, slug=slug)
     browser.fill("initiatives.stories", {}, slug=slug)
     assert len(browser.get("initiatives.stories", slug=slug).select("[name=events][checked]")) == 7
+
+
+@pytest.mark.both_databases
+def test_a_new_file_takes_the_place_of_that_of_a_contract(browser, make, lead):
+    contract = make.InitiativeContract(partner__initiative=lead.initiative)
+    browser.sign_in(lead.person)
+    ids = []
+    for name in ("draft.pdf", "signed.pdf"):
+        newer = {"new_file": (BytesIO(PDF), name)}
+        browser.fill("initiatives.edit_contract", newer, id=contract.id)
+        ids.append(contract.file_id)
+    browser.get("files.show", id=ids[0], expect=404)
+    browser.get("files.show", id=ids[1])
+    assert "signed.pdf" in browser.response.headers["Content-Disposition"]

@@ -1,6 +1,6 @@
 """What many years leave behind crowds out nothing that is going on."""
 
-from portal.models import InitiativeState
+from portal.models import HelpState, InitiativeState
 from tests.factories.base import days
 
 
@@ -37,3 +37,15 @@ def test_the_last_message_of_a_long_exchange_is_read(browser, make, item, expert
     make.HelpMessage(request=asked, author=expert.person, text="See you on Monday.")
     browser.sign_in(expert.person)
     assert "See you on Monday." in browser.get("initiatives.help_request", id=asked.id).text
+
+
+def test_requests_are_narrowed_to_the_open_ones_or_to_one_state(browser, make, item, expert):
+    for state in (HelpState.ASKED, HelpState.AGREED, HelpState.DELIVERED):
+        make.HelpRequest(item=item, state=state, organisation__display_name=state.value)
+    browser.sign_in(expert.person)
+    for chosen, listed in (("open", {"asked", "agreed"}), ("delivered", {"delivered"})):
+        page = browser.get("initiatives.help_requests", state=chosen)
+        assert {cell.text for cell in page.select("td[data-label=Company]")} == listed
+        assert page.select_one("#state [selected]")["value"] == chosen
+    page = browser.get("initiatives.help_requests", state="declined")
+    assert "No request stands like that now." in page.text

@@ -70,6 +70,8 @@ def test_a_no_says_why(browser, make, session, member, item, expert):
     browser.sign_in(expert.person, now=NOW)
     page = browser.fill("initiatives.answer", {"answer": "no", "text": ""}, id=asked.id, expect=422)
     assert "Write why." in page.text
+    page = browser.fill("initiatives.answer", {"answer": "question"}, id=asked.id, expect=422)
+    assert "Write what you want to know." in page.select_one("#text-error").text
     answer(browser, asked, expert.person, answer="no", text="We are on holiday.")
     assert only(session).state is HelpState.DECLINED
     assert asked.asked_by.email in browser.get("initiatives.help_request", id=asked.id).text

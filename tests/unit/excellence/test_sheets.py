@@ -120,3 +120,14 @@ def test_what_was_written_as_lines_is_read_the_same(names):
     again = write_lines(read_sheet(lines.encode(), ""))
     assert read_indicators(lines) == read_indicators(again)
     assert [each.code for each in read_indicators(lines)] == [row.code for row in rows]
+
+
+def test_a_column_before_the_numbers_holds_the_groups_and_a_note_begins_none():
+    lines = "Structure;;\n;1.1;Commitment\n;;See the appendix\n;1.2;Composition\nStrategy;4.1;Plan"
+    read = read_indicators(lines)
+    assert [each.group for each in read] == ["Structure", "Structure", "Strategy"]
+
+
+def test_a_minimum_of_yes_asks_that_something_is_there():
+    (read,) = read_indicators("No.;Indicator;Minimum\n4.1;Plan;Ja")
+    assert (read.unit, read.minimum) == (IndicatorUnit.PRESENT, 100)

@@ -82,6 +82,7 @@ def test_an_expert_begins_at_the_evidence_scores_and_asks(browser, session, offi
     assert browser.response.location.endswith("/label/assessments/evidence")
     browser.open("GET", browser.response.location, expect=302)
     assert "Begin to read" in browser.open("GET", browser.response.location).text
+    browser.get("assessments.pack_question", id=frozen.id, position=99, expect=404)
     asked = {"id": frozen.id, "position": 1}
     wrong = browser.fill("assessments.pack_question", {"points": "5"}, expect=422, **asked)
     assert "Write a number from 0 to 4." in wrong.text

@@ -7,7 +7,13 @@ import pytest
 from PIL import Image
 from sqlalchemy import select
 
-from portal.models import AssessmentState, AssessmentTask, EvidenceDocument, PersonState
+from portal.models import (
+    AssessmentState,
+    AssessmentTask,
+    EvidenceDocument,
+    ExpertScore,
+    PersonState,
+)
 from tests.factories.base import days
 
 
@@ -196,3 +202,29 @@ def test_a_blocked_colleague_gets_no_task(browser, make, office, visited):
     make.staff("editor", state=PersonState.BLOCKED)
     page = browser.get("assessments.recommend", id=visited.id)
     assert [each["value"] for each in page.select("#owner_id option")] == [str(office.id)]
+
+
+@pytest.mark.both_databases
+def test_a_new_picture_takes_the_place_of_the_certificate(browser, office, visited):
+    browser.fill("assessments.result", report(110), id=visited.id)
+    words = {
+        "certificate_name": "Gold", "certificate_from": f"{days(-1):%Y-%m-%d}",
+        "certificate_to": f"{days(260):%Y-%m-%d}", "on_home": "y",
+    }  # fmt: skip
+    browser.fill("assessments.certificate", words | {"file": picture()}, id=visited.id)
+    old = visited.certificate.id
+    browser.fill("assessments.certificate", {"file": picture()}, id=visited.id)
+    browser.get("files.show", id=old, expect=404)
+    browser.sign_out()
+    [shown] = browser.get("site.home").select("img[alt='The certificate']")
+    browser.open("GET", shown["src"])
+
+
+def test_the_office_reads_no_score_of_an_expert_before_the_visit_is_over(
+    browser, session, make, office, indicators, visited
+):
+    expert = make.AssessmentExpert(assessment=visited)
+    session.add(ExpertScore(expert=expert, indicator=indicators[0], points=1, comment="Too thin."))
+    assert "Too thin." in browser.get("assessments.result", id=visited.id).text
+    visited.visit_ends_at = days(1)
+    assert "Too thin." not in browser.send("assessments.result", expect=422, id=visited.id).text

@@ -237,5 +237,8 @@ def test_a_link_is_taken_as_long_as_a_store_of_documents_makes_it(desk, make, se
     indicator, editor = make.Indicator(code="4.4"), make.staff("editor")
     url = "https://own.example/Forms/AllItems.aspx?id=" + "%2FDelte%20dokumenter" * 15
     words = {"title": "Statutes", "url": url, "owner_id": editor.id}
+    on_a_disk = words | {"url": "F:/Statutes.pdf"}
+    page = desk.fill("label.add_document", on_a_disk, id=indicator.id, expect=422)
+    assert "begins with https://." in page.select_one("#url-error").text
     desk.fill("label.add_document", words, id=indicator.id)
     assert session.scalar(select(EvidenceDocument.url)) == url

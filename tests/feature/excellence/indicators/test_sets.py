@@ -219,3 +219,11 @@ def test_our_own_aims_are_the_placeholders_and_no_others(founded, session):
         "2.6": 90, "2.8": 60, "2.9": 40, "3.1": 2, "3.2": 20, "4.9": 80, "4.10": 2, "4.12": 12,
         "5.1": 12, "5.2": 3, "5.3": 30,
     }  # fmt: skip
+
+
+def test_lines_that_cannot_be_read_come_back_with_the_reason(founded, browser, make):
+    browser.sign_in(make.staff("membership"))
+    words = {"name": "Indicators 2027", "lines": "1.1;One\n1.1;Two"}
+    page = browser.fill("label.bring_set", words, expect=422)
+    assert "1.1 is in this list twice." in page.select_one("#lines-error").text
+    assert "1.1;Two" in page.select_one("#lines").text

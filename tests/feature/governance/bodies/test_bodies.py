@@ -433,3 +433,30 @@ def test_a_body_that_is_sent_twice_is_made_once(office, session):
     for _time in range(2):
         office.send("governance.make_body", answers)
     assert session.scalars(select(Body.slug)).all() == ["the-board"]
+
+
+def test_there_is_one_assembly_and_the_office_chooses_who_leads_it(office, make):
+    make.Body(slug="assembly", kind=BodyKind.ASSEMBLY, name_en="The assembly")
+    second = {"kind": "assembly", "name_en": "Another"}
+    page = office.fill("governance.make_body", second, expect=422)
+    assert "assembly already: The assembly." in page.select_one("#kind-error").text
+    office.fill("governance.edit_body", {"notice_days": "14"}, slug="assembly")
+    assert not office.get("governance.appoint", slug="assembly").select("#role [value=member]")
+    liv = make.Person(name="Liv Moe")
+    office.fill("governance.appoint", {"email": liv.email}, slug="assembly")
+    page = office.get("governance.body", slug="assembly")
+    assert "Chair" in page.find("strong", string="Liv Moe").parent.text
+
+
+def test_a_board_gets_no_fewer_seats_than_are_taken(office, make):
+    board = make.BodySeat(body__slug="board").body
+    make.BodySeat(body=board, deputy_of=make.BodySeat(body=board))
+    page = office.fill("governance.edit_body", {"size": "1"}, slug="board", expect=422)
+    assert "a seat with a vote: 2." in page.select_one("#size-error").text
+    office.fill("governance.edit_body", {"size": "2"}, slug="board")
+
+
+def test_an_ordinary_seat_is_not_handed_on_in_what_became_the_assembly(office, make):
+    seat = make.BodySeat(body__kind=BodyKind.ASSEMBLY)
+    page = office.fill("governance.hand_on_seat", id=seat.id, expect=422)
+    assert "Here you choose who leads it." in page.select_one(".errors").text

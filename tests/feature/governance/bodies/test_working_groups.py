@@ -10,6 +10,7 @@ from portal.models import (
     SeatRequest,
     SeatRole,
 )
+from tests.factories.base import days
 from tests.feature.governance.bodies.conftest import GROUP, seats, subjects
 
 
@@ -123,3 +124,30 @@ def test_who_asks_for_a_seat_among_rivals_accepts_the_rules_first(office, browse
     assert session.scalars(select(SeatRequest)).all() == []
     browser.fill("governance.join_body", {"accepts": "y"}, slug="rivals")
     assert session.scalars(select(SeatRequest.rules_id)).one() == rules.id
+
+
+def test_who_asked_and_is_appointed_does_not_accept_the_rules_again(office, make, member):
+    group = make.Body(slug="rivals", rivals=True, audience=GovernanceAudience.BODY, **GROUP)
+    make.SeatRequest(body=group, person=member, rules_id=make.PageRevision().id)
+    office.fill("governance.appoint", {"email": member.email}, slug="rivals")
+    office.sign_in(member)
+    assert "accept the rules" not in office.get("governance.body", slug="rivals").text
+
+
+def test_who_accepts_the_rules_early_reads_from_when_the_seat_counts(office, session, member):
+    terms = {"kind": "committee", "name_en": "Rivals", "rivals": "y", "audience": "body"}
+    office.fill("governance.make_body", terms)
+    later = {"email": member.email, "starts_on": "2040-02-01"}
+    office.fill("governance.appoint", later, slug="rivals")
+    office.sign_in(member)
+    office.fill("governance.accept_rules", {"accepts": "y"}, id=seats(session)[0].id)
+    page = office.open("GET", office.response.location)
+    assert "Thank you for accepting the rules. The seat counts from 1 February 2040." in page.text
+
+
+def test_who_has_a_seat_from_a_later_day_does_not_join_as_well(browser, make, member):
+    group = make.Body(slug="export", joining=BodyJoining.OPEN, **GROUP)
+    make.BodySeat(body=group, person=member, starts_at=days(9))
+    browser.sign_in(member)
+    page = browser.fill("governance.join_body", slug="export", expect=422)
+    assert "Kari Nes has a seat here in that time already." in page.main.text

@@ -277,3 +277,16 @@ def test_the_papers_of_what_was_adopted_stay(browser, session, loan):
     another = {"paper": (BytesIO(PDF), "other.pdf")}
     browser.send("governance.edit_item", form | another, id=loan.id, expect=409)
     assert session.scalars(select(StoredFile.id)).all() == [paper_id]
+
+
+@pytest.mark.both_databases
+def test_an_item_that_somebody_stepped_out_of_is_taken_off_a_plan(
+    browser, session, meeting, per, kari
+):
+    [thing], meeting.state, meeting.called_at = meeting.items, "planned", None
+    browser.sign_in(kari)
+    browser.fill("governance.edit_item", {"paper": (BytesIO(PDF), "terms.pdf")}, id=thing.id)
+    browser.fill("governance.step_out", {"person_id": str(per.id)}, id=thing.id)
+    browser.press("governance.edit_item", "Take it off the agenda", id=thing.id)
+    assert "A loan" not in browser.get("governance.meeting", id=meeting.id).text
+    assert session.scalar(select(StoredFile)) is None

@@ -81,3 +81,16 @@ def test_a_chair_who_answered_in_person_is_asked_for_a_member_too(browser, make,
     assert "You have said whether you come" in browser.get("site.desk").text
     make.Affiliation(person=chair, organisation=make.voting_member(), role="representative")
     assert "say whether you come" in browser.get("site.desk").text
+
+
+@pytest.mark.both_databases
+def test_minutes_whose_counts_were_never_stored_name_the_members(browser, make, meeting):
+    meeting.starts_at, meeting.state, meeting.electorate = days(-1), BodyMeetingState.MINUTED, 2
+    make.MeetingMinutes(meeting=meeting)
+    for name, presence in (("Nordlys", Presence.PRESENT), ("Sørvind", Presence.APOLOGIES)):
+        firm = make.voting_member(display_name=name)
+        make.MemberAttendance(meeting=meeting, organisation=firm, presence=presence)
+    browser.sign_in(make.staff("membership"))
+    aside = browser.get("governance.minutes", id=meeting.id).aside.text
+    assert "1 of 2 present" in aside
+    assert ("Nordlys (1)" in aside, "Sørvind" in aside) == (True, False)

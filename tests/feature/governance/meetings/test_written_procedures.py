@@ -1,6 +1,7 @@
 """Resolving in writing: asked, answered, counted, and what is left of it where too few answer."""
 
 from datetime import UTC, datetime, timedelta
+from io import BytesIO
 from zoneinfo import ZoneInfo
 
 import pytest
@@ -456,3 +457,23 @@ def test_what_was_counted_keeps_who_was_asked(
     assert browser.get("governance.procedure", id=asked.id).aside.text == before
     browser.fill("governance.edit_body", {"rivals": "y"}, slug=board.slug)
     assert browser.get("governance.procedure", id=asked.id).aside.text == before
+
+
+@pytest.mark.both_databases
+def test_its_paper_is_for_the_board_but_for_who_stepped_out(browser, session, make, people):
+    browser.sign_in(people[0])
+    given = proposal(paper=(BytesIO(b"%PDF-1.7 the lease"), "lease.pdf"), audience="everybody")
+    browser.fill("governance.propose_in_writing", given, slug="styret")
+    asked = session.scalars(select(WrittenProcedure)).one()
+    link = browser.get("governance.procedure", id=asked.id).find("a", string="lease.pdf")["href"]
+    answer(browser, people[2], asked, "stepped_out")
+    assert "lease.pdf" not in browser.get("governance.procedure", id=asked.id).text
+    for reader in (people[1], make.staff("membership")):
+        browser.sign_in(reader)
+        browser.open("GET", link)
+        assert browser.response.data == b"%PDF-1.7 the lease"
+    for other in (people[2], make.BodySeat().person):
+        browser.sign_in(other)
+        browser.open("GET", link, expect=404)
+    browser.sign_out()
+    browser.open("GET", link, expect=404)

@@ -67,3 +67,19 @@ def test_a_deputy_from_elsewhere_is_asked_to_vote_only_while_they_may(
     session.scalars(select(Affiliation).filter_by(person_id=kim.id)).one().role = "member"
     browser.get("governance.cast_vote", id=ballot.id, slug="strime", expect=403)
     assert "Strime has not voted yet" not in browser.get("site.desk").text
+
+
+@pytest.mark.parametrize("stays", [True, False])
+def test_a_deputy_from_elsewhere_stays_while_they_represent_a_member(browser, make, ballot, stays):
+    role = make.Affiliation(organisation=make.voting_member(), role="representative")
+    kim, other = role.person, role.organisation
+    if stays:
+        make.Affiliation(person=kim, organisation=make.voting_member(), role="representative")
+    make.MembershipTerms(outside_deputies=True)
+    browser.fill("governance.name_deputy", {"address": kim.email}, id=ballot.id, slug="strime")
+    browser.sign_in(make.colleague(other))
+    browser.send("members.end_affiliation", slug=other.slug, id=role.id)
+    told = select(OutgoingMail.id).where(OutgoingMail.subject.startswith("Strime has no deputy"))
+    assert (browser.session.scalar(told) is None) is stays
+    browser.sign_in(kim)
+    browser.get("governance.cast_vote", id=ballot.id, slug="strime", expect=200 if stays else 404)

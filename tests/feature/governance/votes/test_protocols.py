@@ -84,3 +84,18 @@ def test_it_says_between_whom_lots_decide(browser, make, monkeypatch):
     browser.sign_in(make.staff("membership"))
     browser.get("governance.protocol_document", id=ballot.id)
     assert printed[0]["parts"][0]["numbers"][-1] == {"name": "Lots decide", "value": "Ada; Bo"}
+
+
+def test_too_many_voters_are_named_on_the_page_alone(
+    browser, make, monkeypatch, certified_protocol
+):
+    monkeypatch.setattr(protocols, "MOST_NAMED", 0)
+    member, ballot = make.voting_member(display_name="Strime"), make.ballot()
+    browser.sign_in(make.colleague(member))
+    chosen = {"chosen": ballot.options[0].id}
+    browser.fill("governance.cast_vote", chosen, id=ballot.id, slug=member.slug)
+    ballot.opens_at, ballot.closes_at = days(-8), days(-1)
+    _result, voters = certified_protocol(ballot)["parts"]
+    assert "They stand on the page of the protocol." in voters["numbers"][0]["name"]
+    browser.get("governance.protocol_document", id=ballot.id)
+    assert "Strime" in browser.get("governance.protocol", id=ballot.id).main.text

@@ -19,6 +19,7 @@ from portal.models import (
     Membership,
     OutgoingMail,
 )
+from portal.platform import jobs as platform_jobs
 from portal.platform import mail
 from portal.platform.database import transaction
 from tests.factories.base import days
@@ -250,3 +251,21 @@ def test_nobody_more_is_asked_to_vote_once_it_is_cancelled(app, session, make, m
         with transaction():
             write_to_some(id, reminding=False, now=clock.now())
     assert len(subjects(session)) == 1
+
+
+def test_the_letter_of_a_result_says_what_became_of_the_proposal(app, browser, session, make):
+    member, ballot = make.voting_member(), make.ballot()
+    norwegian, voter = make.colleague(member, language="nb"), make.colleague(member)
+    browser.sign_in(voter)
+    chosen = {"chosen": ballot.options[0].id}
+    browser.fill("governance.cast_vote", chosen, id=ballot.id, slug=member.slug)
+    ballot.opens_at, ballot.closes_at = days(-8), days(-1)
+    for _certifier in range(2):
+        browser.sign_in(make.staff("membership"))
+        browser.press("governance.ballot", "Certify the protocol", id=ballot.id)
+    with app.app_context():
+        platform_jobs.drain()
+    session.rollback()
+    told = {row.person_id: row.text for row in session.scalars(select(OutgoingMail))}
+    assert "What became of the proposal: Adopted." in told[voter.id]
+    assert "Vedtatt." in told[norwegian.id]
