@@ -192,6 +192,16 @@ def gives_up(actor: Actor, review: Review) -> bool:
     return assigns(actor, review) or reviews(actor, review)
 
 
+def leaves_unread(actor: Actor, review: Review) -> bool:
+    """The reviewer who says no, and the programme team, when it releases them."""
+    return runs_programmes(actor) or reviews(actor, review)
+
+
+def shares_out(actor: Actor, _review: Review) -> bool:
+    """The programme team, when it shares out all applications of a stage."""
+    return runs_programmes(actor)
+
+
 def judges_conflict(actor: Actor, conflict: ConflictOfInterest) -> bool:
     """Those who assess the application, but for whoever the conflict is about."""
     return assesses(actor, conflict.application) and actor.id != conflict.person_id

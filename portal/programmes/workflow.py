@@ -141,6 +141,10 @@ REVIEW: Workflow[Review, Actor] = Workflow(
          target=V.VOID, may=policy.gives_up),
     Move(name="give_back", label=N_("Give back"), sources=(V.VOID,), target=V.ASSIGNED,
          may=policy.assigns),
+    Move(name="leave", label=N_("Take away"), sources=(V.ASSIGNED,), target=V.VOID,
+         may=policy.leaves_unread),
+    Move(name="share_again", label=N_("Give back"), sources=(V.VOID,), target=V.ASSIGNED,
+         may=policy.shares_out),
     Move(name="count_again", label=N_("Let it count again"), sources=(V.VOID,),
          target=V.SUBMITTED, may=policy.assigns),
 )  # fmt: skip

@@ -2,7 +2,7 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 from uuid import UUID
 
@@ -35,7 +35,7 @@ from portal.models import (
     ReviewState,
     organisation_tag,
 )
-from portal.programmes.rules.assignment import Reader, ReviewsNeeded
+from portal.programmes.rules.assignment import LEFT, Reader, ReviewsNeeded
 
 #: Marks a tie that is already stored, as a conflict or a review.
 RECORDED = "told"
@@ -60,29 +60,25 @@ class DetectedTie:
 
 @dataclass(frozen=True, kw_only=True)
 class Pool:
-    """Those who read in a stage, the applications that lack reviews, and the ties between them."""
+    """Those who read in a stage, the applications that lack reviews, and the ties between them.
+
+    `left` are the reviews that were left unread, by application and reviewer: they can come back.
+    """
 
     readers: Sequence[Reader]
     needs: Sequence[ReviewsNeeded]
     ties: Sequence[DetectedTie]
+    left: Mapping[tuple[UUID, UUID], UUID] = field(default_factory=dict)
 
 
 def pool(stage: CallStage) -> Pool:
     """Return the input of the assignment for a stage. Who cannot sign in reads nothing more."""
-    will_come = and_(Review.state == ReviewState.ASSIGNED, Person.state == PersonState.ACTIVE)
-    counts = or_(Review.state == ReviewState.SUBMITTED, will_come)
-    statement = (
-        select(Review.application_id, Review.reviewer_id, counts.label("counts"))
-        .join(Review.reviewer)
-        .join(Reviewer.person)
-        .where(Review.stage_id == stage.id)
-    )
-    reviews = db.session.execute(statement).all()
+    reviews = db.session.execute(select_reviews(stage)).all()
     counted = [row for row in reviews if row.counts]
     ties = detect_ties(stage)
     barred: dict[UUID, set[UUID]] = defaultdict(set)
     for application_id, reviewer_id in [
-        *((row.application_id, row.reviewer_id) for row in reviews),
+        *((row.application_id, row.reviewer_id) for row in reviews if not row.was_left),
         *((tie.application_id, tie.reviewer_id) for tie in ties),
     ]:
         barred[application_id].add(reviewer_id)
@@ -90,6 +86,20 @@ def pool(stage: CallStage) -> Pool:
         readers=readers(stage, Counter(row.reviewer_id for row in counted)),
         needs=needs(stage, Counter(row.application_id for row in counted), barred),
         ties=ties,
+        left={(row.application_id, row.reviewer_id): row.id for row in reviews if row.was_left},
+    )
+
+
+def select_reviews(stage: CallStage) -> Select[UUID, UUID, UUID, bool, bool]:
+    """Select the reviews of a stage, with whether each counts, and whether it was left unread."""
+    will_come = and_(Review.state == ReviewState.ASSIGNED, Person.state == PersonState.ACTIVE)
+    counts = or_(Review.state == ReviewState.SUBMITTED, will_come).label("counts")
+    was_left = (Review.void_reason == LEFT).label("was_left")
+    return (
+        select(Review.id, Review.application_id, Review.reviewer_id, counts, was_left)
+        .join(Review.reviewer)
+        .join(Reviewer.person)
+        .where(Review.stage_id == stage.id)
     )
 
 

@@ -10,6 +10,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from uuid import UUID
 
+#: The `void_reason` of a review that was unread when its reviewer said no or was released.
+LEFT = "left"
+
 
 @dataclass(frozen=True, kw_only=True)
 class Reader:

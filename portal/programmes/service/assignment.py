@@ -93,13 +93,7 @@ def share_out(stage: CallStage, *, seen: str, actor: Actor, now: datetime) -> in
     if seen != fingerprint(proposal):
         raise Mistake("seen", OTHERWISE)
     save_ties(pool.ties, now=now)
-    sent = queries.newest_revisions({application for application, _reviewer in proposal.pairs})
-    for application_id, reviewer_id in proposal.pairs:
-        row = Review(
-            application_id=application_id, stage_id=stage.id, reviewer_id=reviewer_id,
-            revision_id=sent[application_id], assigned_by_id=actor.id, created_at=now,
-        )  # fmt: skip
-        db.session.add(row)
+    save_reviews(stage, proposal, pool, actor=actor, now=now)
     counts = Counter(reviewer_id for _application, reviewer_id in proposal.pairs)
     for reviewer in review_queries.reviewers(stage):
         if number := counts[reviewer.id]:
@@ -109,11 +103,28 @@ def share_out(stage: CallStage, *, seen: str, actor: Actor, now: datetime) -> in
     return len(proposal.pairs)
 
 
+def save_reviews(
+    stage: CallStage, proposal: rules.Proposal, pool: queries.Pool, *, actor: Actor, now: datetime
+) -> None:
+    """Store a review for each proposed pair; one that its reviewer had left goes on."""
+    sent = queries.newest_revisions({application for application, _reviewer in proposal.pairs})
+    for application_id, reviewer_id in proposal.pairs:
+        if left_id := pool.left.get((application_id, reviewer_id)):
+            reviews.share_again(db.session.get_one(Review, left_id), actor=actor, now=now)
+            continue
+        row = Review(
+            application_id=application_id, stage_id=stage.id, reviewer_id=reviewer_id,
+            revision_id=sent[application_id], assigned_by_id=actor.id, created_at=now,
+        )  # fmt: skip
+        db.session.add(row)
+
+
 def find_one_more(reviewer: Reviewer) -> UUID | None:
-    """Return the application that a reviewer who asks for one more would get."""
+    """Return the application that a reviewer who asks for one more would get: none they had."""
     pool = queries.pool(reviewer.stage)
     asking = next((each for each in pool.readers if each.id == reviewer.id), None)
-    return rules.next_for(asking, pool.needs) if asking else None
+    new = [each for each in pool.needs if (each.id, reviewer.id) not in pool.left]
+    return rules.next_for(asking, new) if asking else None
 
 
 def take_one_more(

@@ -180,7 +180,7 @@ def remind_all(stage: CallStage, *, actor: Actor, now: datetime) -> int:
 def leave_unread(reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:
     """Void the reviews that a reviewer has not submitted."""
     for review in queries.unread_by(reviewer):
-        reviews.take_away(review, reason="left", actor=actor, now=now)
+        reviews.leave(review, actor=actor, now=now)
 
 
 def record(action: ReviewAction, reviewer: Reviewer, *, actor: Actor, now: datetime) -> None:

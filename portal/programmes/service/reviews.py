@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from uuid import UUID
 
-from portal.core.errors import Mistake, Refused
+from portal.core.errors import Mistake, Refused, present
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import (
@@ -27,6 +27,7 @@ from portal.programmes import policy
 from portal.programmes.audit_actions import ReviewAction
 from portal.programmes.queries import reviews as queries
 from portal.programmes.rules import reviews as rules
+from portal.programmes.rules.assignment import LEFT
 from portal.programmes.rules.scores import review_score
 from portal.programmes.service.permissions import require
 from portal.programmes.service.results import update_result
@@ -72,7 +73,7 @@ def assign(application: Application, reviewer: Reviewer, *, actor: Actor, now: d
         )
         db.session.add(review)
     elif review.state is ReviewState.VOID:
-        restore(review, actor=actor, now=now)
+        revive(review, way_back(review), actor=actor, now=now)
     review.assigned_by_id = actor.id
     record(ReviewAction.ASSIGNED, review, actor=actor, now=now)
     return review
@@ -157,13 +158,38 @@ def take_away(review: Review, *, reason: str, actor: Actor, now: datetime) -> No
     record(ReviewAction.TAKEN_AWAY, review, actor=actor, now=now)
 
 
+def leave(review: Review, *, actor: Actor, now: datetime) -> None:
+    """Void an unread review, since its reviewer reads no more."""
+    REVIEW.make("leave", review, actor=actor, now=now)
+    review.void_reason = LEFT
+    record(ReviewAction.TAKEN_AWAY, review, actor=actor, now=now)
+
+
 def restore(review: Review, *, actor: Actor, now: datetime) -> None:
     """Give an application back to its reviewer; what was handed in counts as before."""
-    move = "count_again" if review.submitted_at else "give_back"
+    revive(review, way_back(review), actor=actor, now=now)
+    record(ReviewAction.ASSIGNED, review, actor=actor, now=now)
+
+
+def share_again(review: Review, *, actor: Actor, now: datetime) -> None:
+    """Give a reviewer who is back an application that they had left unread."""
+    revive(review, "share_again", actor=actor, now=now)
+    review.assigned_by_id = actor.id
+    record(ReviewAction.ASSIGNED, review, actor=actor, now=now)
+
+
+def way_back(review: Review) -> str:
+    """Return the move that makes a void review what it was."""
+    return "count_again" if review.submitted_at else "give_back"
+
+
+def revive(review: Review, move: str, *, actor: Actor, now: datetime) -> None:
+    """Let a void review be one again; if it is still to be written, of what was sent last."""
     REVIEW.make(move, review, actor=actor, now=now)
     review.void_reason = ""
+    if review.submitted_at is None:
+        review.revision = present(review.application.revision)
     update_result(review.application_id, review.stage_id)
-    record(ReviewAction.ASSIGNED, review, actor=actor, now=now)
 
 
 def record(action: ReviewAction, review: Review, *, actor: Actor, now: datetime) -> None:

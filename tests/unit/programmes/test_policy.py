@@ -47,6 +47,8 @@ TABLE = {
     "reviews_file": ((REVIEW, object(), object()), {"member"}),
     "assigns": (REVIEW, IMPARTIAL),
     "gives_up": (REVIEW, IMPARTIAL | {"member"}),
+    "leaves_unread": (REVIEW, TEAM | {"member"}),
+    "shares_out": (REVIEW, TEAM),
     "judges_conflict": (CONFLICT, IMPARTIAL - {"preparer"}),
     "has_conflict": (CONFLICT, {"preparer"}),
     "runs_time": (object(), TEAM),

@@ -151,6 +151,8 @@ LIVES = {
             ("assigned", "take_away"): ("team", "void"),
             ("submitted", "take_away"): ("team", "void"),
             ("void", "give_back"): ("team", "assigned"),
+            ("assigned", "leave"): ("team", "void"),
+            ("void", "share_again"): ("team", "assigned"),
             ("void", "count_again"): ("team", "submitted"),
         },
         {},

@@ -18,6 +18,7 @@ from portal.models import (
 from portal.platform import jobs
 from portal.programmes.queries import reviews as review_queries
 from tests.factories.base import days
+from tests.feature.programmes.records import actions
 from tests.support.overlaps import click_twice
 
 
@@ -288,3 +289,85 @@ def test_more_reviewers_than_one_run_takes_are_all_reminded(
             jobs.REGISTRY["reviews.remind"]()
     reminded = session.scalars(select(OutgoingMail.recipient))
     assert sorted(reminded) == sorted(reviewer.person.email for reviewer in late)
+
+
+def letters_to(session, person):
+    query = select(OutgoingMail.subject).where(OutgoingMail.recipient == person.email)
+    return session.scalars(query).all()
+
+
+@pytest.mark.both_databases
+def test_who_was_released_and_is_asked_again_is_given_what_they_had_left(
+    browser, another_browser, session, make, stage
+):
+    reviewer = make.Reviewer(stage=stage, capacity=5)
+    ann = reviewer.person
+    share_out(browser, stage)
+    browser.press("programmes.reviewers", f"Release {ann.name}", id=stage.id)
+    another_browser.sign_in(ann)
+    assert "Alfa" not in another_browser.get("programmes.reviews").text
+    browser.fill(
+        "programmes.reviewers", {"people": ann.email}, id=stage.id, form="form:has(#people)"
+    )
+    assert (reviewer.state, len(letters_to(session, ann))) == ("invited", 2)
+    another_browser.fill("programmes.accept_reviewing", id=reviewer.id)
+    share_out(browser, stage)
+    listed = another_browser.get("programmes.reviews").select(".rows a")
+    assert sorted(link.text for link in listed) == ["Alfa", "Beta", "Gamma"]
+    assert len(letters_to(session, ann)) == 3
+
+
+def test_what_staff_took_away_comes_back_by_hand_and_not_by_sharing_out(
+    browser, session, read, team
+):
+    review = read("Alfa", 40.0, 80.0)[0]
+    read.reviewers[2].state = "released"
+    result = session.scalars(select(StageResult)).one()
+    browser.sign_in(team)
+    browser.send("programmes.take_review_away", id=review.id)
+    assert result.score == 80
+    assert "Alfa (1)" in browser.get("programmes.share_out", id=read.stage.id).text
+    again = {"reviewer_id": review.reviewer_id}
+    browser.fill(
+        "programmes.application_reviews", again, id=result.application_id, form="form:has(select)"
+    )
+    assert (review.state, result.score) == (ReviewState.SUBMITTED, 60)
+    assert actions(session) == ["review.taken_away", "review.assigned"]
+
+
+def test_staff_whose_own_company_applies_release_a_reviewer_and_share_out_again(
+    browser, session, make, team, stage
+):
+    reviewer = make.Reviewer(stage=stage, capacity=5)
+    own = session.scalars(select(Organisation).filter_by(display_name="Gamma")).one()
+    make.Affiliation(person=team, organisation=own)
+    share_out(browser, stage)
+    browser.send("programmes.release_reviewer", id=reviewer.id)
+    assert session.scalars(select(Review.state)).all() == [ReviewState.VOID] * 3
+    reviewer.state = "ready"
+    share_out(browser, stage)
+    assert session.scalars(select(Review.state)).all() == [ReviewState.ASSIGNED] * 3
+
+
+@pytest.mark.parametrize("by_hand", [True, False])
+def test_who_said_no_and_then_yes_reads_what_was_corrected_meanwhile(
+    browser, another_browser, session, make, read, stage, by_hand
+):
+    reviewer = make.Reviewer(stage=stage, capacity=5)
+    share_out(browser, stage)
+    another_browser.sign_in(reviewer.person)
+    another_browser.send("programmes.decline_reviewing", id=reviewer.id)
+    review = session.scalars(select(Review)).first()
+    make.ApplicationRevision(
+        application_id=review.application_id, form_version_id=read.form.id, number=2,
+        submitted_by_id=reviewer.person_id, answers={"short": "We dub."},
+    )  # fmt: skip
+    another_browser.fill("programmes.accept_reviewing", id=reviewer.id)
+    another_browser.send("programmes.one_more", id=reviewer.id, expect=409)
+    if by_hand:
+        chosen = {"reviewer_id": reviewer.id}
+        browser.send("programmes.application_reviews", chosen, id=review.application_id)
+    else:
+        share_out(browser, stage)
+    another_browser.fill("programmes.ties", {"kind": "none"}, id=review.id)
+    assert "We dub." in another_browser.get("programmes.review", id=review.id).text
