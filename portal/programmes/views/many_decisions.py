@@ -48,8 +48,20 @@ def approve_together(drafted: DraftedDecisions, form: ApproveTogetherForm) -> Re
         return form.page("programmes/decisions/approve_together.html", drafted=drafted)
     seen = form.seen_versions()
     number = service.approve_together(seen, actor=current_actor(), now=request_time())
-    flash(ngettext("%(num)s decision is approved.", "%(num)s decisions are approved.", number))
-    if number < len(seen):
-        flash(_("The others count as prepared by you now: whoever prepared them may not decide any"
-                " more. Somebody else on the team has to approve them."), "warning")  # fmt: skip
+    if number:
+        flash(ngettext("%(num)s decision is approved.", "%(num)s decisions are approved.", number))
+    if taken_over := len(seen) - number:
+        flash(describe_taken_over(taken_over), "warning")
     return redirect(url_for(".call_applications", id=drafted.call.id))
+
+
+def describe_taken_over(number: int) -> str:
+    """Say how many decisions are those of their reader now, and why."""
+    text = ngettext(
+        "%(num)s decision counts as prepared by you now: whoever prepared it may not decide any"
+        " more. Somebody else on the team has to approve it.",
+        "%(num)s decisions count as prepared by you now: whoever prepared them may not decide any"
+        " more. Somebody else on the team has to approve them.",
+        number,
+    )
+    return str(text)

@@ -4,6 +4,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.models import ApplicationDecision, ApplicationState, DecisionState
+from tests.factories.base import days
 
 
 @pytest.fixture
@@ -151,3 +152,36 @@ def test_a_no_without_a_word_keeps_what_was_typed(browser, session, read, review
         assert said in page.select_one("#feedback-error").text
         assert "Too early." in page.text
     assert prepared(session) == []
+
+
+def test_an_application_without_a_score_is_offered_by_its_name(browser, read, reviewed):
+    read("Gamma")
+    page = browser.get("programmes.decide_together", id=read.stage.id)
+    labels = [each.text for each in page.select("label[for^=applications-]")]
+    assert labels == ["Alfa (40)", "Beta (30)", "Gamma"]
+
+
+def test_an_application_that_is_being_corrected_is_named_and_nothing_is_prepared(
+    browser, session, read, reviewed
+):
+    pages = {"sections": str(read.form.sections[0].id), "until": f"{days(3):%Y-%m-%dT%H:%M}"}
+    browser.fill("programmes.reopen", pages | {"request": "A sum is wrong."}, id=reviewed[1].id)
+    words = {"applications": [str(each.id) for each in reviewed], "outcome": "offer"}
+    page = browser.fill("programmes.decide_together", words, id=read.stage.id, expect=422)
+    assert page.select_one("#applications-error").text.startswith("Beta: The applicant can correct")
+    assert prepared(session) == []
+
+
+def test_what_a_former_colleague_prepared_is_taken_over_and_not_approved(
+    browser, session, team, colleague, read, reviewed
+):
+    decide(browser, read.stage, reviewed[:1], feedback="No.")
+    [decision] = prepared(session)
+    team.state = "blocked"
+    browser.sign_in(colleague)
+    chosen = {"decisions": f"{decision.id}:{decision.version}"}
+    browser.fill("programmes.approve_together", chosen, id=read.stage.call_id)
+    assert (decision.state, decision.prepared_by_id) == (DecisionState.DRAFT, colleague.id)
+    page = browser.get("programmes.call_applications", id=read.stage.call_id)
+    assert "1 decision counts as prepared by you now" in page.text
+    assert "0 decisions are approved" not in page.text
