@@ -289,3 +289,16 @@ def test_control_that_staff_know_of_by_a_small_stake_is_not_doubted(
     session.commit()
     with app.app_context(), transaction(writing=False):
         assert groups.unregistered_links() == []
+
+
+def test_a_list_that_is_too_long_or_names_ones_own_company_is_not_entered(
+    browser, session, make, company, staff
+):
+    long = {"scheme": "small", "lines": "Fjordlyd;31.12.2025;1;EUR;;x\n" * 1001}
+    assert "Paste them in parts." in browser.fill("aid.enter_list", long, expect=422).text
+    own = make.staff("programmes")
+    make.Affiliation(person=own, organisation=company)
+    browser.sign_in(own)
+    page = browser.fill("aid.enter_list", {"scheme": "small", "lines": LIST}, expect=422)
+    assert "Fjordlyd is an organisation of yours." in page.select_one("#lines-error").text
+    assert session.scalars(select(AidEntry)).all() == []

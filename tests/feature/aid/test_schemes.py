@@ -184,3 +184,23 @@ def test_who_publishes_a_call_is_told_of_a_legal_basis_that_is_not_offered(
     assert warning not in browser.get("programmes.publish_call", id=call.id).text
     browser.press("aid.edit_scheme", "Stop offering it", id=scheme.id)
     assert warning in browser.get("programmes.publish_call", id=call.id).text
+
+
+def test_earlier_aid_was_not_granted_on_a_day_to_come(browser, company, staff):
+    browser.sign_in(staff)
+    page = browser.fill(
+        "aid.enter_earlier", {"granted_on": "2099-01-01"}, slug="fjordlyd", expect=422
+    )
+    assert page.select_one("#granted_on-error").text == "Choose a day that is not to come."
+
+
+def test_a_line_of_what_a_place_brings_is_not_dropped_for_want_of_a_number(
+    browser, make, company, staff
+):
+    cohort = make.Cohort()
+    make.Agreement(cohort_id=cohort.id)
+    browser.sign_in(staff)
+    page = browser.fill(
+        "programmes.write_package", {"lines-0-worth": "9"}, id=cohort.id, expect=422
+    )
+    assert "Write how many." in page.select_one("#lines-0-quantity-error").text

@@ -1,11 +1,13 @@
 """Filling in a draft while others do, or too late: nothing that somebody wrote is lost."""
 
 from datetime import timedelta
+from io import BytesIO
 
 import pytest
 
 from portal.models import ApplicationState
 from tests.factories.base import days
+from tests.feature.programmes.test_answers_files import pdf, send_file
 from tests.support.browser import filled_in
 from tests.support.drafts import autosave, saved_answers
 
@@ -141,3 +143,20 @@ def test_the_page_says_who_else_may_edit_and_who_wrote(
     page = browser.get("programmes.section", id=draft.id, position=1)
     assert "Jon Dale can edit this too." in page.text
     assert "Jon Dale wrote this a moment ago." in page.text
+
+
+def test_a_table_a_sum_and_a_file_of_a_colleague_are_shown_as_people_read_them(
+    browser, another_browser, make, call, draft, founder, colleague
+):
+    make.questions(call, "rows", "amount", "file")
+    another_browser.sign_in(colleague)
+    stale = another_browser.get("programmes.section", id=draft.id, position=1)
+    browser.sign_in(founder)
+    first = {"answer_rows": ["Oslo", "Kiel", "", "Turku"], "answer_amount": "1200000"}
+    send_file(browser, draft, pdf(), "plan.pdf", **first)
+    second = {"answer_rows": ["Bergen", ""], "answer_amount": "5"}
+    second["answer_file"] = (BytesIO(pdf()), "other.pdf")
+    page = send_stale(another_browser, stale, draft, second, expect=409)
+    theirs = [each.text.strip() for each in page.select("form .theirs p")]
+    assert theirs == ["Oslo – Kiel\nTurku", "1,200,000", "plan.pdf"]
+    assert "Choose the file again" in page.text

@@ -68,3 +68,12 @@ def test_what_is_kept_is_read_again_as_it_is(typed):
     question = Question(kind=QuestionKind.ROWS, options=COLUMNS)
     rows = answer_values.read(question, typed)
     assert answer_values.read(question, answer_values.cells(question, rows or ())) == rows
+
+
+def test_a_correction_of_rows_shows_what_differs(browser, draft):
+    where = {"id": draft.id, "position": 1}
+    browser.fill("programmes.section", {"answer_rows": ["Oslo", "Kiel"]}, **where)
+    browser.fill("programmes.send", {"confirm": True}, id=draft.id)
+    browser.fill("programmes.section", {"answer_rows": ["Oslo", "Riga", "Bodø", ""]}, **where)
+    page = browser.get("programmes.send", id=draft.id)
+    assert [each.text for each in page.select("main del, main ins")] == ["Kiel", "Riga\nBodø"]

@@ -296,3 +296,14 @@ def test_cohorts_that_go_on_are_one_click_from_all_programmes(browser, make, tea
     page = browser.get("programmes.manage")
     assert page.select_one(f"main a[href$='/cohorts/{cohort.id}']").text == "Spring cohort"
     assert over.name_en not in page.text
+
+
+def test_staff_are_told_when_they_take_in_a_company_that_nobody_confirmed(
+    browser, team, cohort, company
+):
+    company.confirmed_at = None
+    browser.sign_in(team)
+    answers = {"organisation": company.display_name, "reason": "They asked."}
+    browser.fill("programmes.admit", answers, id=cohort.id)
+    page = browser.open("GET", browser.response.location)
+    assert "Nobody has confirmed this organisation yet." in page.text

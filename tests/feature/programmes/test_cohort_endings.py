@@ -17,7 +17,7 @@ from portal.models import (
     ParticipationState,
 )
 from tests.factories.base import days
-from tests.feature.programmes.records import adds_up, mails
+from tests.feature.programmes.records import adds_up, approved, mails
 
 REASON = {"reason": "The funding ends."}
 
@@ -419,3 +419,13 @@ def test_what_came_due_while_a_company_was_out_has_a_week_more(
     page, id = ("reopen_cohort", cohort.id) if whole_cohort else ("readmit", active.id)
     browser.fill(f"programmes.{page}", {"reason": "A mistake."}, id=id)
     assert (milestone.state, milestone.due_on) == (MilestoneState.PLANNED, days(7).date())
+
+
+def test_a_decision_that_was_not_published_goes_with_the_cohort(
+    browser, make, team, colleague, cohort, call
+):
+    application = applicant(make, call, ApplicationState.IN_REVIEW, sent=True)
+    decision = approved(make, application, team, colleague)
+    browser.sign_in(team)
+    browser.fill("programmes.end_cohort", REASON, id=cohort.id, move="cancel")
+    assert (decision.state, application.state) == ("revoked", ApplicationState.UNSUCCESSFUL)

@@ -238,3 +238,13 @@ def test_a_company_sees_all_others_of_a_large_cohort(browser, make, cohort, plac
     browser.sign_in(founder)
     page = browser.get("programmes.cohort", id=cohort.id)
     assert len(page.select("[aria-labelledby=others] li")) == 101
+
+
+def test_a_cancelled_session_says_so_in_the_calendar_that_is_followed(browser, make, team, cohort):
+    meeting = make.CohortSession(cohort=cohort)
+    browser.sign_in(team)
+    browser.press("programmes.cohort_session", "Cancel the session", id=meeting.id)
+    address = browser.send("events.own_calendar", expect=200).select_one("code.address").text
+    browser.get("events.calendar_feed", token=address.rsplit("/", 1)[1].removesuffix(".ics"))
+    [event] = Calendar.from_ical(browser.response.data).walk("VEVENT")
+    assert (event["SUMMARY"], event["STATUS"]) == ("Cancelled: Selling abroad", "CANCELLED")

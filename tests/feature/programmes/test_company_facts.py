@@ -155,3 +155,15 @@ def test_a_new_version_of_the_questions_asks_for_the_same_facts(browser, session
     copy = session.scalar(select(FormVersion).order_by(FormVersion.number.desc()))
     facts = [question.fact for question in copy.sections[0].questions]
     assert facts == [*FACTS, None]
+
+
+def test_that_few_work_there_is_written_where_words_fit_and_is_no_number(
+    session, make, call, record, section
+):
+    record.employees, record.few_employees = None, True
+    number = session.scalar(select(Question).filter_by(key="employees"))
+    where = {"form_version_id": number.form_version_id, "section_id": number.section_id}
+    make.Question(**where, key="size", fact=CompanyFact.EMPLOYEES)
+    section()
+    answers = {each.key: each.value for each in session.scalars(select(Answer))}
+    assert (answers["size"], answers.get("employees")) == ("1 to 4", None)

@@ -145,3 +145,19 @@ def test_across_programmes_the_words_of_a_question_count(
 def test_nobody_gets_the_answers_of_another_company(browser, session, make, call):
     stranger = make.colleague(make.Organisation(), "administrator")
     assert drafted(session, begin(browser, call, stranger)) == {}
+
+
+@pytest.mark.parametrize(("heading", "filled"), [("Norway", True), ("Sweden", False)])
+def test_a_table_is_filled_in_while_its_columns_mean_the_same(
+    browser, session, make, company, founder, heading, filled
+):
+    old = make.Call(closed=True)
+    application = make.Application(call=old, organisation=company, sent=True, state="unsuccessful")
+    make.ApplicationRevision(
+        application_id=application.id, form_version_id=make.questions(old, "rows").id,
+        submitted_by_id=founder.id, answers={"rows": [{"no": "Oslo", "eu": "Kiel"}]},
+    )  # fmt: skip
+    new = make.Call(cohort=old.cohort)
+    make.questions(new, "rows")
+    question(session, new, "rows").options = [{"code": "no", "en": heading, "nb": ""}]
+    assert bool(drafted(session, begin(browser, new, founder))) is filled

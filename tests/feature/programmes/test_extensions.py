@@ -318,3 +318,42 @@ def test_who_left_the_team_does_not_hear_of_the_correction(
     browser.fill("programmes.section", {"answer_more": "Four"}, id=reviewed.id, position=2)
     browser.fill("programmes.send", {"confirm": "y"}, id=reviewed.id)
     assert team.email not in dict(mails(session))
+
+
+def test_more_time_is_later_than_what_they_have_and_for_nobody_in_assessment(
+    browser, lapsed, reviewed, team
+):
+    browser.sign_in(team)
+    browser.fill("programmes.extend", GIVEN | {"until": typed(days(3))}, id=lapsed.id)
+    sooner = GIVEN | {"until": typed(days(2))}
+    page = browser.fill("programmes.extend", sooner, id=lapsed.id, expect=422)
+    assert "already. Choose a later time." in page.select_one("#until-error").text
+    named = sooner | {"organisation": reviewed.applicant_name}
+    page = browser.fill("programmes.extensions", named, id=reviewed.call_id, expect=409)
+    assert "More time would change nothing." in page.text
+
+
+def test_more_time_opens_all_pages_where_one_was_opened_again(browser, reviewed, founder, team):
+    reviewed.state = ApplicationState.SUBMITTED
+    browser.sign_in(team)
+    reopen(browser, reviewed)
+    browser.fill("programmes.extend", GIVEN | {"until": typed(days(5))}, id=reviewed.id)
+    browser.sign_in(founder)
+    browser.fill("programmes.section", {"answer_short": "Dubbing"}, id=reviewed.id, position=1)
+    browser.fill("programmes.send", {"confirm": "y"}, id=reviewed.id)
+    assert reviewed.revision.answers["short"] == "Dubbing"
+
+
+def test_a_call_is_not_closed_as_decided_while_somebody_has_more_time(browser, call, company, team):
+    browser.sign_in(team)
+    given = GIVEN | {"until": typed(days(3)), "organisation": company.display_name}
+    browser.fill("programmes.extensions", given, id=call.id)
+    page = browser.send("programmes.decide_call", id=call.id, expect=409)
+    assert "Somebody was given more time" in page.text
+
+
+def test_a_draft_that_has_not_lapsed_yet_says_that_the_call_is_closed(browser, lapsed, founder):
+    lapsed.state = ApplicationState.DRAFT
+    browser.sign_in(founder)
+    page = browser.get("programmes.application", id=lapsed.id)
+    assert "A draft cannot be sent any more." in page.select_one(".lead").text

@@ -9,6 +9,7 @@ from sqlalchemy import insert
 
 from portal.models import requested_figure
 from tests.feature.programmes.report_data import at, made, make_year
+from tests.feature.programmes.test_funder_copies import workbook_of
 
 
 @pytest.fixture
@@ -103,3 +104,21 @@ def test_companies_that_told_only_their_start_are_not_said_to_be_none(
         tell(place, 2, 4)
     report = made(app, browser, session, programme)
     assert "No company to compare yet." in in_workbook(browser, report, figure)
+
+
+def test_per_cents_are_averaged_and_the_funder_does_not_read_that_just_one_is_missing(
+    app, browser, session, make, programme, places, figure, tell
+):
+    figure.unit = "percent"
+    for place, share in zip(places, (20, 30, 41), strict=False):
+        tell(place, 2, 10)
+        tell(place, 11, share)
+    tell(places[3], 2, 50)
+    day = date(2025, 5, 1)
+    make.FigureRequest(participation=places[3], as_of=day, due_on=day, figures=[figure])
+    report = made(app, browser, session, programme)
+    page = browser.get("programmes.funder_report", id=report.id)
+    assert "10 % → 30.33 %" in " ".join(page.text.split())
+    assert "3 of 4 companies" in page.text
+    [row] = [row for row in workbook_of(browser, report)["Numbers"] if row[1] == figure.name_en]
+    assert row[2:6] == [10, 30.33, "%", "at least 3 of 4 companies"]

@@ -270,6 +270,7 @@ def test_who_is_too_large_reads_the_limit_and_which_call_fits(browser, make):
     page = browser.get("programmes.call", slug=call.slug, employees="300")
     assert "At most 249." in page.text
     assert "For the grown-up" in page.text
+    assert "At least 250." in browser.get("programmes.call", slug=other.slug, employees="25").text
     fits = browser.get("programmes.call", slug=call.slug, employees="25")
     assert "Yes, as far as these numbers tell." in fits.text
     unread = browser.get("programmes.call", slug=call.slug, employees="some")

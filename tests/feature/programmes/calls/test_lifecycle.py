@@ -226,8 +226,12 @@ def test_archived_programmes_come_back(browser, cohort):
     programme = cohort.programme
     browser.press("programmes.manage_programme", "Archive", id=programme.id)
     assert programme.archived_at == NOW
+    page = browser.send("programmes.archive_programme", id=programme.id, expect=409)
+    assert "This programme is archived already." in page.text
     browser.press("programmes.manage_programme", "Bring back", id=programme.id)
     assert programme.archived_at is None
+    page = browser.send("programmes.restore_programme", id=programme.id, expect=409)
+    assert "This programme is not archived." in page.text
 
 
 def test_a_programme_is_edited(browser, cohort):

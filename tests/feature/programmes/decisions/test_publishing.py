@@ -229,3 +229,24 @@ def test_a_wished_place_on_the_waiting_list_moves_the_others_back(
     browser.sign_in(team)
     browser.send("programmes.publish_decision", id=decision.id)
     assert (first.waiting_rank, in_review.waiting_rank, second.waiting_rank) == (1, 2, 3)
+
+
+def test_a_call_is_not_closed_as_decided_before_its_decisions_are_published(
+    browser, make, in_review, team, colleague
+):
+    approved(make, in_review, team, colleague)
+    browser.sign_in(team)
+    page = browser.send("programmes.decide_call", id=in_review.call_id, expect=409)
+    assert "Some prepared decisions are not published yet." in page.text
+
+
+def test_nothing_is_assessed_once_more_in_a_decided_call_or_once_it_is_cleared(
+    browser, make, in_review, team
+):
+    in_review.state, in_review.call.state = ApplicationState.UNSUCCESSFUL, "decided"
+    browser.sign_in(team)
+    page = browser.get("programmes.assess_again", id=in_review.id)
+    assert "so nothing more is decided in it." in page.text
+    in_review.cleared_at = make.days(-1)
+    page = browser.get("programmes.assess_again", id=in_review.id)
+    assert "What the applicant wrote is deleted" in page.text

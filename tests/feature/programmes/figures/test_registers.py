@@ -217,3 +217,18 @@ def test_a_silent_company_that_is_gone_counts_as_closed(
     assert [(row.state, row.fate) for row in rows] == [(STATES.WAIVED, CompanyFate.CLOSED)]
     theirs = session.scalars(select(FigureRequest).filter_by(organisation_id=alone.id)).all()
     assert {row.fate for row in theirs} == {None}
+
+
+def test_that_few_work_there_is_a_hint_and_no_answer(browser, session, company, link):
+    known = record(company, clock.now(), few_employees=True)
+    known.employees = None
+    session.add(known)
+    page = browser.get("figures.answer", token=link)
+    assert "Enhetsregisteret says 1 to 4 employees." in page.text
+    assert not page.select_one("#figure_employees").get("value")
+
+
+def test_nothing_is_filled_in_for_somebody_who_trades_alone(browser, session, company, link):
+    company.legal_form = "ENK"
+    session.add(record(company, clock.now()))
+    assert not browser.get("figures.answer", token=link).select("[name^=figure_][value='12']")

@@ -369,3 +369,13 @@ def test_who_is_no_mentor_any_more_opens_no_hours(browser, mentor, ola):
     browser.sign_in(ola)
     page = browser.send("mentors.open_hours", HOURS, id=mentor.id, expect=409)
     assert "no mentor any more" in page.text
+
+
+def test_an_office_hour_is_cancelled_when_its_mentor_stops(
+    browser, session, mentor, booked, team, founder
+):
+    browser.sign_in(team)
+    browser.press("mentors.mentor", "No mentor any more", id=mentor.id)
+    assert [each.state for each in sessions(session)] == [SessionState.CANCELLED]
+    [subject] = [subject for to, subject in mails(session) if to == founder.email]
+    assert subject.startswith("Cancelled")

@@ -7,6 +7,7 @@ from portal.models import (
     ConflictState,
     Mentoring,
     MentorSkill,
+    OutgoingMail,
     ParticipationState,
     Service,
     SessionState,
@@ -149,3 +150,15 @@ def test_the_address_of_who_is_responsible_is_for_the_mentor_and_not_for_colleag
     browser.sign_in(make.colleague(company, "member"))
     page = browser.get("mentors.mentoring", id=mentoring.id).text
     assert (founder.name in page, founder.email in page, ola.email in page) == (True, False, True)
+
+
+def test_a_mentor_who_was_not_proposed_is_chosen_by_name(
+    browser, make, session, mentor, place, team
+):
+    *_proposed, other = [make.Mentor(hours_a_month=hours) for hours in (9, 8, 1)]
+    browser.sign_in(team)
+    chosen = {"mentor_id": str(mentor.id), "other_id": str(other.id), "hours": "1"}
+    browser.fill("mentors.match", GOAL | chosen, id=place.id)
+    assert session.scalars(select(Mentoring.mentor_id)).all() == [other.id]
+    letters = session.scalars(select(OutgoingMail.text)).all()
+    assert ["You have agreed on one hour together." in text for text in letters] == [True, True]

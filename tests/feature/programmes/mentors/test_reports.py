@@ -183,3 +183,22 @@ def test_a_mentoring_that_has_ended_keeps_its_hours_and_the_next_one_begins_with
     hold(days(-1), 60)
     assert (used(browser, mentoring), used(browser, again)) == ("3 of 10", "2 of 4")
     assert "2 of 4" in browser.get("programmes.cohort", id=cohort.id).text
+
+
+def test_notes_are_added_to_a_time_that_both_say_was_missed(browser, met, ola, founder):
+    browser.sign_in(founder)
+    browser.press("mentors.session", "We could not come", id=met.id)
+    browser.sign_in(ola)
+    browser.fill("mentors.report", {"outcome": "company"}, id=met.id)
+    assert not browser.get("mentors.report", id=met.id).select("[name=outcome], [name=minutes]")
+    browser.fill("mentors.report", {"notes": "We try again in May."}, id=met.id)
+    assert (met.state, met.notes) == (SessionState.MISSED, "We try again in May.")
+
+
+def test_notes_are_changed_and_what_became_milestones_stays(browser, met, ola):
+    browser.sign_in(ola)
+    browser.fill("mentors.report", {"outcome": "held", "agreed": "Call ten shops"}, id=met.id)
+    browser.send("mentors.plan_agreed", {"due_on": days(20).date().isoformat()}, id=met.id)
+    assert not browser.get("mentors.report", id=met.id).select("#agreed")
+    browser.fill("mentors.report", {"notes": "A good talk."}, id=met.id)
+    assert (met.agreed, met.notes) == ("Call ten shops", "A good talk.")

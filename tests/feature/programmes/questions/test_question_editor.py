@@ -36,6 +36,8 @@ def test_a_page_with_questions_is_not_removed(browser, session, page_of):
         ("short", {}, {}),
         ("long", {"word_limit": "150"}, {"word_limit": 150}),
         ("number", {"unit": "people"}, {"unit": "people"}),
+        ("amount", {}, {"unit": "NOK"}),
+        ("amount", {"currency": "eur"}, {"unit": "EUR"}),
         ("yesno", {}, {}),
         ("date", {}, {}),
         ("link", {}, {}),
@@ -151,3 +153,10 @@ def test_two_options_are_not_called_the_same_in_norwegian_either(browser, page_o
     section = page_of("One")
     page = browser.fill("programmes.add_question", asked, id=section.id, kind="single", expect=422)
     assert "called the same" in page.select_one("#options_nb-error").text
+
+
+def test_a_table_has_one_to_six_columns(browser, page_of):
+    at = {"id": page_of("Company").id, "kind": "rows"}
+    seven = {"label_en": "Who owns it?", "options_en": "\n".join("ABCDEFG")}
+    page = browser.fill("programmes.add_question", seven, expect=422, **at)
+    assert "Write from one to six columns" in page.select_one("#options_en-error").text

@@ -299,6 +299,9 @@ def test_more_ties_than_are_kept_are_refused_and_none_is_dropped(browser, sessio
     said = {"capacity": "3", "ties": "\n".join(map(str, range(51))), "confidential": "y"}
     page = browser.fill("programmes.accept_reviewing", said, id=given.reviewer_id, expect=422)
     assert "Name at most 50 companies. These are 51." in page.text
+    said["ties"] = "Alfa, Beta, " * 20
+    page = browser.fill("programmes.accept_reviewing", said, id=given.reviewer_id, expect=422)
+    assert "Write each company on a line of its own." in page.text
     assert session.scalars(select(ReviewerTie.name)).all() == []
 
 
@@ -463,3 +466,17 @@ def test_nobody_says_yes_to_a_call_that_was_cancelled(browser, make, reader):
     assert "You are asked to read" not in browser.get("programmes.reviews").text
     yes = {"capacity": "3", "confidential": "y"}
     browser.fill("programmes.accept_reviewing", yes, id=invited.id, expect=409)
+
+
+def test_what_a_reviewer_cannot_judge_is_left_out_of_the_score(
+    browser, session, make, reader, given
+):
+    name = f"score_{make.RubricCriterion(stage=given.stage, required=False).id.hex}"
+    browser.sign_in(reader)
+    browser.fill("programmes.ties", {"kind": "none"}, id=given.id)
+    said = answers(session, given, "4", finished="y") | {name: "none"}
+    browser.fill("programmes.review", said, id=given.id)
+    assert given.score == 75
+    page = browser.get("programmes.review", id=given.id)
+    chosen = page.select_one(f"[name={name}][checked]")["id"]
+    assert page.select_one(f"label[for={chosen}]").text == "I cannot judge it"

@@ -103,6 +103,8 @@ def test_the_best_stand_first_and_ties_at_the_line_are_named(browser, signed_in,
     assert names[0] == "Alfa"
     assert set(names[1:]) == {"Beta", "Gamma"}
     assert "Tied at the line, so that people have to choose: Beta, Gamma." in page.text
+    tied = browser.get("programmes.stage", id=stage.id, places=2, show="tied")
+    assert {cell.text.strip() for cell in tied.select("tbody td:first-child")} == {"Beta", "Gamma"}
     assert "Delta" in browser.get("programmes.stage", id=stage.id, show="unscored").text
     page = browser.get("programmes.stage", id=stage.id, places="many")
     assert page.select_one("#places-error").text == "Write a whole number, such as 25."
@@ -200,6 +202,8 @@ def test_a_stage_that_was_reached_is_not_offered_another_place(browser, make, si
     buttons = [[each.text.strip() for each in row.select("button")] for row in rows]
     assert buttons == [[], ["Down", "Remove"], ["Up", "Remove"]]
     assert "It stays where it is." in rows[0].text
+    page = browser.send("programmes.remove_stage", id=read.stage.id, expect=409)
+    assert "Applications are in this stage already." in page.text
 
 
 def test_no_stage_is_offered_while_a_call_is_assessed_without(browser, make, signed_in, call):

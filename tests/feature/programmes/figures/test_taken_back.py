@@ -1,0 +1,42 @@
+"""What staff put aside or entered by mistake is asked for again."""
+
+from datetime import date
+
+from portal.models import CompanyFate, FigureMoment, FigureRequestState
+from tests.feature.programmes.figures.request_steps import newest_link
+from tests.feature.programmes.records import mails
+
+
+def test_a_figure_that_was_put_aside_is_asked_again_as_planned(
+    browser, session, team, place, turnover, run_jobs
+):
+    browser.sign_in(team)
+    browser.press("programmes.figures", "Ask no more Turnover")
+    browser.press("programmes.figures", "Ask again Turnover")
+    run_jobs()
+    assert browser.get("figures.answer", token=newest_link(session)).select("#figure_turnover")
+
+
+def test_a_closure_of_the_wrong_company_is_undone_in_its_other_programmes_too(
+    browser, make, team, company, figure_request
+):
+    other = make.FigureRequest(
+        participation=make.Participation(organisation=company), moment=FigureMoment.END,
+        as_of=date(2026, 3, 1),
+    )  # fmt: skip
+    browser.sign_in(team)
+    wrong = {"fate": "closed", "source_note": "By telephone"}
+    browser.fill("programmes.enter_figures", wrong, id=figure_request.id)
+    assert (other.state, other.fate) == (FigureRequestState.WAIVED, CompanyFate.CLOSED)
+    browser.press("programmes.figure_request", "Ask again", id=figure_request.id)
+    for each in (figure_request, other):
+        assert (each.state, each.fate) == (FigureRequestState.OPEN, None)
+
+
+def test_staff_read_when_a_letter_reaches_nobody(browser, session, team, founder, figure_request):
+    founder.state, before = "blocked", mails(session)
+    browser.sign_in(team)
+    browser.press("programmes.figure_request", "Send the letter again", id=figure_request.id)
+    page = browser.get("programmes.figure_request", id=figure_request.id)
+    assert "Nobody could be written to." in page.text
+    assert mails(session) == before
