@@ -80,7 +80,9 @@ def times_of_stay(stay: ParticipationPeriod) -> Iterator[FigureTime]:
     first, last = stay.first_on, stay.last_on
     if last <= first:
         return
-    yield FigureTime(FigureMoment.START, 0, first, stay.entered_on)
+    # Entered after its last yearly figures, it has nothing to compare with a start.
+    is_followed = (stay.entered_on or first) <= months_after(last, YEAR * YEARS_AFTERWARDS)
+    yield FigureTime(FigureMoment.START, 0, first, stay.entered_on if is_followed else None)
     months = QUARTER
     while (day := months_after(first, months)) < last:
         yield FigureTime(FigureMoment.DURING, months, day)

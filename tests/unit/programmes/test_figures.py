@@ -89,6 +89,13 @@ def test_a_company_that_was_entered_late_is_asked_about_its_first_day():
     assert find_due(times_of_stay(late), [YEARLY], (), today=date(2026, 7, 2)) is None
 
 
+@pytest.mark.parametrize(("year", "is_asked"), [(2031, True), (2032, False)])
+def test_a_company_that_left_over_five_years_ago_is_not_asked_about_its_start(year, is_asked):
+    today = date(year, 6, 1)
+    times = times_of_stay(replace(STAY, entered_on=today))
+    assert bool(find_due(times, [YEARLY], (), today=today)) is is_asked
+
+
 def test_a_company_that_closed_or_was_sold_is_not_asked_again():
     closed = Asked(M.START, 0, date(2026, 1, 31), fate=CompanyFate.CLOSED)
     assert due(date(2026, 11, 30), earlier=[closed]) is None
