@@ -246,8 +246,8 @@ def mentors_for(participation: Participation, *, now: datetime) -> Sequence[Ment
     )
     statement = (
         select(Mentor)
-        .join(Mentor.person)
-        .where(IS_MENTOR, Person.state == PersonState.ACTIVE, Mentor.id.not_in(there))
+        .outerjoin(Mentor.person)  # or newer SQLite, without statistics, begins with all people
+        .where(IS_MENTOR, Mentor.person.has(state=PersonState.ACTIVE), Mentor.id.not_in(there))
         .where(Mentor.person_id.not_in(of_the_company), Mentor.person_id.not_in(in_conflict))
         .options(*with_person_and_skills())
         .order_by(Person.name_key, Mentor.id)
