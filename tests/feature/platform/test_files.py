@@ -89,6 +89,13 @@ def test_sixteen_bits_of_grey_stay_grey(app):
         assert all(abs(colour - 100) <= 2 for colour in again.convert("RGB").getpixel((1, 1)))
 
 
+def test_a_logo_with_a_palette_stays_clear_where_it_is_clear(app):
+    logo, buffer = Image.new("P", (4, 4)), BytesIO()
+    logo.save(buffer, "PNG", transparency=0)
+    with Image.open(BytesIO(files.picture(buffer.getvalue(), "logo.png").content)) as again:
+        assert again.convert("RGBA").getpixel((1, 1))[3] == 0
+
+
 def a_profile():
     """The profile of a telephone whose colours are stronger than those of the web (Display P3)."""
 

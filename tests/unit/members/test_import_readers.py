@@ -41,6 +41,15 @@ def test_csv_is_read_in_every_alphabet_and_with_every_sign_between_cells(alphabe
     assert cells(text.encode(alphabet)) == [["Navn", "Sted"], ["Blåbær", "Tromsø"], ["Æra", "Ås"]]
 
 
+def test_cells_of_a_workbook_are_read_as_they_are_shown():
+    book, content = Workbook(iso_dates=True), BytesIO()
+    book.active.append(["Navn", "Andel", "Aktiv", "Fra", "Omsetning"])
+    book.active.append(["Sval", 0.805, True, date(2026, 3, 1), 1e16])
+    book.active["B2"].number_format = "0.0%"
+    book.save(content)
+    assert cells(content.getvalue())[1] == ["Sval", "80.5 %", "1", "2026-03-01", str(10**16)]
+
+
 def test_what_excel_saves_for_old_terminals_is_read_as_it_was_meant():
     text = "Bedrift;Sted\r\nBølgeskår Lyd;Ålesund\r\n"
     assert cells(text.encode("cp850")) == [["Bedrift", "Sted"], ["Bølgeskår Lyd", "Ålesund"]]

@@ -227,6 +227,16 @@ def test_the_command_says_what_it_would_do_and_does_it(app, session, member, sta
     assert session.scalar(select(func.count(OutgoingMail.id))) == 0  # they have no people
 
 
+def test_the_command_keeps_to_one_kind(app, session, member, staff, gold):
+    member(YEAR)
+    session.commit()
+    line = ["renew", "--from", "2026-12-01", "--until", "2026-12-31", "--tier"]
+    told = app.test_cli_runner().invoke(commands, [*line, "platinum"])
+    assert "There is no kind of membership with the code platinum." in told.output
+    assert app.test_cli_runner().invoke(commands, [*line, gold.code]).exit_code == 0
+    assert len(periods(session)) == 1
+
+
 @pytest.mark.parametrize("change", ["kind", "organisation"])
 def test_who_has_another_kind_or_was_merged_since_the_preview_is_not_renewed(
     session, browser, make, member, begun, work, gold, change
