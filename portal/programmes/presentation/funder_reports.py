@@ -114,6 +114,7 @@ FIGURE = N_(
 ADDED_FIGURE = N_(
     "Companies that have answered since their start. What they answered since then is added up."
 )
+AVERAGED = N_("The per cents are the average of the companies; each counts the same.")
 COVERED_AT_LEAST = N_("at least %(counted)s of %(asked)s companies")
 COLUMNS: Mapping[str, str] = {
     "reference": N_("Reference"), "company": N_("Company"), "sent_on": N_("Sent"),
@@ -210,9 +211,10 @@ def choose(names: Mapping[str, str]) -> str:
 
 def explain_number(number: ReportNumber) -> str:
     """Return what a number means."""
-    if number.name:
-        return translate(ADDED_FIGURE if number.before is None else FIGURE)
-    return translate(NUMBERS[number.key][1])
+    if not number.name:
+        return translate(NUMBERS[number.key][1])
+    counted = translate(ADDED_FIGURE if number.before is None else FIGURE)
+    return f"{counted} {translate(AVERAGED)}" if number.unit == "percent" else counted
 
 
 def write_value(value: int | None, unit: str) -> str:

@@ -120,5 +120,8 @@ def test_per_cents_are_averaged_and_the_funder_does_not_read_that_just_one_is_mi
     page = browser.get("programmes.funder_report", id=report.id)
     assert "10 % → 30.33 %" in " ".join(page.text.split())
     assert "3 of 4 companies" in page.text
+    assert "the average of the companies" in page.text
     [row] = [row for row in workbook_of(browser, report)["Numbers"] if row[1] == figure.name_en]
     assert row[2:6] == [10, 30.33, "%", "at least 3 of 4 companies"]
+    book = dict(row[:2] for row in workbook_of(browser, report)["Code book"])
+    assert [name for name in book if "the average" in book[name]] == [figure.name_en]
