@@ -240,7 +240,7 @@ CATEGORIES = (
         ),
         exported=(  # nothing of the applicant: the stage may be blind
             RubricCriterion.label_en, RubricCriterion.label_nb, ReviewScore.value,
-            ReviewScore.comment,
+            ReviewScore.cannot_judge, ReviewScore.comment,
         ),
         joined=lambda rows: rows.join(ReviewScore.criterion),
         on_erasure=Erasure.KEPT,

@@ -148,6 +148,7 @@ class ReviewScore(Row):
     review_id: Mapped[UUID] = mapped_column(ForeignKey("review.id"))
     criterion_id: Mapped[UUID] = mapped_column(ForeignKey("rubric_criterion.id"))
     value: Mapped[int | None]
+    cannot_judge: Mapped[bool] = mapped_column(default=False)
     comment: Mapped[str] = mapped_column(default="")
 
     criterion: Mapped[RubricCriterion] = relationship()

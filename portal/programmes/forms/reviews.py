@@ -159,7 +159,7 @@ class ReviewForm(Edited, Form):
             name, score = criterion.id.hex, scores.get(criterion.id)
             fields |= fields_of(criterion)
             if score:
-                unjudged = "none" if review.submitted_at else None  # a draft may not be that far
+                unjudged = "none" if score.cannot_judge or review.submitted_at else None
                 data[f"score_{name}"] = str(score.value) if score.value else unjudged
                 data[f"comment_{name}"] = score.comment
         form: Self = type(cls.__name__, (cls,), fields)(data=data)
@@ -183,6 +183,7 @@ class ReviewForm(Edited, Form):
             value = self[f"score_{criterion.id.hex}"].data
             scores[criterion.id] = ScoreInput(
                 value=int(value) if value and value != "none" else None,
+                cannot_judge=value == "none",
                 comment=self[f"comment_{criterion.id.hex}"].data or "",
             )
         return Opinion(scores=scores, note=self.note.data or "", feedback=self.feedback.data or "")

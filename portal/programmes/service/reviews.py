@@ -39,9 +39,10 @@ NOTHING_SENT = Sentence(N_("Nothing was sent yet that could be read."))
 
 @dataclass(frozen=True, kw_only=True)
 class ScoreInput:
-    """What a reviewer gives for one criterion; no value is that they cannot judge it."""
+    """What a reviewer gives for one criterion; one without a value does not count."""
 
     value: int | None = None
+    cannot_judge: bool = False
     comment: str = ""
 
 
@@ -128,6 +129,7 @@ def save_scores(review: Review, opinion: Opinion) -> None:
             score = ReviewScore(criterion_id=criterion.id)
             review.scores.append(score)
         score.value, score.comment = entry.value, entry.comment
+        score.cannot_judge = entry.cannot_judge
 
 
 def submit(review: Review, opinion: Opinion, *, actor: Actor, now: datetime) -> None:

@@ -480,3 +480,16 @@ def test_what_a_reviewer_cannot_judge_is_left_out_of_the_score(
     page = browser.get("programmes.review", id=given.id)
     chosen = page.select_one(f"[name={name}][checked]")["id"]
     assert page.select_one(f"label[for={chosen}]").text == "I cannot judge it"
+
+
+def test_a_draft_tells_what_cannot_be_judged_from_what_is_not_answered_yet(
+    browser, session, make, reader, given
+):
+    criteria = [make.RubricCriterion(stage=given.stage, required=False) for _each in range(2)]
+    ticked, later = (criterion.id.hex for criterion in criteria)
+    browser.sign_in(reader)
+    browser.fill("programmes.ties", {"kind": "none"}, id=given.id)
+    said = {f"score_{ticked}": "none", f"comment_{later}": "Ask about this."}
+    browser.send("programmes.review", answers(session, given, "4") | said, id=given.id)
+    form = filled_in(browser.get("programmes.review", id=given.id).select_one("main form"))
+    assert (form[f"score_{ticked}"], form.get(f"score_{later}")) == ("none", None)
