@@ -14,6 +14,7 @@ from tests.architecture.matrix import Row
 from tests.architecture.sample_data import KINDS, build
 from tests.architecture.sample_data.people import visitor
 from tests.architecture.snapshots import take_snapshot
+from tests.factories.members import today
 from tests.support.databases import Database
 
 Dump = Mapping[str, list[str]]
@@ -71,7 +72,8 @@ class SamplePortal:
 
     def resolve(self, values: Mapping[str, Any]) -> dict[str, Any]:
         """Replace each {name} in the values with what the sample data has under that name."""
-        return {name: fill(value, self.known) for name, value in values.items()}
+        known = {**self.known, "today": today().isoformat()}  # a run may go on past midnight
+        return {name: fill(value, known) for name, value in values.items()}
 
     def dump(self, *tables: str) -> Dump:
         """Read every row of these tables, or of all, as text in no order."""

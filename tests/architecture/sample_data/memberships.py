@@ -62,7 +62,6 @@ def make(everybody: dict[str, Any], own: dict[str, Any]) -> dict[str, Any]:
             "benefit_use": use,
             "exclusion": exclusion,
             "other_tier": other,
-            "today": day.isoformat(),
         }
         | renewals(everybody["membership"], member, excluded)
     )
