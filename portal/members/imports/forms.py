@@ -251,12 +251,19 @@ class ColumnsForm(Form):
 
     def ask_marked(self, row: MemberImport) -> None:
         """Ask whom to leave out of those that the register of companies marked."""
-        self.left_out.choices = [
+        marked = [
             SelectChoice(number, f"{name}: {translate(mark.label)}")
             for number, (name, mark) in queries.marked_organisations(row).items()
         ]
-        if not self.left_out.choices:
+        self.left_out.choices = marked[: queries.MOST_MARKED]
+        if not marked:
             del self.left_out
+        elif len(marked) > queries.MOST_MARKED:
+            self.left_out.description = gettext(
+                "Only the first %(most)s stand here. To leave out others, "
+                "take them out of the list and upload it again.",
+                most=queries.MOST_MARKED,
+            )
 
     def read(self) -> None:
         """Find fields that were chosen twice, and lists that say too little."""

@@ -90,7 +90,6 @@ def marked_organisations(row: MemberImport) -> Mapping[str, tuple[str, RegisterM
         select(ImportRow.cells, ImportRow.registered, ImportRow.mark)
         .where(ImportRow.import_id == row.id, ImportRow.mark.is_not(None))
         .order_by(ImportRow.number)
-        .limit(MOST_MARKED)
     )
     column = row.columns.get("display_name", row.columns.get("legal_name", -1))
     return {

@@ -3,6 +3,7 @@
 import pytest
 from sqlalchemy import select
 
+from portal.members.imports import queries
 from portal.models import Cluster, ImportRow, Organisation
 from portal.registers import client, sources
 from tests.feature.members.import_steps import checked, csv, newest, verdicts
@@ -87,6 +88,23 @@ def test_who_ended_or_is_called_otherwise_is_marked_and_can_be_left_out(
     work()
     written = set(session.scalars(select(Organisation.number)))
     assert written == {LYS, SHOP}
+
+
+def test_the_form_says_when_more_are_marked_than_it_offers(
+    browser, session, work, answers, monkeypatch
+):
+    answer(answers, told(LYD, "LYD AS", konkurs=True), told(LYS, "LYS AS", konkurs=True))
+    rows = [["Lyd", LYD, name, f"{name}@lyd.example"] for name in ("Kari", "Ola", "Siv")]
+    content = csv(["Bedrift", "Orgnr", "Kontaktperson", "E-post"], *rows, ["Lys", LYS, "", ""])
+    row = checked(browser, session, work, content)
+    monkeypatch.setattr(queries, "MOST_MARKED", 2)
+    page = browser.get("members.import_columns", id=row.id)
+    assert len(page.select("#marked .form-check")) == 2
+    assert "Only the first" not in page.text
+    monkeypatch.setattr(queries, "MOST_MARKED", 1)
+    page = browser.get("members.import_columns", id=row.id)
+    assert len(page.select("#marked .form-check")) == 1
+    assert "Only the first 1 stand here." in page.text
 
 
 def test_members_who_are_here_are_marked_and_stay_as_they_are(
