@@ -27,6 +27,7 @@ from portal.models import (
 )
 from portal.models.members.visibility import visible_column
 from portal.platform.auth.roles import in_force
+from portal.platform.organisations import MOST_PEOPLE
 from portal.platform.paging import Order, PageOfRows, page
 
 
@@ -101,6 +102,6 @@ def colleagues(organisation_id: UUID, event: Event, *, now: datetime) -> Sequenc
             ~comes.where(Delegate.person_id == Person.id),
         )
         .order_by(Person.name_key, Person.id)
-        .limit(200)
+        .limit(MOST_PEOPLE)
     )
     return db.session.execute(query).all()

@@ -111,7 +111,6 @@ def waiting_applications(cohort: Cohort, *, actor: Actor) -> Sequence[ResultRow]
             Application.waiting_rank, Application.organisation_id, Call.zone, Offer.expires_at,
         )
         .order_by(Application.waiting_rank, Application.submitted_at, Application.id)
-        .limit(200)
     )  # fmt: skip
     return db.session.execute(statement).all()
 
@@ -175,7 +174,7 @@ def milestones(participation: Participation, *, actor: Actor) -> Sequence[Milest
     statement = Milestone.visible_to(actor).where(Milestone.participation_id == participation.id)
     owner = joinedload(Milestone.owner).load_only(Person.name)
     order = statement.order_by(Milestone.due_on, Milestone.id)
-    return db.session.scalars(order.options(owner, raiseload("*")).limit(200)).all()
+    return db.session.scalars(order.options(owner, raiseload("*"))).all()
 
 
 def company_to_notify(participation: Participation, *, now: datetime) -> Sequence[Person]:

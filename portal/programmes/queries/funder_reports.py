@@ -118,7 +118,6 @@ def budget(programme: Programme) -> Sequence[ResultRow]:
         )
         .where(BudgetLine.programme_id == programme.id)
         .order_by(BudgetLine.year.desc(), BudgetLine.title, BudgetLine.id)
-        .limit(200)
     )  # fmt: skip
     return db.session.execute(statement).all()
 
@@ -142,6 +141,4 @@ def is_paid(line: BudgetLine, text: str, spent_on: date, *, amount: int) -> bool
 def expenses(line: BudgetLine) -> Sequence[Expense]:
     """Return what was paid from a line, the latest first."""
     statement = select(Expense).where(Expense.line_id == line.id)
-    return db.session.scalars(
-        statement.order_by(Expense.spent_on.desc(), Expense.id).limit(500)
-    ).all()
+    return db.session.scalars(statement.order_by(Expense.spent_on.desc(), Expense.id)).all()

@@ -42,8 +42,6 @@ from portal.models import (
 from portal.programmes.rules.cohorts import PRESENT
 from portal.programmes.rules.mentors import monthly_hours
 
-#: More mentors than any cluster has.
-MOST = 300
 #: Over so many days hours that were held are counted for the pool.
 LATELY = timedelta(days=30)
 #: What is true of a mentor whom companies can have, and of one who follows a company now.
@@ -59,7 +57,7 @@ def mentors(*, actor: Actor) -> Sequence[Mentor]:
     """Return the mentors that this person may see, but for those who ended, by name."""
     statement = Mentor.visible_to(actor).where(Mentor.ended_on.is_(None)).join(Mentor.person)
     whole = statement.options(*with_person_and_skills())
-    return db.session.scalars(whole.order_by(Person.name_key, Mentor.id).limit(MOST)).all()
+    return db.session.scalars(whole.order_by(Person.name_key, Mentor.id)).all()
 
 
 def with_person_and_skills() -> Sequence[ORMOption]:
@@ -252,4 +250,4 @@ def mentors_for(participation: Participation, *, now: datetime) -> Sequence[Ment
         .options(*with_person_and_skills())
         .order_by(Person.name_key, Mentor.id)
     )
-    return db.session.scalars(statement.limit(MOST)).all()
+    return db.session.scalars(statement).all()

@@ -1,0 +1,53 @@
+"""What staff work from is shown to its last row, also after many years or a popular call."""
+
+from datetime import date
+
+import pytest
+
+from portal.models import ApplicationState, BudgetLine, Expense
+
+
+@pytest.fixture(autouse=True)
+def staff(browser, make):
+    person = make.staff("programmes")
+    browser.sign_in(person)
+    return person
+
+
+def test_the_last_on_a_long_waiting_list_is_shown(browser, make):
+    call = make.Call()
+    for rank in range(1, 202):
+        last = make.Application(
+            call=call, sent=True, state=ApplicationState.WAITLISTED, waiting_rank=rank
+        )
+    page = browser.get("programmes.cohort", id=call.cohort_id)
+    assert f"201. {last.applicant_name}" in page.text
+
+
+def test_the_first_year_of_a_long_budget_is_shown(browser, session, make):
+    programme = make.Programme()
+    session.add_all(
+        BudgetLine(programme_id=programme.id, year=year, title=f"Post {year}-{n}", amount=1000)
+        for year in range(2006, 2026)
+        for n in range(12)
+    )
+    session.commit()
+    assert "Post 2006-9" in browser.get("programmes.budget", id=programme.id).text
+
+
+def test_the_first_of_many_expenses_is_shown(browser, session, make, staff):
+    line = BudgetLine(programme_id=make.Programme().id, year=2025, title="Travel", amount=9000)
+    session.add(line)
+    session.flush()
+    paid = {"line_id": line.id, "amount": 10, "entered_by_id": staff.id}
+    session.add(Expense(text="Ferry", spent_on=date(2025, 1, 2), **paid))
+    session.add_all(Expense(text=f"Bus {n}", spent_on=date(2025, 6, 2), **paid) for n in range(500))
+    session.commit()
+    assert "Ferry" in browser.get("programmes.expenses", id=line.id).text
+
+
+def test_the_last_of_many_mentors_is_shown(browser, make):
+    for number in range(300):
+        make.Mentor(person__name=f"Bo {number}")
+    make.Mentor(person__name="Yngve Vik")
+    assert "Yngve Vik" in browser.get("mentors.index").text
