@@ -48,6 +48,12 @@ class SheetEntry:
     from_register: RegisterFigure | None
 
     @property
+    def register_differs(self) -> bool:
+        """Tell whether a register knows a value that is not the one that was answered."""
+        known = self.from_register.hundredths if self.from_register else None
+        return known is not None and (self.current is None or self.current.hundredths != known)
+
+    @property
     def same(self) -> int | None:
         """The answer of a company in which nothing has changed: nothing new where it adds up.
 

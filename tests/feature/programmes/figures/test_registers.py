@@ -29,6 +29,19 @@ def test_what_registers_know_stands_there_and_is_only_confirmed(
     ]  # fmt: skip
 
 
+def test_staff_read_where_a_register_differs_and_never_take_it_for_an_earlier_figure(
+    browser, session, team, company, figure_request, link
+):
+    told_at = datetime(2026, 3, 1, tzinfo=UTC)
+    session.add_all([record(company, told_at), accounts(company, told_at, turnover=1_200_000)])
+    browser.fill("figures.answer", {"figure_turnover": "1300000"}, token=link)
+    browser.sign_in(team)
+    page = browser.get("programmes.figure_request", id=figure_request.id)
+    assert {cell.text for cell in page.select("td[data-label=Before]")} == {"–"}
+    [differs] = page.select("td[data-label=Source] .quiet")
+    assert "1,200,000 (Regnskapsregisteret 2025)" in differs.text
+
+
 def test_the_accounts_of_the_year_stand_there_and_are_only_confirmed(
     browser, session, company, link
 ):

@@ -130,7 +130,7 @@ def test_without_an_answer_from_before_the_register_tells_a_slip(
     assert "Did you mean NOK 155,500,000? The register says NOK 155,495,000." in page.text
     browser.sign_in(team)
     page = browser.get("programmes.figure_request", id=figure_request.id)
-    assert "NOK 155,495,000Regnskapsregisteret 2025" in page.text
+    assert "The register says NOK 155,495,000 (Regnskapsregisteret 2025)." in page.text
 
 
 def test_people_are_counted_whole(browser, session, link):
