@@ -32,12 +32,13 @@ SHARE = re.compile(r"([0-9]{1,3}(?:[.,][0-9]+)?) ?%")
 class RegisteredGroup:
     """Organisations of ours in one group, those that own others first.
 
-    `since` says from which day each belongs together with the first, if the register tells it.
+    `since` says from which day each belongs together with the first, if the register tells it,
+    and `basis` by which stakes.
     """
 
     organisations: Sequence[Organisation]
     since: Mapping[UUID, date | None]
-    basis: str
+    basis: Mapping[UUID, str]
 
 
 def is_control(kind: str, basis: str) -> bool:
@@ -71,15 +72,24 @@ def registered_groups() -> Iterator[RegisteredGroup]:
                     ours[number].id: together_since({members[0], number}, group_links)
                     for number in members[1:]
                 },
-                basis="; ".join(
-                    sorted(
-                        {
-                            f"{link.parent_name} → {link.child_name}: {link.basis}"
-                            for link in group_links
-                        }
-                    )
-                )[:200],
+                basis={
+                    ours[number].id: stakes_between(members[0], number, group_links)
+                    for number in members[1:]
+                },
             )
+
+
+def stakes_between(one: str, other: str, links: Sequence[CompanyGroupLink]) -> str:
+    """Name the chain of stakes that joins two companies of one group."""
+    chains: dict[str, list[CompanyGroupLink]] = {one: []}
+    while other not in chains:
+        for link in links:
+            for reached, beyond in ((link.parent, link.child), (link.child, link.parent)):
+                if reached in chains and beyond not in chains:
+                    chains[beyond] = [*chains[reached], link]
+    return "; ".join(
+        f"{link.parent_name} → {link.child_name}: {link.basis}" for link in chains[other]
+    )
 
 
 def together_since(two: Collection[str], links: Iterable[CompanyGroupLink]) -> date | None:

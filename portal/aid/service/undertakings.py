@@ -77,7 +77,7 @@ def propose_from_registers(*, now: datetime) -> int:
             if other.id not in groups.linked_to(first.id, since or date.min):
                 link = ControlLink(
                     parent=first, child=other, valid_from=since or today(now=now),
-                    basis=together.basis, created_at=now,
+                    basis=together.basis[other.id], created_at=now,
                 )  # fmt: skip
                 db.session.add(link)
                 record(AidAction.LINK_PROPOSED, link, actor=PORTAL, now=now)

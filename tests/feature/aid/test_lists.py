@@ -247,6 +247,27 @@ def test_companies_of_one_owner_are_proposed_once(app, session, company, sister)
             assert undertakings.propose_from_registers(now=now) == new
 
 
+def test_a_proposal_names_the_stakes_that_join_its_two_companies_and_no_others(
+    app, browser, make, session, company, staff
+):
+    make.Organisation(number_kind="norwegian", number="310000022")
+    names = {"999": "Zenit", "998": "Mellom", "310000014": "Fjordlyd", "310000022": "Yttersia"}
+    names |= {str(number): f"Avis {number}" for number in range(30)}
+    stakes = [("998", "310000022"), ("999", "998"), ("999", "310000014")]
+    for parent, child in (*(("998", str(number)) for number in range(30)), *stakes):
+        session.add(
+            CompanyGroupLink(
+                organisation_id=company.id, parent=parent, parent_name=names[parent], child=child,
+                child_name=names[child], kind="KDAT", basis="60 %", asked_at=datetime.now(UTC),
+            )
+        )  # fmt: skip
+    session.commit()
+    with app.app_context(), transaction():
+        undertakings.propose_from_registers(now=datetime.now(UTC))
+    chain = "Zenit → Fjordlyd: 60 %; Zenit → Mellom: 60 %; Mellom → Yttersia: 60 %"
+    assert browser.get("aid.index").find("p", string=chain)
+
+
 @pytest.mark.parametrize("sold", [{"ended_on": date(2026, 4, 1)}, {"basis": "40 %"}])
 def test_staff_are_asked_whether_control_ended_that_the_register_does_not_tell_of_any_more(
     app, browser, session, company, sister, staff, sold
