@@ -29,6 +29,8 @@ from portal.platform.paging import Order, PageOfRows, page
 
 #: What each deed is called in a timeline; every room adds its own when it is put together.
 LABELS: dict[str, str] = {}
+#: What a deed is called by the state that it led to, where one deed leads to several.
+OUTCOMES: dict[tuple[str, str], str] = {}
 #: As it was written: moments may be alike, and those of two processes out of step.
 OnBehalfOf = aliased(Organisation)
 NEWEST_FIRST = Order(AuditEvent.seq, AuditEvent.seq, descending=True)
@@ -49,6 +51,11 @@ Deed = AuditAction
 def learn(deeds: type[AuditAction]) -> None:
     """Learn what a room calls its deeds."""
     LABELS.update({deed.value: deed.label for deed in deeds})
+
+
+def name_outcomes(deed: AuditAction, labels: Mapping[Word, str]) -> None:
+    """Learn what a timeline calls a deed by the state that it led to."""
+    OUTCOMES.update({(deed.value, state.value): label for state, label in labels.items()})
 
 
 def name_subjects(kind: type[Row], title: Callable[[Any], Bilingual]) -> None:
@@ -165,6 +172,7 @@ def timeline_of(
             AuditEvent.seq,
             AuditEvent.at,
             AuditEvent.action,
+            AuditEvent.after,
             AuditEvent.actor_id,
             AuditEvent.actor_name,
             AuditEvent.note,
@@ -186,7 +194,7 @@ def timeline_entry(page_id: UUID, row: ResultRow) -> TimelineEntry:
     title = "" if row.subject_id == page_id else in_own_language(row.details, "title")
     return TimelineEntry(
         at=row.at,
-        label=LABELS.get(row.action, row.action),
+        label=OUTCOMES.get((row.action, row.after)) or LABELS.get(row.action, row.action),
         who=(row.actor_name or nameless()) if row.actor_id else "",
         on_behalf=row.display_name or "",
         note=row.note,

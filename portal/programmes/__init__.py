@@ -7,6 +7,7 @@ from portal.models import Application, Mentoring, Offer, Participation
 from portal.platform import audit
 from portal.programmes import calendars, indicators, jobs, personal_data, searchable
 from portal.programmes.audit_actions import (
+    COHORT_OUTCOMES,
     ApplicationAction,
     CohortAction,
     FigureAction,
@@ -36,6 +37,7 @@ def init_app(app: Flask) -> None:
         ProgrammeAction, ApplicationAction, ReviewAction, CohortAction, MentorAction, FigureAction,
     ):  # fmt: skip
         audit.learn(actions)
+    audit.name_outcomes(ProgrammeAction.COHORT_MOVED, COHORT_OUTCOMES)
     audit.name_subjects(Application, lambda row: Bilingual.of(row.call, "title"))
     audit.name_subjects(Offer, lambda row: Bilingual.of(row.application.call, "title"))
     audit.name_subjects(Participation, lambda row: Bilingual.of(row.cohort, "name"))

@@ -1,7 +1,16 @@
 """The audit actions of the programmes, with their labels in timelines."""
 
+from portal.core.vocabulary import Word
 from portal.core.wording import N_
+from portal.models import CohortState
 from portal.platform.audit import AuditAction
+
+#: What `COHORT_MOVED` is called, by the state that it led to.
+COHORT_OUTCOMES: dict[Word, str] = {
+    CohortState.RUNNING: N_("Cohort started"),
+    CohortState.COMPLETED: N_("Cohort completed"),
+    CohortState.CANCELLED: N_("Cohort cancelled"),
+}
 
 
 class ProgrammeAction(AuditAction):

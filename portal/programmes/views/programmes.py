@@ -161,7 +161,9 @@ def edit_cohort(cohort: Cohort, form: EditCohortForm) -> ResponseReturnValue:
 def move_cohort(moved: queries.CohortMove) -> ResponseReturnValue:
     """Start, complete or cancel a cohort."""
     service.move_cohort(moved.cohort, moved.move, actor=current_actor(), now=request_time())
-    flash(_("The cohort has moved on."), "good")
+    started = moved.move == "start"
+    over = _("The cohort is over, and everybody concerned is told.")
+    flash(_("The cohort has started.") if started else over, "good")
     return redirect(url_for(".manage_cohort", id=moved.cohort.id))
 
 

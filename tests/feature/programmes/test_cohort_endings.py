@@ -212,6 +212,27 @@ def test_a_second_person_brings_back_what_ended(
     browser.send("programmes.reopen_cohort", why, id=cohort.id, expect=409)
 
 
+@pytest.mark.parametrize(("move", "word"), [("complete", "completed"), ("cancel", "cancelled")])
+def test_the_timeline_says_how_a_cohort_moved_on(browser, make, team, move, word):
+    cohort = make.Cohort(starts_on=days(-30).date(), ends_on=days(-1).date())
+    browser.sign_in(team)
+    for each in ("start", move):
+        browser.send("programmes.move_cohort", id=cohort.id, move=each)
+    page = browser.get("programmes.manage_cohort", id=cohort.id)
+    lines = [line.text for line in page.select("#timeline strong")]
+    assert lines == [f"Cohort {word}", "Cohort started"]
+    assert "This cohort had no sessions." in browser.get("programmes.cohort", id=cohort.id).text
+
+
+def test_only_a_call_that_goes_on_promises_a_decision(browser, make, team, call):
+    cancelled = make.Call(state=CallState.CANCELLED)
+    browser.sign_in(team)
+    assert "is promised by" in browser.get("programmes.call_applications", id=call.id).text
+    lead = browser.get("programmes.call_applications", id=cancelled.id).select_one(".lead").text
+    assert "Cancelled" in lead
+    assert "promised" not in lead
+
+
 def test_what_the_audit_calls_withdrawn_comes_back_too(browser, session, make, team, colleague):
     cohort = make.Cohort(state=CohortState.CANCELLED)
     call = make.Call(cohort=cohort)
