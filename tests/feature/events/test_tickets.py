@@ -75,3 +75,9 @@ def test_a_draft_tells_all_that_it_lacks(browser, make):
     told = browser.get("events.manage_event", slug=event.slug).select_one(".banner--wait").text
     assert "Add a ticket without a price" in told
     assert "Registration would have closed already." in told
+
+
+def test_writing_to_delegates_is_offered_once_somebody_has_a_place(browser, make, ticket):
+    assert "Write to" not in browser.get("events.delegates", slug="fair").main.text
+    make.delegate(ticket)
+    assert "Write to those who have a place" in browser.get("events.delegates", slug="fair").text
