@@ -51,3 +51,11 @@ def test_the_last_of_many_mentors_is_shown(browser, make):
         make.Mentor(person__name=f"Bo {number}")
     make.Mentor(person__name="Yngve Vik")
     assert "Yngve Vik" in browser.get("mentors.index").text
+
+
+def test_the_last_of_many_milestones_is_shown(browser, make):
+    participation = make.Participation()
+    for _each in range(200):
+        make.Milestone(participation=participation, due_on=date(2030, 1, 1))
+    make.Milestone(participation=participation, due_on=date(2030, 6, 1), title="Sold in Japan")
+    assert "Sold in Japan" in browser.get("programmes.participation", id=participation.id).text
