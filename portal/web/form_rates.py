@@ -21,19 +21,19 @@ WAIT = Sentence(N_("Too much was sent in a minute. Wait a minute, and send it ag
 
 
 class FormCounter:
-    """Counts until the minute is over, and then begins anew."""
+    """Counts for a minute from the first form, and then begins anew."""
 
     def __init__(self) -> None:
-        self.minute = 0
+        self.until = 0.0
         self.counts: Counter[str] = Counter()
         self.lock = Lock()
 
     def add(self, sender: str) -> int:
         """Count one more of a sender. Return how many there were in this minute."""
-        minute = int(time.monotonic() // MINUTE)
+        now = time.monotonic()
         with self.lock:
-            if minute != self.minute:
-                self.minute, self.counts = minute, Counter()
+            if now >= self.until:
+                self.until, self.counts = now + MINUTE, Counter()
             self.counts[sender] += 1
             return self.counts[sender]
 
