@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 from portal.core.wording import N_, Bilingual, Sentence
-from portal.models import HelpRequest, InitiativeContract, InitiativePerson, Person
+from portal.models import HelpRequest, HelpUnit, InitiativeContract, InitiativePerson, Person
 from portal.platform import mail
 from portal.platform.mail import Letter
 
@@ -20,6 +20,7 @@ class LetterWords:
 
 #: Follows where one side wrote something to the other.
 THEY_WRITE = N_("They write: %(text)s")
+ANSWER_BY = N_("Answer %(company)s by %(day)s: yes, no with a reason, or a question.")
 ENDS_ON = N_("The contract with %(partner)s ends on %(day)s")
 ENDED_ON = N_("The contract with %(partner)s ended on %(day)s")
 WHY_ASKED = N_("You get this because %(company)s asked for help.")
@@ -64,7 +65,7 @@ DELIVERED = LetterWords(
 )
 ASKED = LetterWords(
     subject=N_("%(company)s asks for “%(what)s”"),
-    paragraphs=(N_("%(company)s has an answer by %(day)s: yes, no with a reason, or a question."),),
+    paragraphs=(ANSWER_BY,),
     button=N_("Answer"),
 )
 LATE = LetterWords(
@@ -83,7 +84,7 @@ OWED = LetterWords(
 )
 REPLIED = LetterWords(
     subject=N_("%(company)s has written back about “%(what)s”"),
-    paragraphs=(N_("There is an answer by %(day)s."),),
+    paragraphs=(ANSWER_BY,),
     button=N_("Answer"),
 )
 TAKEN = LetterWords(
@@ -115,13 +116,21 @@ def to_company(
     return [letter(request, words, person, text=text, why=WHY_ASKED) for person in people]
 
 
+def how_much(request: HelpRequest) -> Sentence | int | None:
+    """Return what was agreed: time in hours, and places and pieces by their number."""
+    if request.item.unit is not HelpUnit.HOURS:
+        return request.agreed
+    words = N_("one hour") if request.agreed == 1 else N_("%(number)s hours")
+    return Sentence(words, {"number": request.agreed})
+
+
 def letter(
     request: HelpRequest, words: LetterWords, person: Person, *, text: str, why: str
 ) -> Letter:
     """Put a letter about a request together."""
     values: dict[str, object] = {
         "what": Bilingual.of(request.item, "name"), "company": request.organisation.display_name,
-        "agreed": request.agreed or "", "quantity": request.quantity, "day": request.due_on,
+        "agreed": how_much(request), "quantity": request.quantity, "day": request.due_on,
         "text": text,
     }  # fmt: skip
     paragraphs = (*words.paragraphs, *((THEY_WRITE,) if text else ()))

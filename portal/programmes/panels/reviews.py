@@ -9,6 +9,7 @@ from portal.web.panels import Line
 ASKED = (N_("Would you read applications?"), N_("“%(call)s”. Say how many, or that you cannot."))
 IN = (N_("Your reviews are in"), N_("“%(call)s”. You can change them until the stage is over."))
 READ_ONE = N_("Read one application")
+ONE_WAITS = N_("“%(call)s”. It waits for your review.")
 READ = (N_("Read %(number)s applications"), N_("“%(call)s”. They wait for your review."))
 
 
@@ -24,7 +25,8 @@ def review_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
             waits=False,
         )
     title, why = READ if row.unread else ASKED
-    title = READ_ONE if row.unread == 1 else title
+    if row.unread == 1:
+        title, why = READ_ONE, ONE_WAITS
     return Line(
         title=Sentence(title, values),
         why=Sentence(why, values),

@@ -44,6 +44,8 @@ from portal.programmes.rules.mentors import monthly_hours
 
 #: Over so many days hours that were held are counted for the pool.
 LATELY = timedelta(days=30)
+#: So many companies without a mentor stand above the pool.
+MOST_ALONE = 50
 #: What is true of a mentor whom companies can have, and of one who follows a company now.
 IS_MENTOR = and_(Mentor.ended_on.is_(None), Mentor.accepted_at.is_not(None))
 GOES_ON = and_(Mentoring.ended_on.is_(None), Participation.left_on.is_(None))
@@ -223,7 +225,7 @@ def companies_without_mentor() -> Sequence[ResultRow]:
         .where(~followed.exists())
         .order_by(Participation.joined_on, Participation.id)
     )  # fmt: skip
-    return db.session.execute(statement.limit(50)).all()
+    return db.session.execute(statement.limit(MOST_ALONE)).all()
 
 
 def mentors_for(participation: Participation, *, now: datetime) -> Sequence[Mentor]:

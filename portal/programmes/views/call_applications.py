@@ -44,6 +44,7 @@ def call_applications(call: Call) -> ResponseReturnValue:
         "programmes/decisions/applications.html",
         call=call,
         closed=extension_queries.not_open_to_anybody(call, now=request_time()),
+        is_past_deadline=over,
         chosen=filters,
         page=page,
         pager_context=pager_context(call, filters, page, total=queries.count(passing)),

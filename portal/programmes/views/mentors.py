@@ -55,6 +55,7 @@ def pool_context() -> dict[str, Any]:
         "services": queries.services_not_covered(),
         "trades": queries.trades_not_covered(),
         "alone": queries.companies_without_mentor(),
+        "most_alone": queries.MOST_ALONE,
     }
 
 

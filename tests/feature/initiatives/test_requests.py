@@ -52,7 +52,8 @@ def test_a_request_is_answered_by_its_day_delivered_and_rated(browser, make, ses
         "How was “Hours with an expert”?",
     ]
     letters = session.scalars(select(OutgoingMail.text)).all()
-    assert any("gets 4 of the 10 that you asked for" in text for text in letters)
+    assert any("gets 4 hours of the 10 that you asked for" in text for text in letters)
+    assert sum("Answer Nordlys by" in text for text in letters) == 2
 
 
 def test_a_page_for_later_leads_back_to_a_request_that_waits(browser, make, item, expert, subtests):
@@ -270,7 +271,7 @@ def test_who_cannot_bind_the_company_needs_somebody_who_takes_it(
     answer(browser, only(session), expert.person)
     assert only(session).state is HelpState.OFFERED
     letter = session.scalars(select(OutgoingMail.text).order_by(OutgoingMail.id.desc())).first()
-    assert "can have “Hours with an expert”: 10 in all. It asked for 10." in letter
+    assert "can have “Hours with an expert”: 10 hours in all. It asked for 10." in letter
     assert session.scalars(select(AidHold.cents)).all() == [1000_00]
     browser.sign_in(make.colleague(member[0], "representative"), now=NOW)
     browser.press("initiatives.help_request", "Take it", id=only(session).id)

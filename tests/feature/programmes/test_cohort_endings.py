@@ -233,6 +233,17 @@ def test_only_a_call_that_goes_on_promises_a_decision(browser, make, team, call)
     assert "promised" not in lead
 
 
+def test_only_a_call_that_can_still_be_answered_waits_for_applications(browser, make, team):
+    closed = make.Call(state=CallState.PUBLISHED, opens_at=days(-30), closes_at=days(-1))
+    cancelled = make.Call(state=CallState.CANCELLED)
+    coming = make.Call(state=CallState.PUBLISHED, opens_at=days(1), closes_at=days(9))
+    browser.sign_in(team)
+    for call in (closed, cancelled, coming):
+        page = browser.get("programmes.call_applications", id=call.id).text
+        assert ("No application was sent." in page) is (call is not coming)
+        assert ("Nothing was sent yet." in page) is (call is coming)
+
+
 def test_what_the_audit_calls_withdrawn_comes_back_too(browser, session, make, team, colleague):
     cohort = make.Cohort(state=CohortState.CANCELLED)
     call = make.Call(cohort=cohort)

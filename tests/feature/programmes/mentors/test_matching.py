@@ -12,6 +12,7 @@ from portal.models import (
     Service,
     SessionState,
 )
+from portal.programmes.queries import mentors
 from tests.factories.base import days
 from tests.feature.programmes.records import mails
 
@@ -131,6 +132,19 @@ def test_companies_that_nobody_follows_stand_before_staff(browser, session, ment
     browser.sign_in(team)
     page = browser.get("mentors.index")
     assert page.select(f"a[href='/mentors/match/{place.id}']")
+    assert "waited longest" not in page.text
+
+
+def test_a_list_that_leaves_companies_without_a_mentor_out_says_so(
+    browser, make, place, team, monkeypatch
+):
+    monkeypatch.setattr(mentors, "MOST_ALONE", 2)
+    for _ in range(2):
+        make.Participation(cohort=place.cohort)
+    browser.sign_in(team)
+    section = browser.get("mentors.index").select_one("[aria-labelledby=alone]")
+    assert len(section.select("li")) == 2
+    assert "Only the 2 that have waited longest stand here." in section.text
 
 
 def test_a_company_that_comes_back_gets_no_mentor_who_has_not_said_yes_again(

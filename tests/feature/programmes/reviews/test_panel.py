@@ -82,7 +82,9 @@ def test_a_reviewer_finds_on_the_desk_what_is_owed(browser, session, make, read)
     make.Review(reviewer=reviewer, application=scored.application, revision=scored.revision)
     session.commit()
     browser.sign_in(ann)
-    assert "Read one application" in browser.get("site.desk").text
+    desk = browser.get("site.desk").text
+    assert "Read one application" in desk
+    assert "It waits for your review." in desk
 
 
 def test_an_agenda_that_leaves_applications_out_says_so(browser, team, read, monkeypatch):
