@@ -220,8 +220,8 @@ MILESTONE: Workflow[Milestone, Actor] = Workflow(
 REPORT: Workflow[FunderReport, Actor] = Workflow(
     Move(name="finish", label=N_("Finish the report"), sources=(T.MAKING,), target=T.DRAFT,
          may=policy.is_the_portal),
-    Move(name="hand_over", label=N_("Hand over"), sources=(T.DRAFT,), target=T.HANDED_OVER,
-         may=policy.reports),
+    Move(name="hand_over", label=N_("Hand over the report"), sources=(T.DRAFT,),
+         target=T.HANDED_OVER, may=policy.reports),
 )  # fmt: skip
 
 MENTOR_SESSION: Workflow[MentorSession, Actor] = Workflow(

@@ -12,7 +12,7 @@ BALLOT: Workflow[Ballot, Actor] = Workflow(
          may=policy.runs, unless=rules.cannot_schedule),
     Move(name="revise", label=N_("Make it a draft again"), sources=(S.SCHEDULED,), target=S.DRAFT,
          may=policy.runs, unless=rules.has_opened),
-    Move(name="open", label=N_("Open"), sources=(S.SCHEDULED,), target=S.OPEN,
+    Move(name="open", label=N_("Open the vote"), sources=(S.SCHEDULED,), target=S.OPEN,
          may=policy.is_the_portal, unless=rules.opens_later),
     Move(name="close", label=N_("Close"), sources=(S.OPEN,), target=S.CLOSED,
          may=policy.is_the_portal, unless=rules.closes_later),

@@ -194,6 +194,17 @@ def test_staff_say_who_came_and_all_are_ticked_at_first(
     browser.send("programmes.attendance", id=ahead.id, expect=409)
 
 
+def test_who_came_is_said_in_norwegian_too(browser, make, team, cohort, place):
+    make.Participation(cohort=cohort, joined_on=days(-30).date())
+    held = make.CohortSession(cohort=cohort, starts_at=days(-1))
+    browser.language = team.language = "nb"
+    browser.sign_in(team)
+    browser.fill("programmes.attendance", {"came": str(place.id)}, id=held.id)
+    page = browser.get("programmes.cohort_session", id=held.id)
+    words = sorted(each.text for each in page.select("[aria-labelledby=came] .when"))
+    assert words == ["Kom", "Kom ikke"]
+
+
 def test_a_session_that_was_held_is_written_down_and_nobody_gets_a_letter(
     browser, session, make, team, company
 ):
