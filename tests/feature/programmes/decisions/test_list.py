@@ -100,7 +100,8 @@ def test_the_list_is_filtered_and_sorted(browser, make, call, team, subtests):
 
 def test_a_filter_that_fits_nothing_says_so(browser, make, call, team):
     browser.sign_in(team)
-    assert "Nothing was sent yet." in browser.get("programmes.call_applications", id=call.id).text
+    page = browser.get("programmes.call_applications", id=call.id)
+    assert "No application was sent." in page.text
     page = browser.get("programmes.call_applications", id=call.id, q="zzz")
     assert "No application fits." in page.text
 
