@@ -10,7 +10,8 @@ from portal.aid.service import ledger
 from portal.aid.service.valuation import AidValue
 from portal.core import clock
 from portal.core.errors import Mistake, Refused
-from portal.events.service import delegates, events, tickets, waiting_list
+from portal.events.service import delegates, events, place_aid, tickets, waiting_list
+from portal.events.service.registrations import Attendee, Booking, register
 from portal.extensions import db
 from portal.governance.bodies.service import bodies, seats
 from portal.governance.meetings.service import meetings, resolutions
@@ -27,6 +28,7 @@ from portal.models import (
     AidHold,
     AidKind,
     AidNotice,
+    Delegate,
     EndReason,
     ExchangeRate,
     Exclusion,
@@ -419,6 +421,39 @@ def test_a_place_with_aid_is_offered_while_the_company_changes(
     overlap(offer, change, after=(AidValue, "of"))
     assert waiting.state == "offered"
     assert session.scalar(select(func.sum(AidHold.cents))) == 30_00
+
+
+def test_a_registration_passes_an_offer_with_aid_on_while_the_company_changes(
+    overlap, session, make, staff, ticket_with_aid, changing
+):
+    (who, change), ticket = changing, ticket_with_aid
+    make.delegate(ticket, "offered").offer_expires_at = days(-1)
+    waiting = make.delegate(ticket, "waitlisted", **who)
+    newcomer = Attendee(name="Kari Nes", email="kari@example.org", ticket_id=ticket.id)
+    booking = Booking(organisation_id=make.Organisation().id, client_token="a", people=(newcomer,))
+    overlap(deed(staff, register, ticket.event, booking), change, after=(ledger.AidValue, "of"))
+    assert waiting.state == "offered"
+    assert session.scalar(select(func.sum(AidHold.cents))) == 30_00
+
+
+@pytest.mark.parametrize("waits", [0, 1])
+def test_a_company_registers_while_it_is_merged_with_one_that_waits_for_aid(
+    overlap, session, make, staff, ticket_with_aid, waits
+):
+    ticket, both = ticket_with_aid, [make.Organisation(), make.Organisation()]
+    make.guest(ticket)
+    make.delegate(ticket, "waitlisted", organisation=both[waits])
+    pair = {"kept_organisation_id": both[0].id, "lost_organisation_id": both[1].id}
+    proposal = MergeRecord(**pair, counted={}, moved={}, reason="So.", proposed_by_id=staff.id)
+    session.add(proposal)
+    newcomer = Attendee(name="Kari Nes", email="kari@example.org", ticket_id=ticket.id)
+    booking = Booking(organisation_id=both[1 - waits].id, client_token="a", people=(newcomer,))
+    merge = deed(make.staff("membership"), merges.approve, proposal)
+    overlap(
+        deed(staff, register, ticket.event, booking), merge, after=(place_aid, "lock_companies")
+    )
+    waiting = select(Delegate.organisation_id).filter_by(state="waitlisted")
+    assert session.scalars(waiting).all() == [both[0].id] * 2
 
 
 def test_a_ticket_is_changed_to_one_with_aid_while_the_company_changes(

@@ -3,7 +3,7 @@
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, select
+from sqlalchemy import ColumnElement, literal, select
 
 from portal.aid.queries.ledger import entries_about, taken_back
 from portal.aid.service import ledger
@@ -23,15 +23,17 @@ GIVEN_BACK = Sentence(N_("The place was given back."))
 PLACE = "%(event)s, %(ticket)s"
 
 
-def lock_companies(which: ColumnElement[bool]) -> None:
+def lock_companies(which: ColumnElement[bool], *, also: UUID | None = None) -> None:
     """Share the companies of these delegates where a ticket is aid: before the event is locked.
 
     The ledger needs them, and whoever ends a role or merges locks a company before its places.
+    A company that is `also` needed is locked in the same order, as a merge locks its two.
     """
     any_ticket = TicketType.event_id == Delegate.event_id  # they may be changing to it
     with_aid = select(Delegate.organisation_id).join(TicketType, any_ticket)
     with_aid = with_aid.where(which, TicketType.aid_ore.is_not(None))
-    companies = select(Organisation.id).where(Organisation.id.in_(with_aid))
+    ids = with_aid.union_all(select(literal(also))) if also else with_aid
+    companies = select(Organisation.id).where(Organisation.id.in_(ids))
     in_order = companies.order_by(Organisation.id)
     db.session.execute(in_order.with_for_update(read=True, key_share=True))
 

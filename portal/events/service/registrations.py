@@ -105,6 +105,7 @@ def register(event: Event, wanted: Booking, *, actor: Actor, now: datetime) -> U
     Staff register on behalf of an organisation, also outside the window; never past a quota, a
     maximum or somebody who waits. Sent again, it changes nothing. Returns the registration's id.
     """
+    place_aid.lock_companies(place_aid.waits_at(event.id), also=wanted.organisation_id)
     if wanted.organisation_id and wanted.deed is not DelegateAction.REINSTATED:
         require_unmerged(wanted.organisation_id)  # before the event, as a merge locks them
     owners = owners_of([attendee.address for attendee in wanted.people], lock=True)
