@@ -59,3 +59,20 @@ def test_the_last_of_many_milestones_is_shown(browser, make):
         make.Milestone(participation=participation, due_on=date(2030, 1, 1))
     make.Milestone(participation=participation, due_on=date(2030, 6, 1), title="Sold in Japan")
     assert "Sold in Japan" in browser.get("programmes.participation", id=participation.id).text
+
+
+def test_links_lead_past_a_long_list_of_companies(browser, make):
+    def targets() -> list[str]:
+        pages = browser.get("programmes.cohort", id=cohort.id), browser.get("mentors.index")
+        return [
+            page.select_one(link["href"]).text
+            for page in pages
+            for link in page.select("main a[href^='#']")
+        ]
+
+    cohort = make.Cohort(state="running", capacity=20)
+    for _each in range(10):
+        make.Participation(cohort=cohort)
+    assert targets() == []
+    make.Participation(cohort=cohort)
+    assert targets() == ["Sessions", "Places", "Waiting list", "The pool", "What is missing"]
