@@ -23,6 +23,7 @@ from wtforms.validators import (
 
 from portal.aid.pasted_lines import (
     LARGEST_SUM,
+    LONGEST_TEXT,
     MOST,
     TOO_MANY,
     PastedGrant,
@@ -53,7 +54,7 @@ FAR_FROM_LAST = N_(
     "This is far from the last rate that we know, %(rate)s on %(day)s. Look where the comma is."
 )
 NAME_THE_LAW = InputRequired(_("Name the law or the regulation."))
-WORDS = MaxLength(200)
+WORDS = MaxLength(LONGEST_TEXT)
 REASON = [
     InputRequired(_("Write why.")),
     MaxLength(1000),

@@ -20,6 +20,8 @@ from portal.platform.spreadsheets import heading_key, is_total
 #: Company, day, sum, currency, who gave it, what for.
 COLUMNS, DAY, SUM = 6, 1, 2
 MOST = 1_000
+#: The most characters of a purpose or a grantor.
+LONGEST_TEXT = 200
 #: The largest sum that is entered or taken back at once, in hundredths.
 LARGEST_SUM = 10_000_000_000
 CURRENCIES = {"": "NOK", "NOK": "NOK", "KR": "NOK", "KRONER": "NOK", "EUR": "EUR", "EURO": "EUR",
@@ -69,6 +71,7 @@ WRONG = {
     "purpose": N_("Line %(line)s does not say what the aid was for."),
 }  # fmt: skip
 TOO_MANY = N_("That is more than %(most)s lines. Paste them in parts.")
+SHORTENED = N_("Only the first %(most)s characters of a text are kept. Lines with more: %(lines)s.")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -82,6 +85,7 @@ class PastedGrant:
     currency: str
     grantor: str
     purpose: str
+    is_shortened: bool = False
 
 
 class WrongLine(ValueError):
@@ -201,9 +205,11 @@ def read_row(line: int, cells: Sequence[str], order: str) -> PastedGrant:
     organisation = find_organisation(company)
     if organisation is None:
         raise WrongLine(line, "company", company[:80])
+    # Cut, not refused: reworded, a line that was entered before would count a second time.
     return PastedGrant(
         line=line, organisation=organisation, granted_on=granted_on, amount=amount,
-        currency=currency_code, grantor=grantor[:200], purpose=purpose[:200],
+        currency=currency_code, grantor=grantor[:LONGEST_TEXT], purpose=purpose[:LONGEST_TEXT],
+        is_shortened=max(len(grantor), len(purpose)) > LONGEST_TEXT,
     )  # fmt: skip
 
 

@@ -25,6 +25,7 @@ from portal.aid.forms import (
     TakeBackForm,
 )
 from portal.aid.notices import write_notice, write_rate_of
+from portal.aid.pasted_lines import LONGEST_TEXT, SHORTENED
 from portal.aid.queries import accounts
 from portal.aid.queries import ledger as queries
 from portal.aid.service import ledger, schemes, undertakings
@@ -32,10 +33,11 @@ from portal.aid.service.ledger import AidWords
 from portal.aid.service.valuation import AidValue
 from portal.aid.wording import translated_text
 from portal.core.errors import Mistake, Refused
-from portal.core.wording import N_, Sentence
+from portal.core.wording import N_, Sentence, list_names
 from portal.models import AidEntry, AidNotice, AidScheme, ControlLink, Organisation, Participation
 from portal.platform.cluster import today
 from portal.platform.exchange_rates import KRONER
+from portal.platform.language import translate_sentence
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.exports import download
 from portal.web.forms.form import Form
@@ -177,6 +179,9 @@ def enter_list(form: EarlierListForm) -> ResponseReturnValue:
     flash(ngettext("One grant is entered.", "%(num)s grants are entered.", new))
     if skipped := len(form.grants) - new:
         flash(ngettext("One was there already.", "%(num)s were there already.", skipped))
+    if lines := [str(each.line) for each in form.grants if each.is_shortened]:
+        shortened = Sentence(SHORTENED, {"most": LONGEST_TEXT, "lines": list_names(lines)})
+        flash(translate_sentence(shortened), "info")
     return redirect(url_for(".index"))
 
 

@@ -323,3 +323,18 @@ def test_a_list_that_is_too_long_or_names_ones_own_company_is_not_entered(
     page = browser.fill("aid.enter_list", {"scheme": "small", "lines": LIST}, expect=422)
     assert "Fjordlyd is an organisation of yours." in page.select_one("#lines-error").text
     assert session.scalars(select(AidEntry)).all() == []
+
+
+def test_the_lines_whose_texts_were_shortened_are_named(browser, session, company, staff):
+    fits, long = "a" * 200, "b" * 201
+    lines = (
+        f"Fjordlyd;1.3.2025;500;EUR;{fits};{fits}\n"
+        f"Fjordlyd;2.3.2025;500;EUR;;{long}\n"
+        f"Fjordlyd;3.3.2025;500;EUR;{long};Desk"
+    )
+    for _time in range(2):
+        browser.fill("aid.enter_list", {"scheme": "small", "lines": lines})
+        said = browser.get("aid.index").text
+        assert "Only the first 200 characters of a text are kept. Lines with more: 2, 3." in said
+    entries = session.scalars(select(AidEntry).order_by(AidEntry.granted_on)).all()
+    assert [(len(e.grantor), len(e.purpose)) for e in entries] == [(200, 200), (0, 200), (200, 4)]
