@@ -80,7 +80,7 @@ def marked_texts(root: Path = ROOT) -> set[Marked]:
 
 def extract_policies(
     file: BinaryIO, keywords: Mapping[str, Any], comment_tags: Sequence[str], *, options: Any
-) -> Iterator[tuple[Any, ...]]:
+) -> Iterator[tuple[object, ...]]:
     """Find the texts of a module of policies: what is marked, and what each policy says of itself.
 
     The administration shows the first line of a policy's docstring to say who may open a page.

@@ -13,7 +13,6 @@ from concurrent.futures import ThreadPoolExecutor, wait
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from threading import Event
-from typing import Any
 from uuid import UUID
 
 from flask import Flask, current_app
@@ -109,7 +108,7 @@ class ClaimedJob:
     id: UUID
     lease: str
     name: str
-    arguments: Mapping[str, Any]
+    arguments: Mapping[str, object]
     tries: int
     wanted_at: datetime
 

@@ -72,7 +72,7 @@ def read_currency(code: str) -> str:
     return code
 
 
-def figure(found: Mapping[str, Any], path: str) -> int | None:
+def figure(found: Mapping[str, object], path: str) -> int | None:
     """Return a figure deep in the accounts, rounded; None where it or its part is absent."""
     value: Any = found
     for name in path.split("."):

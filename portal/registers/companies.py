@@ -168,13 +168,13 @@ def read_company(found: Mapping[str, Any]) -> RegisteredCompany:
     )
 
 
-def text(found: Mapping[str, Any], name: str) -> str:
+def text(found: Mapping[str, object], name: str) -> str:
     """Return a text, or none."""
     value = found.get(name)
     return value.strip() if isinstance(value, str) else ""
 
 
-def day(found: Mapping[str, Any], name: str) -> date | None:
+def day(found: Mapping[str, object], name: str) -> date | None:
     """Return a day, if there is one."""
     value = text(found, name)[:10]
     return date.fromisoformat(value) if value else None

@@ -63,7 +63,7 @@ def read_links(top: Mapping[str, Any]) -> Iterator[GroupLink]:
             yield read_link(node, parent=parent, parent_name=names.get(parent, ""))
 
 
-def key_of(node: Mapping[str, Any]) -> str:
+def key_of(node: Mapping[str, object]) -> str:
     """Return the number of a company, or its name where it has none."""
     return text(node, "organisasjonsnummer") or readable_name(text(node, "navn"))
 

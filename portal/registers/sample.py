@@ -79,7 +79,7 @@ def hits(question: Mapping[str, list[str]]) -> object:
     return {"_embedded": {"enheter": [known[number] for number in wanted if number in known]}}
 
 
-def company(row: Sequence[Any]) -> dict[str, object]:
+def company(row: Sequence[object]) -> dict[str, object]:
     """Write a company of the file as the register does."""
     number, name, form, address, postcode, town, employees, founded = row
     known = {"antallAnsatte": employees} if employees else {}

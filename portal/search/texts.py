@@ -18,7 +18,7 @@ def join_texts(*parts: str, between: str = " ") -> str:
     return between.join(part for part in parts if part)
 
 
-def title_in(language: str, row: Any, field: str, *, paragraphs: Sequence[str]) -> str:
+def title_in(language: str, row: object, field: str, *, paragraphs: Sequence[str]) -> str:
     """Return the title of a row in a language; texts without one stand under that of the other."""
     own = getattr(row, f"{field}_{language}")
     either = getattr(row, f"{field}_en") or getattr(row, f"{field}_nb")

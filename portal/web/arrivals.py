@@ -1,7 +1,6 @@
 """Where somebody goes on who had to register an organisation on the way to something else."""
 
 from collections.abc import Callable
-from typing import Any
 
 from flask import current_app, request
 from werkzeug.exceptions import HTTPException
@@ -26,7 +25,7 @@ def lead_on(path: str, organisation: Organisation) -> str:
     return arrival(organisation, **values) or path
 
 
-def endpoint_of(path: str) -> tuple[str, dict[str, Any]]:
+def endpoint_of(path: str) -> tuple[str, dict[str, object]]:
     """Return the endpoint behind a path of ours, with the parts of the address."""
     adapter = current_app.create_url_adapter(request)
     if adapter is None:

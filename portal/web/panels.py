@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from itertools import groupby
-from typing import Any, Protocol
+from typing import Protocol
 
 from jinja2 import pass_context
 from jinja2.runtime import Context
@@ -30,7 +30,7 @@ class Line:
     title: Sentence
     why: Sentence
     endpoint: str
-    values: Mapping[str, Any] = field(default_factory=dict)
+    values: Mapping[str, object] = field(default_factory=dict)
     due: datetime | None = None
     since: datetime | None = None
     waits: bool = True

@@ -6,7 +6,6 @@ from functools import lru_cache
 from hashlib import sha256
 from importlib.resources import files as resources
 from pathlib import Path
-from typing import Any
 from wsgiref.headers import Headers
 from wsgiref.types import WSGIEnvironment
 
@@ -29,7 +28,7 @@ Start = Callable[..., object]
 class Statics(WhiteNoise):  # type: ignore[misc]  # no type hints
     """WhiteNoise that reads our hashed names: css/portal.<hash>.css is css/portal.css."""
 
-    def __init__(self, *arguments: Any, compressed: Path, **options: Any) -> None:
+    def __init__(self, *arguments: object, compressed: Path, **options: object) -> None:
         self.compressed = compressed
         super().__init__(*arguments, **options)
 

@@ -1,7 +1,5 @@
 """A legal basis as it was worded when a line of the ledger was written."""
 
-from typing import Any
-
 from sqlalchemy import Label, cast, func, select
 from sqlalchemy.orm import InstrumentedAttribute, aliased
 
@@ -16,7 +14,7 @@ QUOTED = (
 )  # fmt: skip
 
 
-def as_granted(column: InstrumentedAttribute[Any]) -> Label[Any]:
+def as_granted(column: InstrumentedAttribute[object]) -> Label[object]:
     """Select a column of the basis of a line: what the first edit since replaced, if any did."""
     entered = (
         select(func.coalesce(func.min(Entered.seq), 0))

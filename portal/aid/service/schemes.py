@@ -69,7 +69,12 @@ def add(words: Mapping[str, Any], *, id: UUID | None, actor: Actor, now: datetim
 
 
 def edit(
-    scheme: AidScheme, words: Mapping[str, Any], *, version: int | None, actor: Actor, now: datetime
+    scheme: AidScheme,
+    words: Mapping[str, object],
+    *,
+    version: int | None,
+    actor: Actor,
+    now: datetime,
 ) -> None:
     """Change what the law says; what was granted before stays as it was."""
     db.session.refresh(scheme, with_for_update=True)

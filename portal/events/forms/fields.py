@@ -1,7 +1,6 @@
 """Fields and choices that several forms about people ask with."""
 
 from collections.abc import Mapping, Sequence
-from typing import Any
 
 from flask_babel import lazy_gettext as _
 from wtforms import EmailField, HiddenField
@@ -48,7 +47,7 @@ def price_key(ticket: TicketType) -> str:
     return f"{ticket.id.hex}:{ticket.price_ore or ''}:{ticket.vat_code or ''}"
 
 
-def email_field(label: Label, *validators: Validator, **more: Any) -> EmailField:
+def email_field(label: Label, *validators: Validator, **more: object) -> EmailField:
     """Make a field for somebody's e-mail address."""
     return EmailField(
         label,

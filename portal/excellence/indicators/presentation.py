@@ -111,7 +111,7 @@ def write_formula(reading: IndicatorReading) -> str:
 
 
 def write_table(
-    listed: Mapping[str, Any], calculation: str, which: str = "counted"
+    listed: Mapping[str, object], calculation: str, which: str = "counted"
 ) -> Sequence[Sequence[str]]:
     """Write the rows behind a value below their headings, without columns that say nothing."""
     rows, definition = write_rows(listed, which), CALCULATIONS.get(calculation)

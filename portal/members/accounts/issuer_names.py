@@ -7,7 +7,6 @@ which the token fills. Google’s tokens may leave “https://” out.
 
 import re
 from collections.abc import Mapping
-from typing import Any
 
 TENANT = re.compile(r"(?P<host>https?://[^/]+)/(?P<tenant>[^/]+)/v2\.0")
 NUMBER = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
@@ -29,7 +28,7 @@ def is_name_of(configured: str, name: object) -> bool:
     return NUMBER.fullmatch(theirs["tenant"]) is not None or (several and theirs["tenant"] == GAP)
 
 
-def fill_tenant(name: str, claims: Mapping[str, Any]) -> str | None:
+def fill_tenant(name: str, claims: Mapping[str, object]) -> str | None:
     """Fill the token's tenant into an identifier's placeholder; None if it names none."""
     if GAP not in name:
         return name
@@ -38,7 +37,7 @@ def fill_tenant(name: str, claims: Mapping[str, Any]) -> str | None:
     return name.replace(GAP, str(tenant)) if known else None
 
 
-def issuer_of_token(name: str, claims: Mapping[str, Any]) -> str | None:
+def issuer_of_token(name: str, claims: Mapping[str, object]) -> str | None:
     """Return the token's issuer, if it matches the identifier in the metadata."""
     whole, claimed = fill_tenant(name, claims), claims.get("iss")
     return whole if whole is not None and claimed in {whole, SHORTER.get(whole, whole)} else None

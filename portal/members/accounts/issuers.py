@@ -138,7 +138,7 @@ class CachedMetadata:
         document: Mapping[str, Any] = answer
         return document
 
-    def store(self, url: str, answer: Any, seconds: float) -> None:
+    def store(self, url: str, answer: object, seconds: float) -> None:
         """Cache a document."""
         with self.lock:
             self.answers[url] = time.monotonic() + seconds, answer
@@ -186,7 +186,7 @@ def refuse_doubtful(issuer: Issuer) -> NoReturn:
     raise InvalidAnswer(Sentence(DOUBTFUL, {"issuer": issuer.name}))
 
 
-def fetch_json(url: str, issuer: Issuer) -> Mapping[str, Any]:
+def fetch_json(url: str, issuer: Issuer) -> Mapping[str, object]:
     """Read a JSON document of an issuer, which we know by the settings."""
     import requests  # noqa: PLC0415 - needed where people come from elsewhere, only
 
@@ -355,7 +355,7 @@ def decode_token(
     return read, keys.get_by_kid(read.header.get("kid")).as_dict(private=False)
 
 
-def keys_of(issuer: Issuer, metadata: Mapping[str, Any], *, again: bool = False) -> "KeySet":
+def keys_of(issuer: Issuer, metadata: Mapping[str, object], *, again: bool = False) -> "KeySet":
     """Return the public keys of an issuer, but for those of a kind that we do not know."""
     from joserfc.errors import JoseError  # noqa: PLC0415 - as above
     from joserfc.jwk import KeySet, import_key  # noqa: PLC0415 - as above

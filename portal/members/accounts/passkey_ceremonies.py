@@ -177,13 +177,13 @@ def credential_descriptor(row: StoredCredential) -> "PublicKeyCredentialDescript
     )
 
 
-def options_as_dict(text: str) -> dict[str, Any]:
+def options_as_dict(text: str) -> dict[str, object]:
     """Turn the library's options into a dictionary."""
-    read: dict[str, Any] = json.loads(text)
+    read: dict[str, object] = json.loads(text)
     return read
 
 
-def answer_of(response: str | None) -> dict[str, Any]:
+def answer_of(response: str | None) -> dict[str, object]:
     """Read what a browser sends. Raises InvalidCredential."""
     try:
         answer = json.loads(response or "") if len(response or "") <= LONGEST else None
@@ -194,7 +194,7 @@ def answer_of(response: str | None) -> dict[str, Any]:
     return answer
 
 
-def credential_id_of(answer: dict[str, Any]) -> str:
+def credential_id_of(answer: dict[str, object]) -> str:
     """Return the credential id of a response."""
     name = answer.get("id")
     return name if isinstance(name, str) and len(name) <= 2000 else ""
@@ -241,7 +241,7 @@ def verify_registration(answer: dict[str, Any], *, now: datetime) -> Registratio
     )
 
 
-def verify_assertion(answer: dict[str, Any], public_key: str, *, now: datetime) -> Assertion:
+def verify_assertion(answer: dict[str, object], public_key: str, *, now: datetime) -> Assertion:
     """Verify an assertion. Raises InvalidCredential.
 
     The caller judges the signature counter: the library would not tell a clone from a forgery.

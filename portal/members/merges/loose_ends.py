@@ -1,7 +1,6 @@
 """What a merge ends in other rooms, or leaves to somebody there: rows for the preview to count."""
 
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Select, exists, or_, select
@@ -35,7 +34,7 @@ from portal.models import (
 from portal.models.members.merges import Mergeable
 
 
-def of_people(survivor: Person, duplicate: Person, *, now: datetime) -> dict[str, Select[Any]]:
+def of_people(survivor: Person, duplicate: Person, *, now: datetime) -> dict[str, Select[object]]:
     """Return the rows that a merge of accounts concerns, by the key of their sentence."""
     answered = voices.select_answered(survivor, now=now)
     return {
@@ -61,7 +60,7 @@ def of_people(survivor: Person, duplicate: Person, *, now: datetime) -> dict[str
 
 def of_organisations(
     survivor: Organisation, duplicate: Organisation, *, now: datetime
-) -> dict[str, Select[Any]]:
+) -> dict[str, Select[object]]:
     """Return the rows that a merge of organisations concerns, by the key of their sentence."""
     held_for = {"organisation_id": duplicate.id}
     not_over = or_(BodySeat.ends_at.is_(None), BodySeat.ends_at > now)

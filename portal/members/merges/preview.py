@@ -61,7 +61,7 @@ def preview_merge(survivor: T, duplicate: T, *, now: datetime) -> dict[str, obje
     }
 
 
-def count_rows(rows: Select[Any]) -> int:
+def count_rows(rows: Select[object]) -> int:
     """Count what a statement selects."""
     return db.session.scalar(select(func.count()).select_from(rows.subquery())) or 0
 

@@ -51,7 +51,7 @@ class AnswersForm(Form):
         """Return the name of the field for a question."""
         return name_of(key)
 
-    def read_value(self, question: Question) -> Any:
+    def read_value(self, question: Question) -> object:
         """Return the value that was given to a question."""
         return answer_values.read(question, self[self.field_of(question.key)].data)
 
@@ -193,7 +193,7 @@ def fields_of(
     return fields
 
 
-def as_read(question: Question, value: Any) -> Any:
+def as_read(question: Question, value: Any) -> object:
     """Return a stored answer as it would be parsed from its own field."""
     if question.kind is QuestionKind.ROWS:
         value = answer_values.cells(question, value or ())

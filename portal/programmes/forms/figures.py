@@ -58,7 +58,7 @@ class FigureField(DisplayValue, Trimmed):
     data: Any
     meant: int | None = None
 
-    def __init__(self, *, unit: FigureUnit, whole: bool = False, **options: Any) -> None:
+    def __init__(self, *, unit: FigureUnit, whole: bool = False, **options: object) -> None:
         super().__init__(**options)
         self.unit, self.whole = unit, whole
 

@@ -1,7 +1,7 @@
 """What staff fill in to take many applications into assessment at once."""
 
 from collections.abc import Mapping, Sequence
-from typing import Any, Self
+from typing import Self
 from uuid import UUID
 
 from flask import request
@@ -46,7 +46,7 @@ class TakeInTogetherForm(Form):
     met = TickField(_("Terms that are met"), coerce=read_term, validate_choice=False)
     criteria: Sequence[Criterion] = ()
     rows: Sequence[ResultRow] = ()
-    correctable: Sequence[Any] = ()
+    correctable: Sequence[ResultRow] = ()
     everything: bool = False
     more: bool = False
 

@@ -66,7 +66,7 @@ def long(_question: Question, kwargs: dict[str, object]) -> TextAreaField:
 class NumberField(DisplayValue, StringField):  # type: ignore[misc]  # WTForms has no type hints
     """A number or an amount of money, typed as people type it and kept in plain figures."""
 
-    def __init__(self, question: Question, **kwargs: Any) -> None:
+    def __init__(self, question: Question, **kwargs: object) -> None:
         super().__init__(**kwargs)
         self.question = question
 

@@ -79,7 +79,7 @@ class Questionnaire:
         ]
 
     @cached_property
-    def values(self) -> Mapping[str, Any]:
+    def values(self) -> Mapping[str, object]:
         """What would be sent now, by the keys of the questions: what is closed as it was sent.
 
         What is not asked any more is among them.
@@ -91,7 +91,7 @@ class Questionnaire:
         return {**self.sent.answers, **written}
 
     @cached_property
-    def to_send(self) -> Mapping[str, Any]:
+    def to_send(self) -> Mapping[str, object]:
         """What would be sent now: an entry for each question that is asked."""
         return rules.frozen_answers(self.questions, self.values)
 

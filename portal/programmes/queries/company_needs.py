@@ -5,7 +5,6 @@ The reasons in words are those of `rules.cohort_needs`; both say the same of eve
 
 from collections.abc import Mapping
 from datetime import UTC, date, datetime
-from typing import Any
 
 from sqlalchemy import (
     ColumnElement,
@@ -128,7 +127,7 @@ def closed_since() -> ColumnElement[date]:
     )
 
 
-def signs(actor: Actor) -> Mapping[SignOfLife, Select[Any]]:
+def signs(actor: Actor) -> Mapping[SignOfLife, Select[object]]:
     """Select, for each kind of sign, the moments at which a company was heard of."""
     own = Participation.id
     is_held = MentorSession.state == SessionState.HELD
@@ -175,7 +174,7 @@ def figures_reported_at() -> ColumnElement[datetime]:
     return case((is_entered, before_that), else_=FigureRequest.answered_at)
 
 
-def latest(moments: Select[Any]) -> ScalarSelect[Any]:
+def latest(moments: Select[object]) -> ScalarSelect[object]:
     """Take the latest of what is found for a company."""
     [moment] = moments.selected_columns
     newest = moments.with_only_columns(func.max(moment))

@@ -6,7 +6,6 @@ None means no answer. Input that cannot be parsed is stored as typed, and `forma
 import re
 from collections.abc import Callable, Mapping, Sequence
 from datetime import date
-from typing import Any
 
 from email_validator import EmailNotValidError, validate_email
 
@@ -25,7 +24,7 @@ CURRENCIES = {"nok": "NOK", "kr": "NOK", "eur": "EUR", "usd": "USD"}
 RawInput = str | Sequence[str] | None
 
 
-def read(question: Question, typed: RawInput) -> Any:
+def read(question: Question, typed: RawInput) -> object:
     """Return the value to store for the input, or None if it is empty."""
     if question.kind is QuestionKind.MULTIPLE:
         chosen = [typed] if isinstance(typed, str) else list(typed or ())

@@ -143,7 +143,7 @@ def is_answered(question: Question, value: Any) -> bool:
     return True
 
 
-def submission_error(question: Question, value: Any) -> Sentence | None:
+def submission_error(question: Question, value: object) -> Sentence | None:
     """Return the error that blocks sending an answer, if any."""
     if question.required and not is_answered(question, value):
         return MISSING
@@ -209,7 +209,7 @@ class Change:
 
 
 def changes(
-    questions: Iterable[Question], before: Mapping[str, Any], after: Mapping[str, Any]
+    questions: Iterable[Question], before: Mapping[str, object], after: Mapping[str, object]
 ) -> Sequence[Change]:
     """Return the answers that are not what they were, in the order of their questions."""
     both = [(each, before.get(each.key), after.get(each.key)) for each in questions]
@@ -241,7 +241,9 @@ def incomplete(current: Progress) -> Sentence | None:
     return Sentence(N_("Some answers are still missing. They are listed on this page."))
 
 
-def frozen_answers(questions: Iterable[Question], values: Mapping[str, Any]) -> dict[str, Any]:
+def frozen_answers(
+    questions: Iterable[Question], values: Mapping[str, object]
+) -> dict[str, object]:
     """Return the answers to submit: one for each applicable question, None if unanswered."""
     applicable = applicable_questions(list(questions), values)
     return {question.key: values.get(question.key) for question in applicable}

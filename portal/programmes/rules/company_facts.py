@@ -1,7 +1,6 @@
 """Which facts about an organisation a question can ask for, and how one becomes its answer."""
 
 from collections.abc import Sequence
-from typing import Any
 
 from portal.models import CompanyFact, Question, QuestionKind
 from portal.programmes.rules import answer_values
@@ -30,7 +29,7 @@ def facts_for(kind: QuestionKind) -> Sequence[CompanyFact]:
     return FACTS.get(kind, ())
 
 
-def fitting_answer(question: Question, texts: Sequence[str]) -> Any:
+def fitting_answer(question: Question, texts: Sequence[str]) -> object:
     """Return the first of some wordings that answers a question as it stands, or None."""
     if question.kind is QuestionKind.SINGLE:
         return option_code(question, texts)

@@ -3,7 +3,6 @@
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 from uuid import UUID
 
 from portal.models import Question, QuestionKind
@@ -17,12 +16,12 @@ class SentAnswers:
     programme_id: UUID
     sent_at: datetime
     questions: Sequence[Question]
-    answers: Mapping[str, Any]
+    answers: Mapping[str, object]
 
 
 def earlier_answer(
     question: Question, sent: Iterable[SentAnswers], *, programme_id: UUID
-) -> tuple[Any, datetime] | None:
+) -> tuple[object, datetime] | None:
     """Return the newest answer that still fits, and when it was sent. `sent` has the newest first.
 
     Within a programme questions are known by their keys, elsewhere by their words.
@@ -51,7 +50,7 @@ def is_same_text(one: str, other: str) -> bool:
     return " ".join(one.split()).casefold() == " ".join(other.split()).casefold()
 
 
-def fits(question: Question, old: Question, value: Any) -> bool:
+def fits(question: Question, old: Question, value: object) -> bool:
     """Tell whether an answer means the same here: of this kind and unit, of options that remain."""
     if (old.kind, old.unit) != (question.kind, question.unit) or submission_error(question, value):
         return False

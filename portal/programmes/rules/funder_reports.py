@@ -241,7 +241,7 @@ def changed_lists(
     ]  # fmt: skip
 
 
-def lines_only_in(one: ReportSection, other: ReportSection) -> Sequence[Sequence[Any]]:
+def lines_only_in(one: ReportSection, other: ReportSection) -> Sequence[Sequence[object]]:
     """Return the rows of one section that the other lacks, in their stored form."""
     counts = [
         Counter(json.dumps(row, sort_keys=True) for row in each.rows) for each in (one, other)

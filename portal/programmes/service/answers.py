@@ -6,7 +6,6 @@ Each answer has its own version, so that concurrent edits are detected.
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 
 from portal.core.errors import Clash, Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
@@ -33,7 +32,7 @@ class AnswerInput:
     """
 
     key: str
-    value: Any = None
+    value: object = None
     upload: Upload | None = None
     version: int | None = None
     touched: bool = True

@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import asdict, dataclass
 from datetime import date, datetime
-from typing import Any
 from uuid import UUID
 
 from uuid_utils.compat import uuid7
@@ -190,7 +189,7 @@ def write_agreement(
     *,
     text_en: str,
     text_nb: str,
-    support: list[Any] | None = None,
+    support: list[object] | None = None,
     seen: int | None = None,
     actor: Actor,
     now: datetime,

@@ -71,7 +71,7 @@ class NewKey(HiddenField):  # type: ignore[misc]  # WTForms has no type hints
 
     data: UUID
 
-    def __init__(self, **kwargs: Any) -> None:
+    def __init__(self, **kwargs: object) -> None:
         super().__init__(default=uuid7, **kwargs)
 
     def process_formdata(self, valuelist: Sequence[str]) -> None:

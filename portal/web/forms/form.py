@@ -34,7 +34,7 @@ class ShortSelect(Select):  # type: ignore[misc]  # WTForms has no type hints
     """Writes a plain option in one go: of countries and time zones there are hundreds."""
 
     @classmethod
-    def render_option(cls, choice: Choice, **kwargs: object) -> Any:
+    def render_option(cls, choice: Choice, **kwargs: object) -> object:
         """Write one option."""
         if kwargs or choice.render_kw or choice.selected or isinstance(choice.value, bool):
             return super().render_option(choice, **kwargs)
@@ -82,7 +82,7 @@ class Form(FlaskForm):  # type: ignore[misc]  # Flask-WTF has no type hints
                 field.invalid_value_message = field.invalid_value_message or NOT_OFFERED
             return field
 
-        def render_field(self, field: Field, render_kw: Mapping[str, object]) -> Any:
+        def render_field(self, field: Field, render_kw: Mapping[str, object]) -> object:
             """Write a field; an option, which holds no other element, names its own language."""
             for choice in getattr(field, "choices", None) or ():
                 label = getattr(choice, "label", "")
@@ -116,7 +116,7 @@ class Form(FlaskForm):  # type: ignore[misc]  # Flask-WTF has no type hints
             files = MultiDict((name, file) for name, file in sent if name in wanted)
             return CombinedMultiDict((files, typed))
 
-    def __init__(self, formdata: object = SENT, **kwargs: Any) -> None:
+    def __init__(self, formdata: object = SENT, **kwargs: object) -> None:
         super().__init__(formdata=formdata, **kwargs)
 
     @classmethod

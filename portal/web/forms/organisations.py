@@ -1,7 +1,5 @@
 """The field by which staff name an organisation."""
 
-from typing import Any
-
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
 from wtforms.validators import InputRequired, Optional, ValidationError
@@ -20,7 +18,7 @@ class OrganisationField(Trimmed):
 
     found: Organisation | None = None
 
-    def __init__(self, label: Label, *, optional: bool = False, **more: Any) -> None:
+    def __init__(self, label: Label, *, optional: bool = False, **more: object) -> None:
         more.setdefault(
             "description", _("Its organisation number, or its name exactly as it is listed.")
         )

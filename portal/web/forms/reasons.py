@@ -1,6 +1,6 @@
 """Why staff do something, as everybody concerned reads it."""
 
-from typing import Any, ClassVar
+from typing import ClassVar
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
@@ -25,7 +25,7 @@ class ReasonInBothLanguages(Form):
         validators=[MaxLength(4000)],
     )  # fmt: skip
 
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
+    def __init__(self, *args: object, **kwargs: object) -> None:
         """Name the language of the first of the two: it is that of the page."""
         super().__init__(*args, **kwargs)
         label = self[self.reason_field].label

@@ -35,7 +35,7 @@ class ClockField(TimeField):  # type: ignore[misc]  # WTForms has no type hints
 
     data: Any
 
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
+    def __init__(self, *args: object, **kwargs: object) -> None:
         super().__init__(*args, format=["%H:%M", "%H:%M:%S", "%H.%M", "%H"], **kwargs)
 
     def process_formdata(self, valuelist: Sequence[str]) -> None:
@@ -53,7 +53,9 @@ class ZonedField(DisplayValue, DateTimeLocalField):  # type: ignore[misc]  # WTF
     that comes twice in autumn, the first is meant, unless the second one is kept already.
     """
 
-    def __init__(self, *args: Any, zone: Callable[[], str] = language.zone, **kwargs: Any) -> None:
+    def __init__(
+        self, *args: object, zone: Callable[[], str] = language.zone, **kwargs: object
+    ) -> None:
         super().__init__(*args, format=["%Y-%m-%dT%H:%M", "%Y-%m-%dT%H:%M:%S"], **kwargs)
         self.zone = zone
 
@@ -100,7 +102,7 @@ class ZonedForm(Form):
 
     zone = SelectField(_("Time zone"), choices=zone_choices)
 
-    def process(self, formdata: object = None, obj: object = None, **kwargs: Any) -> None:
+    def process(self, formdata: object = None, obj: object = None, **kwargs: object) -> None:
         """Find the zone before any time is read."""
         sent = self.meta.wrap_formdata(self, formdata) or {}
         zone = self.find_zone(sent, obj)

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import timedelta
-from typing import Any, Self
+from typing import Self
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
@@ -123,7 +123,7 @@ class TaskFields(Form):
     owner_id = SelectField(_("By whom?"), [InputRequired(_("Choose somebody."))], coerce=as_id)
     due_on = DayField(_("By when?"), [InputRequired(_("Choose a day."))])
 
-    def __init__(self, *args: Any, **more: Any) -> None:
+    def __init__(self, *args: object, **more: object) -> None:
         super().__init__(*args, **more)
         people = {each.id: each.name for each in queries.colleagues(now=request_time())}
         self.owner_id.choices = [SelectChoice(id, name) for id, name in people.items()]

@@ -1,7 +1,6 @@
 """The archive of frozen evidence: pages that open without a network, and the documents."""
 
 from collections.abc import Iterator, Mapping
-from typing import Any
 
 from flask import current_app
 
@@ -20,7 +19,7 @@ from portal.platform.language import LANGUAGES, in_language
 ENDINGS = {"en": ".html", "nb": ".nb.html"}
 
 
-def write_pages(assessment: Assessment, content: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+def write_pages(assessment: Assessment, content: Mapping[str, object]) -> Iterator[tuple[str, str]]:
     """Yield each page of the archive with its name, in both languages."""
     served = cluster.profile()
     for language in LANGUAGES:

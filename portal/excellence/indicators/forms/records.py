@@ -1,7 +1,7 @@
 """What is asked about indicators: documents that prove them, the office, training."""
 
 from datetime import date, timedelta
-from typing import Any, Self
+from typing import Self
 
 from flask_babel import lazy_gettext as _
 from wtforms import Field, SelectField
@@ -34,7 +34,7 @@ DAY = timedelta(days=1)
 class ColleagueField(SelectField):  # type: ignore[misc]  # WTForms has no type hints
     """Somebody who works for the cluster."""
 
-    def __init__(self, label: Label, **kwargs: Any) -> None:
+    def __init__(self, label: Label, **kwargs: object) -> None:
         super().__init__(label, [InputRequired(_("Choose somebody."))], coerce=as_id, **kwargs)
         people = colleagues(now=request_time())
         self.choices = [SelectChoice(each.id, each.name) for each in people]
@@ -43,7 +43,7 @@ class ColleagueField(SelectField):  # type: ignore[misc]  # WTForms has no type 
 class HolderField(SelectField):  # type: ignore[misc]  # as above
     """Somebody who works for the cluster or did before, unless their name is written."""
 
-    def __init__(self, label: Label, **kwargs: Any) -> None:
+    def __init__(self, label: Label, **kwargs: object) -> None:
         super().__init__(label, coerce=as_optional_id, **kwargs)
         people = colleagues(now=request_time(), former=True)
         nobody = SelectChoice("", _("Choose, or write a name"))

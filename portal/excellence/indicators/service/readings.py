@@ -5,7 +5,6 @@ A day without a row of its own has the value of the row before, so any day can b
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
-from typing import Any
 
 from sqlalchemy import select
 
@@ -19,7 +18,7 @@ READ = "excellence.read_indicators"
 #: So many rows are kept behind a value; frozen evidence has them all, in a file.
 MOST_LISTED = 500
 #: A value and the details behind it.
-ValueWithDetails = tuple[int | None, dict[str, Any]]
+ValueWithDetails = tuple[int | None, dict[str, object]]
 #: All values, and the day that they are of.
 ValuesOfDay = tuple[AsOf, Mapping[str, ValueWithDetails]]
 

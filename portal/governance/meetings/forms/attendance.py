@@ -121,7 +121,7 @@ class MembersForm(AttendanceForm):
             if choice.value in changed
         }
 
-    def next_page(self) -> Mapping[str, Any] | None:
+    def next_page(self) -> Mapping[str, object] | None:
         """Return where the list goes on: after a search from its beginning, for who comes next."""
         if self.looked_for.data:
             return {"q": self.looked_for.data}

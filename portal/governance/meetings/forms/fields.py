@@ -27,12 +27,12 @@ def as_id(value: object) -> UUID | None:
         return None
 
 
-def title_field(label: LazyString, **more: Any) -> Trimmed:
+def title_field(label: LazyString, **more: object) -> Trimmed:
     """Ask for a title."""
     return Trimmed(label, validators=[DataRequired(_("Write a title.")), LINE], **more)
 
 
-def words_field(label: LazyString, *, required: LazyString | None = None, **more: Any) -> Prose:
+def words_field(label: LazyString, *, required: LazyString | None = None, **more: object) -> Prose:
     """Ask for words that are kept as they are typed."""
     first = DataRequired(required) if required else Optional()
     return Prose(label, validators=[first, TEXT], **more)

@@ -1,7 +1,6 @@
 """Forms for the second step, for sign-in by passkey, and for re-authentication."""
 
 from collections.abc import Callable
-from typing import Any
 from uuid import UUID
 
 from flask_babel import lazy_gettext as _
@@ -124,7 +123,7 @@ class ConfirmForm(ProofForm):
     factors: factors_queries.Factors
 
     @classmethod
-    def about(cls, *_subjects: object, **kwargs: Any) -> "ConfirmForm":
+    def about(cls, *_subjects: object, **kwargs: object) -> "ConfirmForm":
         """Ask for the second factor if there is one, else for the password."""
         form = cls(**kwargs)
         form.factors = factors_queries.factors(current_actor().id)

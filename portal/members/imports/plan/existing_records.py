@@ -113,7 +113,7 @@ class Records:
     by_name: dict[str, list[OrganisationRecord]] = field(default_factory=dict)
     merged: dict[tuple[str, str], str] = field(default_factory=dict)
     people: dict[str, PersonRecord] = field(default_factory=dict)
-    stated: dict[tuple[Any, ...], tuple[int, Any]] = field(default_factory=dict)
+    stated: dict[tuple[object, ...], tuple[int, Any]] = field(default_factory=dict)
 
     def add(self, company: OrganisationRecord) -> None:
         """Take in an organisation, by its number and by its names."""

@@ -49,7 +49,7 @@ def to_json(value: object) -> object:
     return value if isinstance(value, int) else str(value)
 
 
-def from_json(stored: Any) -> Any:
+def from_json(stored: object) -> Any:
     """Return a sentence that was kept, or what stands in a gap of one."""
     if not isinstance(stored, dict):
         return stored

@@ -50,7 +50,7 @@ class Plan:
     verdict: ImportVerdict | None = ImportVerdict.SAME
     company: OrganisationRecord | None = None
     number: str | None = None
-    facts: dict[str, Any] = field(default_factory=dict)
+    facts: dict[str, object] = field(default_factory=dict)
     people: list[PersonPlan] = field(default_factory=list)
     periods: list[Period] = field(default_factory=list)
     invoices: dict[str, str] = field(default_factory=dict)

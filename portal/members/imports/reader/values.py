@@ -123,7 +123,7 @@ class RowValues:
 
     number: int = 0
     fields: dict[str, Any] = field(default_factory=dict)
-    people: list[dict[str, Any]] = field(default_factory=list)
+    people: list[dict[str, object]] = field(default_factory=list)
     findings: list[Finding] = field(default_factory=list)
     notes: list[Sentence] = field(default_factory=list)
     is_total: bool = False
@@ -177,7 +177,7 @@ def read_cells(
     typed: Mapping[str, str], keys: Iterable[str], settings: Settings, *, of: RowValues
 ) -> dict[str, Any]:
     """Read the cells of some fields; what is wrong with one is kept with the values of its row."""
-    fields: dict[str, Any] = {}
+    fields: dict[str, object] = {}
     for key in keys:
         if not (text := " ".join(typed.get(key, "").split())):
             continue
@@ -427,7 +427,7 @@ def check_norwegian(number: str) -> None:
     raise Refused(Sentence(WRONG_CHECK, {"digit": right[0]}) if right else NO_CHECK)
 
 
-READERS: dict[str, Callable[[str, Settings], Any]] = {
+READERS: dict[str, Callable[[str, Settings], object]] = {
     "display_name": read_organisation_name,
     "legal_name": read_organisation_name,
     "number": read_registration,

@@ -1,6 +1,7 @@
 """What applicants fill in."""
 
-from typing import Any, Self
+from collections.abc import Sequence
+from typing import Self
 from uuid import UUID
 
 from flask import request
@@ -17,7 +18,7 @@ from portal.members.memberships.queries import applications as applications_quer
 from portal.members.memberships.queries import prices
 from portal.members.memberships.rules import applications as applications_rules
 from portal.members.memberships.service.applications import Draft
-from portal.models import MembershipApplication, MembershipTier, SizeClass
+from portal.models import MembershipApplication, MembershipTier, ResultRow, SizeClass
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.cluster import today
 from portal.platform.language import says
@@ -55,7 +56,7 @@ class BeginForm(Form):
         form.prefill(actor.acting.organisation_id if actor.acting else None)
         return form
 
-    situations: Any = ()
+    situations: Sequence[ResultRow] = ()
     offers: prices.TierOffers | None = None
 
     def prefill(self, acting_id: UUID | None) -> None:

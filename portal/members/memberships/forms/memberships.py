@@ -1,7 +1,7 @@
 """Forms for staff."""
 
 from datetime import date
-from typing import Any, Self
+from typing import Self
 
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, SelectField
@@ -20,7 +20,7 @@ from portal.web.forms.form import EditedVersion, Form
 from portal.web.forms.words import WordField, choices
 
 
-def day_field(label: Label, *validators: Validator, **more: Any) -> DayField:
+def day_field(label: Label, *validators: Validator, **more: object) -> DayField:
     """Make a field for a day."""
     return DayField(label, [*validators] or [InputRequired(_("Choose a day."))], **more)
 

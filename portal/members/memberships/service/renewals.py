@@ -104,7 +104,7 @@ def gather(run_id: UUID, *, now: datetime) -> bool:
     return True
 
 
-def plan_line(each: ResultRow, *, today: date) -> dict[str, Any]:
+def plan_line(each: ResultRow, *, today: date) -> dict[str, object]:
     """Return the line of a member: the period it would get, and whether it does."""
     from_on, to_on = memberships.next_span(each.to_on, each.year)
     return {

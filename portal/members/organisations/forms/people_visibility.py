@@ -1,7 +1,5 @@
 """The form about what others see."""
 
-from typing import Any
-
 from flask_babel import lazy_gettext as _
 from wtforms import SelectField
 from wtforms.validators import InputRequired
@@ -14,7 +12,7 @@ from portal.web.forms.form import Form
 from portal.web.forms.words import WordField, choices
 
 
-def reach_field(field: Field, **more: Any) -> SelectField:
+def reach_field(field: Field, **more: object) -> SelectField:
     """Make the question for one detail."""
     return SelectField(
         _(field.label),

@@ -1,7 +1,6 @@
 """What waits about people and companies: successors, proposed changes, rows to bring together."""
 
 from collections.abc import Collection
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Select, func, literal, select
@@ -105,7 +104,7 @@ def select_merges(person_id: UUID) -> TaskQuery:
     )
 
 
-def people_to_name(organisation_id: UUID) -> dict[str, list[Any]]:
+def people_to_name(organisation_id: UUID) -> dict[str, list[object]]:
     """Return whom an organisation's own page names, in one statement.
 
     They are whose role needs somebody new, who asked for another name or number that staff have

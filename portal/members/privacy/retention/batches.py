@@ -66,7 +66,7 @@ def due_selector(
 def remove(key: InstrumentedAttribute[object]) -> ClearingFunction:
     """Return what deletes rows by their keys."""
 
-    def clear(keys: Sequence[Any], *, now: datetime) -> None:
+    def clear(keys: Sequence[object], *, now: datetime) -> None:
         gone = delete(key.class_).where(key.in_(keys))
         db.session.execute(gone, execution_options={"synchronize_session": False})
 
@@ -76,7 +76,7 @@ def remove(key: InstrumentedAttribute[object]) -> ClearingFunction:
 def empty(key: InstrumentedAttribute[object], **values: object) -> ClearingFunction:
     """Return what empties columns of rows by their keys."""
 
-    def clear(keys: Sequence[Any], *, now: datetime) -> None:
+    def clear(keys: Sequence[object], *, now: datetime) -> None:
         emptied = update(key.class_).where(key.in_(keys)).values(**values)
         db.session.execute(emptied, execution_options={"synchronize_session": False})
 

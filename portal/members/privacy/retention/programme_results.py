@@ -63,7 +63,7 @@ def record_ids(organisation_ids: Sequence[UUID]) -> set[str]:
     return {str(id) for id in (*organisation_ids, *db.session.scalars(merged.union(places)))}
 
 
-def without_lines(section: Mapping[str, Any], ids: Collection[str]) -> Mapping[str, Any]:
+def without_lines(section: Mapping[str, Any], ids: Collection[str]) -> Mapping[str, object]:
     """Return a section of a report without the lines and shares of some companies.
 
     Reports of December 2026 have no shares, and lose all lines: these do not name their records.
@@ -89,7 +89,7 @@ def clear_lists(keys: Sequence[UUID], *, now: datetime) -> None:
         report.content = report.content | cleared
 
 
-def without_lists(section: Mapping[str, Any]) -> Mapping[str, Any]:
+def without_lists(section: Mapping[str, Any]) -> Mapping[str, object]:
     """Return a section of a report without its list, and without what each company brought."""
     numbers = [
         number | {"who": dict.fromkeys(number.get("who", ()))} for number in section["numbers"]
