@@ -40,7 +40,7 @@ from portal.models import AidEntry, AidNotice, AidScheme, Organisation, Particip
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import aid_years, today
 from portal.platform.exchange_rates import KRONER, rate_on, rate_to_compare, write_rate
-from portal.platform.language import day, say, says
+from portal.platform.language import day, localized_text, translate_sentence
 from portal.web.forms.fields import DayField, Label, MaxLength, NewKey, Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.organisations import OrganisationField
@@ -129,7 +129,7 @@ class RateOfToday(EuroRate):
         last = rate_to_compare(EURO, today(now=request_time()))
         if self.euro and last and abs(self.euro / last.rate - 1) > FAR:
             values = {"rate": write_rate(last.rate), "day": last.quoted_on}
-            raise ValidationError(say(Sentence(FAR_FROM_LAST, values)))
+            raise ValidationError(translate_sentence(Sentence(FAR_FROM_LAST, values)))
 
 
 def not_in_future(_form: Form, field: Field) -> None:
@@ -152,7 +152,9 @@ def above_zero_without_place(form: Form, field: Field) -> None:
 
 def scheme_choices() -> list[SelectChoice]:
     """Return the legal bases as choices: earlier aid may be on one that is not offered any more."""
-    return [SelectChoice(scheme.key, says(scheme, "name")) for scheme in ledger.all_schemes()]
+    return [
+        SelectChoice(scheme.key, localized_text(scheme, "name")) for scheme in ledger.all_schemes()
+    ]
 
 
 def write_all_listed() -> str:
@@ -205,9 +207,11 @@ class GrantForm(AidForm):
         all_rooms = accounts.rooms(subjects[0], today=on)
         rooms = [each for each in all_rooms if each.scheme.archived_at is None]
         form.scheme.choices = [
-            SelectChoice(each.scheme.key, says(each.scheme, "name")) for each in rooms
+            SelectChoice(each.scheme.key, localized_text(each.scheme, "name")) for each in rooms
         ]
-        form.scheme.description = "; ".join(say(write_room(each, on)) for each in rooms)
+        form.scheme.description = "; ".join(
+            translate_sentence(write_room(each, on)) for each in rooms
+        )
         return form
 
 
@@ -258,7 +262,7 @@ class FormerPlaceForm(EarlierAidForm):
         form.place.choices = [
             SelectChoice("", _("No")),
             *(
-                SelectChoice(id, f"{says(each.cohort, 'name')}, {day(each.joined_on)}")
+                SelectChoice(id, f"{localized_text(each.cohort, 'name')}, {day(each.joined_on)}")
                 for id, each in form.places.items()
             ),
         ]
@@ -314,7 +318,7 @@ class EarlierListForm(Form):
     def validate_lines(self, field: Field) -> None:
         """Read the lines, and say of each that cannot be entered why."""
         if (field.data or "").count("\n") >= MOST:
-            raise ValidationError(say(Sentence(TOO_MANY, {"most": MOST})))
+            raise ValidationError(translate_sentence(Sentence(TOO_MANY, {"most": MOST})))
         self.grants, wrong = read_lines(field.data or "", self.days.data or "")
         self.unclear = [each for each in wrong if each.name == "two_days"]
         wrong = [each for each in wrong if each not in self.unclear]
@@ -322,7 +326,9 @@ class EarlierListForm(Form):
             if scheme.key == self.scheme.data:
                 wrong = [*wrong, *without_rate(self.grants, scheme)]
         if wrong:
-            field.errors = [say(each.reason) for each in sorted(wrong, key=attrgetter("line"))]
+            field.errors = [
+                translate_sentence(each.reason) for each in sorted(wrong, key=attrgetter("line"))
+            ]
         elif not self.grants and not self.unclear:
             raise ValidationError(str(_("There is no grant in these lines. Each has six cells.")))
 
@@ -330,7 +336,7 @@ class EarlierListForm(Form):
         """Ask for the date format of the list where no line shows it."""
         if self.unclear:
             question = _("Say how days are written in this list.")
-            raise ValidationError(f"{say(self.unclear[0].reason)} {question}")
+            raise ValidationError(f"{translate_sentence(self.unclear[0].reason)} {question}")
 
 
 def without_rate(grants: Sequence[PastedGrant], scheme: AidScheme) -> Iterator[WrongLine]:

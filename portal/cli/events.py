@@ -9,7 +9,7 @@ from portal.cli import schema
 from portal.core import clock
 from portal.events import checks
 from portal.platform.database import transaction
-from portal.platform.language import say
+from portal.platform.language import translate_sentence
 
 events = AppGroup("events", help="Look after events.")
 
@@ -23,6 +23,6 @@ def audit() -> None:
         findings = checks.audit(now=clock.now())
     for finding in findings:
         row = f"{finding.subject_type} {finding.subject_id}"
-        click.echo(f"{finding.invariant:>2}  {row}  {say(finding.about)}")
+        click.echo(f"{finding.invariant:>2}  {row}  {translate_sentence(finding.about)}")
     click.echo(f"{len(findings)} findings")
     sys.exit(1 if findings else 0)

@@ -41,7 +41,7 @@ from portal.models import (
 )
 from portal.platform.auth.who import actor_of
 from portal.platform.database import transaction
-from portal.platform.language import say, translate
+from portal.platform.language import translate, translate_sentence
 from portal.platform.spreadsheets import Rows, Table
 
 DAY = click.DateTime(["%Y-%m-%d"])
@@ -89,7 +89,7 @@ def import_members(
         else:
             bring_in(table, by, people_below)
     except Refused as refusal:
-        raise click.ClickException(say(refusal.reason)) from refusal
+        raise click.ClickException(translate_sentence(refusal.reason)) from refusal
 
 
 @members.command("renew")
@@ -175,7 +175,7 @@ def say_plan(plan: Plan) -> None:
     if mark := mark_of(plan.values):
         click.echo(f"Row {number}: {translate(mark.label)}, says the register of companies")
     for step in plan.steps:
-        click.echo(f"Row {number}: {say(step)}")
+        click.echo(f"Row {number}: {translate_sentence(step)}")
     for finding in plan.findings:
         click.echo(f"Row {number}, {wrong(translate(LABELS.get(finding.field, '')), finding)}")
 
@@ -183,7 +183,7 @@ def say_plan(plan: Plan) -> None:
 def wrong(name: str, finding: Finding) -> str:
     """Write what is wrong with a field."""
     typed = f" “{finding.typed}”" if finding.typed else ""
-    return f"{name}{typed}: {say(finding.reason)}"
+    return f"{name}{typed}: {translate_sentence(finding.reason)}"
 
 
 def bring_in(table: Table, by: str | None, people_below: str | None) -> None:

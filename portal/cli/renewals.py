@@ -15,7 +15,7 @@ from portal.members.memberships.service import renewal_runs
 from portal.members.memberships.service import renewals as renewals_service
 from portal.models import Actor, MembershipTier, RenewalOutcome, RenewalRun, RenewalVerdict
 from portal.platform.database import transaction
-from portal.platform.language import say, translate
+from portal.platform.language import translate, translate_sentence
 
 #: So often is said how far it has come.
 EVERY = 1_000
@@ -33,7 +33,7 @@ def renew(first: date, last: date, code: str | None, *, dry_run: bool, actor: Ac
             else:
                 renewals_service.start(run, run.version, actor=actor, now=clock.now())
     except Refused as refusal:
-        raise click.ClickException(say(refusal.reason)) from refusal
+        raise click.ClickException(translate_sentence(refusal.reason)) from refusal
     if dry_run or not total:
         click.echo("Nobody was renewed.")
     else:

@@ -41,7 +41,7 @@ def documents(ids: Sequence[UUID]) -> Iterator[Document]:
 def marked_as_cancelled(document: Document) -> Document:
     """Say in the title that an event is cancelled, and let those that take place come first."""
     with in_language(document.language):
-        title = language.tell(CANCELLED, title=document.title)
+        title = language.translate(CANCELLED, title=document.title)
     return replace(document, title=title, prominent=False)
 
 

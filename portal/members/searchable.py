@@ -14,7 +14,7 @@ from portal.models import Actor, Affiliation, Organisation, Person
 from portal.models.members.membership import shown_to_all
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import counting_days
-from portal.platform.language import in_language, says, translate
+from portal.platform.language import in_language, localized_text, translate
 from portal.search import OF_NAMES, Document, Source, declare
 from portal.search.texts import join_texts, plain
 
@@ -45,7 +45,7 @@ def organisation_documents(ids: Sequence[UUID]) -> Iterator[Document]:
 def organisation_text(row: Organisation) -> str:
     """Return what an organisation tells of itself, in its own language."""
     with in_language(row.language):
-        tags = [says(tag, "label") for tag in row.tags]
+        tags = [localized_text(tag, "label") for tag in row.tags]
         services = [translate(service.label) for service in (*row.offered, *row.sought)]
     website = host_of(row.website) if row.shows_website else ""
     facts = join_texts(row.place, *tags, *services, website, between=" · ")

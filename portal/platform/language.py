@@ -424,7 +424,7 @@ WRITTEN: Sequence[tuple[type[Any], Callable[[Any], object]]] = (
     (Quotation, quote),
     (Bilingual, localized_text),
     (Money, lambda sum_: money(sum_.hundredths, sum_.currency)),
-    (InZone, lambda told: moment(told.at, told.zone)),
+    (InZone, lambda zoned: moment(zoned.at, zoned.zone)),
     (datetime, deadline),
     (date, day),
     (float, number),

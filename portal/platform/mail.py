@@ -28,7 +28,7 @@ from portal.models.members.people import is_notified
 from portal.platform import cluster, jobs, mail_outages, signals, smtp, tokens
 from portal.platform.calendar import CalendarEntry, method_of, write_invitation
 from portal.platform.database import transaction
-from portal.platform.language import in_language, in_reader_zone, say
+from portal.platform.language import in_language, in_reader_zone, translate_sentence
 from portal.platform.locks import lock_account
 from portal.platform.personal_data import ERASED, MERGED
 from portal.platform.smtp import AddressRefused, Undelivered
@@ -139,14 +139,14 @@ def queue_to_notified(*letters: Letter) -> None:
 
 def render_letter(letter: Letter, sender: cluster.Profile | None) -> OutgoingMail:
     """Write a letter: text and HTML from the same words."""
-    subject = say(letter.subject)
+    subject = translate_sentence(letter.subject)
     context = {
         "paragraphs": [say_paragraph(each) for each in letter.paragraphs],
         "split_at_addresses": ADDRESS.split,
         "links_to_join": set(filter(is_web_address, ADDRESS.findall(letter.place))),
-        "button": letter.button and (say(letter.button[0]), letter.button[1]),
+        "button": letter.button and (translate_sentence(letter.button[0]), letter.button[1]),
         "prose": letter.prose.replace("](/", f"]({link('/')}"),  # in a letter, a path leads nowhere
-        "why": letter.why and say(letter.why),
+        "why": letter.why and translate_sentence(letter.why),
         "cluster_name": sender.name if sender else "",
         "language": letter.language,
         "subject": " ".join(subject.split()),
@@ -173,7 +173,7 @@ def render_letter(letter: Letter, sender: cluster.Profile | None) -> OutgoingMai
 def say_paragraph(paragraph: Sentence | Link) -> tuple[str, str]:
     """Return the words of a paragraph, and the address to which they lead, if they do."""
     sentence, address = paragraph if isinstance(paragraph, tuple) else (paragraph, "")
-    return say(sentence), address
+    return translate_sentence(sentence), address
 
 
 def invitation(letter: Letter, entry: CalendarEntry, sender: cluster.Profile | None) -> str:

@@ -20,4 +20,4 @@ def parse_amount(text: str) -> int | None:
 
 def vat(code: VatCode) -> str:
     """Write how value added tax is added to a price: 25 % VAT."""
-    return language.tell(code.label)
+    return language.translate(code.label)

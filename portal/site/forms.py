@@ -14,7 +14,7 @@ from portal.members.accounts.rules.passwords import weakness
 from portal.models import Cluster, Page
 from portal.platform import passwords, throttle
 from portal.platform.auth.who import current_actor, request_time
-from portal.platform.language import NAMES, current, say
+from portal.platform.language import NAMES, current, translate_sentence
 from portal.site import queries, service
 from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.fields import MarkedText, MaxLength, OneTimeCode, Trimmed
@@ -125,13 +125,13 @@ class SetUpForm(CodeField, ClusterFields, Form):
         throttle.hit("10 per 5 minutes", "set-up", request.remote_addr or "")
         throttle.hit("100 per 5 minutes", "set-up")
         if not service.is_good_code(field.data or "", now=request_time()):
-            raise StopValidation(say(service.WRONG_CODE))
+            raise StopValidation(translate_sentence(service.WRONG_CODE))
 
     def validate_password(self, field: PasswordField) -> None:
         """Refuse a password that would soon be guessed."""
         known = (self.name.data or "", self.person_name.data or "", self.email.data or "")
         if reason := weakness(field.data, context=known):
-            raise StopValidation(say(reason))
+            raise StopValidation(translate_sentence(reason))
 
     def read(self) -> None:
         """Hash the password while no other writer waits."""

@@ -110,7 +110,7 @@ class SubstituteForm(Form):
 
     def add_error(self, field: Field, message: Sentence) -> None:
         """Say what is wrong with one answer."""
-        field.errors = [language.say(message)]
+        field.errors = [language.translate_sentence(message)]
         self.accepted = False
 
     def substitute(self) -> Substitute:
@@ -167,7 +167,7 @@ class ChangeTicketForm(Form):
         """Require that the price was shown, and that other aid is declared where a place is aid."""
         super().read()
         if outdated := self.prices.why_outdated(self.ticket_id.data):
-            self.ticket_id.errors = [language.say(outdated)]
+            self.ticket_id.errors = [language.translate_sentence(outdated)]
             self.accepted = False
         if self.ticket_id.data in self.aided and not self.declares.data:
             self.declares.errors = [LIST_FIRST]
@@ -213,7 +213,7 @@ class ReinstateForm(Form):
         super().read()
         [ticket] = self.prices.tickets
         if outdated := self.prices.why_outdated(str(ticket.id)):
-            self.form_errors = [language.say(outdated)]
+            self.form_errors = [language.translate_sentence(outdated)]
             self.accepted = False
 
     @property
@@ -225,7 +225,7 @@ class ReinstateForm(Form):
         """Say above the form what is wrong with what is not asked here: the ticket, the address."""
         if isinstance(refusal, Mistake) and refusal.field not in self:
             self.accepted = False
-            self.form_errors = [language.say(refusal.reason)]
+            self.form_errors = [language.translate_sentence(refusal.reason)]
         else:
             super().refuse(refusal)
 
@@ -260,7 +260,7 @@ class ChosenForm(Form):
 
     def choice_label(self, row: Delegate) -> str:
         """Return a delegate's name with organisation and state: names alone may be alike."""
-        state = language.tell(row.state.label)
+        state = language.translate(row.state.label)
         values = {"name": row.name, "organisation": row.organisation_name, "state": state}
         return str(gettext("%(name)s, %(organisation)s (%(state)s)", **values))
 

@@ -112,7 +112,7 @@ class TimeAndPlaceForm(ZonedForm):
         if starts_at is None or ends_at is None:
             return
         if wrong := rules.wrong_dates(starts_at, ends_at):
-            self.ends_at.errors = [*self.ends_at.errors, language.say(wrong)]
+            self.ends_at.errors = [*self.ends_at.errors, language.translate_sentence(wrong)]
             self.accepted = False
 
 
@@ -147,7 +147,7 @@ class PictureFields(Form):
         if (stays or self.picture.data) and (
             reason := rules.why_undescribed(*self.picture_description())
         ):
-            raise StopValidation(language.say(reason))
+            raise StopValidation(language.translate_sentence(reason))
 
     def picture_description(self) -> tuple[bool, list[str]]:
         """Return whether the picture is decoration, and what it is said to show."""
@@ -263,7 +263,7 @@ class EventForm(TimeAndPlaceForm, PictureFields):
             people.append((contact.id, contact.name))
         self.contact_id.choices = [SelectChoice(id, name) for id, name in people]
         self.tier_ids.choices = [
-            SelectChoice(tier.id, language.says(tier, "name")) for tier in cluster.tiers()
+            SelectChoice(tier.id, language.localized_text(tier, "name")) for tier in cluster.tiers()
         ]
         if not self.is_submitted():
             self.tier_ids.data = [tier.id for tier in current_tiers]
@@ -285,7 +285,7 @@ class EventForm(TimeAndPlaceForm, PictureFields):
             wrong = rules.wrong_window(opens_at, closes_at, ends_at)
             if wrong:
                 field = self.registration_closes_at
-                field.errors = [*field.errors, language.say(wrong)]
+                field.errors = [*field.errors, language.translate_sentence(wrong)]
                 self.accepted = False
 
     kept_end: datetime | None = None

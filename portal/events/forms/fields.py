@@ -71,6 +71,6 @@ def ticket_choices(
     choices = []
     for ticket, places in tickets.items():
         if every or ticket.on_sale:
-            parts = language.says(ticket, "name"), price(ticket), room(ticket, places)
+            parts = language.localized_text(ticket, "name"), price(ticket), room(ticket, places)
             choices.append(SelectChoice(str(ticket.id), " · ".join(parts)))
     return choices if len(choices) == 1 else [SelectChoice("", _("Choose a ticket")), *choices]

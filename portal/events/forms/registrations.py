@@ -204,7 +204,7 @@ class PeopleForm(Form):
         """Say what is wrong with one answer."""
         field = self.field(row, name)
         if field is not None and not field.errors:
-            field.errors = [language.say(message)]
+            field.errors = [language.translate_sentence(message)]
         self.accepted = False
 
     def refuse(self, refusal: Mistake | Clash) -> None:
@@ -245,8 +245,8 @@ class PeopleForm(Form):
 
 def name_aided(tickets: Iterable[TicketType]) -> str:
     """Say for which tickets a company declares what aid it had from others."""
-    names = ", ".join(language.says(ticket, "name") for ticket in tickets)
-    return language.say(Sentence(BRINGS_AID, {"tickets": names}))
+    names = ", ".join(language.localized_text(ticket, "name") for ticket in tickets)
+    return language.translate_sentence(Sentence(BRINGS_AID, {"tickets": names}))
 
 
 @cache

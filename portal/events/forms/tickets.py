@@ -127,11 +127,13 @@ class TicketForm(Form):
         """Offer quotas, kinds of tax, and legal bases, also the `basis` that a ticket has."""
         quotas = quotas_of(event_id)
         self.quota_ids.choices = [
-            SelectChoice(row.id, language.says(row, "name")) for row in quotas
+            SelectChoice(row.id, language.localized_text(row, "name")) for row in quotas
         ]
         self.vat_code.choices = choices(VatCode)
         aid_schemes = schemes(including=[basis.key] if basis else [])
-        bases = [SelectChoice(each.key, language.says(each, "name")) for each in aid_schemes]
+        bases = [
+            SelectChoice(each.key, language.localized_text(each, "name")) for each in aid_schemes
+        ]
         self.aid_basis.choices = [SelectChoice("", _("No aid")), *bases]
         if not self.is_submitted():
             self.quota_ids.data = [quota.id for quota in current_quotas]

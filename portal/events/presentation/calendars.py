@@ -35,11 +35,11 @@ def in_paragraphs(*parts: str) -> str:
 def event_entry(event: Event, *, base: str) -> CalendarEntry:
     """Return a public event as an entry."""
     url, cancelled = f"{base}/events/{event.slug}", event.state is EventState.CANCELLED
-    title = language.says(event, "title")
+    title = language.localized_text(event, "title")
     return CalendarEntry(
         uid=uid("event", event.id),
         title=language.translate(CANCELLED, event=title) if cancelled else title,
-        text=in_paragraphs(language.says(event, "standfirst"), hours(event), url),
+        text=in_paragraphs(language.localized_text(event, "standfirst"), hours(event), url),
         url=url,
         sequence=event.sequence,
         changed_at=event.updated_at,
@@ -64,13 +64,13 @@ def delegate_entry(delegate: Delegate, *, base: str, with_name: bool) -> Calenda
     # who has no account could not open the page of their place
     page = f"delegates/{delegate.id}" if delegate.person_id else event.slug
     url = f"{base}/events/{page}"
-    title = language.says(event, "title")
+    title = language.localized_text(event, "title")
     if with_name:
         title = str(_("%(event)s: %(name)s", event=title, name=delegate.name))
     cancelled = delegate.state not in ACTIVE_STATES or event.state is EventState.CANCELLED
     if cancelled:
         title = language.translate(over(event), event=title)
-    state, standfirst = _(delegate.state.label), language.says(event, "standfirst")
+    state, standfirst = _(delegate.state.label), language.localized_text(event, "standfirst")
     return CalendarEntry(
         uid=uid("delegate", delegate.id),
         title=title,
@@ -90,7 +90,7 @@ def former_entry(former: FormerDelegate, event: Event, *, base: str) -> Calendar
     text = str(_("A colleague has this place now."))
     return CalendarEntry(
         uid=uid("delegate", former.delegate_id),
-        title=language.translate(over(event), event=language.says(event, "title")),
+        title=language.translate(over(event), event=language.localized_text(event, "title")),
         text=in_paragraphs(text, url),
         url=url,
         sequence=event.sequence + former.sequence,

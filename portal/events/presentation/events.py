@@ -80,7 +80,7 @@ def registration_term(event: Event) -> str:
     """Write until or from when people can register, or where the event stands."""
     phase = rules.phase(event, now=request_time())
     if phase not in TERMS:
-        return language.tell(phase.label)
+        return language.translate(phase.label)
     opens, closes = event.registration_opens_at, event.registration_closes_at
     when = closes if phase is EventPhase.OPEN else opens
-    return language.tell(TERMS[phase], when=language.short(when, event.zone))
+    return language.translate(TERMS[phase], when=language.short(when, event.zone))

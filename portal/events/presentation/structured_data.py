@@ -22,8 +22,8 @@ def event_data(
         "@type": "BusinessEvent",
         "@id": url,
         "url": url,
-        "name": language.says(event, "title"),
-        "description": language.says(event, "standfirst"),
+        "name": language.localized_text(event, "title"),
+        "description": language.localized_text(event, "standfirst"),
         "inLanguage": language.current(),
         "startDate": local(event.starts_at, event.zone),
         "endDate": local(event.ends_at, event.zone),
@@ -77,7 +77,7 @@ def offer_data(
     free = places.has_room and ticket.on_sale
     return {
         "@type": "Offer",
-        "name": language.says(ticket, "name"),
+        "name": language.localized_text(ticket, "name"),
         "url": url,
         "price": str(Decimal(ticket.price_ore or 0) / 100),
         "priceCurrency": ticket.currency,

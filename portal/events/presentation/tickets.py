@@ -39,7 +39,9 @@ def room(ticket: TicketType, places: Availability) -> str:
 
 def quota_names(quotas: Iterable[Quota]) -> str:
     """Name quotas in the reader's language, in order."""
-    return ", ".join(sorted((language.says(quota, "name") for quota in quotas), key=name_key))
+    return ", ".join(
+        sorted((language.localized_text(quota, "name") for quota in quotas), key=name_key)
+    )
 
 
 def write_count(number: int) -> str:

@@ -47,16 +47,16 @@ def describe_state(delegate: Delegate, *, ahead: int, now: datetime) -> str:
     """
     event = delegate.event
     if event.state is EventState.CANCELLED and delegate.state is DelegateState.CANCELLED:
-        return language.say(rules.IS_CANCELLED)
+        return language.translate_sentence(rules.IS_CANCELLED)
     if rules.got_no_place(delegate.state, event, now=now):
         return str(_("The event is over, and there was no place for this registration."))
     if delegate.state is not DelegateState.WAITLISTED:
-        return language.tell(MEANINGS[delegate.state.value])
+        return language.translate(MEANINGS[delegate.state.value])
     position = _("Number %(number)s on the waiting list.", number=ahead + 1)
     if ahead >= MOST_COUNTED:
         position = _("More than %(number)s people have waited longer.", number=MOST_COUNTED)
     if full := full_quotas(delegate):
-        names = (language.says(quota, "name") for quota in full)
+        names = (language.localized_text(quota, "name") for quota in full)
         quota_list = ", ".join(_("“%(name)s”", name=name) for name in names)
         reason = _("Every place of %(quotas)s is held.", quotas=quota_list)
     elif ahead:
@@ -72,4 +72,4 @@ def offers(event: Event, *, now: datetime) -> str:
         return str(_("The event team offers free places by hand."))
     until = InZone(rules.offers_end(event), event.zone)
     text = N_("Free places are offered in this order until %(when)s.")
-    return language.say(Sentence(text, {"when": until}))
+    return language.translate_sentence(Sentence(text, {"when": until}))

@@ -37,7 +37,7 @@ from portal.events.views.registrations import warn_if_for_members
 from portal.events.workflow import DELEGATE
 from portal.models import ACTIVE_STATES, PORTAL, Delegate, DelegateState, Event, ResultRow
 from portal.platform import audit as audit_trail
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.platform.paging import PageOfRows
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.exports import PhoneNumber, download
@@ -294,7 +294,7 @@ def delegates(event: Event) -> ResponseReturnValue:
         page=page,
         ends=ends(event, filters, page, total=queries.count_delegates(query)),
         numbers=tickets.quota_numbers(event.id),
-        ticket_names={ticket.id: says(ticket, "name") for ticket in event.tickets},
+        ticket_names={ticket.id: localized_text(ticket, "name") for ticket in event.tickets},
         states=list(DelegateState),
     )
 
@@ -345,7 +345,7 @@ def file_rows(event: Event, rows: Sequence[ResultRow]) -> Iterator[Sequence[obje
             status = ", ".join((status, _("vacant: has left the organisation")))
         yield [
             row.name, row.email, PhoneNumber(row.phone), row.title, row.organisation_name,
-            says(row, "name"), status, price, row.currency if price else None,
+            localized_text(row, "name"), status, price, row.currency if price else None,
             _(row.vat_code.label) if row.vat_code else None, row.purchase_reference, row.note,
             row.created_at, row.registered_by, row.offer_expires_at,
         ]  # fmt: skip

@@ -17,7 +17,7 @@ from portal.events.queries.eligibility import obstacles, places_left, withheld_t
 from portal.events.service import registrations as service
 from portal.events.views.blueprint import bp
 from portal.models import Event, Registration, TicketType
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 
 
@@ -66,7 +66,7 @@ def warn_if_for_members(
 ) -> None:
     """Tell staff, who give out any ticket, that one for members went to somebody else."""
     for ticket in withheld_tickets(event, tickets, organisation_id, now=request_time()):
-        name = says(ticket, "name")
+        name = localized_text(ticket, "name")
         flash(_("You gave “%(ticket)s” to somebody who is not a member.", ticket=name), "wait")
 
 

@@ -13,7 +13,7 @@ from portal.governance.votes.rules.results import Turnout
 from portal.models import Ballot, BallotKind, BallotState
 from portal.platform import cluster, language
 from portal.platform.documents import write_pdf
-from portal.platform.language import localized_text, say, translate
+from portal.platform.language import localized_text, translate, translate_sentence
 from portal.web.paragraphs import read_paragraphs
 
 NOT_COUNTED = Sentence(N_("There is a protocol once the vote is closed and counted."))
@@ -108,4 +108,6 @@ def certifiers(ballot: Ballot) -> Iterator[str]:
         yield translate(N_("Nobody yet"))
     for person, at in signed:
         if person and at:
-            yield say(Sentence(N_("%(name)s, %(time)s"), {"name": person.name, "time": at}))
+            yield translate_sentence(
+                Sentence(N_("%(name)s, %(time)s"), {"name": person.name, "time": at})
+            )

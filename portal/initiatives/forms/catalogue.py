@@ -14,7 +14,7 @@ from portal.initiatives.queries import catalogue as queries
 from portal.initiatives.service.catalogue import ItemTerms
 from portal.models import AidScheme, CatalogueItem, HelpAudience, HelpKind, HelpUnit, VatCode
 from portal.platform import cluster
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.web.forms.choices import as_id, as_optional_id
 from portal.web.forms.fields import MarkedText, MaxLength, NewKey, OneLanguage, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
@@ -78,11 +78,16 @@ class ItemForm(Form):
     def offer_choices(self, basis: AidScheme | None = None, benefit_key: str = "") -> None:
         """Offer the kinds of membership, benefits, and legal bases, also those that it has."""
         none = SelectChoice("", _("None"))
-        self.tier_ids.choices = [SelectChoice(t.id, says(t, "name")) for t in cluster.tiers()]
+        self.tier_ids.choices = [
+            SelectChoice(t.id, localized_text(t, "name")) for t in cluster.tiers()
+        ]
         bases = schemes(including=[basis.key] if basis else [])
-        self.scheme.choices = [none, *(SelectChoice(str(s.id), says(s, "name")) for s in bases)]
+        self.scheme.choices = [
+            none,
+            *(SelectChoice(str(s.id), localized_text(s, "name")) for s in bases),
+        ]
         offered = queries.benefits(including=benefit_key)
-        benefits = [SelectChoice(each.key, says(each, "label")) for each in offered]
+        benefits = [SelectChoice(each.key, localized_text(each, "label")) for each in offered]
         self.benefit_key.choices = [none, *benefits]
 
     def validate_tier_ids(self, field: Field) -> None:

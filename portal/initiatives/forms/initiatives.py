@@ -180,7 +180,7 @@ class StoriesForm(Form):
         events = db.session.execute(queries.events(actor=actor).limit(queries.TO_CHOOSE))
         form.articles.choices = story_choices(own_articles, news.all(), lambda row: row.title)
         form.events.choices = story_choices(
-            own_events, events.all(), lambda row: language.says(row, "title")
+            own_events, events.all(), lambda row: language.localized_text(row, "title")
         )
         if not form.is_submitted():
             form.articles.data = [row.id for row in own_articles]

@@ -26,7 +26,7 @@ from portal.models import (
     Organisation,
     Person,
 )
-from portal.platform.language import NAMES, current, say, translate
+from portal.platform.language import NAMES, current, translate, translate_sentence
 from portal.platform.paging import fetch_for_file
 
 #: Names stand in one column.
@@ -124,7 +124,9 @@ def refused_cells(of: MemberImport) -> Iterator[list[object]]:
         cells = fill_down(row.cells, above.get(row.number, ()), of.columns)
         padding = [""] * (len(of.headings) - len(cells))
         reasons = " ".join(
-            f"{heading}: {say(finding.reason)}" if heading else say(finding.reason)
+            f"{heading}: {translate_sentence(finding.reason)}"
+            if heading
+            else translate_sentence(finding.reason)
             for heading, finding in preview_row(row, of).findings
         )
         yield [*cells, *padding, row.number, reasons]

@@ -34,7 +34,7 @@ from portal.members.organisations.forms.organisations import countries
 from portal.members.organisations.forms.people import EXPLAINED
 from portal.models import AffiliationRole, MemberImport, OrganisationKind, SizeClass
 from portal.platform.cluster import tiers
-from portal.platform.language import NAMES, says, translate
+from portal.platform.language import NAMES, localized_text, translate
 from portal.web.forms.fields import DayField, Label, NewKey, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.uploads import UploadField
@@ -204,7 +204,9 @@ class ColumnsForm(Form):
         if "tier" in form.columns():
             form = form_class.with_tier_questions(row, form.columns()["tier"])(data=answers)
         form.tier.choices = [SelectChoice("", _("None"))]
-        form.tier.choices += [SelectChoice(tier.code, says(tier, "name")) for tier in tiers()]
+        form.tier.choices += [
+            SelectChoice(tier.code, localized_text(tier, "name")) for tier in tiers()
+        ]
         if not days:
             del form.days  # nothing in the list is written as a day that could be another one
         form.ask_sizes(row)
@@ -220,7 +222,7 @@ class ColumnsForm(Form):
         if not ours or len(words) > MOST_WORDS:
             return cls
         choices = [SelectChoice("", _("Leave such rows out, and show them to me"))]
-        choices += [SelectChoice(tier.code, says(tier, "name")) for tier in ours]
+        choices += [SelectChoice(tier.code, localized_text(tier, "name")) for tier in ours]
         names = {key: f"tier_{column}_{number}" for number, key in enumerate(words)}
         questions = {
             names[key]: SelectField(

@@ -23,7 +23,7 @@ from portal.models import PORTAL, Actor, ExportState, Person, PersonalExport, St
 from portal.platform import audit, files, jobs, mail, personal_data
 from portal.platform.database import transaction
 from portal.platform.files import Upload
-from portal.platform.language import in_language, say, translate
+from portal.platform.language import in_language, translate, translate_sentence
 from portal.platform.personal_data import DataCategory, DataSubject
 from portal.web.exports import as_csv
 
@@ -166,8 +166,10 @@ def read_me(language: str, left_out: Sequence[str]) -> str:
         kinds = [
             f"{each.key}: {translate(each.label)}" for each in personal_data.exported_categories()
         ]
-        more = ["", say(TOO_LARGE), *left_out] if left_out else []
-        return "\n".join([*(say(sentence) for sentence in ABOUT), "", *kinds, *more, ""])
+        more = ["", translate_sentence(TOO_LARGE), *left_out] if left_out else []
+        return "\n".join(
+            [*(translate_sentence(sentence) for sentence in ABOUT), "", *kinds, *more, ""]
+        )
 
 
 def finish_export(id: UUID, content: bytes) -> None:

@@ -151,7 +151,9 @@ class CountForm(Form):
     def about(cls, *_subjects: object) -> "CountForm":
         """Offer every rule, all chosen."""
         form = super().about()
-        form.rules.choices = [SelectChoice(rule.key, language.tell(rule.label)) for rule in RULES]
+        form.rules.choices = [
+            SelectChoice(rule.key, language.translate(rule.label)) for rule in RULES
+        ]
         if form.rules.data is None:
             form.rules.data = [rule.key for rule in RULES]
         return form

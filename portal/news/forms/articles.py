@@ -13,7 +13,7 @@ from portal.news.queries import articles as queries
 from portal.news.service.articles import Text, text_values
 from portal.platform import language, throttle
 from portal.platform.auth.who import current_actor
-from portal.platform.language import NAMES, say
+from portal.platform.language import NAMES, translate_sentence
 from portal.web.forms.fields import MarkedText, MaxLength, NewKey, Prose, Trimmed
 from portal.web.forms.form import Edited, Form, earlier_version
 from portal.web.forms.uploads import PictureField
@@ -80,7 +80,7 @@ class TextFields(Form):
         if not (stays or self.picture.data):
             return
         if reason := rules.why_undescribed(self.text()):
-            raise StopValidation(say(reason))
+            raise StopValidation(translate_sentence(reason))
 
     def read(self) -> None:
         """Save nothing when only a preview was asked for."""

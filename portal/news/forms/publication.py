@@ -78,9 +78,11 @@ class DetailsFields(Form):
             success=article.success,
         )
         form.audience.choices = choices(Audience)
-        tiers = [SelectChoice(str(t.id), language.says(t, "name")) for t in cluster.tiers()]
+        tiers = [
+            SelectChoice(str(t.id), language.localized_text(t, "name")) for t in cluster.tiers()
+        ]
         form.tier_id.choices = [SelectChoice("", _("None")), *tiers]
-        tag_labels = ((tag.key, language.says(tag, "label")) for tag in queries.tags())
+        tag_labels = ((tag.key, language.localized_text(tag, "label")) for tag in queries.tags())
         form.tags.choices = [
             SelectChoice(*each) for each in sorted(tag_labels, key=lambda each: name_key(each[1]))
         ]

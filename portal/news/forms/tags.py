@@ -50,7 +50,7 @@ class MergeForm(Form):
     def about(cls, tag: Tag) -> Self:
         """Offer the other tags as the reader calls them."""
         form = cls()
-        labels = ((str(t.id), language.says(t, "label")) for t in queries.other_tags(tag))
+        labels = ((str(t.id), language.localized_text(t, "label")) for t in queries.other_tags(tag))
         by_label = sorted(labels, key=lambda each: name_key(each[1]))
         first = SelectChoice("", _("Choose a tag"))
         form.into.choices = [first, *(SelectChoice(*each) for each in by_label)]

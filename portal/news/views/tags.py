@@ -11,7 +11,7 @@ from portal.news.queries import tags as queries
 from portal.news.service import tags as service
 from portal.news.views.blueprint import bp
 from portal.platform import audit
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.web.access import allows, current_actor, request_time, signed_in
 
 
@@ -30,7 +30,7 @@ def add_tag(form: NewTagForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("news/manage/add_tag.html")
     tag = service.add_tag(form.labels(), actor=current_actor(), now=request_time())
-    flash(_("The tag “%(name)s” can be chosen now.", name=says(tag, "label")), "good")
+    flash(_("The tag “%(name)s” can be chosen now.", name=localized_text(tag, "label")), "good")
     return redirect(url_for(".tags"))
 
 
@@ -54,5 +54,5 @@ def merge_tag(tag: Tag, form: MergeForm) -> ResponseReturnValue:
     if not form.accepted:
         return form.page("news/manage/merge_tag.html", tag=tag)
     into = service.merge_tags(tag, form.target_id, actor=current_actor(), now=request_time())
-    flash(_("The two are one now: “%(name)s”.", name=says(into, "label")), "good")
+    flash(_("The two are one now: “%(name)s”.", name=localized_text(into, "label")), "good")
     return redirect(url_for(".tags"))

@@ -18,7 +18,7 @@ from portal.core.errors import Clash, Mistake
 from portal.core.wording import Sentence
 from portal.models import Answer, Question, QuestionKind, StoredFile
 from portal.platform.files import Upload
-from portal.platform.language import say
+from portal.platform.language import translate_sentence
 from portal.programmes.forms.question_fields import field_for, write_number
 from portal.programmes.queries.answers import (
     ApplicationQuestion,
@@ -63,7 +63,7 @@ class AnswersForm(Form):
             if question.kind is QuestionKind.FILE or field.errors:
                 continue
             if reason := self.answer_error(question, self.read_value(question)):
-                field.errors = [say(reason)]
+                field.errors = [translate_sentence(reason)]
                 self.accepted = False
 
     def answer_error(self, question: Question, value: object) -> Sentence | None:

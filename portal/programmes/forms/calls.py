@@ -129,10 +129,10 @@ class NewCallForm(CallForm):
 
 def title_of(call: Call, *, beside: Cohort) -> str:
     """Return the title of a call, with its programme where that is not the one of a cohort."""
-    title = language.says(call, "title")
+    title = language.localized_text(call, "title")
     if call.programme_id == beside.programme_id:
         return title
-    return f"{language.says(call.programme, 'name')}: {title}"
+    return f"{language.localized_text(call.programme, 'name')}: {title}"
 
 
 class CriterionForm(Form):

@@ -10,7 +10,7 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, NumberRange, Optional
 
 from portal.models import Application, Outcome
-from portal.platform.language import say, says
+from portal.platform.language import localized_text, translate_sentence
 from portal.programmes.queries import decisions as queries
 from portal.programmes.queries.decisions import ApprovedDecisions, Checklist, ChecklistItem
 from portal.programmes.rules import decisions as rules
@@ -60,7 +60,7 @@ def fields_of(item: ChecklistItem) -> dict[str, Field]:
     name, check = item.criterion.id.hex, item.check
     both = [SelectChoice("yes", _("Meets it")), SelectChoice("no", _("Does not"))]
     met = RadioField(
-        says(item.criterion, "text"),
+        localized_text(item.criterion, "text"),
         choices=both,
         default=("yes" if check.met else "no") if check else None,
         validators=[Optional()],
@@ -117,7 +117,7 @@ class DecisionForm(ReasonInBothLanguages):
         written = self.feedback.data or self.reason_again.data or ""
         owed = rules.without_feedback(self.outcome.data, written)
         if owed and isinstance(self.outcome.data, Outcome):
-            self.feedback.errors = [*self.feedback.errors, say(owed)]
+            self.feedback.errors = [*self.feedback.errors, translate_sentence(owed)]
             self.accepted = False
 
     def words(self) -> DecisionWords:

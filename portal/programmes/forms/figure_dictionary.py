@@ -15,7 +15,7 @@ from portal.models import (
     FigureUnit,
     Programme,
 )
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.programmes.queries import figures as queries
 from portal.programmes.service.figure_dictionary import (
     PARTS,
@@ -112,7 +112,7 @@ class PlanForm(Form):
         for figure, parts in form.rows:
             parts[1].choices = choices(FigureRhythm)
             for field in parts:
-                field.about = says(figure, "name") if figure else _("Alive or sold")
+                field.about = localized_text(figure, "name") if figure else _("Alive or sold")
         return form
 
     @property

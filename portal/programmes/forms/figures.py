@@ -15,7 +15,7 @@ from portal.core.errors import Clash
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.models import CompanyFate, FigureRequest, FigureRequestState, FigureSource, FigureUnit
 from portal.platform import throttle
-from portal.platform.language import say, says, translate
+from portal.platform.language import localized_text, translate, translate_sentence
 from portal.programmes.presentation.figures import write_figure, write_number, write_source
 from portal.programmes.queries.figure_sheets import FigureSheet, SheetEntry
 from portal.programmes.rules.answers import NOT_A_NUMBER, NOT_AN_AMOUNT
@@ -72,10 +72,12 @@ class FigureField(DisplayValue, Trimmed):
         self.data = read_figure(typed, self.unit) if typed else None
         if typed and self.data is None:
             wrong = NOT_AN_AMOUNT if self.unit is FigureUnit.MONEY else NOT_A_NUMBER
-            raise ValueError(say(Sentence(wrong, {"typed": typed})))
+            raise ValueError(translate_sentence(Sentence(wrong, {"typed": typed})))
         if self.data and self.whole and self.data % 100:
             below, self.data = self.data // 100, None
-            raise ValueError(say(Sentence(NOT_WHOLE, {"below": below, "above": below + 1})))
+            raise ValueError(
+                translate_sentence(Sentence(NOT_WHOLE, {"below": below, "above": below + 1}))
+            )
 
 
 def name_of(entry: SheetEntry) -> str:
@@ -86,18 +88,18 @@ def name_of(entry: SheetEntry) -> str:
 def describe(entry: SheetEntry) -> str:
     """Say what a figure counts, what it was last time, and where it is known from."""
     figure = entry.figure
-    sentences = [says(figure, "help")]
+    sentences = [localized_text(figure, "help")]
     if entry.since:
-        sentences.append(say(Sentence(SINCE, {"day": entry.since})))
+        sentences.append(translate_sentence(Sentence(SINCE, {"day": entry.since})))
     elif figure.period != "day":
         sentences.append(f"{translate(figure.period.label)}.")
     if there := entry.elsewhere:
         value = write_figure(there.hundredths, figure.unit)
         values = {"cohort": Bilingual.of(there, "name"), "value": value, "day": there.as_of}
-        sentences.append(say(Sentence(REPORTED_ELSEWHERE, values)))
+        sentences.append(translate_sentence(Sentence(REPORTED_ELSEWHERE, values)))
     elif entry.before is not None:
         before = {"value": write_figure(entry.before, figure.unit), "day": entry.before_on}
-        sentences.append(say(Sentence(LAST_TIME, before)))
+        sentences.append(translate_sentence(Sentence(LAST_TIME, before)))
     sentences.append(describe_register_value(entry))
     return " ".join(filter(None, sentences))
 
@@ -110,7 +112,7 @@ def describe_register_value(entry: SheetEntry) -> str:
         if from_register and from_register.hundredths == value:
             register = from_register.label
     elif from_register and from_register.hint:
-        return say(from_register.hint)
+        return translate_sentence(from_register.hint)
     elif from_register and current is None:
         value, register = from_register.hundredths, from_register.label
     else:
@@ -138,7 +140,7 @@ class FiguresForm(Form):
             name_of(each): FigureField(
                 unit=each.figure.unit,
                 whole=is_counted_whole(each.figure.unit, each.figure.total),
-                label=says(each.figure, "name"),
+                label=localized_text(each.figure, "name"),
                 description=describe(each),
                 render_kw={"inputmode": "decimal", "autocomplete": "off"},
             )
@@ -154,7 +156,7 @@ class FiguresForm(Form):
             del form.reply
         form.fate.choices = choices(cls.company_states())
         if sheet.closing and sheet.closing.hint:
-            form.fate.description = say(sheet.closing.hint)
+            form.fate.description = translate_sentence(sheet.closing.hint)
         if not cls.asks_fate(sheet):
             del form.fate
         if form.edited_version.data is None:
@@ -223,7 +225,7 @@ class FiguresForm(Form):
             return
         values = {"meant": meant, "before": before, "typed": field.data}
         amounts = {name: write_figure(value, unit) for name, value in values.items()}
-        field.meant, field.errors = meant, [say(Sentence(text, amounts))]
+        field.meant, field.errors = meant, [translate_sentence(Sentence(text, amounts))]
         self.accepted = False
 
     def clash(self, clash: Clash) -> None:

@@ -121,5 +121,7 @@ class ExpenseForm(BlankForm):
         """Ask about a day outside the year, unless that was meant."""
         super().read()
         if self.is_of_another_year and not self.other_year.data:
-            self.spent_on.errors = [language.say(Sentence(LATE, {"year": str(self.year)}))]
+            self.spent_on.errors = [
+                language.translate_sentence(Sentence(LATE, {"year": str(self.year)}))
+            ]
             self.accepted = False

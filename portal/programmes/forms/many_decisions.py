@@ -15,7 +15,7 @@ from wtforms.validators import InputRequired, ValidationError
 from portal.core.wording import Sentence, list_names
 from portal.models import CallStage, Outcome
 from portal.platform.auth.who import current_actor
-from portal.platform.language import say
+from portal.platform.language import translate_sentence
 from portal.programmes.forms.decisions import TEXT
 from portal.programmes.forms.ranking import read_places
 from portal.programmes.queries import many_decisions as queries
@@ -93,13 +93,13 @@ class DecideTogetherForm(ReasonInBothLanguages):
         super().read()
         written = self.feedback.data or self.reason_again.data or ""
         if self.accepted and (owed := without_feedback(self.outcome.data, written)):
-            self.feedback.errors = [*self.feedback.errors, say(owed)]
+            self.feedback.errors = [*self.feedback.errors, translate_sentence(owed)]
             self.accepted = False
 
     def require_known_gaps(self, field: Prose) -> None:
         """Refuse an unknown placeholder in square brackets."""
         if reason := unknown_gap(field.data or ""):
-            raise ValidationError(say(reason))
+            raise ValidationError(translate_sentence(reason))
 
     validate_feedback = validate_reason_again = require_known_gaps
 

@@ -72,7 +72,7 @@ class ProfileForm(Form):
         services = sorted(Service, key=lambda each: name_key(language.translate(each.label)))
         form.skills.choices = choices(services)
         form.trades.choices = [
-            SelectChoice(tag.id, language.says(tag, "label")) for tag in trades()
+            SelectChoice(tag.id, language.localized_text(tag, "label")) for tag in trades()
         ]
         return form
 
@@ -206,7 +206,9 @@ def reasons(candidate: Candidate, last: str) -> str:
         parts.append(gettext("helps with what they look for (%(skills)s)", skills=skills))
     if candidate.trades:
         trade_names = [
-            language.says(tag, "label") for tag in mentor.trades if tag.id in candidate.trades
+            language.localized_text(tag, "label")
+            for tag in mentor.trades
+            if tag.id in candidate.trades
         ]
         parts.append(gettext("knows their trade (%(trades)s)", trades=", ".join(trade_names)))
     free = ngettext("%(num)s hour free until %(day)s", "%(num)s hours free until %(day)s",

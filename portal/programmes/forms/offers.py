@@ -9,7 +9,7 @@ from wtforms.validators import DataRequired, InputRequired, ValidationError
 from portal.aid.forms import declaration
 from portal.models import Application, Offer, Participation
 from portal.platform.auth.who import current_actor
-from portal.platform.language import say
+from portal.platform.language import translate_sentence
 from portal.programmes.queries.offers import next_on_waiting_list
 from portal.programmes.rules import offers as rules
 from portal.web.forms.fields import MaxLength, Prose, Trimmed
@@ -98,7 +98,7 @@ class PromoteForm(Form):
         super().read()
         reason = rules.out_of_turn(is_next=self.is_next, reason=self.reason.data or "")
         if reason:
-            self.reason.errors = [*self.reason.errors, say(reason)]
+            self.reason.errors = [*self.reason.errors, translate_sentence(reason)]
             self.accepted = False
 
 

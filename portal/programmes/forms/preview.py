@@ -4,7 +4,7 @@ from typing import Self
 
 from portal.core.wording import Sentence
 from portal.models import Question, QuestionKind
-from portal.platform.language import say
+from portal.platform.language import translate_sentence
 from portal.programmes.forms.answers import PageForm, name_of
 from portal.programmes.forms.question_fields import field_for
 from portal.programmes.queries.questions import CallPreview
@@ -32,7 +32,7 @@ class PreviewForm(PageForm):
             if question.kind is not QuestionKind.FILE or field.upload or field.errors:
                 continue
             if reason := self.answer_error(question, None):
-                field.errors = [say(reason)]
+                field.errors = [translate_sentence(reason)]
                 self.accepted = False
 
     def answer_error(self, question: Question, value: object) -> Sentence | None:

@@ -17,7 +17,7 @@ from wtforms.widgets import CheckboxInput, DateInput, EmailInput, ListWidget, Te
 from portal.core.wording import Bilingual
 from portal.models import Question, QuestionKind
 from portal.platform import language
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.programmes.rules import answer_values
 from portal.programmes.rules.answers import MOST_ROWS
 from portal.web.forms.fields import DisplayValue
@@ -46,8 +46,8 @@ class DayInput(DateInput):  # type: ignore[misc]  # WTForms has no type hints
 def field_for(question: Question) -> Field:
     """Return the field that asks a question."""
     kwargs: dict[str, object] = {
-        "label": says(question, "label"),
-        "description": says(question, "help"),
+        "label": localized_text(question, "label"),
+        "description": localized_text(question, "help"),
         "validators": [RequiredToSend()] if question.required else [Optional()],
     }
     return FIELDS[question.kind](question, kwargs)
@@ -211,6 +211,6 @@ FIELDS = {
 def options(question: Question) -> list[SelectChoice]:
     """Return the options of a question in the reader's language."""
     return [
-        SelectChoice(option["code"], says(Bilingual(option["en"], option["nb"])))
+        SelectChoice(option["code"], localized_text(Bilingual(option["en"], option["nb"])))
         for option in question.options
     ]

@@ -10,7 +10,7 @@ from wtforms.validators import NumberRange, Regexp
 from wtforms.validators import Optional as MayBeEmpty
 
 from portal.models import CompanyFact, Question, QuestionKind
-from portal.platform.language import say
+from portal.platform.language import translate_sentence
 from portal.programmes.queries.questions import NewQuestion, earlier_questions
 from portal.programmes.rules.company_facts import facts_for
 from portal.programmes.rules.conditions import Condition, codes_of
@@ -138,7 +138,7 @@ class QuestionForm(Form):
     def offer_conditions(self, earlier: Sequence[Question]) -> None:
         """Offer the answers to earlier questions that this one can depend on."""
         offered = [
-            SelectChoice(f"{each.key}:{code}", say(Condition(each, code).answer))
+            SelectChoice(f"{each.key}:{code}", translate_sentence(Condition(each, code).answer))
             for each in earlier
             for code in codes_of(each)
         ]

@@ -9,7 +9,7 @@ from wtforms.validators import DataRequired, InputRequired
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from portal.models import Application
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.programmes.queries.answers import sections_of
 from portal.web.forms.fields import MaxLength, NewKey, Prose
 from portal.web.forms.reasons import ReasonInBothLanguages
@@ -46,5 +46,7 @@ class ReopenForm(ReasonInBothLanguages, ZonedForm):
         """Offer the pages that the application was sent with."""
         form = cls(obj=application.call)
         pages = sections_of(application)
-        form.sections.choices = [SelectChoice(str(page.id), says(page, "title")) for page in pages]
+        form.sections.choices = [
+            SelectChoice(str(page.id), localized_text(page, "title")) for page in pages
+        ]
         return form

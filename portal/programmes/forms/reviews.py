@@ -23,7 +23,7 @@ from portal.models import (
     ReviewState,
     RubricCriterion,
 )
-from portal.platform.language import say, says
+from portal.platform.language import localized_text, translate_sentence
 from portal.programmes.queries.reviews import ties_named, trades
 from portal.programmes.service.conflicts import ConflictDetails
 from portal.programmes.service.reviewers import Commitment
@@ -84,7 +84,9 @@ class AcceptForm(Form):
             "confidential": reviewer.confidential_since is not None,
         }
         form = cls(data=before)
-        form.trades.choices = [SelectChoice(tag.id, says(tag, "label")) for tag in trades()]
+        form.trades.choices = [
+            SelectChoice(tag.id, localized_text(tag, "label")) for tag in trades()
+        ]
         return form
 
     def companies_named(self) -> tuple[str, ...]:
@@ -173,7 +175,7 @@ class ReviewForm(Edited, Form):
         if not (self.accepted and (self.finished.data or self.is_in)):
             return
         for name, reason in find_missing(self.criteria, self.opinion()).items():
-            self[name].errors = [say(reason)]
+            self[name].errors = [translate_sentence(reason)]
             self.accepted = False
 
     def opinion(self) -> Opinion:
@@ -194,7 +196,7 @@ def fields_of(criterion: RubricCriterion) -> dict[str, Field]:
     name = criterion.id.hex
     return {
         f"score_{name}": RadioField(
-            says(criterion, "label"), choices=scale(criterion), validators=[Optional()]
+            localized_text(criterion, "label"), choices=scale(criterion), validators=[Optional()]
         ),
         f"comment_{name}": Prose(_("Why"), description=hint_for(criterion), validators=[TEXT]),
     }
@@ -211,7 +213,7 @@ def scale(criterion: RubricCriterion) -> list[SelectChoice]:
     looks = {1: "lowest", 3: "middle", 5: "highest"}
     numbers = []
     for number in range(1, HIGHEST_SCORE + 1):
-        look = says(criterion, looks[number]) if number in looks else ""
+        look = localized_text(criterion, looks[number]) if number in looks else ""
         numbers.append(SelectChoice(str(number), f"{number}: {look}" if look else str(number)))
     if criterion.required:
         return numbers

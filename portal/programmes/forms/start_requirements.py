@@ -95,5 +95,5 @@ class StartItemForm(Form):
         """Ask why, where a company begins without something."""
         super().read()
         if self.answer.data == "waived" and not self.waived_because.data:
-            self.waived_because.errors = [language.say(WHY)]
+            self.waived_because.errors = [language.translate_sentence(WHY)]
             self.accepted = False

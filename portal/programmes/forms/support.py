@@ -16,7 +16,7 @@ from wtforms.validators import (
 from portal.aid.forms import ASK_FIRST, DECLARED_TO_STAFF, REASON, EuroSum
 from portal.aid.queries.ledger import all_schemes, schemes
 from portal.models import Cohort
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.programmes.forms.offers import AcceptForm
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.support import PlaceUse, UnusedAid
@@ -79,7 +79,7 @@ class PackageForm(Form):
         form = cls(data={"lines": lines, "edited_version": number})
         form.latest = number
         offered = schemes(including=[line.scheme for line in lines])
-        bases = [SelectChoice(each.key, says(each, "name")) for each in offered]
+        bases = [SelectChoice(each.key, localized_text(each, "name")) for each in offered]
         for line in form.lines:
             line.scheme.choices = bases
         return form

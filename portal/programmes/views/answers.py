@@ -12,7 +12,7 @@ from flask_babel import gettext as _
 
 from portal.models import Answer, StoredFile
 from portal.platform import language, money
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.platform.organisations import BINDING, people_of
 from portal.programmes import policy
 from portal.programmes.forms.answers import AnswerForm, SectionForm
@@ -160,7 +160,7 @@ def steps(questionnaire: Questionnaire, *, current: int) -> Sequence[dict[str, o
     incomplete = {lack.question.section_id for lack in questionnaire.progress.lacks}
     by_number: dict[int, dict[str, object]] = {
         number: {
-            "label": says(each, "title"),
+            "label": localized_text(each, "title"),
             "href": url_for(".section", id=id, position=number),
             "state": "done" if each.id not in incomplete else "todo",
         }

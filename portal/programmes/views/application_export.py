@@ -8,7 +8,7 @@ from uuid import UUID
 from flask_babel import gettext as _
 
 from portal.models import Criterion, Question, QuestionKind, ResultRow
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.programmes.rules.answer_values import is_day, is_phone
 from portal.web.exports import PhoneNumber
 
@@ -26,7 +26,11 @@ def table_of(
     """Write a heading and one row for each application."""
     versions_by_key = by_key(questions)
     criteria, ticks = checklist
-    yield [*headings(), *(says(each, "text") for each in criteria), *labels(versions_by_key)]
+    yield [
+        *headings(),
+        *(localized_text(each, "text") for each in criteria),
+        *labels(versions_by_key),
+    ]
     for row in rows:
         details = [yes_or_no(ticks.get((row.id, each.id))) for each in criteria]
         answers = [answer_cell(row, versions, base=base) for versions in versions_by_key.values()]
@@ -65,7 +69,9 @@ def labels(versions_by_key: Mapping[str, Mapping[UUID, Question]]) -> Sequence[s
     """Return what the questions are called now, with units; those called alike with their keys."""
     newest = [next(iter(versions.values())) for versions in versions_by_key.values()]
     texts = [
-        f"{says(each, 'label')} ({each.unit})" if each.unit else str(says(each, "label"))
+        f"{localized_text(each, 'label')} ({each.unit})"
+        if each.unit
+        else str(localized_text(each, "label"))
         for each in newest
     ]
     return [
@@ -104,7 +110,7 @@ def rows_of_tables(
     """Write a heading and each row that applicants wrote in their tables, with whose it is."""
     columns: dict[str, str] = {}
     for version in versions.values():
-        columns |= {each["code"]: says(each) for each in version.options} | columns
+        columns |= {each["code"]: localized_text(each) for each in version.options} | columns
     yield [_("Reference"), _("Applicant"), *columns.values()]
     for row in rows:
         question = versions.get(row.form_version_id)
@@ -155,13 +161,13 @@ def value_cell(question: Question, value: Any, *, base: str) -> object:
 
 def choice_labels(question: Question, codes: Sequence[str]) -> str:
     """Return the labels of what was chosen."""
-    names = {each["code"]: says(each) for each in question.options}
+    names = {each["code"]: localized_text(each) for each in question.options}
     return ", ".join(names.get(code, code) for code in codes)
 
 
 def row_text(question: Question, row: Mapping[str, str]) -> str:
     """Return a row of a table with the names of its columns."""
-    cells = [(says(column), row.get(column["code"])) for column in question.options]
+    cells = [(localized_text(column), row.get(column["code"])) for column in question.options]
     return ", ".join(f"{label}: {text}" for label, text in cells if text)
 
 

@@ -9,7 +9,7 @@ from flask_babel import ngettext
 
 from portal.core.wording import list_names
 from portal.models import Call
-from portal.platform.language import say
+from portal.platform.language import translate_sentence
 from portal.programmes import policy
 from portal.programmes.forms.intake import TakeInTogetherForm
 from portal.programmes.queries import calls as call_queries
@@ -48,7 +48,7 @@ def flash_results(result: IntakeResult) -> None:
         flash(text, "info")
     left_out = defaultdict(list)
     for name, reason in result.left_out:
-        left_out[say(reason)].append(name)
+        left_out[translate_sentence(reason)].append(name)
     for why, names in left_out.items():
-        values = {"names": say(list_names(names)), "reason": why}
+        values = {"names": translate_sentence(list_names(names)), "reason": why}
         flash(_("Not taken in: %(names)s. %(reason)s", **values), "warning")

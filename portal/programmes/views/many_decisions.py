@@ -7,7 +7,7 @@ from flask_babel import ngettext
 
 from portal.core.wording import list_names
 from portal.models import CallStage
-from portal.platform.language import say
+from portal.platform.language import translate_sentence
 from portal.programmes import policy
 from portal.programmes.forms.many_decisions import ApproveTogetherForm, DecideTogetherForm
 from portal.programmes.queries import many_decisions as queries
@@ -35,7 +35,7 @@ def decide_together(stage: CallStage, form: DecideTogetherForm) -> ResponseRetur
     )
     flash(f"{text} {approval}" if number else text)
     if without:
-        names = say(list_names([each.applicant_name for each in without]))
+        names = translate_sentence(list_names([each.applicant_name for each in without]))
         flash(_("Without feedback, so not prepared: %(names)s.", names=names), "warning")
     return redirect(url_for(".stage", id=stage.id, places=form.places))
 

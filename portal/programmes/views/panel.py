@@ -7,7 +7,7 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.models import CallStage, Review
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.programmes import policy
 from portal.programmes.queries import panel as queries
 from portal.programmes.queries import scores
@@ -43,7 +43,7 @@ def export_scores(stage: CallStage) -> ResponseReturnValue:
 
 def rows_of(stage: CallStage, reviews: Sequence[Review]) -> Iterator[Sequence[object]]:
     """Write a heading and a row for each review."""
-    labels = [str(says(each, "label")) for each in stage.criteria]
+    labels = [str(localized_text(each, "label")) for each in stage.criteria]
     reason = _("Why")
     why = [f"{label}: {reason}" for label in labels]
     headings = [_("Reference"), _("Applicant"), _("Reviewer"), _("Status"), _("Score")]

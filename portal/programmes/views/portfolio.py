@@ -19,7 +19,7 @@ from portal.models import (
     ResultRow,
 )
 from portal.platform import cluster
-from portal.platform.language import say, says
+from portal.platform.language import localized_text, translate_sentence
 from portal.programmes import policy
 from portal.programmes.forms.figures import read_shown_at
 from portal.programmes.presentation.figures import describe_change, describe_missing, name_time
@@ -122,7 +122,7 @@ def file_rows(
     values: Mapping[tuple[UUID, str], queries.Value],
 ) -> Iterator[Sequence[object]]:
     """Write a heading and one row for each time at which a company was asked."""
-    names = [str(say(queries.distinct_name(figure, figures))) for figure in figures]
+    names = [str(translate_sentence(queries.distinct_name(figure, figures))) for figure in figures]
     headings = map(figure_heading, figures, names)
     yield [
         _("Company"), _("Organisation number"), _("Participation"), _("Asked"), _("As of"),
@@ -145,7 +145,7 @@ def file_rows(
 def figure_heading(figure: Figure, name: str = "") -> str:
     """Return the name of a figure, with its unit where the name does not say it."""
     unit = {FigureUnit.MONEY: _("NOK"), FigureUnit.PERCENT: "%"}.get(figure.unit)
-    name = name or str(says(figure, "name"))
+    name = name or str(localized_text(figure, "name"))
     return f"{name} ({unit})" if unit else name
 
 

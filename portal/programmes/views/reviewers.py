@@ -9,7 +9,7 @@ from flask_babel import ngettext
 
 from portal.core.wording import list_names
 from portal.models import CallStage, ConflictOfInterest, Reviewer
-from portal.platform.language import say
+from portal.platform.language import translate_sentence
 from portal.platform.newcomers import InvitedPerson
 from portal.programmes import policy
 from portal.programmes.forms.reviewers import AskReviewersForm
@@ -60,7 +60,7 @@ def invite_reviewers(stage: CallStage, invited: Mapping[str, Sequence[InvitedPer
     if len(before) < sum(map(len, invited.values())):
         flash(_("Asked. They answer with a link in the letter."), "good")
     if before:
-        names = say(list_names(before))
+        names = translate_sentence(list_names(before))
         flash(_("Asked before, so not again: %(names)s.", names=names), "info")
 
 

@@ -6,7 +6,7 @@ from flask_babel import gettext as _
 
 from portal.models import Question, Review, Reviewer, ReviewerState, ReviewState, StoredFile
 from portal.platform import files
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.programmes import policy
 from portal.programmes.forms.reviews import AcceptForm, ReviewForm, TieForm
 from portal.programmes.queries import reviews as queries
@@ -133,7 +133,9 @@ def review_file(subject: tuple[Review, Question, StoredFile]) -> Response:
     """Give a reviewer a file; in a blind stage its name says nothing of whoever sent it."""
     review, question, stored = subject
     response = Response(content_of(stored, files.read), content_type=stored.media_type)
-    title = f"{review.application.applicant_name} - {says(question, 'label')}".replace("/", "-")
+    title = f"{review.application.applicant_name} - {localized_text(question, 'label')}".replace(
+        "/", "-"
+    )
     ending = "." + stored.name.rpartition(".")[2]
     name = files.safe_name((_("file") if review.stage.blind else title) + ending, ending)
     set_file_name(response, name)

@@ -33,7 +33,7 @@ def desk() -> ResponseReturnValue:
     hour = now.astimezone(ZoneInfo(language.zone())).hour
     return render_template(
         "site/desk.html",
-        greeting=language.say(rules.greeting(hour)),
+        greeting=language.translate_sentence(rules.greeting(hour)),
         waiting=waiting,
         coming=coming,
         overdue=sum(1 for line in waiting if line.due and line.due <= now),

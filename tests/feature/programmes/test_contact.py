@@ -5,7 +5,7 @@ from sqlalchemy import select
 
 from portal.core import clock
 from portal.models import ApplicationState, DeadlineExtension, StaffGrant
-from portal.platform.language import say
+from portal.platform.language import translate_sentence
 from portal.programmes.mails import corrections, decisions, extensions, reviews
 from tests.factories.base import days
 
@@ -32,7 +32,7 @@ def whom(is_staff):
 
 
 def text_of(letter):
-    return " ".join(say(paragraph) for paragraph in letter.paragraphs)
+    return " ".join(translate_sentence(paragraph) for paragraph in letter.paragraphs)
 
 
 def test_letters_to_applicants(app, session, make, call, company, founder, whom):

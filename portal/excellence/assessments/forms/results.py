@@ -21,7 +21,7 @@ from portal.excellence.assessments.service.results import (
 )
 from portal.excellence.indicators.rules import misses_minimum
 from portal.models import Assessment, AssessmentScore
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.web.forms.choices import as_id
 from portal.web.forms.fields import DayField, Prose, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
@@ -84,7 +84,7 @@ def points_of(score: AssessmentScore, most: int) -> WholeField:
 
 def title(score: AssessmentScore) -> str:
     """Return what an indicator is called in a form."""
-    return f"{score.indicator.code} {says(score.indicator, 'name')}"
+    return f"{score.indicator.code} {localized_text(score.indicator, 'name')}"
 
 
 class RecommendationForm(TaskForm):

@@ -22,7 +22,7 @@ from portal.excellence.indicators.sheets import (
 )
 from portal.models import Indicator, IndicatorUnit
 from portal.platform.indicators import CALCULATIONS
-from portal.platform.language import NAMES, number, say, translate
+from portal.platform.language import NAMES, number, translate, translate_sentence
 from portal.web.forms.fields import (
     DayField,
     DisplayValue,
@@ -102,7 +102,7 @@ class SetForm(Form):
         try:
             self.indicators = read_indicators(field.data)
         except Refused as refusal:
-            raise ValidationError(say(refusal.reason)) from None
+            raise ValidationError(translate_sentence(refusal.reason)) from None
 
     def read(self) -> None:
         """Accept only the lines that were previewed; a change is previewed again first."""

@@ -13,7 +13,7 @@ from portal.governance.meetings.forms.replacement import ReplacementMixin
 from portal.governance.votes.queries import ballots as queries
 from portal.governance.votes.service.ballots import BallotTerms
 from portal.models import Ballot, BallotKind, BallotMajority, Body, Resolution
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.web.forms.fields import (
     DayField,
     MarkedText,
@@ -106,7 +106,7 @@ class BallotFields(ReplacementMixin, Form):
             if body and body not in bodies:
                 bodies.append(body)
             self.seats_body_id.choices = [
-                SelectChoice(each.id, says(each, "name")) for each in bodies
+                SelectChoice(each.id, localized_text(each, "name")) for each in bodies
             ]
         else:
             del self.seats_body_id, self.seats

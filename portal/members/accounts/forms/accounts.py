@@ -24,7 +24,7 @@ from portal.members.accounts.service.accounts import WRONG_PASSWORD
 from portal.models import Person
 from portal.platform import language, passwords
 from portal.platform.auth.who import current_actor
-from portal.platform.language import NAMES, say
+from portal.platform.language import NAMES, translate_sentence
 from portal.web.forms.fields import MaxLength, NewKey
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.times import zone_choices
@@ -101,7 +101,7 @@ class VerifyForm(Form):
         one = self.person
         throttling.count_sign_in(one.id, one.email, browsers_from=one.browsers_from)
         if not passwords.fits(self.person.password_hash, field.data):
-            raise StopValidation(say(WRONG_PASSWORD))
+            raise StopValidation(translate_sentence(WRONG_PASSWORD))
         throttling.forget_sign_in(one.id, one.email, browsers_from=one.browsers_from)
 
     def read(self) -> None:
@@ -252,7 +252,7 @@ class PasswordForm(BlankForm):
         person = db.session.get_one(Person, actor.id)
         self.old_hash = person.password_hash
         if not passwords.fits(person.password_hash, field.data):
-            raise StopValidation(say(WRONG_PASSWORD))
+            raise StopValidation(translate_sentence(WRONG_PASSWORD))
         throttling.forget_sign_in(actor.id, actor.email)
 
     def read(self) -> None:

@@ -16,7 +16,7 @@ from portal.members.accounts.service.factor_proofs import FactorProof
 from portal.models import LoginSession
 from portal.platform.auth.sessions import half_session
 from portal.platform.auth.who import current_actor, request_time
-from portal.platform.language import say
+from portal.platform.language import translate_sentence
 from portal.web.forms.fields import OneTimeCode
 from portal.web.forms.form import Form
 
@@ -49,7 +49,7 @@ class ProofForm(Form):
             if person_id:
                 factor_proofs.record_failure(person_id, now=request_time())
             self.accepted = False
-            self[field].errors = [say(wrong.reason)]
+            self[field].errors = [translate_sentence(wrong.reason)]
 
 
 def key_or_code(key: str | None, code: str | None, person_id: UUID) -> FactorProof:

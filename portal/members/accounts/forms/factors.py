@@ -15,7 +15,7 @@ from portal.members.accounts.service.factor_proofs import FactorProof
 from portal.models import AuthenticatorApp
 from portal.platform import passwords
 from portal.platform.auth.who import current_actor, request_time
-from portal.platform.language import say
+from portal.platform.language import translate_sentence
 from portal.web.forms.fields import OneTimeCode, Trimmed
 from portal.web.forms.form import BlankForm, Form
 
@@ -47,7 +47,7 @@ class NewPasskeyForm(BlankForm):
             self.registration = passkey_ceremonies.verify_registration(answer, now=request_time())
         except InvalidCredential as unfit:
             self.accepted = False
-            self.credential.errors = [say(unfit.reason)]
+            self.credential.errors = [translate_sentence(unfit.reason)]
 
 
 class NameForm(Form):
@@ -92,7 +92,7 @@ class AppForm(Form):
             self.step = factor_checks.time_step_of_code(tidied, self.app.salt)
         except InvalidProof as wrong:
             self.accepted = False
-            self.code.errors = [say(wrong.reason)]
+            self.code.errors = [translate_sentence(wrong.reason)]
 
 
 class CodesForm(BlankForm):
@@ -135,4 +135,4 @@ class TryForm(BlankForm):
             )
         except InvalidProof as wrong:
             self.accepted = False
-            self.code.errors = [say(wrong.reason)]
+            self.code.errors = [translate_sentence(wrong.reason)]

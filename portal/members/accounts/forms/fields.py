@@ -10,7 +10,7 @@ from wtforms.validators import InputRequired, Regexp, StopValidation
 from portal.core.addresses import email_address
 from portal.members.accounts.rules import passwords
 from portal.platform import cluster
-from portal.platform.language import say
+from portal.platform.language import translate_sentence
 from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.fields import Label, MaxLength, Prose, Trimmed, Validator
 
@@ -90,4 +90,4 @@ def require_strong_password(password: str, *context: str) -> None:
     profile = cluster.profile()
     known = (*context, profile.name if profile else "")
     if reason := passwords.weakness(password, context=known):
-        raise StopValidation(say(reason))
+        raise StopValidation(translate_sentence(reason))

@@ -15,7 +15,7 @@ from portal.members.accounts.service import sessions
 from portal.models import EmailAddress, Person, PersonState
 from portal.platform import demo, passwords
 from portal.platform.auth.who import current_actor, request_time
-from portal.platform.language import say
+from portal.platform.language import translate_sentence
 from portal.web.forms.form import Form
 
 
@@ -71,7 +71,7 @@ class SignInForm(Form):
         else:
             sessions.record_failed_sign_in(person_id, now=request_time())
             self.accepted = False
-            self.password.errors = [say(sessions.WRONG)]
+            self.password.errors = [translate_sentence(sessions.WRONG)]
 
     def prove(self, person_id: UUID, password_hash: str) -> None:
         """Remember which hash the password fitted, and make a better one if that is outdated."""

@@ -30,7 +30,7 @@ from portal.members.accounts.views.sign_in import current_visitor, start_browser
 from portal.members.blueprint import bp
 from portal.models import Actor, IssuerIdentity, SignInLink
 from portal.platform import demo
-from portal.platform.language import say
+from portal.platform.language import translate_sentence
 from portal.web.access import (
     allows,
     current_actor,
@@ -111,9 +111,11 @@ def begin_attempt(issuer: Issuer, *, person: str = "", after: str = "") -> str:
 def from_issuer(issuer: Issuer, form: AnswerForm) -> ResponseReturnValue:
     """Handle an issuer's response; a GET consumes nothing, so it takes a button."""
     if form.problem:
-        return show_refusal(issuer, say(form.problem))
+        return show_refusal(issuer, translate_sentence(form.problem))
     if request.method != "POST" and not request.args.get("code"):
-        return show_refusal(issuer, say(Sentence(issuers.STOPPED, {"issuer": issuer.name})))
+        return show_refusal(
+            issuer, translate_sentence(Sentence(issuers.STOPPED, {"issuer": issuer.name}))
+        )
     if not form.accepted or form.vouched is None or form.attempt is None:
         return show_confirmation(issuer, form)
     session.pop(ATTEMPT, None)

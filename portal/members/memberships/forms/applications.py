@@ -21,7 +21,7 @@ from portal.members.memberships.service.applications import Draft
 from portal.models import MembershipApplication, MembershipTier, ResultRow, SizeClass
 from portal.platform.auth.who import current_actor, request_time
 from portal.platform.cluster import today
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.platform.money import amount
 from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.choices import keep_choice
@@ -52,7 +52,9 @@ class BeginForm(Form):
             for row in form.situations
             if row.application_id is None and row.number is None
         ]
-        form.tier.choices = [SelectChoice(row.code, says(row, "name")) for row in form.offers.tiers]
+        form.tier.choices = [
+            SelectChoice(row.code, localized_text(row, "name")) for row in form.offers.tiers
+        ]
         form.prefill(actor.acting.organisation_id if actor.acting else None)
         return form
 
@@ -123,7 +125,7 @@ class DraftForm(Edited, InvoiceFields):
             SelectChoice(str(tier.id), tier_with_price(tier, offers, row.organisation.size))
             for tier in offers.tiers
         ]
-        keep_choice(form.tier, str(row.tier_id), says(row.tier, "name"))
+        keep_choice(form.tier, str(row.tier_id), localized_text(row.tier, "name"))
         return form
 
     def tier_id(self) -> UUID:
@@ -154,7 +156,7 @@ def tier_with_price(tier: MembershipTier, offers: prices.TierOffers, size: SizeC
     """Name a kind of membership with what a year of it costs an organisation of a size."""
     day = today(now=request_time())
     price = applications_rules.price_for(offers.prices.get(tier.id, ()), size, today=day)
-    name = says(tier, "name")
+    name = localized_text(tier, "name")
     if price is None:
         return name
     cost = gettext("%(amount)s a year", amount=amount(price.price_ore, price.currency))

@@ -14,7 +14,7 @@ from portal.members.memberships.service.benefits import BenefitTerms, UseDetails
 from portal.models import Benefit, BenefitYear, Membership, MembershipTier
 from portal.platform import cluster
 from portal.platform.auth.who import request_time
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.web.forms.fields import NewKey, WholeField
 from portal.web.forms.form import Form
 from portal.web.forms.words import WordField, choices
@@ -98,7 +98,7 @@ class UseForm(Form):
         form, today = cls(), cluster.today(now=request_time())
         form.promised = benefits.promised_benefits(membership, today=today)
         form.benefit.choices = [
-            SelectChoice(str(each.id), says(each, "label")) for each in form.promised
+            SelectChoice(str(each.id), localized_text(each, "label")) for each in form.promised
         ]
         if not form.is_submitted():
             form.used_on.data = today

@@ -14,7 +14,7 @@ from portal.members.memberships.service.memberships import BY_HAND
 from portal.models import EndReason, Membership, MembershipTier, MembershipYear, Organisation
 from portal.platform import cluster
 from portal.platform.auth.who import request_time
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.web.forms.fields import DayField, Label, Validator, WholeField
 from portal.web.forms.form import EditedVersion, Form
 from portal.web.forms.words import WordField, choices
@@ -48,7 +48,7 @@ class PeriodForm(Form):
         form = cls()
         form.every_tier = {str(tier.id): tier for tier in cluster.tiers()}
         form.tier.choices = [
-            SelectChoice(id, says(tier, "name")) for id, tier in form.every_tier.items()
+            SelectChoice(id, localized_text(tier, "name")) for id, tier in form.every_tier.items()
         ]
         if not form.is_submitted():
             periods = subject.periods if isinstance(subject, Membership) else ()

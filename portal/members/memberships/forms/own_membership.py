@@ -17,7 +17,7 @@ from portal.members.memberships.service.tier_requests import RequestedTier
 from portal.models import Membership, MembershipTier, TierRequestTakes
 from portal.platform import cluster
 from portal.platform.auth.who import current_actor, request_time
-from portal.platform.language import day, says
+from portal.platform.language import day, localized_text
 from portal.platform.money import amount
 from portal.web.forms.form import BlankForm, Form
 from portal.web.forms.words import WordField
@@ -105,7 +105,7 @@ class AskForm(Form):
 
 def tier_with_price(tier: MembershipTier, price_ore: int | None) -> str:
     """Name a kind with what a year of it costs."""
-    name = says(tier, "name")
+    name = localized_text(tier, "name")
     return name if price_ore is None else f"{name} · {cost_of(price_ore)}"
 
 

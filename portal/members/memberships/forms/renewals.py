@@ -12,7 +12,7 @@ from portal.members.memberships.queries.renewals import SOON
 from portal.models import MembershipTier
 from portal.platform import cluster
 from portal.platform.auth.who import request_time
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.web.forms.fields import NewKey
 from portal.web.forms.form import Edited, Form
 
@@ -34,7 +34,9 @@ class RenewalsForm(Form):
         """Propose what runs out in the next weeks, or did and has not lapsed."""
         form = cls()
         form.every_tier = {str(tier.id): tier for tier in cluster.tiers()}
-        tiers = [SelectChoice(id, says(tier, "name")) for id, tier in form.every_tier.items()]
+        tiers = [
+            SelectChoice(id, localized_text(tier, "name")) for id, tier in form.every_tier.items()
+        ]
         form.tier.choices = [SelectChoice("", _("Every kind")), *tiers]
         if not form.is_submitted():
             today = cluster.today(now=request_time())

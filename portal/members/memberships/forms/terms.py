@@ -22,7 +22,7 @@ from portal.models import (
 )
 from portal.platform import cluster
 from portal.platform.auth.who import request_time
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.web.forms.fields import WholeField
 from portal.web.forms.form import BlankForm, Form
 from portal.web.forms.reasons import ReasonInBothLanguages
@@ -45,7 +45,7 @@ class ChangeTierForm(Form):
         form = cls()
         form.every_tier = {str(tier.id): tier for tier in cluster.tiers()}
         form.tier.choices = [
-            SelectChoice(id, says(tier, "name")) for id, tier in form.every_tier.items()
+            SelectChoice(id, localized_text(tier, "name")) for id, tier in form.every_tier.items()
         ]
         if not form.is_submitted():
             form.from_on.data = today = cluster.today(now=request_time())

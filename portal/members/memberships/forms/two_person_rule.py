@@ -9,7 +9,7 @@ from wtforms.widgets import CheckboxInput, ListWidget
 
 from portal.members.memberships.queries import two_person_rule
 from portal.members.memberships.service.two_person_rule import ByTwo
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.web.forms.form import Form
 
 
@@ -39,7 +39,9 @@ class ByTwoForm(Form):
                 "kinds": [tier.code for tier in tiers if tier.two_approve],
             }
         )
-        form.kinds.choices = [SelectChoice(tier.code, says(tier, "name")) for tier in tiers]
+        form.kinds.choices = [
+            SelectChoice(tier.code, localized_text(tier, "name")) for tier in tiers
+        ]
         return form
 
     def chosen_rule(self) -> ByTwo:

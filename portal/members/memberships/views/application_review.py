@@ -26,7 +26,7 @@ from portal.members.memberships.workflow import JOINING
 from portal.models import JoiningState, MembershipApplication, ResultRow
 from portal.platform import audit
 from portal.platform.cluster import today
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.web import exports
 from portal.web.access import allows, current_actor, request_time, signed_in
 from portal.web.forms.form import Form
@@ -87,7 +87,7 @@ def cells(row: ResultRow) -> list[object]:
     return [
         row.reference,
         row.display_name,
-        says(row, "name"),
+        localized_text(row, "name"),
         _(row.size.label),
         _(row.state.label),
         row.submitted_at,

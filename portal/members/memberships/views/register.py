@@ -15,7 +15,7 @@ from portal.members.blueprint import bp
 from portal.members.memberships.queries import register, role_register
 from portal.models import AffiliationRole, MembershipStatus, ResultRow
 from portal.platform import cluster
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.web import exports
 from portal.web.access import request_time, signed_in
 
@@ -76,14 +76,14 @@ def member_rows(rows: Sequence[ResultRow]) -> Iterator[list[object]]:
     ]
     for row in rows:
         status, last = MembershipStatus.of(row.status), display.day_before(row.to_on)
-        first_cells = (row.number, row.display_name, says(row, "name"))
+        first_cells = (row.number, row.display_name, localized_text(row, "name"))
         yield [*first_cells, _(status.label), row.from_on, last]
 
 
 def count_rows(rows: Sequence[ResultRow]) -> Iterator[list[object]]:
     """Count the rows of a register by tier and status."""
     yield [_("Kind"), _("Status"), _("Members")]
-    counts = Counter((says(row, "name"), row.status) for row in rows)
+    counts = Counter((localized_text(row, "name"), row.status) for row in rows)
     for (tier, status), count in sorted(counts.items()):
         yield [tier, _(MembershipStatus.of(status).label), count]
 

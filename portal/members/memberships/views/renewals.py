@@ -21,7 +21,7 @@ from portal.models import (
     RenewalVerdict,
     ResultRow,
 )
-from portal.platform.language import says
+from portal.platform.language import localized_text
 from portal.web import exports
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.forms.form import Form
@@ -110,7 +110,7 @@ def line_cells(row: ResultRow) -> list[object]:
     renewed = row.verdict is RenewalVerdict.RENEW and row.outcome is not RenewalOutcome.SKIPPED
     costs = renewed and row.price_ore is not None
     return [
-        *(row.number, row.display_name, row.organisation_number, says(row, "name")),
+        *(row.number, row.display_name, row.organisation_number, localized_text(row, "name")),
         *(row.from_on, day_before(row.to_on), _((row.outcome or row.verdict).label)),
         *((row.price_ore / 100, _(row.vat_code.label)) if costs else ("", "")),
         *(row.billing_email, row.invoice_reference),

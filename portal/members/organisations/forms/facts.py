@@ -91,10 +91,12 @@ class FactsFields:
 
     def offer_tags(self) -> None:
         """Read the list of tags to choose from, and sort the services as the reader calls them."""
-        services = sorted(Service, key=lambda each: name_key(language.tell(each.label)))
+        services = sorted(Service, key=lambda each: name_key(language.translate(each.label)))
         for field in (self.offered, self.sought):
             field.choices = choices(services)
-        named = ((tag.key, language.says(tag, "label")) for tag in organisations_queries.tags())
+        named = (
+            (tag.key, language.localized_text(tag, "label")) for tag in organisations_queries.tags()
+        )
         self.tags.choices = [
             SelectChoice(*each) for each in sorted(named, key=lambda each: name_key(each[1]))
         ]

@@ -20,7 +20,7 @@ from portal.members.organisations.service import organisations as organisations_
 from portal.models import NumberKind, Organisation, SizeClass
 from portal.platform import language
 from portal.platform.auth.who import current_actor
-from portal.platform.language import say
+from portal.platform.language import translate_sentence
 from portal.registers.companies import without_legal_form
 from portal.web.forms.fields import NewKey
 from portal.web.forms.form import Edited, Form
@@ -72,7 +72,7 @@ class NumberForm(Form):
         if not isinstance(kind, NumberKind):
             return
         if reason := organisations_rules.wrong_number(kind, field.data or "", self.where()):
-            raise StopValidation(say(reason))
+            raise StopValidation(translate_sentence(reason))
 
     def where(self) -> str:
         """Return the country; a Norwegian number settles it."""

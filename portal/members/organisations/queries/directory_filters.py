@@ -100,7 +100,8 @@ def select_with(name: str, value: str) -> Select[UUID]:
 def sectors() -> Sequence[Tag]:
     """Return the sectors to choose from, by their names in the reader's language."""
     return sorted(
-        db.session.scalars(select(Tag)), key=lambda tag: name_key(language.says(tag, "label"))
+        db.session.scalars(select(Tag)),
+        key=lambda tag: name_key(language.localized_text(tag, "label")),
     )
 
 
