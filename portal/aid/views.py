@@ -176,7 +176,8 @@ def enter_list(form: EarlierListForm) -> ResponseReturnValue:
         return form.page("aid/list.html")
     basis = queries.scheme(form.scheme.data)
     new = ledger.enter_lines(form.grants, basis, actor=current_actor(), now=request_time())
-    flash(ngettext("One grant is entered.", "%(num)s grants are entered.", new))
+    if new:
+        flash(ngettext("One grant is entered.", "%(num)s grants are entered.", new))
     if skipped := len(form.grants) - new:
         flash(ngettext("One was there already.", "%(num)s were there already.", skipped))
     if lines := [str(each.line) for each in form.grants if each.is_shortened]:

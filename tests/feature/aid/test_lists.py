@@ -336,5 +336,7 @@ def test_the_lines_whose_texts_were_shortened_are_named(browser, session, compan
         browser.fill("aid.enter_list", {"scheme": "small", "lines": lines})
         said = browser.get("aid.index").text
         assert "Only the first 200 characters of a text are kept. Lines with more: 2, 3." in said
+    assert "3 were there already." in said
+    assert "grants are entered" not in said
     entries = session.scalars(select(AidEntry).order_by(AidEntry.granted_on)).all()
     assert [(len(e.grantor), len(e.purpose)) for e in entries] == [(200, 200), (0, 200), (200, 4)]
