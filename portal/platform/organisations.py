@@ -89,11 +89,16 @@ def is_affiliated(person_id: UUID, organisation_id: UUID, *, now: datetime) -> b
 
 
 def ended_in_merge(person_id: UUID, organisation_id: UUID) -> bool:
-    """Tell whether somebody's last role in an organisation ended because two were made one."""
+    """Tell whether the role that somebody lost last in an organisation ended in a merge.
+
+    A merge joins two histories, so the role that began last need not be the one that ended last.
+    """
     reasons = select(Affiliation.reason).where(
-        Affiliation.person_id == person_id, Affiliation.organisation_id == organisation_id
+        Affiliation.person_id == person_id,
+        Affiliation.organisation_id == organisation_id,
+        Affiliation.ends_at.is_not(None),
     )
-    latest = reasons.order_by(Affiliation.starts_at.desc(), Affiliation.id.desc()).limit(1)
+    latest = reasons.order_by(Affiliation.ends_at.desc(), Affiliation.id.desc()).limit(1)
     return db.session.scalar(latest) == MERGE_REASON
 
 

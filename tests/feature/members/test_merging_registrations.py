@@ -129,12 +129,15 @@ def test_people_keep_their_places_when_their_company_is_merged(session, make, bo
     assert (place.organisation_id, place.person_id) == (kept.id, kari.id)
 
 
+@pytest.mark.parametrize("since", [-5000, -1], ids=["the older role", "the newer role"])
 def test_who_leaves_later_gives_up_a_place_that_could_not_move(
-    browser, session, make, both, merged
+    browser, session, make, both, merged, since
 ):
     event, kept, lost = both(most=3)
     boss, kari = make.colleague(kept), make.colleague(lost, "member")
-    role = make.Affiliation(person=kari, organisation=kept, role=AffiliationRole.MEMBER)
+    role = make.Affiliation(
+        person=kari, organisation=kept, role=AffiliationRole.MEMBER, starts_at=days(since)
+    )
     place = make.delegate(event.tickets[0], organisation=lost, person=kari, email=kari.email)
     merged(kept, lost)
     assert (place.organisation_id, place.person_id) == (lost.id, kari.id)

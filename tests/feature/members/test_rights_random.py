@@ -62,6 +62,11 @@ HANDED_ON = [
     ("place", 0, 0), ("invite", 0, 0), ("end", 0, 0), ("hand over", 1, 0, 1), ("place", 1, 0),
     ("invite", 1, 0), ("merge people", 2, 1), ("end", 1, 0), ("end", 2, 0),
 ]  # fmt: skip
+#: Somebody of two companies that become one, who leaves the role that they had first.
+LEFT_AFTER_A_MERGE = [
+    ("grant", 0, 0, AffiliationRole.MEMBER), ("grant", 0, 1, AffiliationRole.MEMBER),
+    ("place", 0, 1), ("merge firms", 0, 1), ("end", 0, 0),
+]  # fmt: skip
 
 
 @pytest.fixture
@@ -138,6 +143,7 @@ class Story:
     def end(self, n, m):
         if row := self.live(n, m):
             affiliations.end_affiliation(row, actor=self.staff(), now=self.now)
+            assert (row.person_id, row.organisation_id) not in holders_of_places()
 
     def invite(self, n, m):
         self.gone(self.firm(m))
@@ -230,13 +236,17 @@ def pairs(rows):
 
 
 def kept_besides():
-    """Return every person and organisation that something kept ties together."""
+    """Return who is tied to which organisation; but for places, which outlast a merge."""
     yield from pairs(select(LoginSession.person_id, LoginSession.acting_id))
     part = (Participation.responsible_id, Participation.organisation_id)
     yield from pairs(select(*part))
     stone = select(Milestone.owner_id, Participation.organisation_id).join(Participation)
     yield from pairs(stone)
-    yield from pairs(select(Delegate.person_id, Delegate.organisation_id))
+
+
+def holders_of_places():
+    """Return who has a place of which company."""
+    return set(pairs(select(Delegate.person_id, Delegate.organisation_id)))
 
 
 @settings(
@@ -244,6 +254,7 @@ def kept_besides():
 )
 @given(told=steps)
 @example(told=HANDED_ON)
+@example(told=LEFT_AFTER_A_MERGE)
 def test_no_right_outlives_its_source_and_no_merge_raises_one(app, worlds, told):
     world = worlds()
     with app.app_context():
