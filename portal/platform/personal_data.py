@@ -163,7 +163,9 @@ def mentioned_in(*columns: SQLColumnExpression[object]) -> Condition:
 def mentions(text: ColumnElement[str], subject: DataSubject) -> Iterator[ColumnElement[bool]]:
     """Yield the ways in which a text may mention somebody."""
     for word in subject.identifiers:
-        for written in {word, dumps(word)[1:-1]}:  # as it is, and as it stands in JSON
+        # JSON has two codes for Ø and ø, and no database takes them for one letter.
+        cases = [word] if word.isascii() else [word, word.lower(), word.upper()]
+        for written in {word, *(dumps(each)[1:-1] for each in cases)}:
             yield contains_whole(text, written)
     if subject.name and not subject.has_distinct_name:
         yield text == subject.name

@@ -34,6 +34,12 @@ def connect(connection: sqlite3.Connection, _record: object) -> None:
     connection.execute("PRAGMA synchronous = NORMAL")
     connection.execute("PRAGMA foreign_keys = ON")
     connection.create_function("timezone", 2, timezone, deterministic=True)
+    connection.create_function("lower", 1, lower, deterministic=True)
+
+
+def lower(value: object) -> object:
+    """Return a text in small letters, as PostgreSQL does: SQLite's own function knows no Ø."""
+    return value.lower() if isinstance(value, str) else value
 
 
 def timezone(zone: str, moment: str | None) -> str | None:

@@ -400,6 +400,20 @@ def test_their_own_places_at_coming_events_go_to_who_waits(
 
 
 @pytest.mark.both_databases
+@pytest.mark.parametrize("typed", ["øystein sæther", "ØYSTEIN SÆTHER"])
+def test_a_norwegian_name_is_erased_in_small_letters_and_in_capitals(app, session, make, typed):
+    id = make.Person(name="Øystein Sæther").id
+    line = {"action": "x", "subject_type": "organisation", "subject_id": make.Organisation().id}
+    session.add(AuditEvent(at=clock.now(), actor_name="", note=f"Ask {typed}.", details={}, **line))
+    session.add(Job(name="x", arguments={"text": typed}, run_at=LONG_AGO, done_at=LONG_AGO))
+    session.commit()
+    with app.app_context(), transaction():
+        erasure.wipe(db.session.get_one(Person, id), actor=PORTAL, now=clock.now())
+    assert session.scalars(select(AuditEvent.note).filter_by(action="x")).all() == [""]
+    assert session.scalars(select(Job.arguments).filter_by(name="x")).all() == []
+
+
+@pytest.mark.both_databases
 def test_a_name_or_an_address_within_a_longer_one_is_somebody_elses(
     app, browser, another_browser, session, make, two_of_us, letters
 ):

@@ -7,6 +7,7 @@ from uuid import UUID
 
 from sqlalchemy import ColumnElement, Label, Row, Select, case, func, select
 
+from portal.core.alphabet import organisation_key
 from portal.extensions import db
 from portal.governance.bodies.queries.electorate import is_member, select_voting_members
 from portal.governance.bodies.queries.seats import select_people
@@ -75,7 +76,7 @@ def members(meeting: BodyMeeting, words: str, mark: str | None, *, now: datetime
     """Return a page of the members by name, perhaps of those whose name has some words."""
     rows = select_members(meeting, now=now)
     if words:
-        rows = rows.where(Organisation.display_name.icontains(words, autoescape=True))
+        rows = rows.where(Organisation.name_key.contains(organisation_key(words), autoescape=True))
     return page(rows, BY_NAME, mark, size=ON_A_PAGE)
 
 

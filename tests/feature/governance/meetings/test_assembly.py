@@ -220,6 +220,17 @@ def test_a_name_is_found_at_the_door(browser, make, meeting, chair):
     assert "No member has this name." in page.text
 
 
+@pytest.mark.both_databases
+def test_a_name_is_found_as_it_is_typed_in_a_hurry(browser, make, meeting, chair):
+    meeting.starts_at = days(-0.1)
+    make.voting_member(display_name="Østre Café-Film AS")
+    make.voting_member(display_name="Sørvind AS")
+    browser.sign_in(chair)
+    for typed in ("østre", "ØSTRE", "cafe film", "Østre Café-Film AS"):
+        page = browser.get("governance.meeting_attendance", id=meeting.id, q=typed)
+        assert [label.text for label in page.select("fieldset label")] == ["Østre Café-Film AS"]
+
+
 def test_many_members_make_no_page_longer(browser, make, session, meeting, chair):
     meeting.starts_at = days(-0.1)
     browser.sign_in(chair)

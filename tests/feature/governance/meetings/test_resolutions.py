@@ -285,6 +285,16 @@ def test_the_list_is_narrowed_and_so_is_its_file(browser, make, board, kari):
     assert "No resolution fits." in browser.get("governance.resolutions", q="100%").text
 
 
+@pytest.mark.both_databases
+def test_words_are_found_in_small_letters_and_in_capitals(browser, make, board, kari):
+    browser.sign_in(kari)
+    make.Resolution(body=board, title="Årsregnskap for Sørvind")
+    make.Resolution(body=board, title="Rent")
+    for typed in ("årsregnskap", "SØRVIND"):
+        page = browser.get("governance.resolutions", q=typed)
+        assert [row.text.strip() for row in page.select("tbody th")] == ["Årsregnskap for Sørvind"]
+
+
 def test_only_who_was_chosen_or_leads_says_it_is_done(browser, session, loan, per, eva):
     resolve(browser, loan, owner_id=str(per.id))
     [made] = rows(session)
