@@ -109,5 +109,5 @@ def select_affiliated(organisation_id: UUID, *, now: datetime) -> Select[Person]
         .join(Affiliation, Affiliation.person_id == Person.id)
         .where(Affiliation.organisation_id == organisation_id, Affiliation.starts_at <= now)
         .where(or_(Affiliation.ends_at.is_(None), Affiliation.ends_at > now))
-        .order_by(Person.name, Person.id)
+        .order_by(Person.name_key, Person.id)
     )

@@ -37,7 +37,7 @@ def connect(connection: sqlite3.Connection, _record: object) -> None:
     connection.create_function("lower", 1, lower, deterministic=True)
 
 
-def lower(value: object) -> object:
+def lower(value: str | float | None) -> str | float | None:
     """Return a text in small letters, as PostgreSQL does: SQLite's own function knows no Ø."""
     return value.lower() if isinstance(value, str) else value
 

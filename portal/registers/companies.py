@@ -89,7 +89,9 @@ def search_companies(register: Register, words: str) -> Sequence[RegisteredCompa
         if each.legal_form != SOLE_PROPRIETOR
         and all(word in name_key(each.name) for word in key.split())
     ]
-    fitting.sort(key=lambda each: (not organisation_key(each.name).startswith(key), each.name))
+    fitting.sort(
+        key=lambda each: (not organisation_key(each.name).startswith(key), name_key(each.name))
+    )
     return fitting[:SHOWN]
 
 

@@ -2,6 +2,7 @@
 
 from datetime import datetime
 
+from portal.core.alphabet import name_key
 from portal.core.hooks import hook_into
 from portal.core.wording import N_, Sentence, list_names
 from portal.models import Actor, ResultRow
@@ -105,7 +106,7 @@ def absent_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line:
     """Return the line about a mentor who is away for a while, or who stopped."""
     values = {
         "mentor": row.name, "away_from": row.away_from, "away_until": row.away_until,
-        "companies": list_names(sorted({*row.companies.split("\n")})),
+        "companies": list_names(sorted({*row.companies.split("\n")}, key=name_key)),
     }  # fmt: skip
     title, why = STOPPED if row.ended_on else AWAY
     return Line(

@@ -7,6 +7,7 @@ from typing import Any
 
 from sqlalchemy import and_, or_, select, true
 
+from portal.core.alphabet import name_key
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -71,6 +72,8 @@ def applicant_of(application: Application, *, actor: Actor, now: datetime) -> Ap
     applications = {row.earlier_id: row for row in rows if row.earlier_id}.values()
     return Applicant(
         record=next((row.CompanyRecord for row in rows), None),
-        contacts=sorted(people, key=lambda row: (row.person_id != application.lead_id, row.name)),
+        contacts=sorted(
+            people, key=lambda row: (row.person_id != application.lead_id, name_key(row.name))
+        ),
         earlier=sorted(applications, key=lambda row: row.submitted_at, reverse=True),
     )

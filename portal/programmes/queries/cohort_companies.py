@@ -337,7 +337,7 @@ def people_to_notify(
         .where(Participation.id.in_(ids), Affiliation.starts_at <= now)
         .where(or_(Affiliation.ends_at.is_(None), Affiliation.ends_at > now))
         .where(or_(responsible, Affiliation.role.in_(BINDING)), *is_notified())
-        .order_by(Person.name, Person.id)
+        .order_by(Person.name_key, Person.id)
     )
     people: dict[UUID, dict[bool, list[Person]]] = {id: {True: [], False: []} for id in ids}
     for id, is_responsible, person in db.session.execute(statement):

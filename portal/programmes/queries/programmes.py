@@ -161,7 +161,7 @@ def select_programme_team(*columns: Any, now: datetime) -> AnySelect:
 def programme_team(*, now: datetime) -> Sequence[Row[UUID, str]]:
     """Return the ids and names of the people who run programmes at this moment."""
     people = select_programme_team(Person.id, Person.name, now=now)
-    return db.session.execute(people.order_by(Person.name, Person.id)).all()
+    return db.session.execute(people.order_by(Person.name_key, Person.id)).all()
 
 
 def contact_of(call: Call, *, now: datetime) -> Person | None:
@@ -184,7 +184,7 @@ def responsible_staff(
     or who belongs to its applicant, or to the company that they are to be `outside` of.
     """
     responsible_id = run.contact_id if isinstance(run, Call) else run.manager_id
-    team = select_programme_team(Person, now=now).order_by(Person.name, Person.id)
+    team = select_programme_team(Person, now=now).order_by(Person.name_key, Person.id)
     if about is not None:
         kept_out = select(ConflictOfInterest.person_id).filter_by(
             application_id=about.id, state=ConflictState.UPHELD

@@ -7,6 +7,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, Select, and_, func, or_, select, union_all
 from sqlalchemy.orm import aliased
 
+from portal.core.alphabet import name_key
 from portal.core.wording import MOST_NAMED, Sentence, list_names
 from portal.extensions import db
 from portal.models import (
@@ -148,7 +149,7 @@ def cut(stage: CallStage, *, places: int, actor: Actor) -> CutResult:
     names = applicant_names(listed_ids)
 
     def list_applicants(ids: Collection[UUID]) -> Sentence:
-        return list_names(sorted(names[id] for id in some_of(ids)), total=len(ids))
+        return list_names(sorted((names[id] for id in some_of(ids)), key=name_key), total=len(ids))
 
     return CutResult(
         above=len(line.above),

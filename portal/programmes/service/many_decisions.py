@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import datetime
 from uuid import UUID
 
+from portal.core.alphabet import name_key
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Bilingual, Sentence, list_names
 from portal.models import Actor, Application, CallStage
@@ -65,7 +66,8 @@ def require_undecided(
     ids = [each.id for each in applications]
     undecided = {row.id for row in queries.undecided_applications(stage, among=ids, actor=actor)}
     if gone := [each.applicant_name for each in applications if each.id not in undecided]:
-        raise Mistake("applications", Sentence(NOT_OPEN, {"names": list_names(sorted(gone))}))
+        names = list_names(sorted(gone, key=name_key))
+        raise Mistake("applications", Sentence(NOT_OPEN, {"names": names}))
 
 
 def fill_words(words: DecisionWords, *, company: str, reviews: str) -> DecisionWords:

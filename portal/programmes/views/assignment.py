@@ -7,6 +7,7 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 from flask_babel import ngettext
 
+from portal.core.alphabet import name_key
 from portal.core.errors import present
 from portal.extensions import db
 from portal.models import Application, CallStage, Review, Reviewer
@@ -42,7 +43,7 @@ def share_out(stage: CallStage, form: ShareOutForm) -> ResponseReturnValue:
         "programmes/stages/share_out.html",
         stage=stage,
         plan=plan,
-        readers=pool.readers,
+        readers=sorted(pool.readers, key=lambda reader: name_key(reader.name)),
         numbers=Counter(reviewer for _application, reviewer in plan.pairs),
         applicants=plan.by_reader(names),
         names=names,

@@ -10,6 +10,7 @@ from wtforms import BooleanField, Field, HiddenField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, Length, NumberRange, ValidationError
 
+from portal.core.alphabet import name_key
 from portal.core.amounts import read_number
 from portal.core.errors import Refused
 from portal.excellence.indicators.queries.indicators import today
@@ -161,7 +162,7 @@ class IndicatorForm(Edited, Form):
         """Begin with what is kept, and offer what the portal can work out."""
         form: Self = super().about(indicator)
         calculations = [(key, translate(each.label)) for key, each in CALCULATIONS.items()]
-        by_name = sorted(calculations, key=lambda each: each[1])
+        by_name = sorted(calculations, key=lambda each: name_key(each[1]))
         form.calculation.choices = [
             SelectChoice("", _("Not at all: documents show it")),
             *(SelectChoice(*each) for each in by_name),

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import and_, case, func, or_, select
+from sqlalchemy import and_, case, or_, select
 from sqlalchemy.orm import aliased, joinedload
 
 from portal.core.errors import present
@@ -138,7 +138,7 @@ def representatives(members: PageOfRows, *, now: datetime) -> dict[UUID, list[st
             Affiliation.role.in_(roles),
             *in_force(Affiliation, now=now),
         )
-        .order_by(func.lower(Person.name), Person.id)
+        .order_by(Person.name_key, Person.id)
     )
     names: dict[UUID, list[str]] = {row.id: [] for row in members.rows}
     for organisation_id, name in db.session.execute(query):

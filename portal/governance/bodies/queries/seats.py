@@ -95,7 +95,7 @@ def people_in_charge(*, now: datetime) -> Sequence[Row[UUID, str]]:
         select(BodySeat.person_id).where(*seat_counts(now=now)),
     )
     query = select(Person.id, Person.name).where(Person.id.in_(concerned), *is_notified())
-    return db.session.execute(query.order_by(Person.name, Person.id).limit(MOST_PEOPLE)).all()
+    return db.session.execute(query.order_by(Person.name_key, Person.id).limit(MOST_PEOPLE)).all()
 
 
 def leaders(body: Body, *, now: datetime) -> Sequence[Person]:

@@ -286,7 +286,7 @@ def places(of: BodyMeeting, *, that_day: bool = False, now: datetime) -> Sequenc
     every = [SeatAttendance(seat, attendance) for seat, attendance in db.session.execute(rows)]
     sat = {place.seat.person_id for place in every if not place.began_later(of)}
     counting = [each for each in every if not (each.began_later(of) and each.seat.person_id in sat)]
-    return sorted(counting, key=lambda place: (RANK[place.seat.role], place.seat.person.name))
+    return sorted(counting, key=lambda place: (RANK[place.seat.role], place.seat.person.name_key))
 
 
 def people_to_call(of: BodyMeeting, *, now: datetime) -> Sequence[Person]:

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from sqlalchemy import ColumnElement, Label, Row, Select, case, func, select
 
-from portal.core.alphabet import organisation_key
+from portal.core.alphabet import name_key, organisation_key
 from portal.extensions import db
 from portal.governance.bodies.queries.electorate import is_member, select_voting_members
 from portal.governance.bodies.queries.seats import select_people
@@ -112,7 +112,7 @@ def read_answers(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> Member
         quorum=quorum,
         represents=row.names is not None,
         presence=row.presence,
-        own=sorted(row.names.split("\n")) if row.names else (),
+        own=sorted(row.names.split("\n"), key=name_key) if row.names else (),
     )
 
 

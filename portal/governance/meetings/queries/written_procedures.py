@@ -98,7 +98,7 @@ def voters(of: WrittenProcedure, *, now: datetime) -> Sequence[BodySeat]:
     if (ids := counted_seats(of)) is not None:
         rows = select(BodySeat).where(BodySeat.id.in_(ids))
     seats = db.session.scalars(rows.options(joinedload(BodySeat.person))).all()
-    return sorted(seats, key=lambda seat: seat.person.name)
+    return sorted(seats, key=lambda seat: seat.person.name_key)
 
 
 def counted_seats(of: WrittenProcedure) -> Sequence[UUID] | None:
@@ -120,7 +120,7 @@ def counted_seats(of: WrittenProcedure) -> Sequence[UUID] | None:
 def people(of: Body, *, now: datetime) -> Sequence[Person]:
     """Return who has a seat in a body now."""
     holder_ids = select(BodySeat.person_id).where(BodySeat.body_id == of.id, *seat_counts(now=now))
-    query = select(Person).where(Person.id.in_(holder_ids)).order_by(Person.name, Person.id)
+    query = select(Person).where(Person.id.in_(holder_ids)).order_by(Person.name_key, Person.id)
     return db.session.scalars(query).all()
 
 

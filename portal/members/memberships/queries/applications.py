@@ -141,7 +141,7 @@ def handlers(*, now: datetime) -> Sequence[Person]:
         StaffGrant.role.in_((StaffRole.MEMBERSHIP, StaffRole.ADMINISTRATOR)),
     )
     rows = select(Person).where(Person.state == PersonState.ACTIVE, Person.id.in_(granted))
-    return db.session.scalars(rows.order_by(Person.name, Person.id)).all()
+    return db.session.scalars(rows.order_by(Person.name_key, Person.id)).all()
 
 
 def organisation(id: UUID, *, actor: Actor) -> Organisation:

@@ -102,7 +102,7 @@ def active_people(organisation_id: UUID, *, actor: Actor) -> Sequence[ResultRow]
                 "phone"
             ),
         )
-        .order_by(Person.name, Affiliation.id)
+        .order_by(Person.name_key, Affiliation.id)
         .limit(MOST_PEOPLE)
     )
     return db.session.execute(rows).all()

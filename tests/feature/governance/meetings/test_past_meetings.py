@@ -118,3 +118,12 @@ def test_who_came_into_the_portal_after_it_can_have_been_there(browser, make, bo
     browser.sign_in(kari)
     assert "Bo Berg" in browser.get("governance.meeting_attendance", id=entered.id).text
     assert "Bo Berg" not in browser.get("governance.meeting_attendance", id=called.id).text
+
+
+def test_seats_stand_in_the_order_of_the_norwegian_alphabet(browser, elect, past_meeting, kari):
+    names = ["Élodie Roy", "Yngve Vik", "Øystein Lie", "Åse Moe"]
+    for name in reversed(names):
+        elect(name)
+    browser.sign_in(kari)
+    listed = browser.get("governance.meeting_attendance", id=past_meeting.id).main.text
+    assert sorted(names, key=listed.index) == names
