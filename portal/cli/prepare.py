@@ -96,6 +96,9 @@ def welcome(settings: Settings) -> str:
     if settings.mail_folder and not marked:
         lines.append(f"No e-mail leaves it: letters are only written into {settings.mail_folder}")
         lines.append("Set MAIL_URL to have them sent.")
+    if not schema.folds_case():
+        lines.append("The database takes Ø and ø for two letters: filters and erasures miss words.")
+        lines.append(f"Restore a backup into one that is made with {schema.IN_UNICODE}.")
     return "\n".join(lines)
 
 

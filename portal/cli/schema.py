@@ -8,13 +8,16 @@ from alembic.migration import MigrationContext
 from alembic.script import ScriptDirectory
 from flask import current_app
 from flask_migrate import upgrade
-from sqlalchemy import func, inspect, select
+from sqlalchemy import Connection, func, inspect, select
 from sqlalchemy.exc import DatabaseError
 
 from portal.config import SettingError
 from portal.config.addresses import without_password
 from portal.extensions import db
 from portal.models import Base, Cluster
+
+#: What makes a PostgreSQL database fit, whatever its server was set up with.
+IN_UNICODE = "CREATE DATABASE … ENCODING 'UTF8' LOCALE 'C.UTF-8' TEMPLATE template0"
 
 
 def bring_up_to_date() -> None:
@@ -62,5 +65,23 @@ def create_if_empty() -> None:
     with db.engine.execution_options(writing=True, patient=True).begin() as connection:
         if set(inspect(connection).get_table_names()) - {"alembic_version"}:
             return
+        require_unicode(connection)
         Base.metadata.create_all(connection)
         MigrationContext.configure(connection).stamp(scripts, "head")
+
+
+def require_unicode(connection: Connection) -> None:
+    """Insist on a database that can store whatever people type. Raises SettingError."""
+    if connection.dialect.name != "postgresql":
+        return
+    encoding = connection.scalar(select(func.current_setting("server_encoding")))
+    if encoding != "UTF8":
+        raise SettingError(
+            f"The database has the encoding {encoding}, and the portal needs UTF8: make it anew"
+            f" with {IN_UNICODE}."
+        )
+
+
+def folds_case() -> bool:
+    """Tell whether the database takes Ø and ø for one letter; with the locale C it does not."""
+    return db.session.scalar(select(func.lower("Ø"))) == "ø"

@@ -60,6 +60,7 @@ def engine_options(url: str) -> dict[str, object]:
         "pool_pre_ping": True,
         "connect_args": {
             "application_name": "portal",
+            "client_encoding": "utf8",  # else a database without an encoding answers in bytes
             "connect_timeout": 5,
             "tcp_user_timeout": 30_000,  # a line that is dead, and says so to nobody
         },

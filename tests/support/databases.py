@@ -76,7 +76,9 @@ def disable_fsync(connection: SQLite, _entry: ConnectionPoolEntry) -> None:
 
 
 @contextmanager
-def temporary_database(server: str | None, folder: Path, like: str | None = None) -> Iterator[str]:
+def temporary_database(
+    server: str | None, folder: Path, like: str | None = None, *, options: str = ""
+) -> Iterator[str]:
     """Yield the URL of a new database, empty or a copy of `like`; drop it afterwards."""
     if server is None:
         file = folder / f"{uuid4().hex}.db"
@@ -88,7 +90,7 @@ def temporary_database(server: str | None, folder: Path, like: str | None = None
     template = f" TEMPLATE {make_url(like).database}" if like else ""
     engine = create_engine(server, isolation_level="AUTOCOMMIT")
     with engine.connect() as connection:
-        connection.execute(text(f"CREATE DATABASE {name}{template}"))
+        connection.execute(text(f"CREATE DATABASE {name}{template} {options}"))
     try:
         yield make_url(server).set(database=name).render_as_string(hide_password=False)
     finally:

@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Callable, Iterator
+from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
@@ -10,14 +11,14 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from portal import create_app
-from portal.cli import demo, prepare
+from portal.cli import demo, prepare, schema
 from portal.config import SettingError
 from portal.extensions import db
 from portal.models import Cluster, OneTimeToken, Person
 from portal.platform import tokens
 from portal.platform.database import transaction
 from tests import factories
-from tests.support.databases import settings
+from tests.support.databases import settings, temporary_database
 from tests.support.ports import free_port
 
 Open = Callable[..., Flask]
@@ -53,6 +54,21 @@ def opened(tmp_path: Path) -> Iterator[Open]:
     for app in apps:
         with app.app_context():
             db.engine.dispose()
+
+
+@pytest.fixture
+def made_with(server, opened, tmp_path) -> Iterator[Open]:
+    """Open a portal on a new PostgreSQL database with an encoding and a locale."""
+    if server is None:
+        pytest.skip("SQLite has one encoding and no locale")
+
+    def open_portal(encoding: str, locale: str) -> Flask:
+        options = f"ENCODING '{encoding}' LOCALE '{locale}' TEMPLATE template0"
+        url = databases.enter_context(temporary_database(server, tmp_path, options=options))
+        return opened(database_url=url)
+
+    with ExitStack() as databases:
+        yield open_portal
 
 
 def run(app: Flask, *words: str) -> str:
@@ -183,6 +199,25 @@ def test_a_database_that_does_not_answer_is_told_in_one_sentence(opened, tmp_pat
         f"The database sqlite:///{folder}/portal.db does not open (unable to open database file):"
         " check DATABASE_URL and that the database runs."
     )
+
+
+@pytest.mark.on_postgresql
+@pytest.mark.parametrize("encoding", ["SQL_ASCII", "LATIN1"])
+def test_a_database_in_another_encoding_is_refused_and_stays_empty(made_with, encoding):
+    app = made_with(encoding, "C")
+    with app.app_context():
+        with pytest.raises(SettingError, match=f"has the encoding {encoding}.* ENCODING 'UTF8'"):
+            prepare.fill(app.config["SETTINGS"])
+        assert schema.table_names() == set()
+
+
+@pytest.mark.on_postgresql
+@pytest.mark.parametrize(("locale", "warns"), [("C", True), ("C.UTF-8", False)])
+def test_a_database_that_knows_no_norwegian_capitals_starts_with_a_warning(
+    made_with, locale, warns
+):
+    printed = json.loads(run(made_with("UTF8", locale), "prepare"))["text"]
+    assert ("takes Ø and ø for two letters" in printed) is warns
 
 
 def test_an_sqlite_that_is_too_old_is_told_in_one_sentence(opened, monkeypatch):
