@@ -53,6 +53,8 @@ def engine_options(url: str) -> dict[str, object]:
         return {"hide_parameters": True, "connect_args": {"timeout": sqlite.PATIENCE}}
     return {
         "hide_parameters": True,
+        # Whatever the server's default: who waited for a lock must read what was done meanwhile.
+        "isolation_level": "READ COMMITTED",
         "pool_size": 8,
         "max_overflow": 8,
         "pool_timeout": 10,

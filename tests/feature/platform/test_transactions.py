@@ -3,14 +3,14 @@
 import flask_migrate
 import pytest
 from flask import session as cookie
-from sqlalchemy import event, select, text
+from sqlalchemy import create_engine, event, make_url, select, text
 from werkzeug.exceptions import Unauthorized
 
 from portal.core.errors import Clash, Mistake, NotAllowed, Refused
 from portal.core.wording import Sentence
 from portal.extensions import db
 from portal.models import Organisation, Person
-from portal.platform.database import is_writing, separate_transaction, transaction
+from portal.platform.database import engine_options, is_writing, separate_transaction, transaction
 from portal.web.access import allows, everyone, signed_in
 from portal.web.forms.fields import Trimmed
 from portal.web.forms.form import Form
@@ -260,6 +260,19 @@ def time_limits(app, session, dialect):
 def test_postgresql_compiles_no_statement(app):
     with app.app_context():
         assert db.session.connection().exec_driver_sql("SHOW jit").scalar() == "off"
+
+
+@pytest.mark.on_postgresql
+def test_a_stricter_default_of_the_server_does_not_hide_what_others_did(server):
+    if server is None:
+        pytest.skip("SQLite has one writer at a time")
+    stricter = {"options": r"-c default_transaction_isolation=repeatable\ read"}
+    engine = create_engine(make_url(server).update_query_dict(stricter), **engine_options(server))
+    with engine.connect() as connection:
+        default = connection.scalar(text("SHOW default_transaction_isolation"))
+        used = connection.scalar(text("SHOW transaction_isolation"))
+    engine.dispose()
+    assert (default, used) == ("repeatable read", "read committed")
 
 
 def test_pages_have_their_time_whichever_connection_a_pooler_lends_them(time_limits):
