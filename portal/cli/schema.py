@@ -15,16 +15,30 @@ from portal.config import SettingError
 from portal.config.addresses import without_password
 from portal.extensions import db
 from portal.models import Base, Cluster
+from portal.platform import outages
 
+#: PostgreSQL's code for a right that the user lacks.
+NOT_PERMITTED = "42501"
 #: What makes a PostgreSQL database fit, whatever its server was set up with.
 IN_UNICODE = "CREATE DATABASE … ENCODING 'UTF8' LOCALE 'C.UTF-8' TEMPLATE template0"
 
 
 def bring_up_to_date() -> None:
-    """Make every table of this version, and change those that an earlier one made."""
-    with one_at_a_time():
-        create_if_empty()
-        upgrade()
+    """Make every table of this version, and change those that an earlier one made.
+
+    Raises SettingError when the database does not let the portal do that.
+    """
+    try:
+        with one_at_a_time():
+            create_if_empty()
+            upgrade()
+    except DatabaseError as error:
+        if outages.code_of(error) not in {NOT_PERMITTED, *outages.READ_ONLY}:
+            raise
+        raise SettingError(
+            f"The portal may not change its tables ({reason_of(error)}): the user in DATABASE_URL"
+            " must own the database and be able to write to it."
+        ) from error
 
 
 def require_tables() -> None:
@@ -43,11 +57,15 @@ def table_names() -> set[str]:
         return set(inspect(db.engine).get_table_names())
     except DatabaseError as error:
         place = without_password(str(db.engine.url))
-        reason = str(error.orig).strip().splitlines()[0].rstrip(".")
         raise SettingError(
-            f"The database {place} does not open ({reason}): check DATABASE_URL and that the"
-            " database runs."
+            f"The database {place} does not open ({reason_of(error)}): check DATABASE_URL and that"
+            " the database runs."
         ) from error
+
+
+def reason_of(error: DatabaseError) -> str:
+    """Return the first line of what the database said."""
+    return str(error.orig).strip().splitlines()[0].rstrip(".")
 
 
 @contextmanager

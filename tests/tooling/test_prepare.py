@@ -58,14 +58,14 @@ def opened(tmp_path: Path) -> Iterator[Open]:
 
 @pytest.fixture
 def made_with(server, opened, tmp_path) -> Iterator[Open]:
-    """Open a portal on a new PostgreSQL database with an encoding and a locale."""
+    """Open a portal on a new PostgreSQL database with an encoding, a locale and a setting."""
     if server is None:
         pytest.skip("SQLite has one encoding and no locale")
 
-    def open_portal(encoding: str, locale: str) -> Flask:
+    def open_portal(encoding: str = "UTF8", locale: str = "C.UTF-8", setting: str = "") -> Flask:
         options = f"ENCODING '{encoding}' LOCALE '{locale}' TEMPLATE template0"
         url = databases.enter_context(temporary_database(server, tmp_path, options=options))
-        return opened(database_url=url)
+        return opened(database_url=f"{url}?options=-c{setting}" if setting else url)
 
     with ExitStack() as databases:
         yield open_portal
@@ -218,6 +218,19 @@ def test_a_database_that_knows_no_norwegian_capitals_starts_with_a_warning(
 ):
     printed = json.loads(run(made_with("UTF8", locale), "prepare"))["text"]
     assert ("takes Ø and ø for two letters" in printed) is warns
+
+
+@pytest.mark.on_postgresql
+@pytest.mark.parametrize(
+    ("setting", "reason"),
+    [("role=pg_monitor", "permission denied"), ("default_transaction_read_only=on", "read-only")],
+)
+def test_a_database_in_which_no_table_may_be_made_is_told_in_one_sentence(
+    made_with, setting, reason
+):
+    app = made_with(setting=setting)
+    with app.app_context(), pytest.raises(SettingError, match=f"{reason}.* must own the database"):
+        prepare.fill(app.config["SETTINGS"])
 
 
 def test_an_sqlite_that_is_too_old_is_told_in_one_sentence(opened, monkeypatch):
