@@ -34,6 +34,7 @@ FRAME = ("BEGIN", "COMMIT", "ROLLBACK", "SET", "PRAGMA", "SAVEPOINT", "RELEASE")
 #: What PostgreSQL is told at the beginning of each transaction. Times are in milliseconds.
 POSTGRESQL_SETTINGS = {
     "timezone": "UTC",
+    "datestyle": "ISO",  # the driver reads no other
     "lock_timeout": round(sqlite.PATIENCE * 1000),
     "statement_timeout": 15_000,
     "idle_in_transaction_session_timeout": 30_000,

@@ -13,6 +13,7 @@ from sqlalchemy.orm import Session
 from portal import create_app
 from portal.cli import demo, prepare, schema
 from portal.config import SettingError
+from portal.core import clock
 from portal.extensions import db
 from portal.models import Cluster, OneTimeToken, Person
 from portal.platform import tokens
@@ -231,6 +232,14 @@ def test_a_database_in_which_no_table_may_be_made_is_told_in_one_sentence(
     app = made_with(setting=setting)
     with app.app_context(), pytest.raises(SettingError, match=f"{reason}.* must own the database"):
         prepare.fill(app.config["SETTINGS"])
+
+
+@pytest.mark.on_postgresql
+def test_times_are_read_however_the_server_writes_dates(made_with):
+    app = made_with(setting="datestyle=German")
+    run(app, "prepare")
+    with app.app_context():
+        assert db.session.scalar(select(OneTimeToken.expires_at)) > clock.now()
 
 
 def test_an_sqlite_that_is_too_old_is_told_in_one_sentence(opened, monkeypatch):
