@@ -23,27 +23,30 @@ def are_called(
     *,
     found_in: str,
     is_of: Callable[[Select[UUID]], ColumnElement[bool]] | None = None,
+    common: int | None = None,
 ) -> ColumnElement[bool]:
     """Return what is true of rows that have every word typed, each perhaps only begun.
 
     `key` is the id by which a row is found; `is_of` says what is true of the rows of some ids,
-    where an index answers that better than it finds the key. What is common is asked of each row in
-    the order of its list; what few have is gathered first. So a page reads some thousands of rows
-    at most.
+    where an index answers that better than it finds the key. What more than `common` rows have is
+    asked of each row in the order of its list, which is quick if they are spread over it; what
+    fewer have is gathered first.
     """
     words = search_words(typed[:LONGEST])[:MOST_WORDS]
     if not words:
         return false()
+    most = COMMON if common is None else common
     begins = [
         and_(NameWord.found_in == found_in, NameWord.word >= word, NameWord.word < word + LAST)
         for word in words
     ]
     lookups = (select(NameWord.word).where(each) for each in begins)
-    counts = [select_count(each, up_to=COMMON + 1).scalar_subquery() for each in lookups]
+    counts = [select_count(each, up_to=most + 1).scalar_subquery() for each in lookups]
     return and_(
         *(
-            (is_of or key.in_)(select(NameWord.subject_id).where(each))
-            if count <= COMMON
+            # The limit cuts nothing; without it PostgreSQL would ask row by row after all.
+            (is_of or key.in_)(select(NameWord.subject_id).where(each).limit(most + 1))
+            if count <= most
             else select(literal(1)).where(NameWord.subject_id == key, each).exists()
             for each, count in zip(begins, db.session.execute(select(*counts)).one(), strict=True)
         )

@@ -1,11 +1,14 @@
 """People, organisations and delegates are found by any word, number or address, as typed."""
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import event, select
 
+from portal.core import clock
 from portal.extensions import db
+from portal.members.accounts.queries.people import people
 from portal.models import Delegate, NameWord, Organisation, Person
 from portal.platform import names
+from portal.platform.auth.who import actor_of
 from portal.platform.names import are_called
 
 pytestmark = pytest.mark.both_databases
@@ -90,3 +93,16 @@ def test_words_follow_the_name(session, make):
     session.commit()
     words = set(session.scalars(select(NameWord.word).where(NameWord.subject_id == person.id)))
     assert words == {"kari", "moe", "example", "org"}
+
+
+def test_many_people_of_one_first_name_are_gathered_first(app, make, session, monkeypatch):
+    """Asked row by row, a list of a million takes seconds to get to K."""
+    monkeypatch.setattr(names, "COMMON", 0)
+    kari, staff = make.Person(name="Kari Lie").id, make.staff("membership").id
+    session.commit()
+    sent = []
+    with app.app_context():
+        actor = actor_of(db.session.get_one(Person, staff), now=clock.now())
+        event.listen(db.session.connection(), "before_cursor_execute", lambda *a: sent.append(a[2]))
+        assert [person.id for person in people("kari lie", None, actor=actor).rows] == [kari]
+    assert "person.id IN (SELECT name_word.subject_id" in sent[-1]

@@ -32,6 +32,9 @@ from portal.platform.paging import Order, PageOfRows, page
 BY_NAME = Order(Person.name_key, Person.id)
 #: A search by address returns at most so many people.
 MOST_FOUND = 500
+#: So many who share a word are gathered first. Those of one first name stand together in the list,
+#: so that asking row by row would read all who come before them.
+NAMESAKES = 100_000
 
 
 def own_account(*, actor: Actor) -> Person:
@@ -63,7 +66,7 @@ def people(search: str, mark: str | None, *, actor: Actor) -> PageOfRows:
     if "@" in search[1:]:
         rows = rows.where(Person.id.in_(select_owners(email_address(search))))
     elif search:
-        rows = rows.where(are_called(search, Person.id, found_in="person"))
+        rows = rows.where(are_called(search, Person.id, found_in="person", common=NAMESAKES))
     return page(rows, BY_NAME, mark)
 
 
