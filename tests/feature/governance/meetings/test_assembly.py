@@ -206,6 +206,7 @@ def test_who_is_ticked_is_saved_before_another_is_looked_for(
     assert session.scalars(select(MemberAttendance.organisation_id)).all() == [here.id]
 
 
+@pytest.mark.both_databases
 def test_a_name_is_found_at_the_door(browser, make, meeting, chair):
     meeting.starts_at = days(-0.1)
     make.voting_member(display_name="Nordlys 50% AS")
@@ -218,14 +219,7 @@ def test_a_name_is_found_at_the_door(browser, make, meeting, chair):
     assert browser.response.location.endswith("/attendance")  # for who comes next
     page = browser.get("governance.meeting_attendance", id=meeting.id, q="nobody")
     assert "No member has this name." in page.text
-
-
-@pytest.mark.both_databases
-def test_a_name_is_found_as_it_is_typed_in_a_hurry(browser, make, meeting, chair):
-    meeting.starts_at = days(-0.1)
     make.voting_member(display_name="Østre Café-Film AS")
-    make.voting_member(display_name="Sørvind AS")
-    browser.sign_in(chair)
     for typed in ("østre", "ØSTRE", "cafe film", "Østre Café-Film AS"):
         page = browser.get("governance.meeting_attendance", id=meeting.id, q=typed)
         assert [label.text for label in page.select("fieldset label")] == ["Østre Café-Film AS"]
