@@ -126,11 +126,6 @@ def lock_members(ids: Sequence[UUID]) -> dict[UUID, Membership]:
     return {row.id: row for row in db.session.scalars(fresh)}
 
 
-def last_days_of(ids: Sequence[UUID]) -> dict[UUID, date]:
-    """Return the end of the last period of each membership."""
-    return {id: to_on for id, (to_on, _tier_id) in last_periods_of(ids).items()}
-
-
 def last_periods_of(ids: Sequence[UUID]) -> dict[UUID, tuple[date, UUID]]:
     """Return the end and the tier of the last period of each membership."""
     rows = (
