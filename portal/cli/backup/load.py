@@ -1,6 +1,6 @@
 """Bringing a backup back, in one transaction."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -45,7 +45,7 @@ def replace_rows(
     connection: Connection, tables: Mapping[str, Table], saved_tables: Iterable[SavedTable]
 ) -> None:
     """Put saved rows in the place of all that the tables hold."""
-    with _constraints_deferred(connection):
+    with _constraints_deferred(connection, list(tables)):
         _delete_rows(connection, tables.values())
         for saved in saved_tables:
             rows.load(connection, tables[saved.name], saved)
@@ -61,7 +61,7 @@ def _refuse_to_overwrite(connection: Connection) -> None:
 
 
 @contextmanager
-def _constraints_deferred(connection: Connection) -> Iterator[None]:
+def _constraints_deferred(connection: Connection, tables: Sequence[str]) -> Iterator[None]:
     """Keep triggers quiet, and let foreign keys be checked when all rows are there."""
     if connection.dialect.name == "sqlite":
         connection.exec_driver_sql("PRAGMA defer_foreign_keys = ON")
@@ -74,10 +74,10 @@ def _constraints_deferred(connection: Connection) -> Iterator[None]:
             connection.exec_driver_sql(trigger.sql)
         _rebuild_text_indexes(connection)
     else:
-        _set_foreign_keys(connection, "DEFERRABLE INITIALLY DEFERRED")
+        _set_foreign_keys(connection, tables, "DEFERRABLE INITIALLY DEFERRED")
         yield
         connection.exec_driver_sql("SET CONSTRAINTS ALL IMMEDIATE")
-        _set_foreign_keys(connection, "NOT DEFERRABLE")
+        _set_foreign_keys(connection, tables, "NOT DEFERRABLE")
 
 
 def _rebuild_text_indexes(connection: Connection) -> None:
@@ -87,12 +87,13 @@ def _rebuild_text_indexes(connection: Connection) -> None:
         connection.exec_driver_sql(f'INSERT INTO "{name}"("{name}") VALUES (\'rebuild\')')  # noqa: S608
 
 
-def _set_foreign_keys(connection: Connection, how: str) -> None:
-    query = (
+def _set_foreign_keys(connection: Connection, tables: Sequence[str], how: str) -> None:
+    """Change the keys of these tables alone: the database may hold others that are not ours."""
+    query = text(
         "SELECT conrelid::regclass::text AS place, conname FROM pg_constraint"
-        " WHERE contype = 'f' AND connamespace = current_schema()::regnamespace"
+        " WHERE contype = 'f' AND conrelid = ANY(CAST(:tables AS regclass[]))"
     )
-    for key in connection.exec_driver_sql(query).all():
+    for key in connection.execute(query, {"tables": tables}).all():
         change = f'ALTER TABLE {key.place} ALTER CONSTRAINT "{key.conname}" {how}'
         connection.exec_driver_sql(change)
 
