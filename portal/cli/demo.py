@@ -5,6 +5,7 @@ from flask import current_app
 from flask.cli import with_appcontext
 from sqlalchemy import select
 
+from portal.cli import schema
 from portal.config import Settings
 from portal.core import clock
 from portal.demo.load import load as load_cluster
@@ -28,6 +29,7 @@ def load() -> None:
             "The demo is loaded only into the portal's own database on this machine:"
             " leave out DATABASE_URL, DEMO=0 and a PUBLIC_URL that others can reach."
         )
+    schema.require_tables()
     if db.session.scalar(select(Cluster.id)) or db.session.scalar(select(Person.id).limit(1)):
         raise click.ClickException("The database holds something already, so it gets no demo.")
     load_demo(settings)
@@ -37,6 +39,7 @@ def load() -> None:
 @with_appcontext
 def refresh() -> None:
     """Move the dates of the demo to today."""
+    schema.require_tables()
     if not db.session.scalar(select(Cluster.demo)):
         raise click.ClickException("This is no demo, so its dates stay as they are.")
     refresh_cluster(now=clock.now())

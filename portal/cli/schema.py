@@ -17,23 +17,33 @@ from portal.extensions import db
 from portal.models import Base, Cluster
 from portal.platform import outages
 
-#: PostgreSQL's code for a right that the user lacks.
-NOT_PERMITTED = "42501"
+#: PostgreSQL's codes for a right that the user lacks, and for no schema that they may use.
+NOT_PERMITTED = ("42501", "3F000")
 #: What makes a PostgreSQL database fit, whatever its server was set up with.
 IN_UNICODE = "CREATE DATABASE … ENCODING 'UTF8' LOCALE 'C.UTF-8' TEMPLATE template0"
+EARLIER = (
+    "The database is of an earlier version of the portal: `portal prepare` brings it up to date."
+    " Until then only that version can back it up."
+)
+LATER = (
+    "The database is at migration {revision}, which this portal does not know: a later version"
+    " made it, or another program. Install that version, or restore a backup into a new database."
+)
 
 
 def bring_up_to_date() -> None:
     """Make every table of this version, and change those that an earlier one made.
 
-    Raises SettingError when the database does not let the portal do that.
+    Raises SettingError when the database does not let the portal do that, or is of a later one.
     """
     try:
         with one_at_a_time():
             create_if_empty()
+            if (revision := stored_revision()) and not is_known(revision):
+                raise SettingError(LATER.format(revision=revision))
             upgrade()
     except DatabaseError as error:
-        if outages.code_of(error) not in {NOT_PERMITTED, *outages.READ_ONLY}:
+        if outages.code_of(error) not in {*NOT_PERMITTED, *outages.READ_ONLY}:
             raise
         raise SettingError(
             f"The portal may not change its tables ({reason_of(error)}): the user in DATABASE_URL"
@@ -42,13 +52,39 @@ def bring_up_to_date() -> None:
 
 
 def require_tables() -> None:
-    """Insist that there is a portal: without INSTANCE_DIR, one looks for it elsewhere."""
+    """Insist on a portal of this version: without INSTANCE_DIR, one looks for it elsewhere."""
     if Cluster.__tablename__ not in table_names():
         place = without_password(str(db.engine.url))
         raise click.ClickException(
             f"There is no portal in {place}. Say with INSTANCE_DIR where yours is, or make one with"
             " `portal prepare`."
         )
+    if advice := version_advice():
+        raise click.ClickException(advice)
+
+
+def version_advice() -> str | None:
+    """Return what to do about a database that says it is of another version."""
+    revision = stored_revision()
+    if revision is None or revision == scripts().get_current_head():
+        return None
+    return EARLIER if is_known(revision) else LATER.format(revision=revision)
+
+
+def stored_revision() -> str | None:
+    """Return the migration that the database is at."""
+    with db.engine.connect() as connection:
+        return MigrationContext.configure(connection).get_current_revision()
+
+
+def is_known(revision: str) -> bool:
+    """Tell whether a migration is among those of this version."""
+    return any(script.revision == revision for script in scripts().walk_revisions())
+
+
+def scripts() -> ScriptDirectory:
+    """Return the migrations of this version."""
+    return ScriptDirectory(current_app.extensions["migrate"].directory)
 
 
 def table_names() -> set[str]:
@@ -79,13 +115,12 @@ def one_at_a_time() -> Iterator[None]:
 
 def create_if_empty() -> None:
     """Make all tables of an empty database from the models: its migrations take much longer."""
-    scripts = ScriptDirectory(current_app.extensions["migrate"].directory)
     with db.engine.execution_options(writing=True, patient=True).begin() as connection:
         if set(inspect(connection).get_table_names()) - {"alembic_version"}:
             return
         require_unicode(connection)
         Base.metadata.create_all(connection)
-        MigrationContext.configure(connection).stamp(scripts, "head")
+        MigrationContext.configure(connection).stamp(scripts(), "head")
 
 
 def require_unicode(connection: Connection) -> None:

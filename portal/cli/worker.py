@@ -1,15 +1,20 @@
 """`portal worker`: do what was promised to be done after a deed, until told to end."""
 
+import logging
 import os
 import signal
 import socket
+from contextlib import suppress
 from threading import Event
 
 import click
 from flask.cli import with_appcontext
 
+from portal.cli import schema
 from portal.cli.parent_process import until_stdin_closes, watch_stdin
-from portal.platform import jobs
+from portal.platform import jobs, outages
+
+log = logging.getLogger("portal.jobs")
 
 
 @click.command()
@@ -21,4 +26,12 @@ def worker(*, tethered: bool) -> None:
     for number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(number, lambda _number, _frame: stop.set())
     watch_stdin(tethered=tethered)
+    log_other_version()
     jobs.work(f"{socket.gethostname()}:{os.getpid()}", stop)
+
+
+def log_other_version() -> None:
+    """Say what helps if the database is of another version; `prepare` may be at it just now."""
+    with suppress(*outages.UNAVAILABLE):  # the worker says by itself that it waits
+        if advice := schema.version_advice():
+            log.error("the database is of another version", extra={"advice": advice})

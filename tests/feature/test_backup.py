@@ -282,12 +282,25 @@ def test_rows_come_through_the_migrations_as_they_were(lived_in, opened, tmp_pat
 
 
 def test_a_backup_of_a_newer_version_is_refused(lived_in, opened, dialect, tmp_path):
-    with lived_in.app_context(), db.engine.begin() as connection:
-        connection.execute(text("UPDATE alembic_version SET version_num = '9999_to_come'"))
     file = tmp_path / "backup.tar.gz"
-    run(lived_in, "backup", file)
+    with patch("portal.cli.backup.archive.revision", return_value="9999_to_come"):
+        run(lived_in, "backup", file)
     said = refuse(opened(dialect), "restore", file)
     assert "at migration 9999_to_come, which this portal does not know: update the portal" in said
+
+
+@pytest.mark.on_postgresql
+def test_a_restore_leaves_the_keys_of_other_tables_as_they_are(lived_in, opened, tmp_path):
+    file = tmp_path / "backup.tar.gz"
+    run(lived_in, "backup", file)
+    other = opened("postgresql")
+    theirs = "CREATE TABLE theirs (id int PRIMARY KEY, parent int REFERENCES theirs DEFERRABLE)"
+    with other.app_context(), db.engine.begin() as connection:
+        connection.execute(text(theirs))
+    run(other, "restore", file)
+    with other.app_context(), db.engine.connect() as connection:
+        deferrable = text("SELECT conrelid::regclass::text FROM pg_constraint WHERE condeferrable")
+        assert connection.scalars(deferrable).all() == ["theirs"]
 
 
 def test_a_portal_that_nobody_set_up_is_empty(lived_in, opened, dialect, tmp_path):

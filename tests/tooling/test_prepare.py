@@ -4,14 +4,15 @@ import json
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 from flask import Flask
-from sqlalchemy import select
+from sqlalchemy import select, text
 from sqlalchemy.orm import Session
 
 from portal import create_app
-from portal.cli import demo, prepare, schema
+from portal.cli import demo, prepare, schema, worker
 from portal.config import SettingError
 from portal.core import clock
 from portal.extensions import db
@@ -224,7 +225,11 @@ def test_a_database_that_knows_no_norwegian_capitals_starts_with_a_warning(
 @pytest.mark.on_postgresql
 @pytest.mark.parametrize(
     ("setting", "reason"),
-    [("role=pg_monitor", "permission denied"), ("default_transaction_read_only=on", "read-only")],
+    [
+        ("role=pg_monitor", "permission denied"),
+        ("default_transaction_read_only=on", "read-only"),
+        ("search_path=nowhere", "no schema"),
+    ],
 )
 def test_a_database_in_which_no_table_may_be_made_is_told_in_one_sentence(
     made_with, setting, reason
@@ -250,13 +255,60 @@ def test_an_sqlite_that_is_too_old_is_told_in_one_sentence(opened, monkeypatch):
 
 NEED_A_PORTAL = [
     "backup saved.tar", "setup-code", "search rebuild", "events audit", "programmes audit",
-    "members retention", "members take-factors kari@example.org",
+    "members retention", "members take-factors kari@example.org", "demo load", "demo refresh",
 ]  # fmt: skip
 
 
 @pytest.mark.parametrize("line", NEED_A_PORTAL)
 def test_a_command_without_its_settings_says_what_is_missing(opened, line):
     assert "Say with INSTANCE_DIR where yours is" in refuse(opened(), *line.split())
+
+
+OTHER_VERSIONS = {
+    "0001": "of an earlier version of the portal: `portal prepare` brings it up to date",
+    "9999": "at migration 9999, which this portal does not know",
+}
+
+
+def stamp(app: Flask, revision: str) -> None:
+    with app.app_context(), db.engine.begin() as connection:
+        connection.execute(text("UPDATE alembic_version SET version_num = :to"), {"to": revision})
+
+
+@pytest.mark.parametrize(("revision", "advice"), OTHER_VERSIONS.items())
+def test_commands_refuse_a_database_of_another_version(
+    opened, revision, advice, tmp_path, monkeypatch
+):
+    monkeypatch.chdir(tmp_path)
+    app = opened()
+    run(app, "prepare")
+    stamp(app, revision)
+    for line in NEED_A_PORTAL:
+        assert advice in refuse(app, *line.split())
+    assert not (tmp_path / "saved.tar").exists()
+
+
+def test_a_database_of_a_later_version_is_neither_prepared_nor_replaced(opened, tmp_path):
+    app, archive = opened(), str(tmp_path / "saved.tar")
+    run(app, "prepare")
+    run(app, "backup", archive)
+    stamp(app, "9999")
+    for words in (["prepare"], ["restore", "--replace", archive]):
+        wrong = app.test_cli_runner().invoke(args=words).exception
+        assert isinstance(wrong, SettingError)
+        assert str(wrong).endswith("or restore a backup into a new database.")
+
+
+@pytest.mark.parametrize(("revision", "advice"), OTHER_VERSIONS.items())
+def test_the_worker_says_what_helps_a_database_of_another_version(opened, revision, advice):
+    app = opened()
+    run(app, "prepare")
+    with app.app_context(), patch.object(worker.log, "error") as logged:
+        worker.log_other_version()
+        logged.assert_not_called()
+        stamp(app, revision)
+        worker.log_other_version()
+    assert advice in logged.call_args.kwargs["extra"]["advice"]
 
 
 @pytest.mark.parametrize("line", ["prepare", "backup saved.tar"])

@@ -6,14 +6,13 @@ from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from alembic.script import ScriptDirectory
-from alembic.util import CommandError
 from flask import Flask, current_app
 from flask_migrate import upgrade
 from sqlalchemy import CHAR, Engine, Inspector, MetaData, Table, Uuid, event
 from sqlalchemy.engine.interfaces import ReflectedColumn
 
 from portal import create_app
+from portal.cli import schema
 from portal.cli.backup import rows
 from portal.cli.backup.archive import Manifest, saved_tables, snapshot
 from portal.cli.backup.load import replace_rows
@@ -44,21 +43,15 @@ def migrated_tables(path: Path, manifest: Manifest) -> Iterator[Iterator[SavedTa
 
 def newest_revision() -> str | None:
     """Return the last migration of this version."""
-    return _scripts().get_current_head()
-
-
-def _scripts() -> ScriptDirectory:
-    return ScriptDirectory(current_app.extensions["migrate"].directory)
+    return schema.scripts().get_current_head()
 
 
 def _refuse_unknown(revision: str) -> None:
-    try:
-        _scripts().get_revision(revision)
-    except CommandError as error:
+    if not schema.is_known(revision):
         raise Problem(
             f"The backup was made at migration {revision}, which this portal does not know:"
             " update the portal first."
-        ) from error
+        )
 
 
 def _create_scratch_portal(folder: Path) -> Flask:
