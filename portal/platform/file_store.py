@@ -40,6 +40,10 @@ ADVICE = N_(
     "The file store does not answer as it should: see that it runs, and that FILES_URL, S3_ENDPOINT"
     " and the AWS_… keys fit it."
 )
+FOLDER_ADVICE = N_(
+    "The folder for files cannot be read or written: see that its disk has room, and that all in it"
+    " belongs to the user who runs the portal."
+)
 
 log = logging.getLogger("portal.files")
 
@@ -67,8 +71,10 @@ class StoreAccess:
             if monotonic() - began >= PROMPT.total_seconds():
                 self.silent_until = monotonic() + REST
             reason = str(error).partition("\n")[0]
-            outages.record(ADVICE)
-            log.error("the file store failed", extra={"reason": reason, "advice": ADVICE})
+            in_bucket = str(current_app.config["FILES_URL"]).startswith("s3://")
+            advice = ADVICE if in_bucket else FOLDER_ADVICE
+            outages.record(advice)
+            log.error("the file store failed", extra={"reason": reason, "advice": advice})
             raise Unavailable(AWAY) from error
         finally:
             self.free.release()

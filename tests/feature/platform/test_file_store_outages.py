@@ -127,6 +127,20 @@ def test_administrators_are_told_on_their_desk_what_to_do(store, logo, browser, 
     assert "The file store does not answer as it should: see" in browser.get("site.desk").text
 
 
+def test_a_folder_that_takes_no_file_has_advice_of_its_own(
+    app, browser, make, monkeypatch, tmp_path
+):
+    (tmp_path / "files").mkdir()
+    (tmp_path / "files" / "uploads").touch()  # root may write everywhere, but not below a file
+    monkeypatch.setitem(app.config, "FILES_URL", str(tmp_path / "files"))
+    monkeypatch.setitem(app.extensions, "failures", {})
+    browser.sign_in(make.staff("administrator"))
+    browser.fill("site.edit_cluster", {"logo": (BytesIO(PNG), "logo.png")}, expect=422)
+    desk = browser.get("site.desk").text
+    assert "see that its disk has room, and that all in it belongs to the user" in desk
+    assert "S3_ENDPOINT" not in desk
+
+
 def test_a_file_that_the_store_lost_is_not_there(store, logo, browser, session):
     store.objects.clear()
     browser.open("GET", logo, expect=404)
