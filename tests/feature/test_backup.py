@@ -1,6 +1,8 @@
 """Backup and restore: all of it comes back, on either database, or nothing is touched."""
 
 import io
+import re
+import signal
 import stat
 import tarfile
 from collections.abc import Callable, Iterator
@@ -370,7 +372,31 @@ def test_a_store_that_does_not_answer_is_one_sentence(
 
 def test_a_folder_that_is_missing_is_one_sentence(lived_in, tmp_path):
     said = refuse(lived_in, "backup", tmp_path / "nowhere" / "backup.tar.gz")
-    assert said.splitlines()[-1].endswith("backup.tar.gz.draft: No such file or directory.")
+    assert re.search(r"nowhere/backup\.tar\.gz\S*: No such file or directory\.$", said)
+
+
+def test_a_backup_that_is_told_to_end_leaves_nothing(lived_in, tmp_path):
+    before = signal.getsignal(signal.SIGTERM)
+
+    def terminate(_draft: Path) -> None:
+        signal.getsignal(signal.SIGTERM)(signal.SIGTERM, None)
+
+    with patch("portal.cli.backup.archive.check", terminate):
+        assert "Aborted" in refuse(lived_in, "backup", tmp_path / "backup.tar.gz")
+    assert list(tmp_path.glob("backup*")) == []
+    assert signal.getsignal(signal.SIGTERM) == before
+
+
+def test_the_draft_of_a_backup_that_was_killed_hinders_no_other(lived_in, tmp_path):
+    file = tmp_path / "backup.tar.gz"
+    with (
+        patch.object(Path, "unlink"),
+        patch("portal.cli.backup.archive.check", side_effect=OSError),
+    ):
+        refuse(lived_in, "backup", file)
+    [draft] = tmp_path.glob("*.draft")
+    run(lived_in, "backup", file)
+    assert set(tmp_path.glob("backup*")) == {draft, file}
 
 
 def test_an_archive_is_for_its_owner_and_never_written_over(lived_in, tmp_path):

@@ -4,6 +4,7 @@ The rows are kept as text that belongs to neither database, so what was saved on
 restored on PostgreSQL and the other way round.
 """
 
+import signal
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from pathlib import Path
@@ -31,7 +32,7 @@ SEPARATE = "Set it to a folder for uploaded files alone, and move those that the
 def backup(file: Path) -> None:
     """Save everything that the portal holds to FILE, which must not exist yet."""
     schema.require_tables()
-    with _explain_failures(file):
+    with _interrupt_on_sigterm(), _explain_failures(file):
         manifest, gone = archive.write(file, engine=db.engine, store=file_store.store(patient=True))
     for key in gone:
         click.echo(f"The file {key} is gone from the store, so the backup is without it.")
@@ -48,7 +49,7 @@ def restore(file: Path, *, replace: bool) -> None:
     """Bring back what FILE holds, all of it or nothing."""
     if current_app.config["SETTINGS"].files_hold_data:
         raise click.ClickException(f"{MIXED}, which a restore could destroy. {SEPARATE}")
-    with _explain_failures(file):
+    with _interrupt_on_sigterm(), _explain_failures(file):
         engine, store = db.engine, file_store.store(patient=True)
         manifest = archive.check(file)
         with _tables(file, manifest) as tables:
@@ -57,6 +58,16 @@ def restore(file: Path, *, replace: bool) -> None:
     if index.is_missing():
         index.rebuild()
     click.echo(f"Restored {_sizes(manifest)} from {file}.")
+
+
+@contextmanager
+def _interrupt_on_sigterm() -> Iterator[None]:
+    """End on SIGTERM as on Ctrl-C, so that no draft with people's data stays behind."""
+    before = signal.signal(signal.SIGTERM, signal.default_int_handler)
+    try:
+        yield
+    finally:
+        signal.signal(signal.SIGTERM, before)
 
 
 @contextmanager

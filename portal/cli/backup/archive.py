@@ -4,6 +4,7 @@ import hashlib
 import io
 import json
 import os
+import secrets
 import tarfile
 import tempfile
 import zlib
@@ -55,7 +56,8 @@ def write(path: Path, *, engine: Engine, store: ObjectStore) -> tuple[Manifest, 
     """
     if path.exists():
         raise Problem(f"{path} exists already: name a new file.")
-    draft = path.with_name(f"{path.name}.draft")
+    # A name of its own: a backup that was killed leaves its draft behind.
+    draft = path.with_name(f"{path.name}.{secrets.token_hex(4)}.draft")
     try:
         with (
             _open_private(draft) as raw,
@@ -222,3 +224,5 @@ def _open_private(path: Path) -> Iterator[IO[bytes]]:
     """A backup holds all that the portal knows of people, so only its owner may read it."""
     with os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
         yield file
+        file.flush()
+        os.fsync(file.fileno())  # it is said to be saved, so it must outlast a power cut
