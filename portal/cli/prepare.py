@@ -1,8 +1,11 @@
 """`portal prepare`: everything between a fresh start and the first page, and what to say then."""
 
+import fcntl
 import json
 import os
 import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
 
 import click
 from flask import current_app
@@ -50,9 +53,21 @@ def make_ready(settings: Settings) -> str:
     check_port(settings.host, settings.port)
     if settings.files_folder:
         make_private(settings.files_folder, "FILES_URL")
-    static_compression.make(statics.worth_compressing(), settings.instance / "compressed")
-    fill(settings)
-    return welcome(settings)
+    with lock_instance(settings):
+        static_compression.make(statics.worth_compressing(), settings.instance / "compressed")
+        fill(settings)
+        return welcome(settings)
+
+
+@contextmanager
+def lock_instance(settings: Settings) -> Iterator[None]:
+    """Let two that start at once on one machine take turns."""
+    folder = os.open(settings.instance, os.O_RDONLY)
+    try:
+        fcntl.flock(folder, fcntl.LOCK_EX)
+        yield
+    finally:
+        os.close(folder)
 
 
 def fill(settings: Settings) -> None:

@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from pathlib import Path
 from unittest.mock import patch
@@ -151,6 +152,17 @@ def test_a_demo_that_was_broken_off_starts_again(opened, loaded, monkeypatch, tm
     assert not (tmp_path / "demo-unfinished").exists()
     with opened().app_context():
         assert db.session.scalars(select(Person.id)).all() == []
+
+
+def test_two_that_start_at_once_take_turns(opened, loaded):
+    def start(app: Flask) -> str:
+        with app.app_context():
+            return prepare.make_ready(app.config["SETTINGS"])
+
+    with ThreadPoolExecutor(2) as pool:
+        welcomes = list(pool.map(start, [opened(), opened()]))
+    assert all("It is a demo" in welcome for welcome in welcomes)
+    assert len(loaded) == 1
 
 
 def test_another_database_is_never_taken_for_a_broken_demo(opened, loaded, tmp_path):
