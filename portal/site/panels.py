@@ -35,6 +35,7 @@ def no_mail_server() -> Line | None:
                " runs the portal has to set MAIL_URL.")
         ),
         endpoint="site.failed_jobs",
+        outage=True,
     )  # fmt: skip
 
 
@@ -61,6 +62,7 @@ def unsent_mail(outage: MailOutage | None, number: int, *, now: datetime) -> Lin
             why=Sentence(outage.fault.label),
             endpoint="site.failed_jobs",
             since=outage.since,
+            outage=True,
         )
     if not number:
         return None
@@ -81,4 +83,5 @@ def failures(*, actor: Actor, now: datetime) -> Iterable[Line]:
             why=Sentence(advice),
             endpoint="site.failed_jobs",
             since=now,
+            outage=True,
         )

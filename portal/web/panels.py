@@ -24,7 +24,7 @@ class Line:
 
     `due` is when it must be done, `since` when it began to wait; `waits` sets apart what needs
     this person from what merely comes next. What is due soon comes first, then what has waited for
-    longest, and then what is due later.
+    longest, and then what is due later. An `outage` of the portal itself stands above them all.
     """
 
     title: Sentence
@@ -34,6 +34,7 @@ class Line:
     due: datetime | None = None
     since: datetime | None = None
     waits: bool = True
+    outage: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -137,7 +138,7 @@ PARTS = (
 def desk(actor: Actor, *, now: datetime) -> tuple[Sequence[Line], Sequence[Line]]:
     """Return what needs this person, the most urgent first, and what merely comes next."""
     lines = [line for room in DESK for line in room(actor=actor, now=now)]
-    lines.sort(key=lambda line: urgency(line, now=now))
+    lines.sort(key=lambda line: (not line.outage, urgency(line, now=now)))
     return [line for line in lines if line.waits], [line for line in lines if not line.waits]
 
 

@@ -10,10 +10,13 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.exc import OperationalError
 
+from portal.core.wording import Sentence
 from portal.extensions import db
 from portal.models import Cluster, StoredFile
 from portal.platform import file_store, files
 from portal.platform.database import is_writing, transaction
+from portal.web import panels
+from tests.factories.base import days
 from tests.support.file_store import KEYS, Bucket, bucket
 
 PNG = (
@@ -125,6 +128,18 @@ def test_administrators_are_told_on_their_desk_what_to_do(store, logo, browser, 
     assert "The file store does not answer" not in browser.get("site.desk").text
     browser.sign_in(make.staff("administrator"))
     assert "The file store does not answer as it should: see" in browser.get("site.desk").text
+
+
+def test_an_outage_stands_above_what_is_overdue(store, logo, browser, make, monkeypatch):
+    overdue = panels.Line(
+        title=Sentence("Renew"), why=Sentence("Late"), endpoint="site.desk", due=days(-30)
+    )
+    monkeypatch.setattr(panels, "DESK", [lambda **_: [overdue], *panels.DESK])
+    store.mode = "failing"
+    browser.open("GET", logo, expect=503)
+    browser.sign_in(make.staff("administrator"))
+    desk = browser.get("site.desk").select_one("main").text
+    assert desk.index("The file store does not answer") < desk.index("Renew")
 
 
 def test_a_folder_that_takes_no_file_has_advice_of_its_own(
