@@ -11,17 +11,36 @@ from portal.web.panels import Line
 
 #: Whoever has not changed a text in this time is content with it.
 CONTENT = timedelta(days=30)
+#: Longer than a restart takes, so that an upgrade alarms nobody.
+WORKER_SILENCE = timedelta(minutes=5)
 
 
 def site_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
-    """Tell editors of first pages, and administrators of e-mail: one statement."""
+    """Tell editors of first pages, and administrators of e-mail and the worker: one statement."""
     if not policy.editor(actor):
         return []
-    outage, number, since = queries.desk_facts()
-    letters = None
+    outage, number, since, heard = queries.desk_facts()
+    letters = worker = None
     if policy.administrator(actor):
         letters = no_mail_server() or unsent_mail(outage, number, now=now)
-    return [line for line in (letters, first_pages(since, now=now)) if line]
+        worker = stopped_worker(heard, now=now)
+    return [line for line in (worker, letters, first_pages(since, now=now)) if line]
+
+
+def stopped_worker(last_heard: datetime | None, *, now: datetime) -> Line | None:
+    """Tell administrators that no worker runs: pages work without one, so nobody else notices."""
+    if last_heard is None or now - last_heard <= WORKER_SILENCE:
+        return None
+    return Line(
+        title=Sentence(N_("Work in the background has stopped")),
+        why=Sentence(
+            N_("No e-mail leaves and nobody is reminded. Whoever runs the portal has to start"
+               " “portal worker”; it then catches up.")
+        ),
+        endpoint="site.failed_jobs",
+        since=last_heard,
+        outage=True,
+    )  # fmt: skip
 
 
 def no_mail_server() -> Line | None:
@@ -85,3 +104,10 @@ def failures(*, actor: Actor, now: datetime) -> Iterable[Line]:
             since=now,
             outage=True,
         )
+
+
+def alerts(*, actor: Actor, now: datetime) -> Iterable[Line]:
+    """Return what the page of failed work repeats of the desk, since those lines lead to it."""
+    worker = stopped_worker(queries.worker_last_heard(), now=now)
+    lines = (worker, no_mail_server(), *failures(actor=actor, now=now))
+    return [line for line in lines if line]

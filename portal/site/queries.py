@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import ScalarSelect, Select, func, literal, select, true
+from sqlalchemy import ColumnElement, ScalarSelect, Select, func, literal, select, true
 from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
@@ -12,6 +12,7 @@ from portal.extensions import db
 from portal.models import (
     Actor,
     Cluster,
+    Heartbeat,
     Job,
     MailOutage,
     OutgoingMail,
@@ -113,18 +114,36 @@ def failed_job(id: UUID, *, actor: Actor) -> Job:
     return present(db.session.scalar(jobs.with_for_update()))
 
 
-def desk_facts() -> tuple[MailOutage | None, int, datetime | None]:
+def select_worker_last_heard() -> ColumnElement[datetime]:
+    """Select when a worker was last heard of; if none ever was, since when work waits for one."""
+    waiting = select(func.min(Job.wanted_at)).where(Job.done_at.is_(None), Job.failed_at.is_(None))
+    heard = select(func.max(Heartbeat.at))
+    return func.coalesce(heard.scalar_subquery(), waiting.scalar_subquery())
+
+
+def worker_last_heard() -> datetime | None:
+    """Return when a worker was last heard of, or since when work waits for the first."""
+    return db.session.scalar(select(select_worker_last_heard()))
+
+
+def desk_facts() -> tuple[MailOutage | None, int, datetime | None, datetime | None]:
     """Return the outage of e-mail that there is now, and how many letters were given up.
 
-    Behind them stands since when a page has had the text that the portal came with.
+    Behind them stands since when a page has had the text that the portal came with, and when a
+    worker was last heard of.
     """
     letters = select(func.count()).where(Job.failed_at.is_not(None), Job.name == mail.SEND)
     always = select(literal(1)).subquery()
-    outages = select(MailOutage, letters.scalar_subquery(), select_first_pages_since())
-    outage, number, since = db.session.execute(
+    outages = select(
+        MailOutage,
+        letters.scalar_subquery(),
+        select_first_pages_since(),
+        select_worker_last_heard(),
+    )
+    outage, number, since, heard = db.session.execute(
         outages.select_from(always).outerjoin(MailOutage, true())
     ).one()
-    return outage, number, since
+    return outage, number, since, heard
 
 
 def letters(mark: str | None, recipient: str) -> PageOfRows:

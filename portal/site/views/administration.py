@@ -9,6 +9,7 @@ from portal.models import Cluster, Job
 from portal.platform import exchange_rates as rates
 from portal.platform import mail_outages
 from portal.site import policy, queries, rules, service
+from portal.site.panels import alerts
 from portal.site.views.blueprint import bp
 from portal.web import panels
 from portal.web.access import allows, current_actor, request_time, signed_in
@@ -44,6 +45,7 @@ def failed_jobs() -> ResponseReturnValue:
     return render_template(
         "site/failed_jobs.html",
         shown=shown,
+        alerts=alerts(actor=current_actor(), now=request_time()),
         outage=mail_outages.find_outage(),
         impersonal=rules.impersonal,
         without_addresses=without_addresses,

@@ -154,6 +154,9 @@ def test_a_folder_that_takes_no_file_has_advice_of_its_own(
     desk = browser.get("site.desk").text
     assert "see that its disk has room, and that all in it belongs to the user" in desk
     assert "S3_ENDPOINT" not in desk
+    failed = browser.get("site.failed_jobs").main.text
+    assert "see that its disk has room" in failed
+    assert "Nothing has failed" not in failed
 
 
 def test_a_file_that_the_store_lost_is_not_there(store, logo, browser, session):

@@ -60,7 +60,19 @@ def test_failed_work_is_shown_with_its_error_and_nobodys_name(browser, make, ses
     assert "kari" not in text.lower()
 
 
-def test_failed_work_is_tried_again(browser, make, session):
+@pytest.fixture
+def with_mail_server(monkeypatch):
+    monkeypatch.setattr("portal.platform.mail.reaches_nobody", lambda: False)
+
+
+def test_without_a_mail_server_nobody_reads_that_all_went_through(browser, make):
+    browser.sign_in(make.staff("administrator"))
+    page = browser.get("site.failed_jobs").main.text
+    assert "has to set MAIL_URL" in page
+    assert "Nothing has failed." not in page
+
+
+def test_failed_work_is_tried_again(browser, make, session, with_mail_server):
     job = failed(session)
     admin = make.staff("administrator")
     browser.sign_in(admin)
@@ -80,7 +92,7 @@ def test_others_do_not_touch_failed_work(browser, make, session):
     assert session.scalar(select(func.count(Job.id)).where(Job.failed_at.is_not(None))) == 1
 
 
-def test_a_long_list_of_failures_goes_on(browser, make, session):
+def test_a_long_list_of_failures_goes_on(browser, make, session, with_mail_server):
     for number in range(30):
         failed(session, failed_at=datetime(2026, 1, 1, number % 24, number, tzinfo=UTC))
     browser.sign_in(make.staff("administrator"))
