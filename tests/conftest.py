@@ -96,6 +96,7 @@ def database(server: str | None, tmp_path_factory: pytest.TempPathFactory) -> It
 @pytest.fixture
 def app(database: Database) -> Iterator[Flask]:
     yield database.app
+    database.app.extensions.pop("failures", None)
     database.clear()
 
 

@@ -39,7 +39,6 @@ def store(app, monkeypatch) -> Iterator[Bucket]:
         file_store.init_app(app)
         yield server
     file_store.open_store.cache_clear()
-    app.extensions.pop("failures", None)
 
 
 @pytest.fixture
@@ -148,7 +147,6 @@ def test_a_folder_that_takes_no_file_has_advice_of_its_own(
     (tmp_path / "files").mkdir()
     (tmp_path / "files" / "uploads").touch()  # root may write everywhere, but not below a file
     monkeypatch.setitem(app.config, "FILES_URL", str(tmp_path / "files"))
-    monkeypatch.setitem(app.extensions, "failures", {})
     browser.sign_in(make.staff("administrator"))
     browser.fill("site.edit_cluster", {"logo": (BytesIO(PNG), "logo.png")}, expect=422)
     desk = browser.get("site.desk").text

@@ -45,7 +45,6 @@ def fill_disk(app, dialect) -> Iterator[Callable[..., None]]:
     event.listen(engine, "checkout", limit)
     yield fill
     event.remove(engine, "checkout", limit)
-    app.extensions.pop("failures", None)
 
 
 def test_with_a_full_disk_people_read_on_and_are_told(browser, make, fill_disk):
