@@ -1,13 +1,13 @@
 """What the portal does by itself with events when a date or a free place demands it."""
 
 import logging
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from datetime import datetime, timedelta
 from typing import TypeVar
 from uuid import UUID
 
 from portal.core import clock
-from portal.core.errors import Missing, Refused, present
+from portal.core.errors import present
 from portal.events import checks
 from portal.events.queries import due
 from portal.events.service import notifications, reminders, waiting_list
@@ -26,7 +26,7 @@ def expire() -> None:
     now = clock.now()
     with transaction(writing=False):
         offers = due.overdue_offers(now=now)
-    for_each(Delegate, offers, waiting_list.expire_offer, now=now)
+    jobs.for_each(offers, on_row(Delegate, waiting_list.expire_offer, now=now))
 
 
 @jobs.job("events.promote", every=timedelta(minutes=5))
@@ -35,7 +35,7 @@ def promote() -> None:
     now = clock.now()
     with transaction(writing=False):
         events = due.events_with_free_places(now=now)
-    for_each(Event, events, waiting_list.offer_free_places, now=now)
+    jobs.for_each(events, on_row(Event, waiting_list.offer_free_places, now=now))
 
 
 @jobs.job("events.remind", every=timedelta(minutes=10))
@@ -45,9 +45,11 @@ def remind() -> None:
     with transaction(writing=False):
         offers, events = due.offers_ending_soon(now=now), due.events_closing_soon(now=now)
         expected = due.delegates_expected_soon(now=now)
-    for_each(Delegate, offers, reminders.remind_of_offer, now=now)
-    for_each(Event, events, reminders.remind_of_closing, now=now)
-    for_each(Delegate, expected, reminders.remind_of_start, now=now)
+    jobs.for_each_of(
+        (offers, on_row(Delegate, reminders.remind_of_offer, now=now)),
+        (events, on_row(Event, reminders.remind_of_closing, now=now)),
+        (expected, on_row(Delegate, reminders.remind_of_start, now=now)),
+    )
 
 
 @jobs.job(notifications.NOTIFY)
@@ -71,13 +73,6 @@ def audit() -> None:
         log.error("places do not agree: %s", finding.about.text, extra=row)
 
 
-def for_each(
-    model: type[T], ids: Iterable[UUID], action: Callable[..., object], *, now: datetime
-) -> None:
-    """Apply an action to each row in its own transaction; a refused row does not stop the rest."""
-    for id in ids:
-        try:
-            with transaction():
-                action(present(db.session.get(model, id)), now=now)
-        except (Missing, Refused) as refusal:
-            log.info("left alone", extra={"row": str(id), "reason": type(refusal).__name__})
+def on_row(model: type[T], action: Callable[..., object], *, now: datetime) -> jobs.RowAction:
+    """Return what finds a row by its id, without a permission check, and applies an action."""
+    return lambda id: action(present(db.session.get(model, id)), now=now)

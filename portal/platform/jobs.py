@@ -8,7 +8,7 @@ written so that the second time does no harm.
 import logging
 import secrets
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor, wait
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -19,6 +19,7 @@ from flask import Flask, current_app
 from sqlalchemy import ColumnElement, Select, or_, select, update
 
 from portal.core import clock
+from portal.core.errors import Missing, Refused
 from portal.extensions import db
 from portal.models import Heartbeat, Job
 from portal.platform import cluster, outages
@@ -36,6 +37,7 @@ SILENCE = timedelta(seconds=60)
 REST, BEAT = 1.0, 10.0
 
 Work = Callable[..., None]
+RowAction = Callable[[UUID], object]
 REGISTRY: dict[str, Work] = {}
 PERIODIC: dict[str, timedelta] = {}
 PATIENCE: dict[str, timedelta] = {}
@@ -99,6 +101,33 @@ def enqueue_all(
     if rows:
         once = insert(Job).on_conflict_do_nothing(index_elements=[Job.key])
         db.session.execute(once, rows)
+
+
+def for_each(ids: Iterable[UUID], action: RowAction) -> None:
+    """Apply an action to each row that is due, as `for_each_of` does."""
+    for_each_of((ids, action))
+
+
+def for_each_of(*lists: tuple[Iterable[UUID], RowAction]) -> None:
+    """Apply to each row the action of its list, in a transaction of its own.
+
+    A row that fails holds up no other: the first error is raised when all have had their turn.
+    """
+    errors = []
+    for ids, action in lists:
+        for id in ids:
+            try:
+                with transaction():
+                    action(id)
+            except (Missing, Refused) as refusal:
+                log.info("left alone", extra={"row": str(id), "reason": type(refusal).__name__})
+            except outages.UNAVAILABLE:  # the next row would wait for the database too
+                raise
+            except Exception as error:
+                log.exception("a row of a job failed", extra={"row": str(id)})
+                errors.append(error)
+    if errors:
+        raise errors[0]
 
 
 @dataclass(frozen=True)

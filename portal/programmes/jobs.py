@@ -1,13 +1,11 @@
 """Background jobs of the programmes."""
 
-import logging
-from collections.abc import Callable, Iterable
 from datetime import timedelta
 from typing import TypeVar
 from uuid import UUID
 
 from portal.core import clock
-from portal.core.errors import Missing, Refused, present
+from portal.core.errors import present
 from portal.extensions import db
 from portal.models import PORTAL, Application, Participation
 from portal.platform import jobs
@@ -27,7 +25,6 @@ from portal.programmes.service import (
     offers,
 )
 
-log = logging.getLogger("portal.jobs")
 T = TypeVar("T")
 
 
@@ -38,7 +35,7 @@ def remind_of_drafts() -> None:
     with transaction(writing=False):
         due = application_queries.drafts_to_remind(now=now)
     find = application_queries.any_application
-    for_each(due, lambda id: applications.remind(find(id), actor=PORTAL, now=now))
+    jobs.for_each(due, lambda id: applications.remind(find(id), actor=PORTAL, now=now))
 
 
 @jobs.job("corrections.remind", every=timedelta(minutes=10))
@@ -48,7 +45,7 @@ def remind_of_corrections() -> None:
     with transaction(writing=False):
         due = application_queries.corrections_to_remind(now=now)
     find = application_queries.any_application
-    for_each(due, lambda id: corrections.remind(find(id), actor=PORTAL, now=now))
+    jobs.for_each(due, lambda id: corrections.remind(find(id), actor=PORTAL, now=now))
 
 
 @jobs.job("applications.lapse", every=timedelta(minutes=1))
@@ -58,7 +55,7 @@ def lapse_drafts() -> None:
     with transaction(writing=False):
         due = application_queries.drafts_to_lapse(now=now)
     find = application_queries.any_application
-    for_each(due, lambda id: applications.lapse(find(id), actor=PORTAL, now=now))
+    jobs.for_each(due, lambda id: applications.lapse(find(id), actor=PORTAL, now=now))
 
 
 @jobs.job("offers.remind", every=timedelta(minutes=10))
@@ -68,7 +65,7 @@ def remind_of_offers() -> None:
     with transaction(writing=False):
         due = offer_queries.offers_to_remind(now=now)
     find = offer_queries.any_offer
-    for_each(due, lambda id: offers.remind(find(id), actor=PORTAL, now=now))
+    jobs.for_each(due, lambda id: offers.remind(find(id), actor=PORTAL, now=now))
 
 
 @jobs.job("offers.lapse", every=timedelta(minutes=1))
@@ -78,7 +75,7 @@ def lapse_offers() -> None:
     with transaction(writing=False):
         due = offer_queries.offers_to_lapse(now=now)
     find = offer_queries.any_offer
-    for_each(due, lambda id: offers.lapse(find(id), actor=PORTAL, now=now))
+    jobs.for_each(due, lambda id: offers.lapse(find(id), actor=PORTAL, now=now))
 
 
 @jobs.job("reviews.remind", every=timedelta(minutes=30))
@@ -88,7 +85,7 @@ def remind_of_reviews() -> None:
     with transaction(writing=False):
         due = review_queries.reviewers_to_remind(now=now, within=review_queries.REMINDERS[-1][1])
     find = review_queries.any_reviewer
-    for_each(due, lambda id: assignment.remind(find(id), now=now))
+    jobs.for_each(due, lambda id: assignment.remind(find(id), now=now))
 
 
 @jobs.job("milestones.remind", every=timedelta(hours=1))
@@ -98,7 +95,7 @@ def remind_of_milestones() -> None:
     with transaction(writing=False):
         due = milestone_queries.milestones_to_remind(now=now)
     find = milestone_queries.any_milestone
-    for_each(due, lambda id: milestones.remind(find(id), actor=PORTAL, now=now))
+    jobs.for_each(due, lambda id: milestones.remind(find(id), actor=PORTAL, now=now))
 
 
 @jobs.job("milestones.miss", every=timedelta(hours=1))
@@ -108,7 +105,7 @@ def miss_milestones() -> None:
     with transaction(writing=False):
         due = milestone_queries.milestones_to_miss(now=now)
     find = milestone_queries.any_milestone
-    for_each(due, lambda id: milestones.miss(find(id), actor=PORTAL, now=now))
+    jobs.for_each(due, lambda id: milestones.miss(find(id), actor=PORTAL, now=now))
 
 
 @jobs.job(funder_reports.MAKE)
@@ -129,10 +126,10 @@ def ask_for_figures() -> None:
     with transaction(writing=False):
         companies = figure_queries.participations_to_ask(now=now)
         applicants = figure_queries.applications_to_ask(now=now)
-    for_each(
-        companies, lambda id: figure_requests.ask_participant(find(Participation, id), now=now)
+    jobs.for_each_of(
+        (companies, lambda id: figure_requests.ask_participant(find(Participation, id), now=now)),
+        (applicants, lambda id: figure_requests.ask_applicant(find(Application, id), now=now)),
     )
-    for_each(applicants, lambda id: figure_requests.ask_applicant(find(Application, id), now=now))
 
 
 @jobs.job("figures.remind", every=timedelta(hours=1))
@@ -143,8 +140,10 @@ def remind_of_figures() -> None:
         due = figure_queries.requests_to_remind(now=now)
         silent = figure_queries.requests_to_call(now=now)
     find = figure_queries.any_request
-    for_each(due, lambda id: figure_requests.remind(find(id), now=now))
-    for_each(silent, lambda id: figure_requests.ask_for_call_if_silent(find(id), now=now))
+    jobs.for_each_of(
+        (due, lambda id: figure_requests.remind(find(id), now=now)),
+        (silent, lambda id: figure_requests.ask_for_call_if_silent(find(id), now=now)),
+    )
 
 
 @jobs.job("figures.look_up", every=timedelta(hours=12))
@@ -153,19 +152,10 @@ def look_figures_up() -> None:
     now = clock.now()
     with transaction(writing=False):
         silent = figure_queries.requests_to_look_up(now=now)
-    for_each(silent, lambda id: figure_requests.look_up(figure_queries.any_request(id), now=now))
+    find = figure_queries.any_request
+    jobs.for_each(silent, lambda id: figure_requests.look_up(find(id), now=now))
 
 
 def find(model: type[T], id: UUID) -> T:
     """Return a row without a permission check, for jobs."""
     return present(db.session.get(model, id))
-
-
-def for_each(ids: Iterable[UUID], action: Callable[[UUID], object]) -> None:
-    """Run an action on each row in its own transaction; a refusal skips only that row."""
-    for id in ids:
-        try:
-            with transaction():
-                action(id)
-        except (Missing, Refused) as refusal:
-            log.info("left alone", extra={"row": str(id), "reason": type(refusal).__name__})

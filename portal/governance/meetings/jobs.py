@@ -26,12 +26,14 @@ def freeze_counts() -> None:
     """Store the counts of minutes that were sent under a version that stored none."""
     with transaction(writing=False):
         due = approval.approved_without_counts()
-    for id in due:
-        with transaction():
-            meeting = db.session.get_one(BodyMeeting, id)
-            lock(meeting)
-            if meeting.state in rules.MINUTES_SENT:
-                minutes.freeze_counts(meeting, now=clock.now())
+
+    def freeze(id: UUID) -> None:
+        meeting = db.session.get_one(BodyMeeting, id)
+        lock(meeting)
+        if meeting.state in rules.MINUTES_SENT:
+            minutes.freeze_counts(meeting, now=clock.now())
+
+    jobs.for_each(due, freeze)
 
 
 @jobs.job(meetings.CALL_NEWCOMER)

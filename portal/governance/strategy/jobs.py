@@ -1,23 +1,19 @@
 """What the worker does for consultations: it asks, reminds, counts, and tells the outcome."""
 
-import logging
-from collections.abc import Callable, Iterable
-from datetime import datetime, timedelta
+from datetime import timedelta
 from uuid import UUID
 
 from portal.core import clock
-from portal.core.errors import Missing
 from portal.extensions import db
 from portal.governance.strategy import rules
 from portal.governance.strategy.queries import consultations as queries
 from portal.governance.strategy.service import consultations, responses
 from portal.governance.strategy.service.consultations import TELL
-from portal.models import Consultation, ConsultationResponse
+from portal.models import Consultation
 from portal.platform import jobs
 from portal.platform.database import transaction
 from portal.platform.locks import lock
 
-log = logging.getLogger("portal.jobs")
 #: Counting waits this long for answers that were sent in the last seconds.
 STILL_ARRIVING = timedelta(minutes=2)
 
@@ -28,11 +24,16 @@ def invite() -> None:
     now = clock.now()
     with transaction(writing=False):
         open_ids = queries.open_consultations(today=rules.local_day(now=now))
-    for id in open_ids:
-        with transaction():
-            responses.add_responses(db.session.get_one(Consultation, id), now=now)
-            waiting = queries.responses_to_invite(id)
-        for_each(waiting, responses.invite, now=now)
+    waiting: list[UUID] = []  # filled while the consultations have their turn
+
+    def add_responses(id: UUID) -> None:
+        responses.add_responses(db.session.get_one(Consultation, id), now=now)
+        waiting.extend(queries.responses_to_invite(id))
+
+    jobs.for_each_of(
+        (open_ids, add_responses),
+        (waiting, lambda id: responses.invite(queries.any_response(id), now=now)),
+    )
 
 
 @jobs.job("consultations.remind", every=timedelta(hours=1))
@@ -41,7 +42,7 @@ def remind() -> None:
     now = clock.now()
     with transaction(writing=False):
         due = queries.responses_to_remind(now=now)
-    for_each(due, responses.remind, now=now)
+    jobs.for_each(due, lambda id: responses.remind(queries.any_response(id), now=now))
 
 
 @jobs.job("consultations.tally", every=timedelta(minutes=10))
@@ -50,12 +51,14 @@ def store_tallies() -> None:
     today = rules.local_day(now=clock.now() - STILL_ARRIVING)
     with transaction(writing=False):
         due = queries.closed_without_tallies(today=today)
-    for id in due:
-        with transaction():
-            consultation = db.session.get_one(Consultation, id)
-            lock(consultation)
-            if consultation.closes_on < today:
-                consultations.store_tallies(consultation)
+
+    def store(id: UUID) -> None:
+        consultation = db.session.get_one(Consultation, id)
+        lock(consultation)
+        if consultation.closes_on < today:
+            consultations.store_tallies(consultation)
+
+    jobs.for_each(due, store)
 
 
 @jobs.job(TELL)
@@ -64,15 +67,4 @@ def notify_contributors(consultation: str) -> None:
     now = clock.now()
     with transaction(writing=False):
         due = queries.responses_to_notify(UUID(consultation))
-    for_each(due, responses.notify_contributors, now=now)
-
-
-def for_each(ids: Iterable[UUID], action: Callable[..., None], *, now: datetime) -> None:
-    """Apply an action to each response in a transaction of its own."""
-    for id in ids:
-        try:
-            with transaction():
-                response: ConsultationResponse = queries.any_response(id)
-                action(response, now=now)
-        except Missing:
-            log.info("left alone", extra={"row": str(id)})
+    jobs.for_each(due, lambda id: responses.notify_contributors(queries.any_response(id), now=now))

@@ -19,11 +19,13 @@ def open_and_close() -> None:
     now = clock.now()
     with transaction(writing=False):
         due = queries.ballots_to_turn(now=now)
-    for id in due:
-        with transaction():
-            ballot = db.session.get_one(Ballot, id)
-            lock(ballot)
-            note_times(ballot, now=now)
+
+    def turn(id: UUID) -> None:
+        ballot = db.session.get_one(Ballot, id)
+        lock(ballot)
+        note_times(ballot, now=now)
+
+    jobs.for_each(due, turn)
 
 
 @jobs.job("ballots.write", every=timedelta(minutes=10))

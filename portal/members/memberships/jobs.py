@@ -1,6 +1,7 @@
 """Background jobs of memberships: renewal runs, status changes, reminders."""
 
 from datetime import datetime, timedelta
+from functools import partial
 from typing import Protocol
 from uuid import UUID
 
@@ -71,9 +72,6 @@ ROUNDS = (
 def look_after_applications() -> None:
     """Send reminders, lapse and resume applications; each in its own transaction."""
     now = clock.now()
-    for find, do in ROUNDS:
-        with transaction(writing=False):
-            due_ids = find(now=now)
-        for id in due_ids:
-            with transaction():
-                do(id, now=now)
+    with transaction(writing=False):
+        due = [(find(now=now), partial(do, now=now)) for find, do in ROUNDS]
+    jobs.for_each_of(*due)
