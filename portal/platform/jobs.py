@@ -16,7 +16,7 @@ from threading import Event
 from uuid import UUID
 
 from flask import Flask, current_app
-from sqlalchemy import ColumnElement, Select, or_, select, update
+from sqlalchemy import ColumnElement, Select, delete, or_, select, update
 
 from portal.core import clock
 from portal.core.errors import Missing, Refused
@@ -35,6 +35,7 @@ SILENCE = timedelta(seconds=60)
 #: How long a worker rests when there is nothing to do, and how often it says that it is alive and
 #: still has its jobs in hand, in seconds.
 REST, BEAT = 1.0, 10.0
+WORKER_DIED = "The worker ended while it was at this job, perhaps for lack of memory."
 
 Work = Callable[..., None]
 RowAction = Callable[[UUID], object]
@@ -140,6 +141,8 @@ class ClaimedJob:
     arguments: Mapping[str, object]
     tries: int
     wanted_at: datetime
+    #: Its worker ended during the last of its tries, so the job itself may be the cause.
+    suspect: bool = False
 
 
 def select_due_jobs(*, now: datetime) -> Select[Job]:
@@ -161,10 +164,12 @@ def claim(*among: ColumnElement[bool]) -> ClaimedJob | None:
         row = db.session.scalar(next_job)
         if row is None:
             return None
+        suspect = row.lease is not None and row.tries >= TRIES
         row.lease, row.leased_until = secrets.token_hex(8), now + LEASE
-        row.tries += 1
+        if not suspect:
+            row.tries += 1
         arguments = dict(row.arguments)
-        return ClaimedJob(row.id, row.lease, row.name, arguments, row.tries, row.wanted_at)
+        return ClaimedJob(row.id, row.lease, row.name, arguments, row.tries, row.wanted_at, suspect)
 
 
 def run_one(*among: ColumnElement[bool]) -> bool:
@@ -172,6 +177,10 @@ def run_one(*among: ColumnElement[bool]) -> bool:
     claimed = claim(*among)
     if claimed is None:
         return False
+    if claimed.suspect:
+        log.error("job %s lost its worker at try %s", claimed.name, claimed.tries)
+        retry_later(claimed, WORKER_DIED)
+        return True
     IN_HAND.add(claimed.lease)
     try:
         run(claimed)
@@ -198,6 +207,7 @@ def run(claimed: ClaimedJob) -> None:
         else:
             retry_later(claimed, f"{type(error).__name__}: {error}"[:2000])
     else:
+        forget_earlier_failures(claimed)
         release(claimed, done_at=clock.now(), error="")
         spent = round((time.monotonic() - started) * 1000)
         log.info("job done", extra={"job": claimed.name, "milliseconds": spent})
@@ -207,10 +217,19 @@ def retry_later(claimed: ClaimedJob, error: str) -> None:
     """Let a job that failed wait for its next try, or for an administrator after the last."""
     now, patience = clock.now(), PATIENCE.get(claimed.name, timedelta(0))
     if claimed.tries >= TRIES and now >= claimed.wanted_at + patience:
+        forget_earlier_failures(claimed)
         release(claimed, failed_at=now, error=error)
     else:
         pause = BACKOFF[min(claimed.tries, len(BACKOFF)) - 1]
         release(claimed, run_at=now + pause, error=error)
+
+
+def forget_earlier_failures(claimed: ClaimedJob) -> None:
+    """Let the last run of a periodic job speak for those before it: it had their work to do."""
+    if claimed.name in PERIODIC:
+        with transaction():
+            earlier = delete(Job).where(Job.name == claimed.name, Job.failed_at.is_not(None))
+            db.session.execute(earlier)
 
 
 def release(claimed: ClaimedJob, **values: object) -> None:

@@ -13,18 +13,23 @@ from portal.web.panels import Line
 CONTENT = timedelta(days=30)
 #: Longer than a restart takes, so that an upgrade alarms nobody.
 WORKER_SILENCE = timedelta(minutes=5)
+#: A job that nobody can mend leaves the desk after this time; “Failed work” keeps it.
+FAILURE_SHOWN = timedelta(days=30)
 
 
 def site_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
     """Tell editors of first pages, and administrators of e-mail and the worker: one statement."""
     if not policy.editor(actor):
         return []
-    outage, number, since, heard = queries.desk_facts()
-    letters = worker = None
+    facts = queries.desk_facts(failed_after=now - FAILURE_SHOWN)
+    lines = []
     if policy.administrator(actor):
-        letters = no_mail_server() or unsent_mail(outage, number, now=now)
-        worker = stopped_worker(heard, now=now)
-    return [line for line in (worker, letters, first_pages(since, now=now)) if line]
+        lines = [
+            stopped_worker(facts.worker_last_heard, now=now),
+            no_mail_server() or unsent_mail(facts.mail_outage, facts.failed_letters, now=now),
+            failed_work(facts.other_failed_jobs),
+        ]
+    return [line for line in (*lines, first_pages(facts.first_pages_since, now=now)) if line]
 
 
 def stopped_worker(last_heard: datetime | None, *, now: datetime) -> Line | None:
@@ -88,6 +93,19 @@ def unsent_mail(outage: MailOutage | None, number: int, *, now: datetime) -> Lin
     return Line(
         title=Sentence(N_("E-mails that could not be sent: %(number)s"), {"number": number}),
         why=Sentence(N_("The portal tried for two days. See why, and send them with one button.")),
+        endpoint="site.failed_jobs",
+    )
+
+
+def failed_work(number: int) -> Line | None:
+    """Tell administrators of jobs that were given up: who waits for them cannot see why."""
+    if not number:
+        return None
+    return Line(
+        title=Sentence(N_("Work in the background that failed: %(number)s"), {"number": number}),
+        why=Sentence(
+            N_("A report, an import or a reminder may be waiting. See why, and try again.")
+        ),
         endpoint="site.failed_jobs",
     )
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import datetime
+from typing import NamedTuple
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, ScalarSelect, Select, func, literal, select, true
@@ -126,24 +127,30 @@ def worker_last_heard() -> datetime | None:
     return db.session.scalar(select(select_worker_last_heard()))
 
 
-def desk_facts() -> tuple[MailOutage | None, int, datetime | None, datetime | None]:
-    """Return the outage of e-mail that there is now, and how many letters were given up.
+class DeskFacts(NamedTuple):
+    """What the desk tells of the portal itself."""
 
-    Behind them stands since when a page has had the text that the portal came with, and when a
-    worker was last heard of.
-    """
+    mail_outage: MailOutage | None
+    failed_letters: int
+    other_failed_jobs: int
+    first_pages_since: datetime | None
+    worker_last_heard: datetime | None
+
+
+def desk_facts(*, failed_after: datetime) -> DeskFacts:
+    """Return them in one statement. Of jobs but letters, only those count that failed lately."""
     letters = select(func.count()).where(Job.failed_at.is_not(None), Job.name == mail.SEND)
+    others = select(func.count()).where(Job.failed_at > failed_after, Job.name != mail.SEND)
     always = select(literal(1)).subquery()
-    outages = select(
+    facts = select(
         MailOutage,
         letters.scalar_subquery(),
+        others.scalar_subquery(),
         select_first_pages_since(),
         select_worker_last_heard(),
     )
-    outage, number, since, heard = db.session.execute(
-        outages.select_from(always).outerjoin(MailOutage, true())
-    ).one()
-    return outage, number, since, heard
+    row = db.session.execute(facts.select_from(always).outerjoin(MailOutage, true())).one()
+    return DeskFacts(*row)
 
 
 def letters(mark: str | None, recipient: str) -> PageOfRows:

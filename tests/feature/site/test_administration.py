@@ -49,6 +49,20 @@ def test_staff_see_the_parts_that_their_roles_open(browser, make, subtests):
             assert ("/admin/jobs" in shown) is (role == "administrator")
 
 
+@pytest.mark.both_databases
+def test_failed_work_stands_on_an_administrators_desk_for_a_month(browser, make, session):
+    told = "Work in the background that failed"
+    failed(session)
+    failed(session, name="reports.make", failed_at=clock.now() - timedelta(days=29))
+    failed(session, name="members.clear", failed_at=clock.now() - timedelta(days=31))
+    browser.sign_in(make.staff("editor"))
+    assert told not in browser.get("site.desk").main.text
+    browser.sign_in(make.staff("administrator"))
+    assert f"{told}: 1" in browser.get("site.desk").main.text
+    browser.press("site.failed_jobs", "Try all again")
+    assert told not in browser.get("site.desk").main.text
+
+
 def test_failed_work_is_shown_with_its_error_and_nobodys_name(browser, make, session):
     failed(session)
     browser.sign_in(make.staff("administrator"))
