@@ -1,12 +1,20 @@
 """Staff bring in a messy list: with mistakes in it first, corrected then, and once more for fun."""
 
-import pytest
+from datetime import timedelta
 
+import pytest
+from sqlalchemy import update
+
+from portal.core import clock
 from portal.members.imports import apply
-from portal.models import Affiliation, Organisation, Person
+from portal.models import Affiliation, MemberImport, Organisation, Person
 from portal.platform import jobs
 
 STAFF = "medlem@cluster.example"
+STALLED = (
+    "Nothing has moved for some minutes. Ask an administrator to look at the work that failed:"
+    " it goes on from where it stopped."
+)
 MESSY = """Medlemsliste 2027;;;;;;;
 ;;;;;;;
 BEDRIFT;Org.nr;Poststed;Fornavn;Etternavn;E-post;Medlem fra år;Land
@@ -51,6 +59,9 @@ def test_a_messy_list_is_brought_in(db_session, make, credentials, visitors, wor
     db_session.rollback()
     visitor.page.locator("main form[action$=confirm] button").click()
     visitor.sees("The list is being written")
+    db_session.execute(update(MemberImport).values(moved_at=clock.now() - timedelta(minutes=4)))
+    db_session.commit()
+    visitor.sees(STALLED)
     worker()
     visitor.sees("What became of the list")
     visitor.check_page()

@@ -246,6 +246,13 @@ def test_what_is_only_a_link_is_named_to_the_office(browser, session, ready, off
     assert "This is only a link" in page.text
 
 
+def test_an_archive_that_does_not_come_is_said_to_be_late(browser, ready, at):
+    browser.press("assessments.freeze", "Freeze the evidence", id=ready.id)
+    assert "Nothing has moved" not in browser.get("assessments.assessment", id=ready.id).text
+    at(clock.now() + timedelta(minutes=4))
+    assert "Nothing has moved" in browser.get("assessments.assessment", id=ready.id).text
+
+
 def test_the_archive_has_every_page_and_document_and_is_made_once(
     app, browser, make, session, ready
 ):
