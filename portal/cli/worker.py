@@ -26,12 +26,17 @@ def worker(*, tethered: bool) -> None:
     for number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(number, lambda _number, _frame: stop.set())
     watch_stdin(tethered=tethered)
-    log_other_version()
-    jobs.work(f"{socket.gethostname()}:{os.getpid()}", stop)
+    wait_for_own_version(stop)
+    if not stop.is_set():
+        jobs.work(f"{socket.gethostname()}:{os.getpid()}", stop)
 
 
-def log_other_version() -> None:
-    """Say what helps if the database is of another version; `prepare` may be at it just now."""
+def wait_for_own_version(stop: Event) -> None:
+    """Wait while the database is of another version: jobs would use up their tries on it."""
     with suppress(*outages.UNAVAILABLE):  # the worker says by itself that it waits
         if advice := schema.version_advice():
-            log.error("the database is of another version", extra={"advice": advice})
+            log.error(
+                "the worker waits: the database is of another version", extra={"advice": advice}
+            )
+            while not stop.wait(jobs.BEAT) and schema.version_advice():
+                pass

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from pathlib import Path
-from unittest.mock import patch
+from unittest.mock import Mock, patch
 
 import pytest
 from flask import Flask
@@ -312,14 +312,18 @@ def test_a_database_of_a_later_version_is_neither_prepared_nor_replaced(opened, 
 
 
 @pytest.mark.parametrize(("revision", "advice"), OTHER_VERSIONS.items())
-def test_the_worker_says_what_helps_a_database_of_another_version(opened, revision, advice):
+def test_the_worker_waits_for_a_database_of_its_own_version(opened, revision, advice):
     app = opened()
     run(app, "prepare")
     with app.app_context(), patch.object(worker.log, "error") as logged:
-        worker.log_other_version()
+        meanwhile = [revision, revision, schema.stored_revision()]
+        stop = Mock(wait=lambda _seconds: stamp(app, meanwhile.pop(0)))
+        worker.wait_for_own_version(stop)
         logged.assert_not_called()
         stamp(app, revision)
-        worker.log_other_version()
+        worker.wait_for_own_version(stop)
+    assert meanwhile == []
+    logged.assert_called_once()
     assert advice in logged.call_args.kwargs["extra"]["advice"]
 
 
