@@ -222,6 +222,22 @@ def test_nothing_is_restored_over_files_that_hold_the_database(lived_in, tmp_pat
     assert "which a restore could destroy" in refuse(lived_in, "restore", file, "--replace")
 
 
+def test_an_archive_among_the_uploaded_files_is_not_deleted_by_its_own_restore(lived_in):
+    file = lived_in.config["SETTINGS"].files_folder / "backup.tar.gz"
+    assert "lies among the uploaded files" in run(lived_in, "backup", file)
+    assert "which --replace deletes" in refuse(lived_in, "restore", file, "--replace")
+    assert file.exists()
+
+
+@both_databases
+def test_a_restore_that_is_refused_migrates_nothing(lived_in, tmp_path):
+    file = tmp_path / "backup.tar.gz"
+    run(lived_in, "backup", file)
+    with patch("portal.cli.schema.upgrade") as upgrade:
+        assert "The database is not empty" in refuse(lived_in, "restore", file)
+    upgrade.assert_not_called()
+
+
 @both_databases
 def test_replacing_brings_back_what_was_changed_since(lived_in, tmp_path):
     file = tmp_path / "backup.tar.gz"

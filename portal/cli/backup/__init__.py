@@ -24,6 +24,7 @@ from portal.search import index
 archive_path = click.Path(dir_okay=False, path_type=Path)
 MIXED = "FILES_URL holds the instance folder or the database"
 SEPARATE = "Set it to a folder for uploaded files alone, and move those that there are into it."
+AMONG_FILES = "The archive lies among the uploaded files"
 
 
 @click.command()
@@ -38,6 +39,8 @@ def backup(file: Path) -> None:
         click.echo(f"The file {key} is gone from the store, so the backup is without it.")
     if current_app.config["SETTINGS"].files_hold_data:
         click.echo(f"{MIXED}, so the backup holds them as files too. {SEPARATE}", err=True)
+    if _lies_among_files(file):
+        click.echo(f"{AMONG_FILES}, so every backup holds it too. Keep it elsewhere.", err=True)
     click.echo(f"Saved {_sizes(manifest)} to {file}.")
 
 
@@ -49,15 +52,27 @@ def restore(file: Path, *, replace: bool) -> None:
     """Bring back what FILE holds, all of it or nothing."""
     if current_app.config["SETTINGS"].files_hold_data:
         raise click.ClickException(f"{MIXED}, which a restore could destroy. {SEPARATE}")
+    if replace and _lies_among_files(file):
+        raise click.ClickException(
+            f"{AMONG_FILES}, which --replace deletes. Move it, and other backups, out of there."
+        )
     with _interrupt_on_sigterm(), _explain_failures(file):
         engine, store = db.engine, file_store.store(patient=True)
         manifest = archive.check(file)
+        if not replace and schema.table_names():  # before it is migrated, which has no way back
+            with engine.connect() as connection:
+                load.refuse_to_overwrite(connection)
         with _tables(file, manifest) as tables:
             schema.bring_up_to_date()
             load.restore(file, manifest, tables, engine=engine, store=store, replace=replace)
     if index.is_missing():
         index.rebuild()
     click.echo(f"Restored {_sizes(manifest)} from {file}.")
+
+
+def _lies_among_files(file: Path) -> bool:
+    folder = current_app.config["SETTINGS"].files_folder
+    return folder is not None and file.resolve().is_relative_to(folder.resolve())
 
 
 @contextmanager

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from obstore.store import ObjectStore
-from sqlalchemy import Connection, Engine, Table, exists, func, select, text
+from sqlalchemy import Connection, Engine, Table, exists, func, inspect, select, text
 
 from portal.cli.backup import rows
 from portal.cli.backup.archive import Manifest, saved_files
@@ -32,7 +32,7 @@ def restore(
         connection.begin(),
     ):
         if not replace:
-            _refuse_to_overwrite(connection)
+            refuse_to_overwrite(connection)
         replace_rows(connection, Base.metadata.tables, tables)
         _move_sequences(connection)
         for key, content in saved_files(path):
@@ -51,9 +51,11 @@ def replace_rows(
             rows.load(connection, tables[saved.name], saved)
 
 
-def _refuse_to_overwrite(connection: Connection) -> None:
+def refuse_to_overwrite(connection: Connection) -> None:
+    """Insist that nobody has begun to use this database, of whichever version it is."""
+    tables = inspect(connection).get_table_names()
     for model in BEGUN:
-        if connection.scalar(select(exists(select(model.id)))):
+        if model.__tablename__ in tables and connection.scalar(select(exists(select(model.id)))):
             raise Problem(
                 f"The database is not empty ({model.__tablename__} has rows): use another one, or"
                 " add --replace to delete what it holds."
