@@ -107,6 +107,7 @@ def failed_work(number: int) -> Line | None:
             N_("A report, an import or a reminder may be waiting. See why, and try again.")
         ),
         endpoint="site.failed_jobs",
+        outage=True,
     )
 
 

@@ -58,7 +58,8 @@ def test_failed_work_stands_on_an_administrators_desk_for_a_month(browser, make,
     browser.sign_in(make.staff("editor"))
     assert told not in browser.get("site.desk").main.text
     browser.sign_in(make.staff("administrator"))
-    assert f"{told}: 1" in browser.get("site.desk").main.text
+    first_lines = [link.text for link in browser.get("site.desk").select("main .rows a")[:2]]
+    assert sorted(first_lines) == ["E-mail does not leave the portal", f"{told}: 1"]
     browser.press("site.failed_jobs", "Try all again")
     assert told not in browser.get("site.desk").main.text
 
