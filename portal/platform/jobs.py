@@ -26,7 +26,7 @@ from portal.platform import cluster, outages
 from portal.platform.database import insert, transaction, update_rows
 
 LEASE = timedelta(seconds=60)
-#: Five tries over about an hour and a half, or more with more PATIENCE, the later ones an hour
+#: Five tries over a good hour, or more with more PATIENCE, the later ones an hour
 #: apart; then the job waits for an administrator.
 BACKOFF = tuple(timedelta(seconds=s) for s in (10, 60, 600, 3600))
 TRIES = len(BACKOFF) + 1

@@ -18,7 +18,7 @@ FAILURE_SHOWN = timedelta(days=30)
 
 
 def site_lines(*, actor: Actor, now: datetime) -> Iterable[Line]:
-    """Tell editors of first pages, and administrators of e-mail and the worker: one statement."""
+    """Tell editors of first pages, and administrators of e-mail and of jobs: one statement."""
     if not policy.editor(actor):
         return []
     facts = queries.desk_facts(failed_after=now - FAILURE_SHOWN)
