@@ -169,11 +169,11 @@ class OutgoingMail(Row):
 
     `message_id` is given once and kept through every try, so that a letter sent twice can be seen
     to be one letter. `refused_at` is when the mail server turned it down for good, or when it was
-    held back: letters to its address come back, or what it speaks of was cleared. `refusal` is what
-    the server said. `named` is what fills the gaps of its sentences, each on a line: whom and what
-    it speaks of, by which it is found when somebody is erased or an application cleared. It goes
-    with the words. Answers go to `written_by_id`, if somebody wrote it, else to the cluster.
-    `calendar` is a time that it brings, as calendars read it.
+    held back: letters to its address come back, it was discarded, or what it speaks of was cleared.
+    `refusal` is what the server said. `named` is what fills the gaps of its sentences, each on a
+    line: whom and what it speaks of, by which it is found when somebody is erased or an application
+    cleared. It goes with the words. Answers go to `written_by_id`, if somebody wrote it, else to
+    the cluster. `calendar` is a time that it brings, as calendars read it.
     """
 
     __tablename__ = "outgoing_mail"

@@ -23,7 +23,16 @@ from portal.core.addresses import is_web_address
 from portal.core.legible import legible
 from portal.core.wording import Bilingual, Sentence
 from portal.extensions import db
-from portal.models import Actor, Delivery, EmailAddress, MailOutage, MailState, OutgoingMail, Person
+from portal.models import (
+    Actor,
+    Delivery,
+    EmailAddress,
+    Job,
+    MailOutage,
+    MailState,
+    OutgoingMail,
+    Person,
+)
 from portal.models.members.people import is_notified
 from portal.platform import cluster, jobs, mail_outages, signals, smtp, tokens
 from portal.platform.calendar import CalendarEntry, method_of, write_invitation
@@ -36,6 +45,8 @@ from portal.platform.smtp import AddressRefused, Undelivered
 SEND = "mail.send"
 #: How long letters are tried before an administrator has to say that they are sent after all.
 PATIENCE = timedelta(days=2)
+#: What is true of the job of a letter that nobody tries any more.
+GIVEN_UP = (Job.name == SEND, Job.failed_at.is_not(None))
 HELD_BACK = "held back"
 #: Whom letters are from while the cluster has no address.
 NO_ADDRESS = "portal@localhost"
@@ -316,12 +327,25 @@ def mark_refused(row: OutgoingMail, refusal: str, *, now: datetime) -> None:
 
 
 def clear_letters_about(ids: Collection[UUID], *, now: datetime) -> None:
-    """Empty the letters that speak of some rows. What has not left yet is not sent any more."""
+    """Empty the letters that speak of some rows."""
     wanted = {str(id) for id in ids}
     written = select(OutgoingMail.id, OutgoingMail.named).where(OutgoingMail.named != "")
     rows = db.session.execute(written.execution_options(yield_per=1000))
     letter_ids = [id for id, named in rows if not wanted.isdisjoint((named or "").split("\n"))]
-    theirs, quiet = OutgoingMail.id.in_(letter_ids), {"synchronize_session": False}
+    clear_letters(letter_ids, now=now)
+
+
+def discard(job_ids: Collection[UUID], *, now: datetime) -> int:
+    """End those of some jobs that gave a letter up, and empty their letters. Return how many."""
+    ended = update(Job).where(Job.id.in_(job_ids), *GIVEN_UP).values(failed_at=None, done_at=now)
+    letter_ids = [UUID(each["mail"]) for each in db.session.scalars(ended.returning(Job.arguments))]
+    clear_letters(letter_ids, now=now)
+    return len(letter_ids)
+
+
+def clear_letters(ids: Collection[UUID], *, now: datetime) -> None:
+    """Empty some letters. What has not left yet is not sent any more."""
+    theirs, quiet = OutgoingMail.id.in_(ids), {"synchronize_session": False}
     unsent = update(OutgoingMail).where(
         theirs, OutgoingMail.sent_at.is_(None), OutgoingMail.refused_at.is_(None)
     )

@@ -12,4 +12,6 @@ class SiteAction(AuditAction):
     PAGE_EDITED = "page.edited", N_("Published a new text")
     JOB_RETRIED = "job.retried", N_("Asked for failed work to be tried again")
     JOBS_RETRIED = "cluster.jobs_retried", N_("Asked for all failed work to be tried again")
+    LETTER_DISCARDED = "job.discarded", N_("Discarded an e-mail that could not be sent")
+    LETTERS_DISCARDED = "cluster.jobs_discarded", N_("Discarded all e-mails that could not be sent")
     LANGUAGE_CHOSEN = "person.language_chosen", N_("Chose another language")

@@ -92,7 +92,7 @@ def unsent_mail(outage: MailOutage | None, number: int, *, now: datetime) -> Lin
         return None
     return Line(
         title=Sentence(N_("E-mails that could not be sent: %(number)s"), {"number": number}),
-        why=Sentence(N_("The portal tried for two days. See why, and send them with one button.")),
+        why=Sentence(N_("The portal tried for two days. See why, then try again or discard them.")),
         endpoint="site.failed_jobs",
     )
 

@@ -39,5 +39,5 @@ def edits_cluster(actor: Actor, _cluster: Cluster) -> bool:
 
 
 def mender(actor: Actor, _job: Job) -> bool:
-    """Somebody who may have failed work tried again."""
+    """Somebody who may have failed work tried again, or discard a letter."""
     return administrator(actor)

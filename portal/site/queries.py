@@ -104,7 +104,7 @@ def failed_jobs(mark: str | None, *, actor: Actor) -> PageOfRows:
     """List the work that nobody tries any more, the latest first."""
     jobs = Job.visible_to(actor).where(Job.failed_at.is_not(None))
     jobs = jobs.with_only_columns(
-        Job.id, Job.name, Job.arguments, Job.tries, Job.error, Job.failed_at
+        Job.id, Job.name, Job.arguments, Job.tries, Job.error, Job.created_at, Job.failed_at
     )
     return paging.page(jobs, Order(Job.failed_at, Job.id, descending=True), mark)
 
@@ -112,6 +112,12 @@ def failed_jobs(mark: str | None, *, actor: Actor) -> PageOfRows:
 def failed_job(id: UUID, *, actor: Actor) -> Job:
     """Find one piece of failed work, which another administrator may be retrying too."""
     jobs = Job.visible_to(actor).where(Job.id == id, Job.failed_at.is_not(None))
+    return present(db.session.scalar(jobs.with_for_update()))
+
+
+def failed_letter(id: UUID, *, actor: Actor) -> Job:
+    """Find the job of a letter that could not be sent."""
+    jobs = Job.visible_to(actor).where(Job.id == id, *mail.GIVEN_UP)
     return present(db.session.scalar(jobs.with_for_update()))
 
 
@@ -139,7 +145,7 @@ class DeskFacts(NamedTuple):
 
 def desk_facts(*, failed_after: datetime) -> DeskFacts:
     """Return them in one statement. Of jobs but letters, only those count that failed lately."""
-    letters = select(func.count()).where(Job.failed_at.is_not(None), Job.name == mail.SEND)
+    letters = select(func.count()).where(*mail.GIVEN_UP)
     others = select(func.count()).where(Job.failed_at > failed_after, Job.name != mail.SEND)
     always = select(literal(1)).subquery()
     facts = select(

@@ -239,6 +239,21 @@ def retry_all(cluster: Cluster, *, actor: Actor, now: datetime) -> None:
     audit.record(SiteAction.JOBS_RETRIED, cluster, actor=actor, now=now, about=about)
 
 
+def discard_letter(job: Job, *, actor: Actor, now: datetime) -> None:
+    """Have a letter that could not be sent never sent."""
+    mail.discard([job.id], now=now)
+    audit.record(SiteAction.LETTER_DISCARDED, job, actor=actor, now=now, about=About(internal=True))
+
+
+def discard_letters(cluster: Cluster, *, actor: Actor, now: datetime) -> None:
+    """Have none of the letters sent that were given up. Those that are still tried stay."""
+    some, number = select(Job.id).where(*mail.GIVEN_UP).order_by(Job.id).limit(500), 0
+    while ids := db.session.scalars(some).all():
+        number += mail.discard(ids, now=now)
+    about = About(details={"jobs": number}, internal=True)
+    audit.record(SiteAction.LETTERS_DISCARDED, cluster, actor=actor, now=now, about=about)
+
+
 def choose_language(person: Person, language: str, *, actor: Actor, now: datetime) -> None:
     """Write to somebody in another language from now on."""
     if person.language == language:

@@ -7,7 +7,7 @@ from flask_babel import gettext as _
 from portal.core.legible import without_addresses
 from portal.models import Cluster, Job
 from portal.platform import exchange_rates as rates
-from portal.platform import mail_outages
+from portal.platform import mail, mail_outages
 from portal.site import policy, queries, rules, service
 from portal.site.panels import alerts
 from portal.site.views.blueprint import bp
@@ -45,6 +45,7 @@ def failed_jobs() -> ResponseReturnValue:
     return render_template(
         "site/failed_jobs.html",
         shown=shown,
+        letters=[job for job in shown.rows if job.name == mail.SEND],
         alerts=alerts(actor=current_actor(), now=request_time()),
         outage=mail_outages.find_outage(),
         impersonal=rules.impersonal,
@@ -67,4 +68,22 @@ def retry_all(cluster: Cluster) -> ResponseReturnValue:
     """Have all failed work tried again, and all e-mail that waits sent now."""
     service.retry_all(cluster, actor=current_actor(), now=request_time())
     flash(_("The worker will try again within seconds."), "good")
+    return redirect(url_for("site.failed_jobs"))
+
+
+@bp.post("/admin/jobs/<uuid:id>/discard")
+@allows(policy.mender, on=queries.failed_letter)
+def discard_letter(job: Job) -> ResponseReturnValue:
+    """Have an e-mail that could not be sent never sent."""
+    service.discard_letter(job, actor=current_actor(), now=request_time())
+    flash(_("The e-mail is discarded."), "good")
+    return redirect(url_for("site.failed_jobs"))
+
+
+@bp.post("/admin/jobs/discard")
+@allows(policy.edits_cluster, on=queries.cluster)
+def discard_letters(cluster: Cluster) -> ResponseReturnValue:
+    """Have none of the e-mails sent that could not be."""
+    service.discard_letters(cluster, actor=current_actor(), now=request_time())
+    flash(_("The e-mails that could not be sent are discarded."), "good")
     return redirect(url_for("site.failed_jobs"))

@@ -19,6 +19,8 @@ GET  site.permissions                 - xx xxx x xxxx. x
 GET  site.failed_jobs                 - xx xxx x xxxx. x
 POST site.retry                       - oo ooo o oooo> o
 POST site.retry_all                   - xx xxx x xxxx> x
+POST site.discard_letter              - oo ooo o oooo> o
+POST site.discard_letters             - xx xxx x xxxx> x
 GET  site.setup                       ! !! !!! ! !!!!! !  # once, and that was long ago
 POST site.setup                       ! !! !!! ! !!!!! !
 GET  site.edit_cluster                - xx xxx x xxxx. x
@@ -55,6 +57,7 @@ WAYS = {
     "site.revisions": To(values=PAGE),
     "site.revision": To(values=PAGE | {"number": "1"}),
     "site.retry": To(values={"id": "{job}"}),
+    "site.discard_letter": To(values={"id": "{job}"}),
     "site.setup": To(
         body=CLUSTER
         | {"code": "AAAA-BBBB-CCCC-DDDD", "person_name": "Kari", "email": "kari@new.example"}

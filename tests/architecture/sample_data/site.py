@@ -12,20 +12,20 @@ from tests.factories.members import LONG_AGO
 
 def make(everybody: dict[str, Any], own: dict[str, Any]) -> dict[str, Any]:
     """Make a piece of failed work and a letter."""
-    job = Job(
-        name="mail.send", arguments={"1": "0"}, run_at=LONG_AGO, tries=5, failed_at=days(-1),
-        error="Nobody answered.",
-    )  # fmt: skip
     letter = OutgoingMail(
         message_id="1@data.example", recipient="somebody@data.example", subject="Hello",
         text="Hello", html="<p>Hello</p>", language="en",
+    )  # fmt: skip
+    job = Job(
+        name="mail.send", arguments={"mail": str(put(letter).id)}, run_at=LONG_AGO, tries=5,
+        failed_at=days(-1), error="Nobody answered.",
     )  # fmt: skip
     logo = factories.StoredFile(
         key="organisation/logo", name="4321.webp", media_type="image/webp",
         owner_id=own["own_row"].id,
     )  # fmt: skip
     files.store().put(logo.key, b"RIFF")
-    return {"job": put(job), "letter": put(letter), "logo": logo} | make_timelines(everybody, own)
+    return {"job": put(job), "letter": letter, "logo": logo} | make_timelines(everybody, own)
 
 
 def make_timelines(everybody: dict[str, Any], own: dict[str, Any]) -> dict[str, Any]:

@@ -42,6 +42,7 @@ RULES = {
     "letters": True, "work": True, "imports": True, "copies": True, "dormant": False,
     "dormant_unanswered": False, "guests": True, "event_links": True,
     "unsent_forms": True, "programme_applications": True, "mentor_notes": False,
+    "unsent_letters": True,
 }  # fmt: skip
 
 

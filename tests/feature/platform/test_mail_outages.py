@@ -6,7 +6,9 @@ import pytest
 from sqlalchemy import func, select
 
 from portal.core.wording import Sentence
-from portal.models import EmailAddress, Job, MailOutage, MailState, OutgoingMail
+from portal.members.privacy.retention.batches import clear_batch
+from portal.members.privacy.retention.rules import BY_KEY
+from portal.models import AuditEvent, EmailAddress, Job, MailOutage, MailState, OutgoingMail
 from portal.platform import jobs, mail
 from portal.platform.database import transaction
 from portal.platform.smtp import Timeouts
@@ -236,6 +238,64 @@ def test_what_was_given_up_after_two_days_is_sent_with_one_button(
     work(NOON + 52 * hour, NOON + 52 * hour)
     assert sorted(postbox.subjects) == ["kari", "ola", "per"]
     assert set(states(session)) == {MailState.SENT}
+
+
+@pytest.fixture
+def given_up(postbox, post, work):
+    """Let two letters be refused for two days, in words that do not mark their addresses."""
+    postbox.says["RCPT"] = "552 5.2.2 Mailbox full"
+    post("kari", "ola")
+    work(NOON, NOON + timedelta(hours=54), every=timedelta(hours=6))
+    postbox.says.clear()
+    return NOON + timedelta(hours=55)
+
+
+def words(session):
+    session.rollback()
+    return [row.subject for row in session.scalars(select(OutgoingMail)) if row.text or row.html]
+
+
+@pytest.mark.both_databases
+def test_a_discarded_letter_is_never_sent(postbox, given_up, work, session, make, browser):
+    admin = make.staff("administrator")
+    browser.sign_in(admin)
+    assert "An e-mail that was written" in browser.get("site.failed_jobs").main.text
+    first = session.scalar(select(Job.id).where(*mail.GIVEN_UP).order_by(Job.id))
+    browser.send("site.discard_letter", id=first)
+    browser.send("site.discard_letter", id=first, expect=404)
+    browser.send("site.retry", id=first, expect=404)
+    assert "E-mails that could not be sent: 1" in browser.get("site.desk").main.text
+    browser.send("site.retry_all")
+    work(given_up, given_up)
+    assert postbox.subjects == words(session) == ["ola"]
+    [event] = session.scalars(select(AuditEvent).where(AuditEvent.action == "job.discarded"))
+    assert (event.actor_id, event.subject_id) == (admin.id, first)
+
+
+@pytest.mark.both_databases
+def test_discarding_all_leaves_other_work_and_letters_that_are_still_tried(
+    postbox, given_up, post, work, session, make, browser
+):
+    report = Job(name="reports.make", arguments={}, run_at=NOON, failed_at=NOON)
+    session.add(report)
+    post("per")
+    browser.sign_in(make.staff("administrator"))
+    browser.send("site.discard_letter", id=report.id, expect=404)
+    browser.press("site.failed_jobs", "Discard the e-mails")
+    assert "could not be sent" not in browser.get("site.desk").select_one("main .rows").text
+    page = browser.get("site.failed_jobs").main.text
+    assert "reports.make" in page
+    assert "Discard" not in page
+    work(given_up, given_up)
+    assert postbox.subjects == words(session) == ["per"]
+
+
+@pytest.mark.parametrize(("days", "kept"), [(89, 2), (91, 0)])
+def test_a_letter_that_nobody_sends_is_discarded_after_90_days(app, given_up, session, days, kept):
+    with app.app_context(), transaction():
+        clear_batch(BY_KEY["unsent_letters"], now=given_up + timedelta(days=days))
+    assert len(words(session)) == kept
+    assert session.scalar(select(func.count(Job.failed_at))) == kept
 
 
 def test_what_somebody_waits_for_at_the_screen_goes_first(postbox, post, work, session):

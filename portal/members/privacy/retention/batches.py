@@ -30,7 +30,7 @@ class DueQuery(Protocol):
 class ClearingFunction(Protocol):
     """What clears some rows."""
 
-    def __call__(self, keys: Sequence[Any], /, *, now: datetime) -> None:
+    def __call__(self, keys: Sequence[Any], /, *, now: datetime) -> object:
         """Clear the rows with these keys."""
 
 

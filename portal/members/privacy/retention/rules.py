@@ -62,6 +62,7 @@ from portal.models import (
     UnsentForm,
     UsedAnswer,
 )
+from portal.platform import mail
 
 
 def empty_applications(keys: Sequence[UUID], *, now: datetime) -> None:
@@ -277,6 +278,15 @@ RULES = (
             when=older_than(OutgoingMail.sent_at, than=QUARTER),
         ),
         clear=empty(OutgoingMail.id, text="", html="", calendar="", named=""),
+        nightly=True,
+    ),
+    Rule(
+        key="unsent_letters",
+        label=N_("E-mails that could not be sent"),
+        after=N_("90 days"),
+        because=NOT_NEEDED,
+        due=due_selector(Job.id, *mail.GIVEN_UP, when=older_than(Job.failed_at, than=QUARTER)),
+        clear=mail.discard,
         nightly=True,
     ),
     expiring_rows(
