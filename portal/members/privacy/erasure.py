@@ -180,13 +180,19 @@ def delete_letters_and_jobs(whose: DataSubject, *, now: datetime) -> None:
     db.session.execute(delete(OutgoingMail).where(to_them), execution_options=quiet)
     speaks = personal_data.CATEGORIES["letters_about_them"].belongs_to(whose)
     about_them = db.session.scalars(select(OutgoingMail.id).where(speaks)).all()
-    empty_letters(about_them)
-    jobs.enqueue(
-        FORGET, {"letters": [str(id) for id in about_them]}, run_at=now + timedelta(days=1)
-    )
+    empty_once_sent(about_them, now=now)
     over = or_(Job.done_at.is_not(None), Job.failed_at.is_not(None))
     work = personal_data.CATEGORIES["work"].belongs_to(whose)
     db.session.execute(delete(Job).where(work, over), execution_options=quiet)
+
+
+def empty_once_sent(ids: Sequence[UUID], *, now: datetime) -> None:
+    """Empty those of some letters that have left, and look at the others again in a day."""
+    # Listed first, so that a letter which leaves between the two statements is not missed.
+    waiting = select(OutgoingMail.id).where(OutgoingMail.id.in_(ids), ~SENT_OR_REFUSED)
+    if letters := [str(id) for id in db.session.scalars(waiting)]:
+        jobs.enqueue(FORGET, {"letters": letters}, run_at=now + timedelta(days=1))
+    empty_letters(ids)
 
 
 def empty_letters(ids: Sequence[UUID]) -> None:

@@ -34,7 +34,7 @@ def clear(run: str, part: int) -> None:
 def forget_words(letters: list[str]) -> None:
     """Empty what was still to be sent when the person that it speaks of was erased."""
     with transaction():
-        erasure.empty_letters([UUID(id) for id in letters])
+        erasure.empty_once_sent([UUID(id) for id in letters], now=clock.now())
 
 
 @jobs.job("members.clear_tonight", every=timedelta(days=1))

@@ -1,10 +1,9 @@
 """Erasing: who may, what goes, what stays, and that nobody finds a word of the person again."""
 
 from datetime import timedelta
-from uuid import UUID
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import select, update
 
 from portal.core import clock
 from portal.core.wording import Sentence
@@ -200,6 +199,28 @@ def test_letters_that_came_back_keep_no_word_of_them_either(
     assert "quillemina" not in dumped(app)
 
 
+def test_a_letter_about_them_that_leaves_days_later_is_emptied_too(
+    app, browser, another_browser, session, make, somebody, two_of_us, at
+):
+    late = letter(make.Person(), Sentence("%(who)s asks you.", {"who": somebody.name}))
+    session.commit()
+    with app.test_request_context(), transaction():
+        mail.queue(late)
+        db.session.execute(update(Job).values(failed_at=clock.now()))
+    ask(app, session, somebody)
+    erase(browser, another_browser, session, two_of_us)
+    for day in range(5):
+        at(clock.now() + timedelta(days=1))
+        with app.app_context():
+            if day == 3:
+                with transaction():
+                    assert jobs.retry_all(now=clock.now()) == 1
+            jobs.drain()
+    session.rollback()
+    row = session.scalar(select(OutgoingMail).where(OutgoingMail.person_id == late.person_id))
+    assert (row.state, row.subject, row.text) == (MailState.SENT, "", "")
+
+
 @pytest.mark.both_databases
 def test_their_other_requests_are_closed_and_keep_no_words(
     app, browser, another_browser, session, somebody, two_of_us
@@ -373,8 +394,8 @@ def test_a_name_that_is_a_common_word_empties_no_letters_of_others(
     for row in session.scalars(theirs):
         row.state = MailState.SENT
     session.commit()
-    with app.app_context(), transaction():
-        erasure.empty_letters([UUID(id) for id in forgotten.arguments["letters"]])
+    with app.app_context():
+        jobs.REGISTRY[erasure.FORGET](**forgotten.arguments)
     session.rollback()
     left = [row.text for row in session.scalars(theirs.order_by(OutgoingMail.id))]
     assert "You get a button" in left[0]
