@@ -7,6 +7,7 @@ from portal.core import clock
 from portal.extensions import db
 from portal.governance.meetings import rules
 from portal.governance.meetings.queries import approval
+from portal.governance.meetings.queries import written_procedures as procedure_queries
 from portal.governance.meetings.service import letters, meetings, minutes, written_procedures
 from portal.models import BodyMeeting, BodySeat
 from portal.platform import jobs
@@ -17,8 +18,10 @@ from portal.platform.locks import lock
 @jobs.job("written_procedures.close", every=timedelta(minutes=10))
 def close_written_procedures() -> None:
     """Count the answers to proposals whose time is over."""
-    with transaction():
-        written_procedures.close_due(now=clock.now())
+    now = clock.now()
+    with transaction(writing=False):
+        due = procedure_queries.due(now=now)
+    jobs.for_each(due, lambda id: written_procedures.close_when_due(id, now=now))
 
 
 @jobs.job("body_meetings.freeze_counts", every=timedelta(days=1))

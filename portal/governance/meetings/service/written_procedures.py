@@ -236,23 +236,15 @@ def words_of(
     )
 
 
-def close_due(*, now: datetime) -> None:
-    """Count the answers to every proposal whose time is over.
+def close_when_due(id: UUID, *, now: datetime) -> None:
+    """Count the answers to a proposal whose time is over, unless it was counted or taken back.
 
-    One that was adopted waits for its people where they have to say what it replaces.
+    One that was adopted is refused where its people have to say what it replaces, and waits.
     """
-    for id in queries.due(now=now):
-        procedure = db.session.get_one(WrittenProcedure, id)
-        lock(procedure)
-        if procedure.state is not WrittenState.OPEN:  # counted or taken back meanwhile
-            continue
-        attempt = db.session.begin_nested()
-        try:
-            close(procedure, replaces_id=procedure.replaces_id, actor=PORTAL, now=now)
-        except Mistake:
-            attempt.rollback()
-        else:
-            attempt.commit()
+    procedure = db.session.get_one(WrittenProcedure, id)
+    lock(procedure)
+    if procedure.state is WrittenState.OPEN:
+        close(procedure, replaces_id=procedure.replaces_id, actor=PORTAL, now=now)
 
 
 def cancel(procedure: WrittenProcedure, *, reason: str, actor: Actor, now: datetime) -> None:

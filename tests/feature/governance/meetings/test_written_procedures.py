@@ -2,12 +2,14 @@
 
 from datetime import UTC, datetime, timedelta
 from io import BytesIO
+from unittest.mock import DEFAULT, Mock
 from zoneinfo import ZoneInfo
 
 import pytest
 from sqlalchemy import select
 
 from portal.core import clock
+from portal.governance.meetings import rules
 from portal.governance.meetings.queries import written_procedures as queries
 from portal.models import BodySeat, Cluster, PersonState, Resolution, WrittenProcedure, WrittenState
 from portal.platform import jobs
@@ -60,10 +62,21 @@ def all_answer(browser, people, procedure, choice):
 def close(app, at):
     at(clock.now() + timedelta(days=4))
     with app.app_context():
-        jobs.PERIODIC  # noqa: B018 - the job is registered
-        from portal.governance.meetings.jobs import close_written_procedures  # noqa: PLC0415
+        jobs.REGISTRY["written_procedures.close"]()
 
-        close_written_procedures()
+
+def test_a_proposal_that_cannot_be_counted_holds_up_no_other(
+    app, at, browser, session, asked, rent, people, monkeypatch
+):
+    later = ask_to_replace(browser, session, rent, people)
+    later.closes_at += timedelta(minutes=1)
+    session.commit()
+    fails_once = Mock(wraps=rules.count_answers, side_effect=[ValueError("odd"), DEFAULT])
+    monkeypatch.setattr(rules, "count_answers", fails_once)
+    with pytest.raises(ValueError, match="odd"):
+        close(app, at)
+    session.expire_all()
+    assert (asked.state, later.state) == ("open", "no_quorum")
 
 
 @pytest.mark.both_databases
