@@ -154,7 +154,7 @@ def test_a_folder_that_takes_no_file_has_advice_of_its_own(
     assert "S3_ENDPOINT" not in desk
     failed = browser.get("site.failed_jobs").main.text
     assert "see that its disk has room" in failed
-    assert "Nothing has failed" not in failed
+    assert "No failed work" not in failed
 
 
 def test_a_file_that_the_store_lost_is_not_there(store, logo, browser, session):

@@ -84,7 +84,7 @@ def test_without_a_mail_server_nobody_reads_that_all_went_through(browser, make)
     browser.sign_in(make.staff("administrator"))
     page = browser.get("site.failed_jobs").main.text
     assert "has to set MAIL_URL" in page
-    assert "Nothing has failed." not in page
+    assert "No failed work" not in page
 
 
 def test_failed_work_is_tried_again(browser, make, session, with_mail_server):
@@ -96,7 +96,7 @@ def test_failed_work_is_tried_again(browser, make, session, with_mail_server):
     assert (job.failed_at, job.tries, job.error) == (None, 0, "")
     [event] = session.scalars(select(AuditEvent).where(AuditEvent.action == "job.retried"))
     assert (event.actor_id, event.subject_id) == (admin.id, job.id)
-    assert "Nothing has failed." in browser.get("site.failed_jobs").text
+    assert "No failed work" in browser.get("site.failed_jobs").text
     browser.send("site.retry", id=job.id, expect=404)
 
 
