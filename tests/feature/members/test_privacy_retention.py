@@ -17,6 +17,7 @@ from portal.models import (
     FigureValue,
     FunderReport,
     ImportRow,
+    Invitation,
     JoiningMessage,
     LoginSession,
     MailState,
@@ -42,7 +43,7 @@ RULES = {
     "letters": True, "work": True, "imports": True, "copies": True, "dormant": False,
     "dormant_unanswered": False, "guests": True, "event_links": True,
     "unsent_forms": True, "programme_applications": True, "mentor_notes": False,
-    "unsent_letters": True,
+    "unsent_letters": True, "letters_without_account": True, "invitations": False,
 }  # fmt: skip
 
 
@@ -119,6 +120,33 @@ def test_what_is_old_goes_and_what_is_not_stays(app, admin, session, make):
     assert how_many(session, LoginSession, LoginSession.person_id == someone.id) == 1
     assert how_many(session, OutgoingMail, OutgoingMail.text == "") == 1
     assert how_many(session, MembershipEnquiry) == 2
+
+
+def test_old_letters_go_whole_where_their_reader_has_no_account(app, admin, session, make):
+    member = make.Person()
+    letters = {
+        "sent": {"sent_at": ago(91)},
+        "refused": {"refused_at": ago(91)},
+        "young": {"sent_at": ago(89)},
+        "waiting": {"created_at": ago(91)},
+        "joined since": {"sent_at": ago(91), "recipient": member.email},
+        "earlier address": {"sent_at": ago(91), "person_id": member.id},
+    }
+    for subject, values in letters.items():
+        plain = {"recipient": "kari@example.org", "text": "", "html": "", "language": "en"}
+        session.add(OutgoingMail(message_id=subject, subject=subject, **plain | values))
+    session.commit()
+    clear(app, admin, session, "letters_without_account")
+    assert set(session.scalars(select(OutgoingMail.subject))) == set(letters) - {"sent", "refused"}
+
+
+def test_invitations_that_nobody_accepted_go_after_a_year(app, admin, session, make):
+    for state in ("declined", "revoked", "accepted"):
+        make.Invitation(state=state, answered_at=ago(370), expires_at=ago(366))
+    for days in (366, 364):
+        make.Invitation(expires_at=ago(days))
+    assert clear(app, admin, session, "invitations") == {"invitations": (3, 3)}
+    assert sorted(session.scalars(select(Invitation.state))) == ["accepted", "pending"]
 
 
 def test_applications_that_came_to_nothing_say_nothing_after_a_year(app, admin, session, make):
