@@ -3,6 +3,7 @@
 from collections import Counter
 from dataclasses import replace
 from datetime import datetime
+from uuid import uuid4
 
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
@@ -16,10 +17,15 @@ from portal.members.privacy.workflow import REQUEST
 from portal.models import Actor, Person, PrivacyKind, PrivacyRequest
 from portal.platform import audit, cluster, mail, personal_data
 from portal.platform.audit import About
+from portal.platform.language import translate
 
 UNDER_WAY = Sentence(N_("This was asked already, and is under way."))
 UNKNOWN = Sentence(
-    N_("Nobody here has this address. Look for enquiries with it, or answer that we hold nothing.")
+    N_("The portal holds nothing under this address. Ask whether they have used another one.")
+)
+NO_ACCOUNT = N_(
+    "No account has this address, but the portal holds data under it: %(kinds)s. Ask them to make"
+    " an account with it; a copy or an erasure then covers these data too."
 )
 OWN_PAGE = Sentence(N_("Ask for yourself on your own page."))
 ERASED_THERE = Sentence(N_("Erasing has a page of its own, with a preview."))
@@ -53,10 +59,20 @@ def enter(
         raise NotAllowed
     person = requests.person_by_address(address)
     if person is None:
-        raise Mistake("email", UNKNOWN)
+        raise Mistake("email", describe_data_under(address))
     if person.id == actor.id:
         raise Mistake("email", OWN_PAGE)
     return create_request(person, kind, message, received_at=received_at, actor=actor, now=now)
+
+
+def describe_data_under(address: str) -> Sentence:
+    """Say what is kept under an address that no account has: as a delegate's, say."""
+    stranger = personal_data.DataSubject(id=uuid4(), name=address, addresses=(address,))
+    found = personal_data.count_rows(stranger)
+    kinds = [
+        translate(each.label) for key, each in personal_data.CATEGORIES.items() if key in found
+    ]
+    return Sentence(NO_ACCOUNT, {"kinds": "; ".join(kinds)}) if kinds else UNKNOWN
 
 
 def create_request(

@@ -155,6 +155,21 @@ def test_what_came_by_letter_counts_from_the_day_it_came(keeper, session, make):
     keeper.send("members.enter_privacy_request", late, expect=422)
 
 
+@pytest.mark.both_databases
+@pytest.mark.parametrize(
+    ("address", "told"),
+    [
+        ("Guest@example.org", "holds data under it: Invitations to them; Places at events. Ask"),
+        ("stranger@example.org", "The portal holds nothing under this address."),
+    ],
+)
+def test_staff_read_what_is_kept_of_somebody_without_an_account(keeper, make, address, told):
+    make.delegate(make.TicketType(), email="guest@example.org")
+    make.Invitation(email="guest@example.org")
+    wrote = {"email": address, "kind": "access", "received_on": today().isoformat()}
+    assert told in keeper.send("members.enter_privacy_request", wrote, expect=422).main.text
+
+
 def test_somebody_takes_a_request_back_and_nobody_else_does(browser, keeper, session, make):
     browser.sign_in(make.Person())
     browser.fill("members.ask_privacy", {"kind": "erase"})
