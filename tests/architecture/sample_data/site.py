@@ -20,12 +20,13 @@ def make(everybody: dict[str, Any], own: dict[str, Any]) -> dict[str, Any]:
         name="mail.send", arguments={"mail": str(put(letter).id)}, run_at=LONG_AGO, tries=5,
         failed_at=days(-1), error="Nobody answered.",
     )  # fmt: skip
+    put(job).name = "mail.send"  # without the marks of a name that somebody typed
     logo = factories.StoredFile(
         key="organisation/logo", name="4321.webp", media_type="image/webp",
         owner_id=own["own_row"].id,
     )  # fmt: skip
     files.store().put(logo.key, b"RIFF")
-    return {"job": put(job), "letter": letter, "logo": logo} | make_timelines(everybody, own)
+    return {"job": job, "letter": letter, "logo": logo} | make_timelines(everybody, own)
 
 
 def make_timelines(everybody: dict[str, Any], own: dict[str, Any]) -> dict[str, Any]:
