@@ -336,7 +336,7 @@ def clear_letters_about(ids: Collection[UUID], *, now: datetime) -> None:
 
 
 def discard(job_ids: Collection[UUID], *, now: datetime) -> int:
-    """End those of some jobs that gave a letter up, and empty their letters. Return how many."""
+    """Empty letters that were given up, named by their jobs, and end those. Return how many."""
     ended = update(Job).where(Job.id.in_(job_ids), *GIVEN_UP).values(failed_at=None, done_at=now)
     letter_ids = [UUID(each["mail"]) for each in db.session.scalars(ended.returning(Job.arguments))]
     clear_letters(letter_ids, now=now)

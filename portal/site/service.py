@@ -240,13 +240,13 @@ def retry_all(cluster: Cluster, *, actor: Actor, now: datetime) -> None:
 
 
 def discard_letter(job: Job, *, actor: Actor, now: datetime) -> None:
-    """Have a letter that could not be sent never sent."""
+    """Discard a letter that was given up."""
     mail.discard([job.id], now=now)
     audit.record(SiteAction.LETTER_DISCARDED, job, actor=actor, now=now, about=About(internal=True))
 
 
 def discard_letters(cluster: Cluster, *, actor: Actor, now: datetime) -> None:
-    """Have none of the letters sent that were given up. Those that are still tried stay."""
+    """Discard all letters that were given up, in batches. Those that are still tried stay."""
     some, number = select(Job.id).where(*mail.GIVEN_UP).order_by(Job.id).limit(500), 0
     while ids := db.session.scalars(some).all():
         number += mail.discard(ids, now=now)

@@ -21,7 +21,7 @@ from portal.platform.language import translate
 
 UNDER_WAY = Sentence(N_("This was asked already, and is under way."))
 UNKNOWN = Sentence(
-    N_("The portal holds nothing under this address. Ask whether they have used another one.")
+    N_("The portal finds nothing under this address. Ask whether they have used another one.")
 )
 NO_ACCOUNT = N_(
     "No account has this address, but the portal holds data under it: %(kinds)s. Ask them to make"
@@ -67,6 +67,7 @@ def enter(
 
 def describe_data_under(address: str) -> Sentence:
     """Say what is kept under an address that no account has: as a delegate's, say."""
+    # The address stands in for the name: an empty one would match every empty name.
     stranger = personal_data.DataSubject(id=uuid4(), name=address, addresses=(address,))
     found = personal_data.count_rows(stranger)
     kinds = [

@@ -74,7 +74,7 @@ def retry_all(cluster: Cluster) -> ResponseReturnValue:
 @bp.post("/admin/jobs/<uuid:id>/discard")
 @allows(policy.mender, on=queries.failed_letter)
 def discard_letter(job: Job) -> ResponseReturnValue:
-    """Have an e-mail that could not be sent never sent."""
+    """Discard an e-mail that could not be sent."""
     service.discard_letter(job, actor=current_actor(), now=request_time())
     flash(_("The e-mail is discarded."), "good")
     return redirect(url_for("site.failed_jobs"))
@@ -83,7 +83,7 @@ def discard_letter(job: Job) -> ResponseReturnValue:
 @bp.post("/admin/jobs/discard")
 @allows(policy.edits_cluster, on=queries.cluster)
 def discard_letters(cluster: Cluster) -> ResponseReturnValue:
-    """Have none of the e-mails sent that could not be."""
+    """Discard all e-mails that could not be sent."""
     service.discard_letters(cluster, actor=current_actor(), now=request_time())
     flash(_("The e-mails that could not be sent are discarded."), "good")
     return redirect(url_for("site.failed_jobs"))

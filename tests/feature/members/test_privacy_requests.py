@@ -160,7 +160,7 @@ def test_what_came_by_letter_counts_from_the_day_it_came(keeper, session, make):
     ("address", "told"),
     [
         ("Guest@example.org", "holds data under it: Invitations to them; Places at events. Ask"),
-        ("stranger@example.org", "The portal holds nothing under this address."),
+        ("stranger@example.org", "The portal finds nothing under this address."),
     ],
 )
 def test_staff_read_what_is_kept_of_somebody_without_an_account(keeper, make, address, told):

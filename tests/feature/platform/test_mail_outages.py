@@ -282,7 +282,7 @@ def test_discarding_all_leaves_other_work_and_letters_that_are_still_tried(
     browser.sign_in(make.staff("administrator"))
     browser.send("site.discard_letter", id=report.id, expect=404)
     browser.press("site.failed_jobs", "Discard the e-mails")
-    assert "could not be sent" not in browser.get("site.desk").select_one("main .rows").text
+    assert "E-mails that could not be sent:" not in browser.get("site.desk").main.text
     page = browser.get("site.failed_jobs").main.text
     assert "reports.make" in page
     assert "Discard" not in page
