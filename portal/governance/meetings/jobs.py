@@ -8,8 +8,9 @@ from portal.extensions import db
 from portal.governance.meetings import rules
 from portal.governance.meetings.queries import approval
 from portal.governance.meetings.queries import written_procedures as procedure_queries
+from portal.governance.meetings.queries.meetings import called_with_deputies
 from portal.governance.meetings.service import letters, meetings, minutes, written_procedures
-from portal.models import BodyMeeting, BodySeat
+from portal.models import BodyMeeting, BodyMeetingState, BodySeat
 from portal.platform import jobs
 from portal.platform.database import transaction
 from portal.platform.locks import lock
@@ -45,6 +46,22 @@ def call_newcomer(seat: str) -> None:
     with transaction():
         if new_seat := db.session.get(BodySeat, UUID(seat)):
             meetings.call_newcomer(new_seat, now=clock.now())
+
+
+@jobs.job("body_meetings.update_deputies", every=timedelta(minutes=10))
+def update_deputies() -> None:
+    """Call and release deputies as seats end and are filled; most end by their dates alone."""
+    now = clock.now()
+    with transaction(writing=False):
+        due = called_with_deputies(now=now)
+
+    def update(id: UUID) -> None:
+        meeting = db.session.get_one(BodyMeeting, id)
+        lock(meeting)
+        if meeting.state is BodyMeetingState.CALLED:
+            letters.update_deputies(meeting, now=now)
+
+    jobs.for_each(due, update)
 
 
 @jobs.job(letters.WRITE)

@@ -5,10 +5,11 @@ from uuid import UUID
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
-from wtforms import RadioField, SelectField
+from wtforms import EmailField, RadioField, SelectField
 from wtforms.fields import SelectChoice
-from wtforms.validators import InputRequired, NumberRange, Optional, Regexp
+from wtforms.validators import InputRequired, NumberRange, Optional, Regexp, StopValidation
 
+from portal.core.addresses import email_address
 from portal.governance.meetings import policy
 from portal.governance.meetings.forms.fields import (
     LINE,
@@ -18,10 +19,12 @@ from portal.governance.meetings.forms.fields import (
     words_field,
 )
 from portal.governance.meetings.queries import meetings as queries
+from portal.governance.meetings.queries.members import of_members
 from portal.governance.meetings.service.items import ItemWords
 from portal.governance.meetings.service.meetings import MeetingFacts
 from portal.models import AgendaItem, AgendaPurpose, BodyMeeting, Person
 from portal.platform.auth.who import current_actor, request_time
+from portal.web.forms.addresses import ADDRESS
 from portal.web.forms.fields import MaxLength, NewKey, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.times import ZonedField
@@ -194,23 +197,43 @@ class StepOutForm(BlankForm):
     """Who steps out of an item, and why. Who does not lead the body speaks for themselves."""
 
     person_id = SelectField(_("Who steps out?"), coerce=as_id)
+    address = EmailField(
+        _("Or the e-mail address of somebody who acts for a member"),
+        filters=[email_address],
+        validators=[Optional(), *ADDRESS],
+    )
     reason = words_field(
         _("Which interest is it?"), description=_("Such as “I own shares in the company”.")
     )
 
     @classmethod
     def about(cls, *subjects: AgendaItem, **_kwargs: object) -> Self:
-        """Offer those who lead the body everybody who has a seat."""
+        """Offer those who lead the body everybody who has a seat, in the assembly any address."""
         item: AgendaItem = subjects[0]
         form, actor = cls(), current_actor()
         if not policy.prepares_item(actor, item):
-            del form.person_id
+            del form.person_id, form.address
             return form
-        people = people_at(item.meeting)
-        form.person_id.choices = [SelectChoice(person.id, person.name) for person in people]
+        seated = [SelectChoice(person.id, person.name) for person in people_at(item.meeting)]
+        if of_members(item.meeting):  # whose people are too many for a list
+            form.person_id.choices = [SelectChoice("", _("Choose somebody")), *seated]
+            return form
+        del form.address
+        form.person_id.choices = seated
         if not form.is_submitted():
             form.person_id.data = actor.id
         return form
+
+    def validate_person_id(self, field: SelectField) -> None:
+        """Require somebody from the list or an address."""
+        address = self.chosen_address()
+        if bool(field.data) == bool(address):
+            both = _("Choose somebody or write an address, not both.")
+            raise StopValidation(both if address else _("Choose who steps out."))
+
+    def chosen_address(self) -> str:
+        """Return the address of who steps out, if one was written."""
+        return self.address.data or "" if "address" in self else ""
 
     def chosen_person_id(self) -> UUID:
         """Return who steps out."""

@@ -21,7 +21,8 @@ def proposal_letters(
     """
     subject = N_("Answer by %(until)s: %(title)s")
     text = N_("%(body)s resolves this in writing: “%(title)s”. Read the proposal and answer by"
-              " %(until)s. You can change your answer until then.")  # fmt: skip
+              " %(until)s. You can change your answer until the answers are counted, which can be"
+              " earlier if all have answered.")  # fmt: skip
     return [
         letter
         for person in people

@@ -19,6 +19,7 @@ from portal.models import (
     AgendaPurpose,
     AuditEvent,
     Body,
+    BodyKind,
     BodyMeeting,
     BodyMeetingState,
     BodySeat,
@@ -147,6 +148,17 @@ def unminuted_meetings(seat: BodySeat) -> Sequence[BodyMeeting]:
         BodyMeeting.starts_at >= seat.starts_at,
     )
     return db.session.scalars(query.order_by(BodyMeeting.starts_at, BodyMeeting.id)).all()
+
+
+def called_with_deputies(*, now: datetime) -> Sequence[UUID]:
+    """Return the called meetings to come of bodies with deputies. The assembly calls everybody."""
+    with_deputies = select(BodySeat.body_id).where(
+        BodySeat.deputy_of_id.is_not(None), *seat_counts(now=now)
+    )
+    query = select(BodyMeeting.id).join(BodyMeeting.body)
+    to_come = (BodyMeeting.state == BodyMeetingState.CALLED, BodyMeeting.starts_at > now)
+    query = query.where(*to_come, Body.kind != BodyKind.ASSEMBLY, Body.id.in_(with_deputies))
+    return db.session.scalars(query.order_by(BodyMeeting.id)).all()
 
 
 @dataclass(frozen=True, kw_only=True)

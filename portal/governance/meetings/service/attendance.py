@@ -9,15 +9,15 @@ from sqlalchemy import select
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
+from portal.governance.bodies.queries.seats import select_people
 from portal.governance.meetings import policy
 from portal.governance.meetings.audit_actions import MeetingAction
-from portal.governance.meetings.mails import meetings as letters
 from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries.meetings import SeatAttendance
 from portal.governance.meetings.queries.members import count_electorate, of_members, own_members
 from portal.governance.meetings.queries.minutes import has_stepped_out
 from portal.governance.meetings.service.items import OPEN
-from portal.governance.meetings.service.letters import release_deputies
+from portal.governance.meetings.service.letters import call, release_deputies, renew_entry
 from portal.governance.meetings.workflow import MEETING
 from portal.models import (
     Actor,
@@ -26,15 +26,16 @@ from portal.models import (
     BodyMeetingState,
     MeetingAttendance,
     MemberAttendance,
+    Person,
     Presence,
     Recusal,
 )
-from portal.platform import audit, mail
+from portal.platform import audit
 from portal.platform.locks import lock
-from portal.platform.versions import bump_version
 
 NOT_NOW = Sentence(N_("You can answer from when the meeting is called until it begins."))
 NO_SEAT = Sentence(N_("Choose somebody who has a seat in the body."))
+NOBODY = Sentence(N_("Nobody with this address acts for a member."))
 TOO_LATE = Sentence(N_("The minutes are written. Ask the secretary to open them again."))
 
 
@@ -66,13 +67,10 @@ def save_answer(
     before = queries.people_to_call(meeting, now=now)
     save_presence(meeting, place, presence)
     invitees = queries.people_to_call(meeting, now=now)
-    if invitees != before:  # a calendar ignores an entry that is no newer than the one it has
-        meeting.changed_at = now
-        bump_version(meeting)
-        db.session.flush()
-    deputies = [person for person in invitees if person not in before]
-    mail.queue(*letters.invitation_letters(meeting, deputies, now=now))
-    release_deputies(meeting, before, now=now)
+    if invitees != before:
+        renew_entry(meeting, now=now)
+        call(meeting, [person for person in invitees if person not in before], now=now)
+        release_deputies(meeting, before, now=now)
 
 
 def save_presence(meeting: BodyMeeting, place: SeatAttendance, presence: Presence) -> None:
@@ -141,8 +139,7 @@ def step_out(
     lock(item.meeting)
     if item.meeting.state not in OPEN:
         raise Refused(TOO_LATE)
-    places = queries.places(item.meeting, now=now)
-    if person_id != actor.id and person_id not in {each.seat.person_id for each in places}:
+    if person_id != actor.id and not takes_part(person_id, item.meeting, now=now):
         raise Mistake("person_id", NO_SEAT)
     if has_stepped_out(item.id, person_id):
         return
@@ -151,6 +148,22 @@ def step_out(
     )
     db.session.add(row)
     audit.record(MeetingAction.STEPPED_OUT, item, actor=actor, now=now)
+
+
+def takes_part(person_id: UUID, meeting: BodyMeeting, *, now: datetime) -> bool:
+    """Tell whether somebody has a seat at a meeting, or acts for a member in the assembly."""
+    if person_id in {each.seat.person_id for each in queries.places(meeting, now=now)}:
+        return True
+    sent = select_people(meeting.body, now=now).where(Person.id == person_id)
+    return of_members(meeting) and db.session.scalar(sent) is not None
+
+
+def find_representative(meeting: BodyMeeting, address: str, *, now: datetime) -> UUID:
+    """Return who has an address among the people of the assembly. Refuses any other."""
+    person = db.session.scalar(select_people(meeting.body, now=now).where(Person.email == address))
+    if person is None:
+        raise Mistake("address", NOBODY)
+    return person.id
 
 
 def readmit(item: AgendaItem, person_id: UUID, *, actor: Actor, now: datetime) -> None:

@@ -28,6 +28,7 @@ from portal.models import (
 )
 from portal.platform import jobs, mail
 from portal.platform.mail import Letter
+from portal.platform.versions import bump_version
 
 WRITE = "body_meetings.write"
 MINUTES = "minutes"
@@ -83,11 +84,16 @@ def call_rule(meeting: BodyMeeting) -> str:
     return f"called:{meeting.id}"
 
 
+def called_ids(meeting: BodyMeeting) -> set[UUID]:
+    """Return the ids of the people who were called to a meeting."""
+    calls = select(Reminder.subject_id).where(Reminder.rule == call_rule(meeting))
+    return set(db.session.scalars(calls))
+
+
 def call(meeting: BodyMeeting, people: Iterable[Person], *, now: datetime) -> None:
     """Call people to a meeting, each once: also whoever has another seat or term since."""
-    rule = call_rule(meeting)
-    notified_ids = set(db.session.scalars(select(Reminder.subject_id).where(Reminder.rule == rule)))
-    new = [person for person in people if person.id not in notified_ids]
+    rule, called = call_rule(meeting), called_ids(meeting)
+    new = [person for person in people if person.id not in called]
     db.session.add_all(Reminder(subject_id=each.id, rule=rule, sent_at=now) for each in new)
     mail.queue(*mails.invitation_letters(meeting, new, now=now))
 
@@ -111,7 +117,32 @@ def release_deputies(meeting: BodyMeeting, invitees: Iterable[Person], *, now: d
     """Tell deputies who were called that nobody is away any more for whom they stand in."""
     needed = {person.id for person in queries.people_to_call(meeting, now=now)}
     spared = [each for each in invitees if each.id not in needed]
-    mail.queue(*mails.release_letters(meeting, spared, now=now))
+    if spared:
+        calls = delete(Reminder).where(Reminder.rule == call_rule(meeting))
+        db.session.execute(calls.where(Reminder.subject_id.in_([each.id for each in spared])))
+        mail.queue_to_notified(*mails.release_letters(meeting, spared, now=now))
+
+
+def update_deputies(meeting: BodyMeeting, *, now: datetime) -> None:
+    """Call the deputies of those who left since the call, and release those of a successor."""
+    places = queries.places(meeting, now=now)
+    deputies = [place.seat.person for place in places if place.seat.deputy_of_id]
+    called = called_ids(meeting)
+    needed = queries.people_to_call(meeting, now=now)
+    spared = [each for each in deputies if each.id in called and each not in needed]
+    expected = queries.people_expected(meeting, now=now)
+    missing = [each for each in deputies if each.id not in called and each in expected]
+    if spared or missing:
+        renew_entry(meeting, now=now)
+        call(meeting, missing, now=now)
+        release_deputies(meeting, spared, now=now)
+
+
+def renew_entry(meeting: BodyMeeting, *, now: datetime) -> None:
+    """Count a new version: a calendar ignores an entry that is no newer than the one it has."""
+    meeting.changed_at = now
+    bump_version(meeting)
+    db.session.flush()
 
 
 def is_outdated(meeting: BodyMeeting, news: str) -> bool:

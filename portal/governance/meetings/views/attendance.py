@@ -57,6 +57,8 @@ def step_out(item: AgendaItem, form: StepOutForm) -> ResponseReturnValue:
         out = queries.recusals_of(item) if leads else ()
         return form.page("governance/meetings/step_out.html", item=item, out=out)
     reason, actor, person_id = form.reason.data or "", current_actor(), form.chosen_person_id()
+    if address := form.chosen_address():
+        person_id = service.find_representative(item.meeting, address, now=request_time())
     service.step_out(item, person_id, reason=reason, actor=actor, now=request_time())
     if person_id == actor.id:
         message = _("You stepped out. If that was a mistake, who leads the body lets you back in.")

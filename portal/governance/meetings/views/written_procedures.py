@@ -91,7 +91,7 @@ def answer_in_writing(procedure: WrittenProcedure, form: AnswerForm) -> Response
     if choice is WrittenChoice.STEPPED_OUT:
         flash(_("You have stepped out."))
         return redirect_to_procedure(procedure)
-    flash(_("Thank you. You can change your answer until the time is over."), "good")
+    flash(_("Thank you. You can change your answer until the answers are counted."), "good")
     return redirect_to_procedure(procedure)
 
 

@@ -92,7 +92,10 @@ class BallotFields(ReplacementMixin, Form):
     )
     secret = BooleanField(
         _("Secret, in the meeting"),
-        description=_("Nobody votes here. The counts are entered with the protocol."),
+        description=_(
+            "Nobody votes here, and no e-mail asks members to: put it on the agenda of the meeting."
+            " The counts are entered with the protocol."
+        ),
     )
 
     def fit(

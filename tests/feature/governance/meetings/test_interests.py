@@ -10,15 +10,18 @@ from portal.governance.meetings import documents
 from portal.governance.meetings.queries.minutes import readable_minutes
 from portal.models import (
     AgendaItem,
+    BodyKind,
     BodyMeeting,
     GovernanceAudience,
     Person,
     Resolution,
+    SeatRole,
     StoredFile,
 )
 from portal.platform import jobs
 from portal.platform.auth.who import actor_of
 from tests.factories.base import days
+from tests.feature.governance.meetings.conftest import seats
 from tests.support.browser import data_to_submit
 from tests.support.own_data import in_copy
 
@@ -290,3 +293,38 @@ def test_an_item_that_somebody_stepped_out_of_is_taken_off_a_plan(
     browser.press("governance.edit_item", "Take it off the agenda", id=thing.id)
     assert "A loan" not in browser.get("governance.meeting", id=meeting.id).text
     assert session.scalar(select(StoredFile)) is None
+
+
+@pytest.fixture
+def accounts(make):
+    """An item of the members' assembly, which has a chair."""
+    assembly = make.Body(kind=BodyKind.ASSEMBLY)
+    make.BodySeat(body=assembly, role=SeatRole.CHAIR)
+    meeting = make.BodyMeeting(body=assembly, starts_at=days(30))
+    return make.AgendaItem(meeting=meeting, title="Accounts", text="What the auditor found.")
+
+
+@pytest.mark.both_databases
+def test_in_the_assembly_an_interest_is_noted_by_address(browser, make, accounts):
+    rita = make.colleague(make.voting_member(), name="Rita Berg")
+    browser.sign_in(rita)
+    assert accounts.text in browser.get("governance.meeting", id=accounts.meeting_id).text
+    assert not browser.get("governance.step_out", id=accounts.id).select("#address")
+    browser.sign_in(make.staff("membership"))
+    browser.fill("governance.step_out", {"address": f" {rita.email.upper()} "}, id=accounts.id)
+    assert "Rita Berg" in browser.get("governance.step_out", id=accounts.id).text
+    browser.sign_in(rita)
+    assert accounts.text not in browser.get("governance.meeting", id=accounts.meeting_id).text
+
+
+def test_in_the_assembly_one_of_its_people_has_to_be_named(browser, session, make, accounts):
+    chair = seats(session, accounts.meeting)[0].person
+    browser.sign_in(make.staff("membership"))
+    for answers, message in (
+        ({}, "Choose who steps out."),
+        ({"address": make.Person().email}, "Nobody with this address acts for a member."),
+        ({"address": chair.email, "person_id": str(chair.id)}, "not both"),
+    ):
+        page = browser.fill("governance.step_out", answers, id=accounts.id, expect=422)
+        assert message in page.text
+    browser.fill("governance.step_out", {"person_id": str(chair.id)}, id=accounts.id)

@@ -1,0 +1,95 @@
+"""Deputies are called and released as seats end and are filled after a meeting was called."""
+
+import pytest
+
+from portal.governance.meetings import jobs
+from portal.models import BodyMeetingState, PersonState
+from tests.factories.base import days
+from tests.feature.governance.meetings.conftest import seats
+from tests.feature.governance.meetings.test_undoing import sequence
+
+
+@pytest.fixture
+def seat(session, meeting, per):
+    return next(each for each in seats(session, meeting) if each.person_id == per.id)
+
+
+@pytest.fixture
+def deputy(browser, meeting, seat, elect, kari, mails):
+    """The deputy of Per, who got no letter when the meeting was called."""
+    deputy = elect("Liv Aas", deputy_of=seat).person
+    meeting.state, meeting.called_at = BodyMeetingState.PLANNED, None
+    browser.sign_in(kari)
+    browser.fill("governance.call_meeting", id=meeting.id)
+    assert deputy.email not in {letter.recipient for letter in mails()}
+    return deputy
+
+
+@pytest.fixture
+def sweep(app, session, mails):
+    """Run the job, and return the letters that it wrote."""
+
+    def run():
+        session.commit()
+        mails()
+        with app.app_context():
+            jobs.update_deputies()
+        return mails()
+
+    return run
+
+
+@pytest.mark.both_databases
+def test_a_deputy_is_called_once_when_the_member_leaves(browser, per, deputy, sweep):
+    assert sweep() == []
+    browser.sign_in(per)
+    browser.press("governance.body", "Leave", slug="styret")
+    (letter,) = sweep()
+    assert letter.recipient == deputy.email
+    assert "METHOD:REQUEST" in letter.calendar
+    assert "A loan" in letter.text
+    assert sweep() == []
+
+
+def test_a_deputy_is_called_when_a_term_runs_out_before_the_meeting(at, seat, deputy, sweep):
+    seat.ends_at = days(3)
+    assert sweep() == []
+    at(days(4))
+    assert [letter.recipient for letter in sweep()] == [deputy.email]
+
+
+def test_nobody_is_called_to_a_meeting_that_has_begun(at, seat, deputy, sweep):
+    seat.ends_at = days(3)
+    at(days(11))
+    assert sweep() == []
+
+
+def test_a_deputy_who_was_called_already_is_not_called_again(browser, meeting, per, deputy, sweep):
+    browser.sign_in(per)
+    browser.press("governance.meeting", "I cannot come", id=meeting.id)
+    assert sweep() == []
+    browser.press("governance.body", "Leave", slug="styret")
+    assert sweep() == []
+
+
+@pytest.mark.both_databases
+def test_a_successor_releases_the_deputy(at, browser, make, seat, deputy, sweep):
+    seat.ends_at = days(3)
+    at(days(4))
+    (call,) = sweep()
+    browser.sign_in(make.staff("membership"))
+    browser.fill("governance.hand_on_seat", id=seat.id)
+    (release,) = sweep()
+    assert release.recipient == deputy.email
+    assert "You need not stand in" in release.subject
+    assert "METHOD:CANCEL" in release.calendar
+    assert sequence(release) > sequence(call)
+    assert sweep() == []
+
+
+def test_a_deputy_who_was_blocked_meanwhile_gets_no_letter(at, seat, deputy, sweep):
+    seat.ends_at = days(3)
+    at(days(4))
+    sweep()
+    deputy.state = PersonState.BLOCKED
+    assert sweep() == []
