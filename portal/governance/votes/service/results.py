@@ -11,7 +11,12 @@ from portal.extensions import db
 from portal.governance.bodies.rules import SeatPeriod, last_day_of_term, takes_room
 from portal.governance.bodies.service import seats
 from portal.governance.bodies.service.bodies import require_present
-from portal.governance.meetings.service.resolutions import choose_replaced, next_number, replace
+from portal.governance.meetings.service.resolutions import (
+    choose_replaced,
+    next_number,
+    notify_former_owner,
+    replace,
+)
 from portal.governance.votes import policy
 from portal.governance.votes.audit_actions import BallotAction
 from portal.governance.votes.queries import ballots as queries
@@ -23,6 +28,7 @@ from portal.governance.votes.service.ballots import lock, note_times
 from portal.governance.votes.service.letters import ANNOUNCE_RESULT
 from portal.governance.votes.workflow import BALLOT
 from portal.models import (
+    PORTAL,
     Actor,
     Ballot,
     BallotKind,
@@ -211,7 +217,7 @@ def save_result(
     for option, number in votes.items():
         option.votes = number
     if ballot.kind is BallotKind.RESOLUTION:
-        ballot.resolution = make_resolution(ballot, replaces_id=replaces_id, now=now)
+        ballot.resolution = make_resolution(ballot, replaces_id=replaces_id, actor=actor, now=now)
     elected = [*result.elected, *(option for option in result.tied if option.drawn)]
     for option in elected:
         option.elected = True
@@ -224,7 +230,9 @@ def save_result(
     ]
 
 
-def make_resolution(ballot: Ballot, *, replaces_id: UUID | None, now: datetime) -> Resolution:
+def make_resolution(
+    ballot: Ballot, *, replaces_id: UUID | None, actor: Actor = PORTAL, now: datetime
+) -> Resolution:
     """Return what the assembly resolved by a vote, in the vote's own words.
 
     What was adopted takes the place of an earlier resolution.
@@ -249,7 +257,7 @@ def make_resolution(ballot: Ballot, *, replaces_id: UUID | None, now: datetime) 
     )
     adopted = resolution.outcome is ResolutionOutcome.ADOPTED
     if adopted and (old := choose_replaced(ballot.replaces, replaces_id)):
-        replace(old, resolution, now=now)
+        notify_former_owner(replace(old, resolution, now=now), actor=actor, now=now)
     resolution.number = next_number(decided_on.year)  # locked last, as by a meeting
     return resolution
 

@@ -147,6 +147,7 @@ def test_a_vote_replaces_an_earlier_resolution_once_it_is_adopted(
     browser, session, make, office, vote, members, fees, choice
 ):
     ballot = make.ballot(body=fees.body, replaces=fees)
+    owner = make.FollowUp(resolution=fees, owner=make.staff("programmes")).owner
     vote(ballot, members[0], choice)
     end(ballot)
     browser.sign_in(office)
@@ -156,6 +157,8 @@ def test_a_vote_replaces_an_earlier_resolution_once_it_is_adopted(
     browser.press("governance.ballot", "Certify the protocol", id=ballot.id)
     session.expire_all()
     assert ballot.resolution.supersedes_id == (fees.id if choice == "for" else None)
+    told = session.scalars(select(OutgoingMail.subject).filter_by(person_id=owner.id)).all()
+    assert told == (["You need not see to resolution 2039-4: Fees"] if choice == "for" else [])
     browser.get("governance.protocol_document", id=ballot.id)
 
 
