@@ -121,6 +121,21 @@ def without_place(delegate: Delegate) -> list[Letter]:
     return to_both(delegate, own, other, contact=name_contact(delegate.event))
 
 
+def undecided(delegate: Delegate) -> list[Letter]:
+    """Tell somebody whose registration nobody has approved that it is no place yet."""
+    own = LetterTemplate(
+        N_("Your registration for “%(event)s” is not decided yet"),
+        (N_("“%(event)s” begins on %(starts)s, and we have not decided on your registration. Until"
+            " we write that it is approved, you have no place."), ASK),
+    )  # fmt: skip
+    other = LetterTemplate(
+        N_("The registration of %(name)s for “%(event)s” is not decided yet"),
+        (N_("“%(event)s” begins on %(starts)s, and we have not decided on this registration. Until"
+            " we write that it is approved, %(name)s has no place."),),
+    )  # fmt: skip
+    return to_both(delegate, own, other, contact=name_contact(delegate.event))
+
+
 def expiry_letters(delegate: Delegate) -> list[Letter]:
     """Tell that an offer has ended without an answer."""
     own = LetterTemplate(

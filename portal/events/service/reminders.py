@@ -22,6 +22,13 @@ from portal.models import (
 from portal.platform import audit, mail
 from portal.platform.reminders import was_reminded
 
+#: What is written shortly before an event, by the state of the delegate.
+BEFORE_START = {
+    DelegateState.CONFIRMED: delegates.starts_soon,
+    DelegateState.WAITLISTED: delegates.without_place,
+    DelegateState.REQUESTED: delegates.undecided,
+}
+
 
 def remind_of_offer(delegate: Delegate, *, now: datetime) -> bool:
     """Remind of an offer that ends soon. Returns whether a letter was written."""
@@ -41,7 +48,7 @@ def remind_of_offer(delegate: Delegate, *, now: datetime) -> bool:
 
 
 def remind_of_start(delegate: Delegate, *, now: datetime) -> bool:
-    """Tell somebody when and where it is, or that no place became free.
+    """Tell somebody when and where it is, or why they have no place.
 
     Returns whether a letter was written.
     """
@@ -54,8 +61,7 @@ def remind_of_start(delegate: Delegate, *, now: datetime) -> bool:
         return False
     db.session.add(Reminder(subject_id=delegate.id, rule=rule, sent_at=now))
     audit.record(DelegateAction.START_REMINDED, delegate, actor=PORTAL, now=now)
-    has_place = delegate.state is DelegateState.CONFIRMED
-    mail.queue(*(delegates.starts_soon if has_place else delegates.without_place)(delegate))
+    mail.queue(*BEFORE_START[delegate.state](delegate))
     return True
 
 

@@ -181,6 +181,19 @@ def test_who_waits_in_vain_is_told_before_the_event(
     assert f"We have no place for Liv Dal at “{title}”" in actions.letters_to(coordinator.email)
 
 
+def test_who_awaits_approval_is_not_told_that_the_event_is_full(
+    app, session, actions, event, ticket, company, coordinator, at
+):
+    event.needs_approval = True
+    actions.register(ticket, "Liv Dal", by=coordinator, organisation=company)
+    event.starts_at, event.ends_at = (clock.now() + timedelta(days=n) for n in (30, 31))
+    at(event.starts_at - timedelta(days=2))
+    sweep(app, jobs.remind, session)
+    undecided = f"for “{event.title_en}” is not decided yet"
+    assert actions.letters_to("liv.dal@example.org")[-1] == f"Your registration {undecided}"
+    assert f"The registration of Liv Dal {undecided}" in actions.letters_to(coordinator.email)
+
+
 def test_of_an_event_that_moved_people_are_reminded_again(
     app, session, actions, event, ticket, company, coordinator, at
 ):
