@@ -2,14 +2,12 @@
 
 import click
 from flask.cli import with_appcontext
-from sqlalchemy import select
 
 from portal.cli import schema
 from portal.core import clock
 from portal.core.addresses import email_address
-from portal.extensions import db
 from portal.members.accounts.service import factor_removals
-from portal.models import Person
+from portal.members.privacy.queries.requests import person_by_address
 from portal.platform.database import transaction
 
 
@@ -24,7 +22,7 @@ def take_factors(address: str) -> None:
     """
     schema.require_tables()
     with transaction():
-        person = db.session.scalar(select(Person).where(Person.email == email_address(address)))
+        person = person_by_address(email_address(address))
         if person is None:
             raise click.ClickException(f"Nobody has the address {address}.")
         factor_removals.remove_by_command(person, now=clock.now())

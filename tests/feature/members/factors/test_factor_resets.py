@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import func, select
 
-from portal.models import AuthenticatorApp, FactorRemoval, Passkey, RecoveryCode
+from portal.models import AuthenticatorApp, EmailAddress, FactorRemoval, Passkey, RecoveryCode
 from tests.feature.members.factors.conftest import NOON, code_at, enter, token_of
 from tests.support.browser import Browser
 
@@ -154,6 +154,16 @@ def test_whoever_runs_the_server_helps_the_only_administrator(
     assert audit_actions(person)[-1] == "person.factors_taken"
     assert person.factor_since is None
     assert run.invoke(args=["members", "take-factors", "nobody@example.org"]).exit_code == 1
+
+
+def test_the_command_takes_any_address_that_is_proven(app, session, asked):
+    person, _row = asked()
+    second = {"address": "two@example.org", "domain": "example.org"}
+    session.add(EmailAddress(person_id=person.id, verified_at=person.verified_at, **second))
+    session.commit()
+    app.test_cli_runner().invoke(args=["members", "take-factors", "two@example.org"])
+    session.expire_all()
+    assert person.factor_since is None
 
 
 def test_the_command_settles_the_request_and_tells_of_no_two_who_agreed(
