@@ -14,6 +14,7 @@ from portal.models import (
     MembershipEnquiry,
     MembershipPeriod,
     MembershipTier,
+    MembershipYear,
     Person,
     PersonState,
     StaffGrant,
@@ -432,11 +433,12 @@ def test_a_membership_does_not_begin_before_the_last_one_is_over(browser, make, 
     row = make.Membership(ends_on=date(2028, 2, 1), end_reason="resigned")
     where = {"slug": row.organisation.slug}
     browser.sign_in(make.staff("membership"))
-    page = browser.get("members.start_membership", **where)
-    assert page.select_one("#to_on")["value"] == "2029-03-01"
     early = {"tier": str(gold.id), "from_on": "2028-01-01"}
     page = browser.fill("members.start_membership", early, expect=409, **where)
     assert "31 January 2028" in page.main.text
+    gold.year = MembershipYear.TWELVE_MONTHS
+    browser.fill("members.start_membership", {"tier": str(gold.id)}, **where)
+    assert "28 February 2029" in browser.get("members.membership", **where).main.text
 
 
 def test_an_agreement_was_not_signed_tomorrow(browser, make):

@@ -8,7 +8,9 @@ from wtforms import BooleanField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired, NumberRange, Optional, Regexp, ValidationError
 
+from portal.core.errors import present
 from portal.members.accounts.forms.fields import line_field, text_field
+from portal.members.memberships.rules.applications import first_period
 from portal.members.memberships.service import tiers as tiers_service
 from portal.members.memberships.service.memberships import BY_HAND
 from portal.models import EndReason, Membership, MembershipTier, MembershipYear, Organisation
@@ -25,26 +27,23 @@ def day_field(label: Label, *validators: Validator, **more: object) -> DayField:
     return DayField(label, [*validators] or [InputRequired(_("Choose a day."))], **more)
 
 
-def a_year_after(day: date) -> date:
-    """Return the same day a year later."""
-    try:
-        return day.replace(year=day.year + 1)
-    except ValueError:
-        return day.replace(year=day.year + 1, month=3, day=1)
-
-
 class PeriodForm(Form):
     """A period of membership in a tier."""
 
     tier = SelectField(_("Kind of membership"), [InputRequired(_("Choose a kind."))])
     from_on = day_field(_("First day"))
     to_on = day_field(
-        _("First day after"), description=_("The period ends with the day before this one.")
+        _("First day after"),
+        Optional(),
+        description=_(
+            "The period ends with the day before this one. Leave it empty for what the kind has:"
+            " the calendar year, or twelve months."
+        ),
     )
 
     @classmethod
     def about(cls, subject: Organisation | Membership) -> Self:
-        """Offer the tiers, and the year that comes next."""
+        """Offer the tiers, and to a member the period that comes next in its own."""
         form = cls()
         form.every_tier = {str(tier.id): tier for tier in cluster.tiers()}
         form.tier.choices = [
@@ -53,11 +52,17 @@ class PeriodForm(Form):
         if not form.is_submitted():
             periods = subject.periods if isinstance(subject, Membership) else ()
             begins = max((p.to_on for p in periods), default=cluster.today(now=request_time()))
-            form.from_on.data, form.to_on.data = begins, a_year_after(begins)
-            if isinstance(subject, Membership) and subject.ends_on and subject.ends_on > begins:
-                form.to_on.data = min(form.to_on.data, subject.ends_on)
+            form.from_on.data = begins
             form.tier.data = next((str(p.tier_id) for p in periods if p.to_on == begins), None)
+            if isinstance(subject, Membership) and form.tier.data in form.every_tier:
+                form.to_on.data = form.chosen_end(subject.ends_on)
         return form
+
+    def chosen_end(self, ends_on: date | None = None) -> date:
+        """Return the first day after: as typed, or the tier's, but none past a last day."""
+        from_on, typed = present(self.from_on.data), self.to_on.data
+        usual = first_period(self.chosen_tier().year, from_on)[1]
+        return typed or (min(usual, ends_on) if ends_on and ends_on > from_on else usual)
 
     def chosen_tier(self) -> MembershipTier:
         """Return the tier that was chosen."""
@@ -72,8 +77,8 @@ class EndMembershipForm(Form):
     ends_on = day_field(
         _("First day without membership"),
         description=_(
-            "It counts until the day before. The member gets an e-mail on this day, not before: if"
-            " it is a later one, tell them yourself."
+            "It counts until the day before. The member gets an e-mail on this day alone: if it is"
+            " not today, tell them yourself."
         ),
     )
     reason = SelectField(

@@ -1,5 +1,6 @@
 """Letters about membership over the years."""
 
+from dataclasses import replace
 from datetime import date
 
 from portal.core.wording import N_, Bilingual, Money, Quotation, Sentence
@@ -164,6 +165,20 @@ def notice_given(
         button=(OPEN_IT, page_of(membership.organisation)),
         why=why,
     )  # fmt: skip
+
+
+def left_at_once(
+    membership: Membership, last: date, *, who: Actor, to: Person, why: Sentence = WHY
+) -> Letter:
+    """Confirm a notice that ended a membership at once, as in the days of grace."""
+    words = {"organisation": membership.organisation.display_name, "last": last, "who": who.name}
+    text = N_("%(who)s gave notice for %(organisation)s, and the membership ended at once. If that"
+              " was a mistake, our office can take the notice back.")  # fmt: skip
+    return replace(
+        notice_given(membership, last, who=who, to=to, why=why),
+        subject=Sentence(N_("%(organisation)s has left: its last day was %(last)s"), words),
+        paragraphs=(hello(to), Sentence(text, words)),
+    )
 
 
 #: Said whether it was notice, or staff had entered the end.

@@ -180,6 +180,11 @@ def select_lines(run: RenewalRun, show: str) -> AnySelect:
     """Select the lines of a run, perhaps those of one verdict or outcome alone."""
     # Nobody was told a price that was entered after the run.
     known = [TierPrice.created_at <= run.finished_at] if run.finished_at else []
+    has_period = exists().where(
+        MembershipPeriod.membership_id == RenewalLine.membership_id,
+        MembershipPeriod.from_on <= RenewalLine.from_on,
+        MembershipPeriod.to_on > RenewalLine.from_on,
+    )
     rows = (
         select(
             RenewalLine.id,
@@ -192,6 +197,8 @@ def select_lines(run: RenewalRun, show: str) -> AnySelect:
             Organisation.slug,
             Membership.billing_email,
             Membership.invoice_reference,
+            Membership.ends_on,
+            has_period.label("has_period"),
             Organisation.number.label("organisation_number"),
             MembershipTier.name_en,
             MembershipTier.name_nb,

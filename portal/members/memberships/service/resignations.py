@@ -45,7 +45,8 @@ def resign(membership: Membership, why: str, *, actor: Actor, now: datetime) -> 
     membership.ends_on, membership.end_reason = ends_on, EndReason.RESIGNED
     record(MemberAction.RESIGNED, membership, note=why, actor=actor, now=now)
     last = ends_on - timedelta(days=1)
-    notify(membership, partial(mails.notice_given, membership, last, who=actor), now=now)
+    write = mails.left_at_once if ends_on <= given_on else mails.notice_given
+    notify(membership, partial(write, membership, last, who=actor), now=now)
 
 
 def withdraw_notice(membership: Membership, *, actor: Actor, now: datetime) -> None:

@@ -79,7 +79,7 @@ def start_membership(organisation: Organisation, form: PeriodForm) -> ResponseRe
         organisation,
         form.chosen_tier(),
         from_on=form.from_on.data,
-        to_on=form.to_on.data,
+        to_on=form.chosen_end(),
         actor=current_actor(),
         now=request_time(),
     )
@@ -98,7 +98,7 @@ def renew(membership: Membership, form: PeriodForm) -> ResponseReturnValue:
         membership,
         form.chosen_tier(),
         from_on=form.from_on.data,
-        to_on=form.to_on.data,
+        to_on=form.chosen_end(membership.ends_on),
         actor=current_actor(),
         now=request_time(),
     )

@@ -121,9 +121,13 @@ def resign(membership: Membership, form: ResignForm) -> ResponseReturnValue:
         ends_on = memberships.resignation_takes_effect(
             membership.periods, given_on, terms=terms_queries.terms()
         )
-        return form.page("members/memberships/resign.html", membership=membership, ends_on=ends_on)
+        page, at_once = "members/memberships/resign.html", ends_on <= given_on
+        return form.page(page, membership=membership, ends_on=ends_on, at_once=at_once)
     resignations.resign(membership, form.why.data or "", actor=current_actor(), now=request_time())
-    flash(_("Notice is given. You can take it back until the membership ends."))
+    if resignations.is_over(membership, now=request_time()):
+        flash(_("Notice is given, and the membership has ended."))
+    else:
+        flash(_("Notice is given. You can take it back until the membership ends."))
     return redirect_to_membership(membership)
 
 

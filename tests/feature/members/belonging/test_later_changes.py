@@ -132,7 +132,7 @@ def test_a_price_that_nobody_was_told_is_not_in_the_list_for_invoices(
     time_machine.shift(60)
     make.TierPrice(tier=silver, from_on=NEW_YEAR)
     staff.get("members.export_renewals", id=run.id)
-    assert staff.response.text.splitlines()[1].endswith("Renewed;;;;")
+    assert staff.response.text.splitlines()[1].endswith("Renewed;;;;;")
 
 
 def test_who_took_notice_back_since_the_preview_gets_no_short_period(session, member, run_of):

@@ -14,6 +14,7 @@ from portal.models import (
     FormerSuspension,
     Membership,
     MembershipPeriod,
+    MembershipYear,
     ResignationTakes,
 )
 
@@ -365,3 +366,39 @@ def test_a_membership_that_ends_has_one_main_action(browser, make, member):
     page = browser.get("members.membership", slug=row.organisation.slug)
     assert page.select("main a[href$='/benefits']")
     assert [each.text for each in page.select("main .btn-primary")] == ["Take back that it ends"]
+
+
+def test_notice_in_the_days_of_grace_is_said_to_end_it_at_once(
+    browser, make, member, letters, time_machine
+):
+    time_machine.move_to("2027-01-20T09:00:00+01:00", tick=False)
+    company = member(("2026-01-01", "2027-01-01")).organisation
+    chair = make.colleague(company, "representative")
+    browser.sign_in(chair)
+    before = browser.get("members.resign", slug=company.slug).text
+    assert "The membership ends at once. Its last day was 19 January 2027." in before
+    assert "You can take the notice back" not in before
+    browser.fill("members.resign", {"why": "Sold", "sure": "y"}, slug=company.slug)
+    assert "the membership has ended" in browser.get("members.membership", slug=company.slug).text
+    (letter,) = letters(chair.email)
+    assert letter.subject.endswith("has left: its last day was 19 January 2027")
+    assert "our office can take the notice back" in " ".join(letter.text.split())
+    browser.sign_in(make.staff("membership"))
+    browser.send("members.withdraw_notice", slug=company.slug)
+
+
+@pytest.mark.parametrize(
+    ("year", "first_end", "second_end"),
+    [("calendar", "2028-01-01", "2029-01-01"), ("twelve_months", "2027-11-10", "2028-11-10")],
+)
+def test_a_period_by_hand_follows_the_year_of_its_kind(
+    browser, session, make, silver, year, first_end, second_end
+):
+    silver.year, company = MembershipYear.of(year), make.Organisation()
+    browser.sign_in(make.staff("membership"))
+    answers = {"tier": str(silver.id), "from_on": "2026-11-10"}
+    browser.fill("members.start_membership", answers, slug=company.slug)
+    assert str(session.scalar(select(MembershipPeriod.to_on))) == first_end
+    assert (
+        browser.get("members.renew", slug=company.slug).select_one("#to_on")["value"] == second_end
+    )

@@ -134,8 +134,37 @@ def test_members_and_the_list_for_invoices_are_told_one_price_for_good(
     session.execute(update(TierPrice).values(price_ore=1))
     browser.get("members.export_renewals", id=run.id)
     first, _second, left_out, *_rest = browser.response.text.splitlines()[1:]
-    assert first.endswith(";4500;25 % VAT;bills@example.org;PO 7")
-    assert left_out.endswith(";;;;")
+    assert first.endswith(";4500;25 % VAT;bills@example.org;PO 7;")
+    assert left_out.endswith(";;;;;")
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize(
+    ("ends_on", "price", "remark"),
+    [
+        (None, "", "The period was taken back."),
+        ("2027-01-01", "", "The last day of membership is 31 December 2026."),
+        ("2027-07-01", "9000", "The last day of membership is 30 June 2027."),
+        ("2028-01-01", "9000", ""),
+    ],
+)
+def test_the_list_for_invoices_says_what_changed_since_the_run(
+    browser, session, member, silver, begun, work, ends_on, price, remark
+):
+    where = {"slug": member(YEAR).organisation.slug}
+    facts = {"band": PriceBand.ANY, "vat_code": VatCode.STANDARD, "from_on": date(2020, 1, 1)}
+    session.add(TierPrice(tier_id=silver.id, price_ore=900_000, **facts))
+    run = begun()
+    browser.press("members.renewal_run", "Renew 1 member", id=run.id)
+    work()
+    if ends_on:
+        browser.fill("members.end_membership", {"ends_on": ends_on, "reason": "resigned"}, **where)
+    else:
+        browser.press("members.membership", "Take the last period back", **where)
+    assert remark in browser.get("members.renewal_run", id=run.id).text
+    browser.get("members.export_renewals", id=run.id)
+    cells = browser.response.text.splitlines()[1].split(";")
+    assert (cells[7], " ".join(cells[-1].split())) == (price, remark)
 
 
 def test_a_run_is_cut_short_and_goes_on_and_done_again_renews_nobody_twice(
