@@ -32,6 +32,7 @@ from portal.aid.pasted_lines import (
 )
 from portal.aid.queries import accounts, ledger
 from portal.aid.queries.accounts import SchemeRoom
+from portal.aid.queries.ledger import taken_back
 from portal.core.amounts import named_currencies, read_number, without_euro
 from portal.core.dates import DAY_FIRST, MONTH_FIRST
 from portal.core.errors import Refused
@@ -40,7 +41,7 @@ from portal.models import AidEntry, AidNotice, AidScheme, Organisation, Particip
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import aid_years, today
 from portal.platform.exchange_rates import KRONER, rate_on, rate_to_compare, write_rate
-from portal.platform.language import day, localized_text, translate_sentence
+from portal.platform.language import day, localized_text, money, translate_sentence
 from portal.web.forms.fields import DayField, Label, MaxLength, NewKey, Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.organisations import OrganisationField
@@ -394,12 +395,25 @@ class RegisteredForm(Form):
 
     registered_on = DayField(_("When?"), [InputRequired(_("Choose a day.")), not_in_future])
     reference = Trimmed(_("Its reference there"), [WORDS])
+    corrected = BooleanField(_("The sum is corrected in the register"))
 
     @classmethod
     def about(cls, notice: AidNotice) -> Self:
-        """Fill in what was noted before."""
+        """Fill in what was noted before, and ask about the sum where the grant has shrunk since."""
         defaults = {"registered_on": notice.registered_on, "reference": notice.register_reference}
-        return cls(data=defaults)
+        form, left = cls(data=defaults), notice.entry.cents - taken_back(notice.entry)
+        if notice.registered_cents is None or notice.registered_cents == left:
+            del form.corrected
+        else:
+            old, new = money(notice.registered_cents, "EUR"), money(left, "EUR")
+            form.corrected.description = _(
+                "It said %(old)s, and has to say %(new)s.", old=old, new=new
+            )
+        return form
+
+    def is_corrected(self) -> bool:
+        """Tell whether the register is said to have the sum that is left."""
+        return "corrected" in self and bool(self.corrected.data)
 
 
 class LinkForm(BlankForm):

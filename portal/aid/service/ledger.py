@@ -196,15 +196,25 @@ def enter_lines(
 
 
 def note_registered(
-    notice: AidNotice, day: date, *, reference: str, actor: Actor, now: datetime
+    notice: AidNotice,
+    day: date,
+    *,
+    reference: str,
+    keep_sum: bool = False,
+    actor: Actor,
+    now: datetime,
 ) -> None:
-    """Note that a grant is in the public register. Raises Mistake for a day before the grant."""
+    """Note that a grant is in the public register. Raises Mistake for a day before the grant.
+
+    With `keep_sum` the register is taken to say the sum that was noted before.
+    """
     if day < notice.entry.granted_on:
         raise Mistake("registered_on", Sentence(TOO_EARLY, {"day": notice.entry.granted_on}))
     lock_scheme(notice.entry.scheme)
     notice.registered_on, notice.register_reference = day, reference
     notice.registered_by_id = actor.id
-    notice.registered_cents = notice.entry.cents - queries.taken_back(notice.entry)
+    if notice.registered_cents is None or not keep_sum:
+        notice.registered_cents = notice.entry.cents - queries.taken_back(notice.entry)
     record(AidAction.REGISTERED, notice.entry, actor=actor, now=now)
 
 

@@ -338,7 +338,7 @@ def test_a_grant_that_shrinks_after_it_was_registered_is_corrected_there(
     browser.get("aid.register_lines")
     headings, line = (each.split(";") for each in browser.response.text.splitlines())
     assert (headings[-1], line[-1]) == ("To correct: euro in the register now", "20000")
-    browser.fill("aid.registered", noted, id=entry.id)
+    browser.fill("aid.registered", {"corrected": "y"}, id=entry.id)
     assert "Every grant is in the register." in browser.get("aid.index").text
 
 

@@ -16,3 +16,17 @@ def test_the_time_for_a_correction_goes_with_the_registration(browser, session, 
     assert notice.register_due_on > due
     browser.press("aid.registered", "It is not there after all", id=entry.id)
     assert notice.register_due_on == due
+
+
+def test_another_reference_does_not_say_that_the_sum_is_corrected(browser, session, make):
+    entry = make.AidEntry(kind=AidKind.GRANTED, granted_on=days(-15).date())
+    session.add(notice := AidNotice(entry_id=entry.id, register_due_on=days(5).date()))
+    browser.sign_in(make.staff("programmes"))
+    assert not browser.get("aid.registered", id=entry.id).select("#corrected")
+    browser.fill("aid.registered", {"registered_on": days(0).date().isoformat()}, id=entry.id)
+    browser.fill("aid.take_back", {"amount": "5 000", "reason": "Left early"}, id=entry.id)
+    asked = browser.get("aid.registered", id=entry.id).text
+    assert "It said EUR 20,000, and has to say EUR 15,000." in asked
+    browser.fill("aid.registered", {"reference": "R-11"}, id=entry.id)
+    assert notice.register_reference == "R-11"
+    assert "The register says EUR 20,000. Correct it there." in browser.get("aid.index").text
