@@ -50,7 +50,7 @@ def withdrawal_receipt(application: Application, people: Iterable[Person]) -> Se
     """Confirm that an application is withdrawn."""
     paragraphs = (
         N_("The application of %(applicant)s to “%(call)s” is withdrawn. Nobody decides on it."),
-        N_("What you wrote is kept, and you can read it whenever you like."),
+        N_("You can still read what you wrote. Its page says until when we keep it."),
     )
     subject = N_("Your application to “%(call)s” is withdrawn")
     return [

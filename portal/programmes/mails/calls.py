@@ -14,7 +14,7 @@ def call_cancelled(application: Application, people: Iterable[Person]) -> Sequen
     paragraphs = (
         N_("We have cancelled the call “%(call)s”, so %(applicant)s’s application ends here."),
         N_("Why: %(reason)s"),
-        N_("What you wrote is kept, and you can read it whenever you like."),
+        N_("You can still read what you wrote. Its page says until when we keep it."),
     )
     subject = N_("“%(call)s” has been cancelled")
     return [

@@ -20,7 +20,7 @@ def application_ended(
     paragraphs = (
         no_place if offered else over,
         WHY,
-        N_("What you wrote is kept, and you can read it whenever you like."),
+        N_("You can still read what you wrote. Its page says until when we keep it."),
     )
     words = (N_("“%(cohort)s” takes no more companies"), paragraphs)
     values = decisions.sentence_values(application, None)

@@ -243,9 +243,13 @@ def is_untouched(participation: Participation) -> bool:
         Milestone.participation_id == participation.id, Milestone.state != MilestoneState.PLANNED
     )
     aid = exists().where(AidEntry.about_id == participation.id)
-    traces = (Attendance, StartCheck, Mentoring, MentorSession, FigureRequest)
+    figures = exists().where(  # that the portal asked for them is nobody's doing
+        FigureRequest.participation_id == participation.id,
+        or_(FigureRequest.answered_at.is_not(None), FigureRequest.values.any()),
+    )
+    traces = (Attendance, StartCheck, Mentoring, MentorSession)
     others = [exists().where(each.participation_id == participation.id) for each in traces]
-    return not db.session.scalar(select(or_(milestones, aid, *others)))
+    return not db.session.scalar(select(or_(milestones, aid, figures, *others)))
 
 
 def has_left(cohort_id: UUID, organisation_id: UUID) -> bool:

@@ -16,6 +16,7 @@ from portal.models import (
     Application,
     ApplicationState,
     Cohort,
+    FigureRequest,
     Milestone,
     MilestoneState,
     Organisation,
@@ -314,6 +315,8 @@ def take_out(
     if not policy.guides(actor, participation):
         raise NotAllowed
     lock(participation)
+    asked = select(FigureRequest).where(FigureRequest.participation_id == participation.id)
+    requests = db.session.scalars(asked.order_by(FigureRequest.id).with_for_update()).all()
     if not queries.is_untouched(participation):
         raise Refused(TOO_LATE)
     participation.reason = reason
@@ -324,7 +327,7 @@ def take_out(
     audit.record(CohortAction.TAKEN_OUT, participation, actor=actor, now=now, about=about)
     places.give_back(participation.cohort_id)
     release_aid(participation)
-    for row in (*participation.milestones, participation):
+    for row in (*requests, *participation.milestones, participation):
         db.session.delete(row)
 
 

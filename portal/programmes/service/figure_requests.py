@@ -167,6 +167,9 @@ def remind(request: FigureRequest, *, now: datetime) -> None:
     if rule is None or not is_near or was_reminded(request.id, rule):
         return
     db.session.add(Reminder(subject_id=request.id, rule=rule, sent_at=now))
+    place = request.participation
+    if request.moment is FigureMoment.START and place and queries.end_reported_elsewhere(place):
+        return  # it stays open for staff to fill in, since all else is compared with it
     record(FigureAction.REMINDED, request, actor=PORTAL, now=now)
     is_late = request.due_on < today(now=now)
     write_to_company(request, partial(letters.reminder_letters, is_late=is_late), now=now)

@@ -5,7 +5,7 @@ from functools import partial
 
 import pytest
 
-from portal.models import CompanyFate, ParticipationState
+from portal.models import CompanyFate, FigureRequest, ParticipationState
 from portal.programmes.queries import figure_requests as queries
 from tests.feature.programmes.figures.request_steps import record
 from tests.feature.programmes.records import mails
@@ -40,3 +40,24 @@ def test_a_register_does_not_overrule_what_a_company_has_just_told(
     with meanwhile(app, sold, after=(queries, "requests_to_look_up")):
         run_jobs()
     assert figure_request.fate is CompanyFate.SOLD
+
+
+def test_who_closed_is_not_reminded_of_its_start_in_another_programme(
+    browser, session, make, company, founder, team, employees, place, later, run_jobs
+):
+    days = {"starts_on": place.cohort.starts_on, "ends_on": place.cohort.ends_on}
+    other = make.Cohort(state=place.cohort.state, **days)
+    make.PlannedFigure(programme=other.programme, figure=employees)
+    make.Participation(
+        cohort=other, organisation=company, state=place.state, joined_on=place.joined_on
+    )
+    run_jobs()
+    here = session.query(FigureRequest).filter_by(participation_id=place.id).one()
+    browser.sign_in(team)
+    browser.fill("programmes.enter_figures", {"fate": "closed", "source_note": "Phone"}, id=here.id)
+    before = mails(session)
+    for day in (17, 24):
+        later(2026, 3, day)
+        run_jobs()
+    assert mails(session) == before
+    assert session.query(FigureRequest).filter_by(state="open").count() == 1
