@@ -23,8 +23,7 @@ def manages_scheme(actor: Actor, _scheme: AidScheme) -> bool:
 
 def enters(actor: Actor, organisation: Organisation) -> bool:
     """The programme team, except for an organisation of their own."""
-    own = actor.belongs_to(organisation.merged_into_id or organisation.id)
-    return manages_ledger(actor) and not own
+    return manages_ledger(actor) and not actor.is_own(organisation.id)
 
 
 def declares(actor: Actor, organisation: Organisation) -> bool:

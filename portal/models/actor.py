@@ -51,6 +51,8 @@ class Actor:
     staff: frozenset[StaffRole] = frozenset()
     standings: tuple[Standing, ...] = ()
     seats: tuple[SeatHeld, ...] = ()
+    #: Organisations that were merged into theirs: some rows keep those ids.
+    merged_ids: tuple[UUID, ...] = ()
     acting_id: UUID | None = None
     session_id: UUID | None = None
     verified: bool = True
@@ -83,7 +85,11 @@ class Actor:
 
     def is_outside(self, organisation_id: QueryableAttribute[UUID]) -> ColumnElement[bool]:
         """Return what is true of a column where it holds no organisation of this person's."""
-        return organisation_id.not_in(self.organisation_ids)
+        return organisation_id.not_in((*self.organisation_ids, *self.merged_ids))
+
+    def is_own(self, organisation_id: UUID | None) -> bool:
+        """Whether an organisation is this person's, or a part of it now: not for them to judge."""
+        return self.belongs_to(organisation_id) or organisation_id in self.merged_ids
 
     @property
     def represented_ids(self) -> tuple[UUID, ...]:

@@ -129,7 +129,7 @@ def edits_part(actor: Actor, part: PartOfApplication) -> bool:
 
 def assesses(actor: Actor, application: Application) -> bool:
     """The programme team, except on an application of an organisation of their own."""
-    return runs_programmes(actor) and not actor.belongs_to(application.organisation_id)
+    return runs_programmes(actor) and not actor.is_own(application.organisation_id)
 
 
 def calls_off(actor: Actor, _application: Application) -> bool:
@@ -224,7 +224,7 @@ def portal_or_assesses(actor: Actor, application: Application) -> bool:
 
 def guides(actor: Actor, participation: Participation) -> bool:
     """The programme team, except for an organisation of their own."""
-    return runs_programmes(actor) and not actor.belongs_to(participation.organisation_id)
+    return runs_programmes(actor) and not actor.is_own(participation.organisation_id)
 
 
 def portal_or_guides(actor: Actor, participation: Participation) -> bool:
@@ -239,7 +239,7 @@ def checks_start(actor: Actor, part: PartOfCompany) -> bool:
 
 def takes_part(actor: Actor, participation: Participation) -> bool:
     """People of the company, and the programme team."""
-    return actor.belongs_to(participation.organisation_id) or guides(actor, participation)
+    return actor.belongs_to(participation.organisation_id) or runs_programmes(actor)
 
 
 def leaves(actor: Actor, participation: Participation) -> bool:
@@ -350,7 +350,8 @@ def portal_or_arranges(actor: Actor, session: MentorSession) -> bool:
 
 def reads_staff_notes(actor: Actor, session: MentorSession) -> bool:
     """The mentor, and the programme team, except about an organisation of their own."""
-    return holds(actor, session) or (runs_programmes(actor) and not comes(actor, session))
+    place = session.participation
+    return holds(actor, session) or (guides(actor, place) if place else runs_programmes(actor))
 
 
 def resolves_dispute(actor: Actor, session: MentorSession) -> bool:
@@ -360,7 +361,7 @@ def resolves_dispute(actor: Actor, session: MentorSession) -> bool:
 
 def checks_figures(actor: Actor, figures: CompanyFigures) -> bool:
     """The programme team, except for an organisation of their own."""
-    return runs_programmes(actor) and not actor.belongs_to(figures.organisation_id)
+    return runs_programmes(actor) and not actor.is_own(figures.organisation_id)
 
 
 def reports_figures(actor: Actor, _figures: CompanyFigures) -> bool:

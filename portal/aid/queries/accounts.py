@@ -279,7 +279,7 @@ def links(organisation: Organisation) -> Sequence[ResultRow]:
     query = (
         select(
             ControlLink.id, ControlLink.state, ControlLink.valid_from, ControlLink.valid_to,
-            ControlLink.basis, Organisation.display_name,
+            ControlLink.basis, Organisation.display_name, Organisation.id.label("other_id"),
             groups.may_have_ended().label("may_have_ended"),
         )
         .join(Organisation, Organisation.id.in_(ends))

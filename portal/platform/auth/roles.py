@@ -67,6 +67,7 @@ class Roles:
     standings: tuple[Standing, ...] = ()
     staff: frozenset[StaffRole] = frozenset()
     seats: tuple[SeatHeld, ...] = ()
+    merged_ids: tuple[UUID, ...] = ()
     expert: bool = False
     factor_since: datetime | None = None
 
@@ -149,7 +150,7 @@ def select_grants() -> CompoundSelect[*tuple[Any, ...]]:
         ~helps_here(PERSON, now=NOW),
     )
     parts = {"staff": staff, "seat": seats, "assembly": assembly, "expert": expert}
-    return select_together({"affiliation": AFFILIATIONS, **parts})
+    return select_together({"affiliation": AFFILIATIONS, "merged": MERGED, **parts})
 
 
 AFFILIATIONS = (
@@ -166,6 +167,11 @@ AFFILIATIONS = (
         .label("member"),
     )
     .join(Affiliation.organisation)
+    .where(Affiliation.person_id == PERSON, *in_force(Affiliation, now=NOW))
+)
+MERGED = (
+    select(Organisation.id)
+    .join(Affiliation, Affiliation.organisation_id == Organisation.merged_into_id)
     .where(Affiliation.person_id == PERSON, *in_force(Affiliation, now=NOW))
 )
 GRANTS = select_grants()
@@ -188,6 +194,7 @@ def read_roles(person_id: UUID, *, now: datetime) -> Roles:
             SeatHeld(body_id=row.body_id, kind=row.kind, role=row.seat, votes=row.votes)
             for row in seats
         ),
+        merged_ids=tuple(row.id for row in rows if row.part == "merged"),
         expert=bool(rows) and not (grants or seats or affiliations),
         factor_since=min(since, default=None),
     )

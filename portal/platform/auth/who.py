@@ -121,6 +121,7 @@ def make_actor(person: Person | ResultRow, *, now: datetime, **of_session: Any) 
         standings=() if barred else roles.standings,
         staff=frozenset() if barred else roles.staff,
         seats=() if barred else roles.seats,
+        merged_ids=roles.merged_ids,
         verified=proven,
         factor_by=due,
         barred=barred,
