@@ -8,7 +8,7 @@ from lxml.html import document_fromstring
 from portal.web.forms.fields import NewKey
 from portal.web.unsent_forms import fields_of
 from tests.architecture.sample_portal import SamplePortal
-from tests.architecture.visits import ROWS, who_may
+from tests.architecture.visits import ROWS, has_page, who_may
 
 #: Nothing else keeps these from making a second row.
 NEED_A_KEY = {
@@ -22,6 +22,12 @@ NEED_A_KEY = {
 SEND_AGAIN = {
     "figures.hand_over", "members.invite_staff", "members.resend_invitation", "mentors.invite",
     "programmes.reopen", "programmes.send_figures_letter",
+}  # fmt: skip
+#: These can be sent with other answers, though the same are refused.
+STAY_OPEN = {
+    "events.edit_event", "initiatives.edit_item", "members.ask_privacy",
+    "members.edit_organisation", "members.enter_privacy_request", "members.give_grant",
+    "members.merge_organisation", "members.merge_person", "members.start_membership",
 }  # fmt: skip
 
 
@@ -64,3 +70,23 @@ def test_a_button_that_sends_again_has_a_new_key_on_each_visit(
         sample.restore()
     first, second = (page.cssselect(f"form[action='{path}'] [name=key]")[0] for page in pages)
     assert first.value != second.value
+
+
+@pytest.mark.usefixtures("no_throttle")
+def test_a_form_that_is_refused_the_second_time_says_so_on_opening(sample: SamplePortal) -> None:
+    still_open = set()
+    for row in ROWS:
+        kind = who_may(row)
+        if row.method != "POST" or row.status(kind) >= 400 or not has_page(row):
+            continue
+        path, body = sample.path_of(row), sample.resolve(row.to.body)
+        try:
+            sample.post(path, body, kind=kind)
+            if sample.post(path, body, kind=kind).status_code == 409:
+                page = sample.open("GET", path, kind=kind)
+                forms = document_fromstring(page.text).cssselect("main form[method=post]")
+                if page.status_code == 200 and forms:
+                    still_open.add(row.endpoint)
+        finally:
+            sample.restore()
+    assert still_open == STAY_OPEN

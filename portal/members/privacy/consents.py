@@ -19,15 +19,20 @@ from portal.platform import audit
 ANNOUNCED = Sentence(N_("Everybody was asked to read this version already."))
 
 
+def why_not_again(revision: PageRevision) -> Sentence | None:
+    """Say that a version of a text was announced already, if so."""
+    existing = select(MaterialChange.id).where(MaterialChange.revision_id == revision.id)
+    return ANNOUNCED if db.session.scalar(existing) else None
+
+
 def announce(
     revision: PageRevision, *, summary_en: str, summary_nb: str, actor: Actor, now: datetime
 ) -> MaterialChange:
     """Ask everybody to accept a text as it stands now, saying what is new in it."""
     if not administrator(actor):
         raise NotAllowed
-    existing = select(MaterialChange.id).where(MaterialChange.revision_id == revision.id)
-    if db.session.scalar(existing):
-        raise Refused(ANNOUNCED)
+    if reason := why_not_again(revision):
+        raise Refused(reason)
     row = MaterialChange(
         revision_id=revision.id,
         summary_en=summary_en,

@@ -146,13 +146,20 @@ def check_anew(row: PrivacyRequest, *, actor: Actor, now: datetime) -> None:
     record(PrivacyAction.UNCHECKED, row, actor=actor, now=now, step=step)
 
 
+def why_closed(row: PrivacyRequest, step: str, *, actor: Actor, now: datetime) -> Sentence | None:
+    """Say that a request is past a step, or has not come to it, if so."""
+    if row.closed_at is not None:
+        return Sentence(N_("This request is closed."))
+    if step == "extend":
+        return rules.cannot_extend(row, now=now)
+    return REQUEST.why_closed(step, row, actor=actor)
+
+
 def extend(row: PrivacyRequest, reason: str, *, actor: Actor, now: datetime) -> None:
     """Take two months more, and say why."""
     if not policy.handles(actor, row):
         raise NotAllowed
-    if row.closed_at is not None:
-        raise Refused(Sentence(N_("This request is closed.")))
-    if why_not := rules.cannot_extend(row, now=now):
+    if why_not := why_closed(row, "extend", actor=actor, now=now):
         raise Refused(why_not)
     row.extended_at, row.extension = now, reason
     months = rules.MONTHS + rules.MORE_MONTHS

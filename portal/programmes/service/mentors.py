@@ -37,6 +37,9 @@ from portal.programmes.service import mentor_sessions, mentorings
 from portal.programmes.service.mentor_sessions import require_present
 from portal.programmes.service.permissions import require
 
+INVITATION_OVER = Sentence(
+    N_("This invitation is over. If you would like to be a mentor, ask us for a new one.")
+)
 ALREADY = Sentence(N_("This person is a mentor already."))
 PAST = Sentence(N_("That day is past. Choose a later one."))
 
@@ -89,7 +92,9 @@ def invitation_link(mentor: Mentor, *, now: datetime) -> str:
 def accept(mentor: Mentor, profile: Profile, *, actor: Actor, now: datetime) -> None:
     """Accept the invitation to be a mentor, and store the profile."""
     require(policy.is_mentor(actor, mentor))
-    require_present(mentor)
+    lock(mentor)
+    if mentor.ended_on is not None:
+        raise Refused(INVITATION_OVER)
     write(mentor, profile)
     mentor.accepted_at = mentor.accepted_at or now
     record(MentorAction.ACCEPTED, mentor, actor=actor, now=now)

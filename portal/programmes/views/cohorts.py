@@ -259,7 +259,10 @@ def end_participation(participation: Participation, form: EndForm) -> ResponseRe
 def readmit(participation: Participation, form: ReadmitForm) -> ResponseReturnValue:
     """Take a company back that left its cohort."""
     if not form.accepted:
-        return form.page("programmes/cohorts/readmit.html", participation=participation)
+        closed = None if participation.left_on else returns.NOT_GONE
+        return form.page(
+            "programmes/cohorts/readmit.html", participation=participation, closed=closed
+        )
     settled = participation.aid_settled_at
     returns.readmit(
         participation,

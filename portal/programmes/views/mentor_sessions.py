@@ -213,7 +213,10 @@ def plan_agreed(session: MentorSession, form: PlanAgreedForm) -> ResponseReturnV
     """Make milestones of what was agreed."""
     if not form.accepted:
         points = rules.agreed_points(session.agreed)
-        return form.page("programmes/mentors/plan_agreed.html", session=session, agreed=points)
+        closed = mentor_reports.PLANNED if session.planned_at else None
+        return form.page(
+            "programmes/mentors/plan_agreed.html", session=session, agreed=points, closed=closed
+        )
     actor, now = current_actor(), request_time()
     number = mentor_reports.plan_agreed(session, form.due_on.data, actor=actor, now=now)
     flash(

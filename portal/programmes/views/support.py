@@ -70,7 +70,8 @@ def settle_aid(unused: UnusedAid, form: UnusedAidForm) -> ResponseReturnValue:
         )
         flash(_("Noted. What is taken back frees the company’s room."))
         return redirect(url_for(".participation", id=unused.participation.id))
-    return form.page("programmes/support/settle.html", unused=unused)
+    closed = service.ALREADY_ADJUSTED if unused.participation.aid_settled_at else None
+    return form.page("programmes/support/settle.html", unused=unused, closed=closed)
 
 
 @bp.route("/manage/participations/<uuid:id>/hours", methods=["GET", "POST"])

@@ -96,6 +96,15 @@ def terms_of_member(body: Body, organisation_id: UUID, *, now: datetime) -> Seat
     return SeatTerms(organisation_id=organisation_id, days=SeatPeriod(last=last))
 
 
+def why_not_again(body: Body, *, actor: Actor, now: datetime) -> Sentence | None:
+    """Say that somebody sits in a body, or waits for its answer, if so."""
+    asks = body.joining is BodyJoining.REQUEST
+    if asks and open_request(body, db.session.get_one(Person, actor.id)):
+        return ASKED_ALREADY
+    sits = any(seat.person_id == actor.id for seat in queries.open_seats(body, now=now))
+    return SITS_ALREADY if sits else None
+
+
 def ask(
     body: Body,
     organisation_id: UUID,
@@ -106,11 +115,8 @@ def ask(
     now: datetime,
 ) -> SeatRequest:
     """Leave a request with those who lead a body."""
-    person = db.session.get_one(Person, actor.id)
-    if open_request(body, person):
-        raise Refused(ASKED_ALREADY)
-    if any(seat.person_id == actor.id for seat in queries.open_seats(body, now=now)):
-        raise Refused(SITS_ALREADY)
+    if reason := why_not_again(body, actor=actor, now=now):
+        raise Refused(reason)
     request = SeatRequest(
         body_id=body.id, person_id=actor.id, organisation_id=organisation_id, message=message,
         rules_id=accepted and accepted.id, created_at=now,

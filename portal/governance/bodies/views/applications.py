@@ -9,6 +9,7 @@ from portal.governance.bodies import policy
 from portal.governance.bodies.forms import DeclineForm, JoinForm
 from portal.governance.bodies.queries import bodies, seats
 from portal.governance.bodies.service import applications as service
+from portal.governance.bodies.workflow import SEAT_REQUEST
 from portal.models import Body, BodySeat, SeatRequest
 from portal.web.access import allows, current_actor, request_time
 
@@ -20,7 +21,8 @@ def join_body(body: Body, form: JoinForm) -> ResponseReturnValue:
     actor, now = current_actor(), request_time()
     if not form.accepted:
         member = service.member_of(actor, now=now)
-        return form.page("governance/bodies/join.html", body=body, member=member)
+        closed = service.why_not_again(body, actor=actor, now=now)
+        return form.page("governance/bodies/join.html", body=body, member=member, closed=closed)
     seat_or_request = service.join(body, **form.words(), actor=actor, now=now)
     joined = isinstance(seat_or_request, BodySeat)
     flash(_("Welcome.") if joined else _("Asked. You get a letter with the answer."), "good")
@@ -41,7 +43,8 @@ def accept_request(request: SeatRequest) -> ResponseReturnValue:
 def decline_request(request: SeatRequest, form: DeclineForm) -> ResponseReturnValue:
     """Say no to somebody who asked for a seat."""
     if not form.accepted:
-        return form.page("governance/bodies/decline.html", request=request)
+        closed = SEAT_REQUEST.why_closed("decline", request, actor=current_actor())
+        return form.page("governance/bodies/decline.html", request=request, closed=closed)
     reason = form.reason.data or ""
     service.decline(request, reason, actor=current_actor(), now=request_time())
     flash(_("Answered."))

@@ -125,6 +125,14 @@ def lock_item(item: AgendaItem, *, actor: Actor) -> None:
         raise Refused(FROZEN)
 
 
+def why_not_droppable(item: AgendaItem, *, now: datetime) -> Sentence | None:
+    """Say that an item is dropped already, or its meeting is not called or has begun, if so."""
+    if item.drop_reason:
+        return DROPPED
+    is_ahead = item.meeting.state is BodyMeetingState.CALLED and item.meeting.starts_at > now
+    return None if is_ahead else NOT_NOW
+
+
 def require_not_dropped(item: AgendaItem) -> None:
     """Refuse to go on with an item that was dropped."""
     if item.drop_reason:
@@ -175,12 +183,14 @@ def remove_paper(item: AgendaItem, paper: StoredFile, *, actor: Actor, now: date
         announce_item(item, "edited", now=now)
 
 
-def move_up(item: AgendaItem, *, actor: Actor, now: datetime) -> None:
-    """Let an item change places with the one before it."""
+def move_up(item: AgendaItem, *, position: int | None = None, actor: Actor, now: datetime) -> None:
+    """Let an item change places with the one before it, unless it has left its `position`."""
     if not policy.prepares_item(actor, item):
         raise NotAllowed
     lock_agenda(item.meeting)
     lock(item)
+    if position not in (None, item.position):
+        return
     before = (
         select(AgendaItem)
         .where(AgendaItem.meeting_id == item.meeting_id, AgendaItem.position < item.position)
@@ -212,8 +222,8 @@ def drop(item: AgendaItem, reason: str, *, actor: Actor, now: datetime) -> None:
     """Drop an item of an agenda that people have. They are told why, and its minutes say it."""
     lock_item(item, actor=actor)
     meeting = item.meeting
-    if meeting.state is not BodyMeetingState.CALLED or meeting.starts_at <= now:
-        raise Refused(NOT_NOW)
+    if refusal := why_not_droppable(item, now=now):
+        raise Refused(refusal)
     item.drop_reason, item.minutes_text = reason, translate(IN_MINUTES, reason=reason)
     audit.record(MeetingAction.ITEM_DROPPED, item, actor=actor, now=now)
     write_to_people(meeting, f"dropped:{item.id}", now=now)

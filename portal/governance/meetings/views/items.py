@@ -1,6 +1,6 @@
 """Pages of the agenda: an item with its papers, and its place among the others."""
 
-from flask import flash, redirect, url_for
+from flask import flash, redirect, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
@@ -65,7 +65,8 @@ def remove_paper(item_paper: ItemPaper) -> ResponseReturnValue:
 @allows(policy.prepares_item, on=queries.item)
 def move_item_up(item: AgendaItem) -> ResponseReturnValue:
     """Put an item before the one above it."""
-    service.move_up(item, actor=current_actor(), now=request_time())
+    position = request.form.get("position", type=int)  # where the page showed it
+    service.move_up(item, position=position, actor=current_actor(), now=request_time())
     return redirect(to_meeting(item))
 
 
@@ -84,7 +85,8 @@ def remove_item(item: AgendaItem) -> ResponseReturnValue:
 def drop_item(item: AgendaItem, form: DropForm) -> ResponseReturnValue:
     """Drop an item of an agenda that people have."""
     if not form.accepted:
-        return form.page("governance/meetings/drop_item.html", item=item)
+        closed = service.why_not_droppable(item, now=request_time())
+        return form.page("governance/meetings/drop_item.html", item=item, closed=closed)
     service.drop(item, form.reason.data or "", actor=current_actor(), now=request_time())
     flash(_("It is dropped. Everybody who was called is told."))
     return redirect(to_meeting(item))

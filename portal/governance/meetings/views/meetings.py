@@ -80,7 +80,8 @@ def enter_meeting(body: Body, form: EnterMeetingForm) -> ResponseReturnValue:
 def enter_call(meeting: BodyMeeting, form: EnterCallForm) -> ResponseReturnValue:
     """Say that a meeting which was planned here was called elsewhere, and held."""
     if not form.accepted:
-        return form.page("governance/meetings/enter_call.html", meeting=meeting)
+        closed = MEETING.why_closed("enter_call", meeting, actor=current_actor())
+        return form.page("governance/meetings/enter_call.html", meeting=meeting, closed=closed)
     service.enter_call(meeting, form.called.data or "", actor=current_actor(), now=request_time())
     flash(ENTERED, "good")
     return redirect_to_meeting(meeting)

@@ -13,6 +13,7 @@ from portal.governance.meetings.queries import meetings as meeting_queries
 from portal.governance.meetings.queries import written_procedures as queries
 from portal.governance.meetings.queries.resolutions import is_readable
 from portal.governance.meetings.service import written_procedures as service
+from portal.governance.meetings.workflow import WRITTEN
 from portal.models import Body, WrittenAnswer, WrittenChoice, WrittenProcedure, WrittenState
 from portal.platform.auth.who import lacks_factor
 from portal.web.access import allows, current_actor, request_time, sees
@@ -128,7 +129,8 @@ def close_procedure(procedure: WrittenProcedure, form: ReplacedForm) -> Response
 def cancel_procedure(procedure: WrittenProcedure, form: CancelForm) -> ResponseReturnValue:
     """Take a proposal back."""
     if not form.accepted:
-        return form.page("governance/written/cancel.html", procedure=procedure)
+        closed = WRITTEN.why_closed("cancel", procedure, actor=current_actor())
+        return form.page("governance/written/cancel.html", procedure=procedure, closed=closed)
     reason, actor = form.reason.data or "", current_actor()
     service.cancel(procedure, reason=reason, actor=actor, now=request_time())
     flash(_("The proposal is taken back. Everybody who was asked is told."))

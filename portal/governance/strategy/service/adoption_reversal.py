@@ -4,6 +4,7 @@ from datetime import MAXYEAR, MINYEAR, datetime
 
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
+from portal.core.workflow import wrong_state
 from portal.extensions import db
 from portal.governance.strategy.audit_actions import StrategyAuditAction
 from portal.governance.strategy.queries import strategies as queries
@@ -29,8 +30,8 @@ def take_back_adoption(strategy: Strategy, reason: str, *, actor: Actor, now: da
     into it gets a letter.
     """
     lock(strategy)
-    if queries.has_review(strategy):
-        raise Refused(REVIEWED)
+    if refusal := why_final(strategy):
+        raise Refused(refusal)
     snapshot = snapshot_of_mistake(strategy, reason, now=now)
     step = STRATEGY.undo("adopt", strategy, StrategyState.DRAFT.value, actor=actor)
     strategy.resolution = None
@@ -42,6 +43,13 @@ def take_back_adoption(strategy: Strategy, reason: str, *, actor: Actor, now: da
         audit.record(StrategyAuditAction.RESTORED, former, actor=actor, now=now, about=again)
     for response in notified_responses(strategy):
         responses.correct(response, now=now)
+
+
+def why_final(strategy: Strategy) -> Sentence | None:
+    """Say that a version is not the one in force, or was reviewed, if so."""
+    if queries.has_review(strategy):
+        return REVIEWED
+    return None if strategy.state is StrategyState.ADOPTED else wrong_state(strategy)
 
 
 def snapshot_of_mistake(strategy: Strategy, reason: str, *, now: datetime) -> Strategy:

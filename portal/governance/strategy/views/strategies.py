@@ -167,7 +167,10 @@ def take_back_adoption(strategy: Strategy, form: MistakeForm) -> ResponseReturnV
     """Say that no body adopted a version after all."""
     if not form.accepted:
         former = queries.last_replaced()
-        return form.page("governance/strategy/mistake.html", strategy=strategy, former=former)
+        closed = adoption_reversal.why_final(strategy)
+        return form.page(
+            "governance/strategy/mistake.html", strategy=strategy, former=former, closed=closed
+        )
     reason, actor = form.reason.data or "", current_actor()
     adoption_reversal.take_back_adoption(strategy, reason, actor=actor, now=request_time())
     flash(_("It is a draft again, and only staff see it until you let it be read."), "good")

@@ -19,6 +19,7 @@ from portal.governance.votes.queries.ballot_page import ballot_page
 from portal.governance.votes.rules import ballots as rules
 from portal.governance.votes.service import ballots as service
 from portal.governance.votes.service import candidates as candidates_service
+from portal.governance.votes.workflow import BALLOT
 from portal.models import Ballot, BallotOption
 from portal.platform.language import translate_sentence
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
@@ -145,7 +146,10 @@ def cancel_ballot(ballot: Ballot, form: CancelForm) -> ResponseReturnValue:
     """Cancel a vote, and say why."""
     if not form.accepted:
         announced = queries.was_announced(ballot)
-        return form.page("governance/votes/cancel.html", ballot=ballot, announced=announced)
+        closed = BALLOT.why_closed("cancel", ballot, actor=current_actor())
+        return form.page(
+            "governance/votes/cancel.html", ballot=ballot, announced=announced, closed=closed
+        )
     reason = form.reason.data or ""
     service.cancel(ballot, reason, actor=current_actor(), now=request_time())
     flash(_("The vote is cancelled. Members read why on its page."))

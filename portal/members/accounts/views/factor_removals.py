@@ -42,7 +42,8 @@ def removal(row: FactorRemoval) -> ResponseReturnValue:
 def check_removal(row: FactorRemoval, form: CheckForm) -> ResponseReturnValue:
     """Say how it was made sure who is asking."""
     if not form.accepted:
-        return form.page("members/factors/check.html", row=row)
+        closed = REMOVAL.why_closed("check", row, actor=current_actor())
+        return form.page("members/factors/check.html", row=row, closed=closed)
     factor_removals.check_removal(
         row, form.note.data or "", actor=current_actor(), now=request_time()
     )
@@ -67,7 +68,8 @@ def approve_removal(row: FactorRemoval, form: Form) -> ResponseReturnValue:
 def decline_removal(row: FactorRemoval, form: DeclineForm) -> ResponseReturnValue:
     """Leave everything as it is."""
     if not form.accepted:
-        return form.page("members/factors/decline.html", row=row)
+        closed = REMOVAL.why_closed("decline", row, actor=current_actor())
+        return form.page("members/factors/decline.html", row=row, closed=closed)
     factor_removals.decline_removal(
         row, form.note.data or "", actor=current_actor(), now=request_time()
     )

@@ -25,6 +25,14 @@ ANOTHER = Sentence(
 PAST = Sentence(N_("An exclusion does not begin before today."))
 
 
+def why_not_again(membership: Membership, *, actor: Actor) -> Sentence | None:
+    """Say that a proposal to exclude a member waits already, if so."""
+    open_one = Exclusion.visible_to(actor).where(
+        Exclusion.membership_id == membership.id, Exclusion.state == ExclusionState.PROPOSED
+    )
+    return PROPOSED_ALREADY if db.session.scalar(open_one) else None
+
+
 def exclude(
     membership: Membership,
     reason: str,
@@ -40,11 +48,8 @@ def exclude(
     lock_membership(membership, now=now)
     if from_on < cluster.today(now=now):
         raise Mistake("from_on", PAST)
-    open_one = Exclusion.visible_to(actor).where(
-        Exclusion.membership_id == membership.id, Exclusion.state == ExclusionState.PROPOSED
-    )
-    if db.session.scalar(open_one):
-        raise Refused(PROPOSED_ALREADY)
+    if refusal := why_not_again(membership, actor=actor):
+        raise Refused(refusal)
     row = Exclusion(
         membership=membership,
         reason=reason,

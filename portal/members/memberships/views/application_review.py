@@ -140,7 +140,10 @@ def assign_joining(row: MembershipApplication, form: AssignForm) -> ResponseRetu
 def ask_joining(row: MembershipApplication, form: AskForm) -> ResponseReturnValue:
     """Put a question to the applicants."""
     if not form.accepted:
-        return form.page("members/applications/ask.html", row=row, promise=prices.promise())
+        closed = JOINING.why_closed("ask", row, actor=current_actor())
+        return form.page(
+            "members/applications/ask.html", row=row, promise=prices.promise(), closed=closed
+        )
     application_review.ask(row, form.question.data or "", actor=current_actor(), now=request_time())
     flash(_("The question is sent. Until there is an answer, it is their turn."))
     return redirect_to_application(row)
@@ -151,7 +154,8 @@ def ask_joining(row: MembershipApplication, form: AskForm) -> ResponseReturnValu
 def defer_joining(row: MembershipApplication, form: DeferForm) -> ResponseReturnValue:
     """Put an application off to a day."""
     if not form.accepted:
-        return form.page("members/applications/defer.html", row=row)
+        closed = JOINING.why_closed("defer", row, actor=current_actor())
+        return form.page("members/applications/defer.html", row=row, closed=closed)
     application_review.defer(
         row,
         form.until.data,

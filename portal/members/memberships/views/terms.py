@@ -66,7 +66,10 @@ def exclude(membership: Membership, form: ExcludeForm) -> ResponseReturnValue:
     """Propose to exclude a member, or exclude it where one person may."""
     if not form.accepted:
         two, organisation = terms_queries.terms().two_exclude, membership.organisation
-        return form.page("members/memberships/exclude.html", organisation=organisation, two=two)
+        closed = exclusions_service.why_not_again(membership, actor=current_actor())
+        return form.page(
+            "members/memberships/exclude.html", organisation=organisation, two=two, closed=closed
+        )
     row = exclusions_service.exclude(
         membership,
         form.reason.data or "",

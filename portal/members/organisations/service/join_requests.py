@@ -43,18 +43,23 @@ def has_open_request(person_id: UUID, organisation_id: UUID) -> bool:
     return db.session.scalar(statement) is not None
 
 
+def why_not_again(organisation: Organisation, *, actor: Actor) -> Sentence | None:
+    """Say that somebody belongs to an organisation, or has asked to, if so."""
+    if actor.belongs_to(organisation.id):
+        return BELONG
+    return ASKED if has_open_request(actor.id, organisation.id) else None
+
+
 def ask_to_join(
     organisation: Organisation, message: str, *, actor: Actor, now: datetime
 ) -> JoinRequest:
     """Ask to belong to an organisation: its administrators answer, or staff when it has none."""
     if not actor.verified:
         raise NotAllowed(CONFIRM_FIRST)
-    if actor.belongs_to(organisation.id):
-        raise Refused(BELONG)
     affiliations.lock(organisation.id)
     require_unmerged(organisation.id)
-    if has_open_request(actor.id, organisation.id):
-        raise Refused(ASKED)
+    if reason := why_not_again(organisation, actor=actor):
+        raise Refused(reason)
     row = JoinRequest(
         organisation=organisation,
         person=db.session.get_one(Person, actor.id),

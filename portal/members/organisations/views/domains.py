@@ -74,4 +74,5 @@ def ask_by_domain(organisation: Organisation, form: AskForm) -> ResponseReturnVa
         join_requests.ask_to_join(organisation, message, actor=current_actor(), now=request_time())
         flash(_("We have passed your request on. You get an e-mail when it is answered."))
         return redirect(url_for("site.desk"))
-    return form.page("members/ask_to_join.html", organisation=organisation)
+    closed = join_requests.why_not_again(organisation, actor=current_actor())
+    return form.page("members/ask_to_join.html", organisation=organisation, closed=closed)

@@ -32,6 +32,7 @@ from portal.members.organisations.service import company_records, join_requests
 from portal.members.organisations.service import organisations as organisations_service
 from portal.members.organisations.service.organisations import CONFIRM_FIRST
 from portal.members.organisations.service.registered_companies import facts_of, registration_of
+from portal.members.organisations.workflow import REQUEST
 from portal.models import Actor, AffiliationRole, JoinRequest, NumberKind, Organisation, Viewer
 from portal.platform import cluster, language
 from portal.web import panels
@@ -135,7 +136,8 @@ def ask_to_join(organisation: Organisation, form: AskForm) -> ResponseReturnValu
         join_requests.ask_to_join(organisation, message, actor=current_actor(), now=request_time())
         flash(_("We have passed your request on. You get an e-mail when it is answered."))
         return redirect(url_for("site.desk"))
-    return form.page("members/ask_to_join.html", organisation=organisation)
+    closed = join_requests.why_not_again(organisation, actor=current_actor())
+    return form.page("members/ask_to_join.html", organisation=organisation, closed=closed)
 
 
 @bp.route("/requests/<uuid:id>/withdraw", methods=["GET", "POST"])
@@ -143,7 +145,8 @@ def ask_to_join(organisation: Organisation, form: AskForm) -> ResponseReturnValu
 def withdraw_request(row: JoinRequest, form: Form) -> ResponseReturnValue:
     """Show where somebody asked to join; let them ask no longer."""
     if not form.accepted:
-        return form.page("members/asked_to_join.html", row=row)
+        closed = REQUEST.why_closed("withdraw", row, actor=current_actor())
+        return form.page("members/asked_to_join.html", row=row, closed=closed)
     join_requests.withdraw_request(row, actor=current_actor(), now=request_time())
     flash(_("Your request is withdrawn."))
     return redirect(url_for("site.desk"))

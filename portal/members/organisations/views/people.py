@@ -128,7 +128,8 @@ def change_role(affiliation: Affiliation, form: RoleForm) -> ResponseReturnValue
         )
         flash(_("The role is changed."))
         return redirect(url_for(".people", slug=affiliation.organisation.slug))
-    return form.page("members/role.html", affiliation=affiliation)
+    closed = affiliations.ENDED if affiliation.ends_at else None
+    return form.page("members/role.html", affiliation=affiliation, closed=closed)
 
 
 @bp.route("/organisations/<slug>/people/<uuid:id>/end", methods=["GET", "POST"])
@@ -137,7 +138,8 @@ def end_affiliation(affiliation: Affiliation, form: Form) -> ResponseReturnValue
     """End what somebody is in an organisation."""
     actor = current_actor()
     if not form.accepted:
-        return form.page("members/end_affiliation.html", affiliation=affiliation)
+        closed = affiliations.ENDED if affiliation.ends_at else None
+        return form.page("members/end_affiliation.html", affiliation=affiliation, closed=closed)
     affiliations.end_affiliation(affiliation, actor=actor, now=request_time())
     flash(_("The role has ended."))
     if affiliation.person_id == actor.id and not actor.is_staff_of_any:

@@ -88,7 +88,8 @@ def step_privacy_request(row: PrivacyRequest, form: StepForm) -> ResponseReturnV
     """Take a request one step further, and say how or why."""
     move = (request.view_args or {})["move"]
     if not form.accepted:
-        return form.ask(move).page("members/privacy/step.html", row=row, move=move)
+        closed = service.why_closed(row, move, actor=current_actor(), now=request_time())
+        return form.ask(move).page("members/privacy/step.html", row=row, move=move, closed=closed)
     action = {name: getattr(service, name) for name in STEPS}[move]
     action(row, form.words.data, actor=current_actor(), now=request_time())
     flash(_("Saved."))
@@ -160,7 +161,8 @@ def announceable_texts() -> ResponseReturnValue:
 def announce_text(text: PageRevision, form: AnnounceForm) -> ResponseReturnValue:
     """Ask everybody to accept a text as it stands, and say what is new."""
     if not form.accepted:
-        return form.page("members/privacy/announce.html", text=text)
+        closed = consents.why_not_again(text)
+        return form.page("members/privacy/announce.html", text=text, closed=closed)
     words = {name: form[name].data or "" for name in ("summary_en", "summary_nb")}
     consents.announce(text, **words, actor=current_actor(), now=request_time())
     flash(_("Everybody is asked at their next sign-in."))

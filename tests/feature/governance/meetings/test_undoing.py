@@ -7,6 +7,7 @@ import pytest
 from portal.models import BodyMeetingState
 from tests.factories.base import days
 from tests.feature.governance.meetings.conftest import seats
+from tests.support.browser import filled_in
 
 
 def sequence(letter):
@@ -102,3 +103,13 @@ def test_who_stepped_out_since_gets_no_letter_to_see_to_it_after_all(
     for label in ("No longer needed", "Not done after all"):
         browser.press("governance.resolution", label, id=resolution.id)
     assert mails() == []
+
+
+def test_a_double_click_moves_an_item_up_by_one(browser, make, meeting, kari):
+    _second, third = (make.AgendaItem(meeting=meeting, position=n) for n in (2, 3))
+    browser.sign_in(kari)
+    action = browser.address("governance.move_item_up", id=third.id)
+    form = browser.get("governance.meeting", id=meeting.id).select_one(f"[action='{action}']")
+    for _click in range(2):
+        browser.open("POST", action, data=filled_in(form), expect=302)
+    assert third.position == 2

@@ -54,7 +54,11 @@ def test_who_is_a_mentor_is_not_asked_twice_and_who_said_no_is(browser, mentor, 
     assert "This person is a mentor already." in page.text
     mentor.accepted_at = None
     browser.sign_in(ola)
+    assert browser.get("mentors.accept", id=mentor.id).select("form[data-confirm]")
     browser.press("mentors.accept", "No, I cannot", id=mentor.id)
+    page = browser.get("mentors.accept", id=mentor.id)
+    assert "This invitation is over." in page.text
+    assert not page.select("main form")
     assert mentor.ended_on
     browser.get("mentors.week", expect=404)
     browser.sign_in(team)
