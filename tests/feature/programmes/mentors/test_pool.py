@@ -55,7 +55,7 @@ def test_who_is_a_mentor_is_not_asked_twice_and_who_said_no_is(browser, mentor, 
     mentor.accepted_at = None
     browser.sign_in(ola)
     assert browser.get("mentors.accept", id=mentor.id).select("form[data-confirm]")
-    browser.press("mentors.accept", "No, I cannot", id=mentor.id)
+    browser.press("mentors.accept", "Decline the invitation", id=mentor.id)
     page = browser.get("mentors.accept", id=mentor.id)
     assert "This invitation is over." in page.text
     assert not page.select("main form")
