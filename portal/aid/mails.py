@@ -22,6 +22,7 @@ LEFT = N_("%(left)s of it is left. That is the sum to tell when somebody asks wh
 NOTHING_LEFT = N_(
     "Nothing of it is left, so you need not tell of it when somebody asks what aid you had."
 )
+ONE_GRANT = N_("This is about one grant. Any other, also for the same purpose, stays as it is.")
 SHRUNK = N_(
     "Grants that stand there already, and of which less is left now: %(corrections)s. Correct the"
     " sum there."
@@ -43,7 +44,8 @@ def taken_back(
         "left": Money(left, "EUR"),
         "reason": stored_text(back, "reason"),
     }
-    return to_company(entry, (TAKEN_BACK, LEFT if left else NOTHING_LEFT), values, people=people)
+    texts = (TAKEN_BACK, LEFT if left else NOTHING_LEFT, ONE_GRANT)
+    return to_company(entry, texts, values, people=people)
 
 
 def to_company(

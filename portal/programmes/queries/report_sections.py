@@ -48,6 +48,8 @@ from portal.programmes.rules.cohorts import OPEN_MILESTONES
 from portal.programmes.rules.funder_reports import ReportNumber, ReportSection
 
 Rows = Sequence[ResultRow]
+#: A place or an application can stay with a merged company, which is one with its survivor.
+COMPANY_ID = func.coalesce(Organisation.merged_into_id, Organisation.id).label("organisation_id")
 #: A sold or closed company counts as having answered, whatever the source.
 GONE = (CompanyFate.SOLD, CompanyFate.CLOSED)
 #: Numbers that are counted by state: which states belong to each part of a total.
@@ -101,9 +103,10 @@ def selection(programme: Programme, period: Period) -> ReportSection:
     applications = db.session.execute(
         select(
             Application.id, Application.reference, Application.applicant_name,
-            Application.submitted_at, Application.state, Application.organisation_id,
+            Application.submitted_at, Application.state, COMPANY_ID,
         )
         .join(Application.call)
+        .join(Application.organisation)
         .where(Call.programme_id == programme.id)
         .where(Application.submitted_at >= first, Application.submitted_at < after)
         .order_by(Application.submitted_at, Application.id)
@@ -207,9 +210,10 @@ def hours(programme: Programme, period: Period) -> ReportSection:
     first, after = period.instants
     sessions = db.session.execute(
         select(
-            MentorSession.id, Participation.organisation_id, Organisation.display_name,
+            MentorSession.id, COMPANY_ID, Organisation.display_name,
             Person.name, MentorSession.starts_at, MentorSession.minutes,
             MentorSession.mentor_confirmed_at, MentorSession.company_confirmed_at,
+            MentorSession.mentor_said, MentorSession.company_said,
         )
         .join(MentorSession.participation)
         .join(Participation.organisation)
@@ -221,6 +225,7 @@ def hours(programme: Programme, period: Period) -> ReportSection:
         .order_by(MentorSession.starts_at, MentorSession.id)
     ).all()  # fmt: skip
     both = [row for row in sessions if row.mentor_confirmed_at and row.company_confirmed_at]
+    both = [row for row in both if row.mentor_said == row.company_said]  # else staff settled it
     one = [row for row in sessions if row not in both]
     numbers = []
     for key, rows in (("hours.confirmed", both), ("hours.by_one", one)):
@@ -259,7 +264,7 @@ def milestones(programme: Programme, period: Period) -> ReportSection:
     """Return the milestones whose day was in the period; those still to come stand apart."""
     all_milestones = db.session.execute(
         select(
-            Milestone.id, Participation.organisation_id, Organisation.display_name,
+            Milestone.id, COMPANY_ID, Organisation.display_name,
             Milestone.title, Milestone.due_on, Milestone.state,
         )
         .join(Milestone.participation)
@@ -377,7 +382,7 @@ def answers(programme: Programme, period: Period) -> ReportSection:
     """Return who was asked for figures in the period, and who answered."""
     requests = db.session.execute(
         select(
-            FigureRequest.id, FigureRequest.organisation_id, Organisation.display_name,
+            FigureRequest.id, COMPANY_ID, Organisation.display_name,
             FigureRequest.as_of, FigureRequest.state, FigureRequest.fate,
         )
         .join(FigureRequest.organisation)

@@ -42,6 +42,10 @@ from portal.programmes.workflow import REPORT
 MAKE = "reports.make"
 BACKWARDS = Sentence(N_("The last day must not come before the first."))
 TOO_LONG = Sentence(N_("Choose at most five years."))
+NOT_COMPARED = Sentence(
+    N_("Another report was handed over since this one was made. Make it again, so that it says what"
+       " has changed.")
+)  # fmt: skip
 HANDED_OVER = Sentence(N_("This report was handed over, so it stays."))
 PAID_FROM = Sentence(N_("Payments are entered on this line, so it stays. You can change it."))
 PAID = Sentence(
@@ -141,15 +145,24 @@ def has_unjudged_milestones(report: FunderReport) -> bool:
 
 def hand_over(report: FunderReport, *, comment: str, actor: Actor, now: datetime) -> None:
     """Hand a report over, which freezes it."""
+    lock(report.programme)  # so that of two at once, one comes after the other
     lock(report)
     with db.session.no_autoflush:  # constraints hold only after all changes
         REPORT.make("hand_over", report, actor=actor, now=now)
+        require_compared(report)
         report.comment = comment
         names = in_both_languages(report.programme)
         sender = cluster.profile()
         report.content = report.content | {"programme": names, "sender": sender and sender.name}
         report.handed_over_at, report.handed_over_by_id = now, actor.id
     audit.record(ProgrammeAction.REPORT_HANDED_OVER, report.programme, actor=actor, now=now)
+
+
+def require_compared(report: FunderReport) -> None:
+    """Refuse a draft that does not say what has changed since the last report."""
+    last = queries.last_handed_over(report)
+    if last and report.content.get("since") != str(last.id):
+        raise Refused(NOT_COMPARED)
 
 
 def freeze_disclosure(*, now: datetime) -> None:
