@@ -88,6 +88,14 @@ def absence_notice(mentoring: Mentoring, people: Iterable[Person]) -> Sequence[L
     return letters(mentoring, people, to_mentor=words, to_company=words)
 
 
+def return_notice(mentoring: Mentoring, people: Iterable[Person]) -> Sequence[Letter]:
+    """Tell a company that its mentor is back early, or stays after all."""
+    text = N_("The absence of %(mentor)s that we wrote about holds no longer. What was cancelled"
+              " for it has to be booked anew.")  # fmt: skip
+    words = (N_("%(mentor)s is there for you again"), (text,))
+    return letters(mentoring, people, to_mentor=words, to_company=words)
+
+
 def letters(
     mentoring: Mentoring,
     people: Iterable[Person],

@@ -76,6 +76,19 @@ def reminder(reviewer: Reviewer, number: int) -> Letter:
     )
 
 
+def call_cancelled(reviewer: Reviewer) -> Letter:
+    """Tell a reviewer that there is nothing more to read."""
+    values = sentence_values(reviewer)
+    text = N_("the call is cancelled, so you need read no more applications. Thank you for your"
+              " time.")  # fmt: skip
+    return Letter(
+        **mail.to(reviewer.person),
+        subject=Sentence(N_("No more reviews are needed: “%(call)s”"), values),
+        paragraphs=(Sentence(N_("Hello %(name)s,"), values), Sentence(text)),
+        why=WHY,
+    )
+
+
 def decline_notice(reviewer: Reviewer, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell whoever answers for a call that somebody does not read."""
     values = sentence_values(reviewer)

@@ -352,6 +352,18 @@ def reviewers_to_remind(*, now: datetime, within: timedelta) -> Sequence[UUID]:
     return db.session.scalars(statement.order_by(Reviewer.id).limit(MOST)).all()
 
 
+def reviewers_who_owe(call_id: UUID) -> Sequence[Reviewer]:
+    """Return who has applications of a call still to read, each person once."""
+    owed = select(Review.id).join(Review.application).where(Review.reviewer_id == Reviewer.id)
+    statement = select(Reviewer).where(
+        Reviewer.stage.has(call_id=call_id),
+        Reviewer.state == ReviewerState.READY,
+        owed.where(is_owed()).exists(),
+    )
+    reviewers = db.session.scalars(statement.options(*with_stage()).order_by(Reviewer.id))
+    return list({each.person_id: each for each in reviewers}.values())
+
+
 def any_reviewer(id: UUID) -> Reviewer:
     """Return a reviewer without a permission check, for jobs."""
     statement = select(Reviewer).where(Reviewer.id == id)

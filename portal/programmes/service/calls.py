@@ -27,12 +27,14 @@ from portal.platform.locks import lock
 from portal.platform.versions import require_version
 from portal.programmes.audit_actions import ApplicationAction, ProgrammeAction
 from portal.programmes.mails import calls as letters
+from portal.programmes.mails import reviews as review_letters
 from portal.programmes.queries import calls as queries
 from portal.programmes.queries import programmes as programme_queries
 from portal.programmes.queries import questions as question_queries
 from portal.programmes.queries.applications import applicants_to_notify
 from portal.programmes.queries.cohorts import lock_cohort
 from portal.programmes.queries.extensions import last_extension
+from portal.programmes.queries.reviews import reviewers_who_owe
 from portal.programmes.rules import calls as rules
 from portal.programmes.rules import offers as offer_rules
 from portal.programmes.rules import questions as question_rules
@@ -293,14 +295,16 @@ def cancel_call(
     now: datetime,
     by_language: Bilingual | None = None,
 ) -> None:
-    """Cancel a call: its applications end, and those who sent or began one are told why."""
+    """Cancel a call: its applications end, and applicants and reviewers are told."""
     lock(call)  # nobody begins another meanwhile
     applications = queries.lock_applications_to_call_off(call)
     if queries.has_pending_decisions(call):
         raise Refused(UNPREPARED)
     if promised := rules.already_promised(queries.states_of_applications(call)):
         raise Refused(promised)
+    reviewers = reviewers_who_owe(call.id)
     step = CALL.make("cancel", call, actor=actor, now=now)
+    mail.queue_to_notified(*map(review_letters.call_cancelled, reviewers))
     about = About(step=step, note=reason)
     audit.record(ProgrammeAction.CALL_CANCELLED, call, actor=actor, now=now, about=about)
     for application in applications:

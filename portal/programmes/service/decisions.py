@@ -39,6 +39,7 @@ from portal.programmes.rules.stages import next_stage
 from portal.programmes.service import corrections, offers, support
 from portal.programmes.service.permissions import require
 from portal.programmes.service.results import enter_stage
+from portal.programmes.service.withdrawal import release_interview_time
 from portal.programmes.workflow import APPLICATION, DECISION
 
 NOTHING_APPROVED = Sentence(N_("No decision is approved yet, so there is nothing to publish."))
@@ -309,6 +310,8 @@ def apply_decision(decision: ApplicationDecision, *, actor: Actor, now: datetime
         support.hold_package(offer, now=now)
     if decision.outcome is Outcome.ADVANCE:
         advance(application)
+    if decision.outcome in (Outcome.UNSUCCESSFUL, Outcome.INELIGIBLE):
+        release_interview_time(application, now=now)
     about = About(organisation_id=application.organisation_id, step=step)
     action = ApplicationAction.DECISION_PUBLISHED
     audit.record(action, application, actor=actor, now=now, about=about)

@@ -254,7 +254,7 @@ def cancel(
     lock(session)
     MENTOR_SESSION.make("cancel", session, actor=actor, now=now)
     session.reason, session.changed_at = reason, now
-    if reopen:
+    if reopen and not session.mentor.is_away(local_day(session.starts_at)):
         when = Appointment(
             starts_at=session.starts_at, minutes=session.minutes, place=session.place
         )

@@ -153,14 +153,17 @@ def go_away(mentor: Mentor, absence: Absence, *, actor: Actor, now: datetime) ->
         raise Mistake("away_until", PAST)
     if (mentor.away_from, mentor.away_until) == (absence.first, absence.last):  # sent twice
         return
+    was_over = mentor.away_until is None or mentor.away_until < today(now=now)
     mentor.away_from, mentor.away_until = absence.first, absence.last
     record(MentorAction.AWAY, mentor, actor=actor, now=now)
-    if absence.first is None:
+    if absence.first:
+        mentor_sessions.close_hours_while_away(mentor, reason=absence.reason, actor=actor, now=now)
+    elif was_over:
         return
-    mentor_sessions.close_hours_while_away(mentor, reason=absence.reason, actor=actor, now=now)
+    write = letters.absence_notice if absence.first else letters.return_notice
     for mentoring in open_mentorings(Mentoring.mentor_id == mentor.id):
         people = company_to_notify(mentoring.participation, now=now)
-        mail.queue(*letters.absence_notice(mentoring, people))
+        mail.queue(*write(mentoring, people))
 
 
 def end(mentor: Mentor, *, actor: Actor, now: datetime) -> None:

@@ -1,0 +1,36 @@
+"""An application or a call ends while talks and reviews are still to come."""
+
+from sqlalchemy import select
+
+from portal.models import ApplicationDecision, InterviewTime, ReviewState
+from tests.feature.programmes.records import mails
+from tests.feature.programmes.reviews.test_interviews import TIMES
+
+
+def test_the_time_of_who_is_turned_down_is_free_again(
+    browser, session, make, team, colleague, read
+):
+    read.stage.kind, call_id = "interview", read.stage.call_id
+    application = read("Alfa", 50.0)[0].application
+    browser.sign_in(team)
+    browser.fill("programmes.interview_times", TIMES | {"number": "1"}, id=read.stage.id)
+    time = session.scalars(select(InterviewTime)).one()
+    time.application_id = application.id
+    no = {"applications": [str(application.id)], "outcome": "unsuccessful", "feedback": "Sorry."}
+    browser.fill("programmes.decide_together", no, id=read.stage.id)
+    browser.sign_in(colleague)
+    tick = browser.get("programmes.approve_together", id=call_id).select_one("[name=decisions]")
+    browser.fill("programmes.approve_together", {"decisions": tick["value"]}, id=call_id)
+    decision = session.scalars(select(ApplicationDecision)).one()
+    browser.send("programmes.publish_decision", {"version": decision.version}, id=decision.id)
+    assert time.application_id is None
+
+
+def test_who_has_reviews_to_write_hears_that_the_call_is_cancelled(browser, session, team, read):
+    owed, done = read("Alfa", 50.0, 60.0)
+    owed.state, owed.submitted_at, owed.score = ReviewState.ASSIGNED, None, None
+    browser.sign_in(team)
+    why = {"reason": "There is no money for it this year."}
+    browser.fill("programmes.cancel_call", why, id=read.stage.call_id)
+    told = [to for to, subject in mails(session) if subject.startswith("No more reviews")]
+    assert told == [owed.reviewer.person.email] != [done.reviewer.person.email]
