@@ -27,6 +27,7 @@ from portal.models import (
     StrategyReading,
     StrategyReview,
     StrategyState,
+    WrittenProcedure,
     members_on,
     satisfaction_of_members,
     seat_counts,
@@ -72,13 +73,20 @@ def bodies(at: AsOf, *kinds: BodyKind) -> Sequence[Row[Body, int, bool]]:
         )
         .scalar_subquery()
     )
+    in_writing = (
+        select(func.count(WrittenProcedure.id))
+        .join(WrittenProcedure.resolution)
+        .where(WrittenProcedure.body_id == Body.id, Body.kind == BodyKind.BOARD)
+        .where(Resolution.decided_on > at.year_ago, Resolution.decided_on <= at.today)
+        .scalar_subquery()
+    )
     seats = select(BodySeat.id).where(
         BodySeat.body_id == Body.id, BodySeat.votes.is_(True), *seat_counts(now=at.now)
     )
     members = members_on(at.today, at.grace_since)
     votes = case((Body.kind == BodyKind.ASSEMBLY, members.exists()), else_=seats.exists())
     live = or_(Body.dissolved_on.is_(None), Body.dissolved_on > at.today)
-    query = select(Body, met + voted, votes).where(Body.kind.in_(kinds), live)
+    query = select(Body, met + voted + in_writing, votes).where(Body.kind.in_(kinds), live)
     return db.session.execute(query.order_by(Body.name_en)).all()
 
 
@@ -155,6 +163,7 @@ def strategy_process(at: AsOf) -> Reading:
         .join(ConsultationResponse, ConsultationResponse.consultation_id == Consultation.id)
         .where(
             Consultation.state != ConsultationState.DRAFT,
+            Consultation.asks_members,
             Consultation.id.in_(asks_more),
             Consultation.closes_on > since,
             Consultation.opens_on <= at.today,
@@ -347,7 +356,8 @@ CALCULATIONS = (
         key="strategy_process",
         label=N_("Members heard about the strategy"),
         unit=IndicatorUnit.PRESENT,
-        formula=N_("Consultations in three years: %(consultations)s. Voices in them: %(voices)s."),
+        formula=N_("Consultations of the members in three years: %(consultations)s. Voices in them:"
+                   " %(voices)s."),
         todo=N_("Ask the members what they think, and say what became of it."),
         endpoint="governance.strategy",
         work_out=strategy_process,
@@ -407,8 +417,8 @@ CALCULATIONS = (
         key="satisfaction_answers",
         label=N_("Members that said how satisfied they are"),
         unit=IndicatorUnit.PERCENT,
-        formula=N_("Members that answered the last time: %(answered)s of %(asked)s. They gave us"
-                   " %(mean)s of 5 points."),
+        formula=N_("Organisations that were asked and answered the last time: %(answered)s of"
+                   " %(asked)s. They gave us %(mean)s of 5 points."),
         todo=N_("Ask the members once a year how satisfied they are, with a question from 1 to 5."),
         endpoint="governance.strategy",
         work_out=satisfaction_answers,

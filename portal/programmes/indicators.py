@@ -31,7 +31,7 @@ def activities(at: AsOf) -> Reading:
             CohortSession.starts_at > since,
             CohortSession.starts_at <= at.now,
         ),
-        N_("Hours with mentors"): select(func.count(MentorSession.id)).where(
+        N_("Sessions with mentors"): select(func.count(MentorSession.id)).where(
             MentorSession.state == SessionState.HELD,
             MentorSession.starts_at > since,
             MentorSession.starts_at <= at.now,
@@ -59,8 +59,8 @@ CALCULATIONS = (
         key="activities",
         label=N_("What the cluster offered its members"),
         unit=IndicatorUnit.NUMBER,
-        formula=N_("Events in 12 months: %(events)s. Sessions, hours with mentors and other help:"
-                   " %(others)s."),
+        formula=N_("Events in 12 months: %(events)s. Sessions of programmes or with mentors, and"
+                   " other help: %(others)s."),
         todo=N_("Enter events here, also small ones, and note what was delivered."),
         endpoint="events.index",
         work_out=activities,

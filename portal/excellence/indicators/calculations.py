@@ -118,7 +118,9 @@ CALCULATIONS = (
         key="training_days",
         label=N_("Days of training for a post"),
         unit=IndicatorUnit.NUMBER,
-        formula=N_("Days of training in 12 months: %(days)s. Full posts: %(posts)s."),
+        formula=N_(
+            "Days of training of today’s team in 12 months: %(days)s. Full posts: %(posts)s."
+        ),
         todo=N_("Note courses and conferences when somebody comes back from them."),
         endpoint="label.team",
         work_out=training_days,

@@ -6,12 +6,14 @@ import pytest
 from sqlalchemy import select
 
 from portal.core import clock
+from portal.governance.strategy.jobs import notify_contributors
 from portal.governance.strategy.queries.consultations import any_response
 from portal.governance.strategy.service import responses
-from portal.models import OutgoingMail
+from portal.models import ConsultationState, OutgoingMail
 from portal.platform import jobs
 from portal.platform.database import transaction
 from tests.factories.base import days
+from tests.feature.governance.merges import merge_people
 
 
 def test_who_answers_for_themselves_is_addressed_so(browser, make):
@@ -75,3 +77,21 @@ def test_who_gave_a_thought_in_person_hears_what_became_of_it(app, office, sessi
     assert "Taken up. Yes." in letter.text
     office.sign_in(seat.person)
     office.open("GET", re.search(r"/consultations/\S+", letter.text)[0])
+
+
+def test_the_account_that_is_kept_hears_what_became_of_a_thought(app, session, make):
+    old, kept = make.Person(), make.Person()
+    asked = make.Consultation(asks_members=False)
+    voice = {"organisation": None, "person": old, "author": old, "sent_at": clock.now()}
+    make.ConsultationAnswer(
+        response=make.ConsultationResponse(consultation=asked, **voice),
+        question=make.ConsultationQuestion(consultation=asked), text="Tea.", outcome="partly",
+    )  # fmt: skip
+    merge_people(app, session, make, kept, old)
+    asked.state = ConsultationState.ANSWERED
+    session.commit()
+    with app.app_context():
+        notify_contributors(str(asked.id))
+    session.rollback()
+    told = select(OutgoingMail.recipient).where(OutgoingMail.text.contains("Tea."))
+    assert session.scalars(told).all() == [kept.email]

@@ -160,7 +160,8 @@ def people_behind(response: ConsultationResponse, *, now: datetime) -> Sequence[
     """Return the recipients for a response: the organisation's representatives, or the person."""
     if response.organisation_id:
         return representatives_of(response.organisation_id, now=now)
-    query = select(Person).where(Person.id == response.person_id, *is_asked())
+    giver = response.person and (response.person.merged_into_id or response.person.id)
+    query = select(Person).where(Person.id == giver, *is_asked())
     return db.session.scalars(query).all()
 
 

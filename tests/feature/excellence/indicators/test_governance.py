@@ -32,6 +32,15 @@ def test_a_body_decides_with_a_mandate_a_vote_and_a_meeting(read, make):
     assert read("deciding_bodies") == (0, [])
 
 
+def test_a_board_decides_in_writing_too(read, make):
+    board = make.Body(name_en="Board", mandate_en="It leads the cluster.")
+    make.BodySeat(body=board)
+    for days, reading in ((400, (0, [])), (30, (1, ["Board"]))):
+        resolution = make.Resolution(body=board, decided_on=TODAY - timedelta(days=days))
+        make.WrittenProcedure(body=board, state="decided", resolution=resolution)
+        assert read("deciding_bodies") == reading
+
+
 def test_members_decide_in_the_assembly_without_seats_by_meeting_or_voting(read, make, member):
     assembly = make.Body(
         kind=BodyKind.ASSEMBLY, name_en="Assembly", mandate_en="It elects the board."
@@ -143,6 +152,9 @@ def test_members_were_heard_and_said_how_satisfied_they_are(read, make, at):
     assert read("strategy_process") == (0, [])  # how satisfied they are is no strategy
     make.ConsultationQuestion(consultation=asked)
     assert read("strategy_process") == (1, ["How are we?"])
+    asked.asks_members = False
+    assert read("strategy_process") == (0, [])
+    asked.asks_members = True
     assert read("satisfaction_answers") == (50, ["2026"])
     at(datetime(2027, 6, 30, 10, tzinfo=UTC))  # the next one may come some weeks later in its year
     assert read("satisfaction_answers") == (50, ["2026"])
