@@ -110,12 +110,12 @@ def without_place(delegate: Delegate) -> list[Letter]:
     """Tell somebody who waited that there is no place, before they travel."""
     own = LetterTemplate(
         N_("We have no place for you at “%(event)s”"),
-        (N_("“%(event)s” begins on %(starts)s, and no place became free for you. If one does after"
+        (N_("“%(event)s” begins on %(starts)s, and we have no place to offer you. If we do after"
             " all, we write to you."), ASK),
     )  # fmt: skip
     other = LetterTemplate(
         N_("We have no place for %(name)s at “%(event)s”"),
-        (N_("“%(event)s” begins on %(starts)s, and no place became free for %(name)s. If one does"
+        (N_("“%(event)s” begins on %(starts)s, and we have no place to offer %(name)s. If we do"
             " after all, we write to you."),),
     )  # fmt: skip
     return to_both(delegate, own, other, contact=name_contact(delegate.event))
@@ -140,12 +140,12 @@ def expiry_letters(delegate: Delegate) -> list[Letter]:
     """Tell that an offer has ended without an answer."""
     own = LetterTemplate(
         N_("The offer of a place at “%(event)s” has ended"),
-        (N_("You did not answer in time, so the place goes to the next. You can register again; you"
-            " then wait behind those who wait now."),),
+        (N_("You did not answer in time, so we hold the place no longer. While registration is open"
+            " you can register again; you then wait behind those who wait now."),),
     )  # fmt: skip
     other = LetterTemplate(
         N_("The offer of a place to %(name)s at “%(event)s” has ended"),
-        (N_("Nobody answered in time, so the place goes to the next."),),
+        (N_("Nobody answered in time, so we hold the place no longer."),),
     )
     return to_both(delegate, own, other)
 

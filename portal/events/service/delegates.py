@@ -348,12 +348,14 @@ def reinstate(
         phone=delegate.phone,
         title=delegate.title,
     )
+    before = delegate.registration
     booking = Booking(
         organisation_id=delegate.organisation_id,
         client_token=f"reinstated:{delegate.id}",
         people=(again,),
-        purchase_reference=purchase_reference or delegate.registration.purchase_reference,
+        purchase_reference=purchase_reference or before.purchase_reference,
         deed=DelegateAction.REINSTATED,
-        language=delegate.registration.language,
+        language=before.language,
+        coordinator_id=before.registered_by_id if before.coordinates_still else None,
     )
     return registrations.register(delegate.event, booking, actor=actor, now=now)

@@ -100,7 +100,7 @@ def delegates_by_coordinator(delegates: Sequence[Delegate]) -> Mapping[Person, S
     """
     read_it = {key for delegate in delegates for key in (delegate.email, delegate.person_id)}
     names: dict[Person, list[str]] = {}
-    for delegate in delegates:
+    for delegate in filter(is_written_to, delegates):
         by = delegate.registration.registered_by
         if by and read_it.isdisjoint((by.email, by.id)) and delegate.registration.coordinates_still:
             names.setdefault(by, []).append(delegate.name)

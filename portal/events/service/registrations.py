@@ -87,7 +87,8 @@ class Booking:
     """Several people of one organisation, or somebody who comes by themselves.
 
     The token makes sending it twice the same as once. `language` is what those are written to in
-    whom we do not know: without it, that of whoever registers them.
+    whom we do not know: without it, that of whoever registers them. `coordinator_id` is who hears
+    of them in place of that person.
     """
 
     organisation_id: UUID | None
@@ -97,6 +98,7 @@ class Booking:
     note: str = ""
     deed: DelegateAction = DelegateAction.REGISTERED
     language: str = ""
+    coordinator_id: UUID | None = None
 
 
 def register(event: Event, wanted: Booking, *, actor: Actor, now: datetime) -> UUID:
@@ -110,7 +112,8 @@ def register(event: Event, wanted: Booking, *, actor: Actor, now: datetime) -> U
         require_unmerged(wanted.organisation_id)  # before the event, as a merge locks them
     owners = owners_of([attendee.address for attendee in wanted.people], lock=True)
     event = capacity.lock_event(event.id)
-    registered_by = None if actor is PORTAL else db.session.get_one(Person, actor.id)
+    by_id = wanted.coordinator_id or actor.id
+    registered_by = None if actor is PORTAL else db.session.get_one(Person, by_id)
     sent = select(Registration).where(Registration.client_token == wanted.client_token)
     if earlier := db.session.scalar(sent):
         if earlier.event_id != event.id or earlier.registered_by is not registered_by:

@@ -6,9 +6,9 @@ import pytest
 from sqlalchemy import func, select
 
 from portal.core.errors import Mistake, NotAllowed, Refused
-from portal.events.service import delegates
+from portal.events.service import delegates, messages
 from portal.events.service.delegates import Substitute
-from portal.models import Delegate, Quota
+from portal.models import Delegate, OutgoingMail, PersonState, Quota
 
 LIV = Substitute(name="Liv Dal", email="Liv.Dal@example.org", phone="+47 900 00 000")
 
@@ -144,6 +144,7 @@ def test_what_ended_stays_ended_and_comes_back_as_a_new_row_in_turn(
         select(Delegate).where(Delegate.email == ola.email, Delegate.id != ola.id)
     ).one()
     assert actions.states(ola, liv, again) == ["cancelled", "offered", "waitlisted"]
+    assert again.registration.registered_by == coordinator  # who has to hear of it, and pays
     with pytest.raises(Refused, match="has not ended"):
         actions(delegates.reinstate, again, by=staff)
 
@@ -215,3 +216,16 @@ def test_places_that_stayed_behind_in_a_merge_count_with_those_of_the_survivor(
         actions(delegates.reinstate, ended, by=staff)
     with pytest.raises(Mistake, match="at most"):
         actions(delegates.change_ticket, visitor, stand.id, by=staff)
+
+
+def test_the_copy_of_a_message_names_only_who_got_it(
+    actions, make, session, event, ticket, company, coordinator, staff
+):
+    blocked = make.Person(name="Liv Dal", email="liv.dal@example.org")
+    ola, liv = actions.register(ticket, "Ola Vik", "Liv Dal", by=coordinator, organisation=company)
+    liv.person, blocked.state = blocked, PersonState.BLOCKED
+    actions(messages.message_delegates, event, [ola.id, liv.id], subject="ID", text="Hi", by=staff)
+    copies = select(OutgoingMail.text).where(OutgoingMail.text.contains("This is what we wrote"))
+    (copy,) = session.scalars(copies)
+    assert "Ola Vik" in copy
+    assert "Liv Dal" not in copy
