@@ -10,6 +10,15 @@ from portal.platform.mail import Letter
 WHY = Sentence(N_("You get this e-mail because you have an account here."))
 BELONGED = Sentence(N_("You get this e-mail because you belonged to this organisation."))
 HAD = Sentence(N_("You get this e-mail because this address had an account here."))
+JOINED = N_(
+    "We found a second account of yours and brought the two together. You sign in as before. Where"
+    " the other account belonged to an organisation and this one did not, we asked to join in your"
+    " name."
+)
+TO_JOIN = N_(
+    "We found a second account of yours and brought the two together. Sign in with this address,"
+    " and ask to join the organisations that only the other account belonged to."
+)
 
 
 def accounts_merged(survivor: Person, duplicate: Person) -> list[Letter]:
@@ -20,9 +29,7 @@ def accounts_merged(survivor: Person, duplicate: Person) -> list[Letter]:
             subject=Sentence(N_("Your two accounts are one now")),
             paragraphs=(
                 Sentence(N_("Hello %(name)s,"), {"name": survivor.name}),
-                Sentence(N_("We found a second account of yours and brought the two together. You"
-                            " sign in as before. Where the other account belonged to an"
-                            " organisation and this one did not, we asked to join in your name.")),
+                Sentence(JOINED if survivor.verified_at else TO_JOIN),
                 Sentence(N_("To use the address of the other account too, add it under “Your"
                             " account” and confirm it.")),
             ),

@@ -166,7 +166,8 @@ CLASH_TEXTS: Mapping[str, str] = {
     "role_stays": N_("%(name)s: both belong to it. The account that is kept stays “%(kept)s”;"
                      " “%(lost)s” of the other ends."),
     "role_asked": N_("%(name)s: the account that is kept does not belong to it. “%(lost)s” of the"
-                     " other ends, and a request to join goes to the organisation."),
+                     " other ends, and a request to join goes to the organisation if the address"
+                     " of the account that is kept is confirmed."),
     "grants_end": N_("Staff roles that end: %(number)s. They are given again to a person, never"
                      " inherited."),
     "people_stay": N_("People who belong to both, and stay what they are in the one that is kept:"

@@ -86,11 +86,18 @@ def erase(row: PrivacyRequest, answer: str, *, actor: Actor, now: datetime) -> b
     person = db.session.get_one(Person, row.person_id, with_for_update=True)
     if reason := reason_against_erasure(person, now=now):
         raise Refused(reason)
+    goodbye = mails.farewell(person, answer, categories_kept(row))
     close(row, "finish", "", actor=actor, now=now)  # the answer is in the letter alone
-    wipe(person, goodbye=mails.farewell(person, answer), actor=actor, now=now)
+    wipe(person, goodbye=goodbye, actor=actor, now=now)
     details = {"request": str(row.id)}
     audit.record(PrivacyAction.ERASED, person, actor=actor, now=now, about=About(details=details))
     return True
+
+
+def categories_kept(row: PrivacyRequest) -> list[personal_data.DataCategory]:
+    """Return the kinds of somebody's data that stay, as counted when it was checked who asks."""
+    held = (each for key, each in personal_data.CATEGORIES.items() if row.preview.get(key))
+    return [each for each in held if each.on_erasure is not personal_data.Erasure.DELETED]
 
 
 def wipe(

@@ -1,11 +1,13 @@
 """The letters about people's own data."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from portal.core.wording import N_, Sentence
 from portal.models import Person, PersonalExport, PrivacyKind, PrivacyRequest
 from portal.platform import mail
 from portal.platform.mail import Letter
+from portal.platform.personal_data import DataCategory
 
 OWN = "/account/privacy"
 WHY = Sentence(N_("You get this because you asked something about your own data."))
@@ -90,7 +92,7 @@ def request_answered(request: PrivacyRequest) -> Letter:
     )
 
 
-def farewell(person: Person, answer: str = "") -> Letter:
+def farewell(person: Person, answer: str = "", kept: Sequence[DataCategory] = ()) -> Letter:
     """Say that everything is erased: the last letter, made before the address is gone."""
     return Letter(
         address=person.email,
@@ -101,15 +103,22 @@ def farewell(person: Person, answer: str = "") -> Letter:
         paragraphs=(
             Sentence(N_("Your account is closed, and your name and addresses are gone from it.")),
             Sentence(
-                N_("What the law or our statutes have us keep no longer has your name on it, but"
-                   " for what you were told of before.")
+                N_("What the law or our statutes have us keep of a former member stays, without the"
+                   " name where that is possible.")
             ),
+            *map(describe_kept, kept),
             *quote_answer(answer),
             COMPLAIN,
         ),
         why=Sentence(N_("You get this because you asked us to erase your data. It is the last.")),
         secret=True,
     )  # fmt: skip
+
+
+def describe_kept(category: DataCategory) -> Sentence:
+    """Name a kind of data that stays after an erasure, and say why."""
+    words = {"what": Sentence(category.label), "why": Sentence(category.reason)}
+    return Sentence(N_("%(what)s. %(how)s. %(why)s"), {**words, "how": category.on_erasure})
 
 
 def inactivity_farewell(person: Person) -> Letter:

@@ -234,3 +234,10 @@ def test_a_place_of_the_account_that_goes_is_not_given_up(make, merged):
     place = make.guest(make.ticket(make.Event(), 1), person=lost, email=lost.email)
     merged(lost, kept)
     assert (place.state, place.person_id) == ("confirmed", None)
+
+
+def test_who_never_signed_in_is_not_told_that_we_asked_to_join(make, merged, letters):
+    kept = make.Person(verified_at=None, password_hash=None, last_signed_in_at=None)
+    merged(make.colleague(make.Organisation(), "member"), kept)
+    (letter,) = letters(kept.email)
+    assert "Sign in with this address, and ask to join" in " ".join(letter.text.split())

@@ -174,6 +174,8 @@ def test_the_last_letter_reaches_the_address_that_is_gone(
     session.rollback()
     last = session.scalars(select(OutgoingMail).where(OutgoingMail.recipient == ADDRESS)).all()
     assert [letter.subject for letter in last] == ["Your data is erased"]
+    assert "Places at events. Kept without their name. Who took part" in last[0].text
+    assert "Elections" not in last[0].text
 
 
 def test_the_last_letter_has_the_word_to_the_person(

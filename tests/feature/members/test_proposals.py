@@ -165,3 +165,11 @@ def test_it_can_be_taken_back_and_is_nobody_elses_business(browser, session, mak
     browser.sign_in(make.colleague(firm))
     browser.send("members.withdraw_proposal", **where)
     assert session.get(Organisation, firm.id).display_name == "Old Name"
+
+
+def test_a_name_that_is_edited_joins_the_number_that_waits(browser, session, asks):
+    asks(number=SECOND, legal_name="New Name AS", message="Since Monday.")
+    browser.fill("members.edit_organisation", {"display_name": "New Name"}, slug="firm")
+    _replaced, row = proposals(session)
+    assert (row.display_name, row.legal_name, row.number) == ("New Name", "New Name AS", SECOND)
+    assert (row.state, row.message) == (ProposalState.OPEN, "Since Monday.")

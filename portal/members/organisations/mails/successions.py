@@ -24,8 +24,8 @@ def successor_needed(row: Succession, readers: Iterable[Person]) -> list[Letter]
             subject=Sentence(N_("Name a successor for %(who)s at %(organisation)s"), words),
             paragraphs=(
                 Sentence(N_("Hello %(name)s,"), {"name": person.name}),
-                Sentence(N_("%(who)s was %(role)s of %(organisation)s here. %(cause)s, so nobody"
-                            " can be reached in this role."), words),
+                Sentence(N_("%(who)s was %(role)s of %(organisation)s here. %(cause)s, so"
+                            " somebody else has to take over."), words),
                 Sentence(N_("Choose a colleague or invite somebody: it takes one step.")),
             ),
             button=(

@@ -1,5 +1,6 @@
 """What staff must check of an organisation: its names, its number, its country."""
 
+from collections.abc import Mapping
 from dataclasses import asdict, dataclass
 from datetime import datetime
 
@@ -85,6 +86,21 @@ def propose(
     about = About(organisation_id=organisation.id)
     audit.record(MemberAction.IDENTITY_PROPOSED, row, actor=actor, now=now, about=about)
     return row
+
+
+def propose_names(
+    organisation: Organisation, names: Mapping[str, str], *, actor: Actor, now: datetime
+) -> None:
+    """Propose the names that were changed, with all else that waits. The caller checks rights."""
+    lock(organisation.id)
+    waits = select(OrganisationProposal).filter_by(
+        organisation_id=organisation.id, state=ProposalState.OPEN
+    )
+    before = db.session.scalar(waits)
+    changed = {key: name for key, name in names.items() if name != getattr(organisation, key)}
+    identity = Identity(**(vars(identity_of(before or organisation)) | changed))
+    message = before.message if before else ""
+    replace_proposal(organisation, identity, message=message, actor=actor, now=now)
 
 
 def replace_proposal(

@@ -1,7 +1,7 @@
 """Organisations: how they come to exist, how they change, how staff confirm them."""
 
 from collections.abc import Sequence
-from dataclasses import asdict, dataclass, replace
+from dataclasses import asdict, dataclass
 from datetime import datetime
 from uuid import UUID
 
@@ -204,8 +204,8 @@ def edit_organisation(
     values = asdict(facts) | asdict(shown)
     values["place"] = organisations_rules.town_of(facts.place, row.country)
     if proposes_names(row, facts, actor=actor):
-        identity = replace(identity_proposals.identity_of(row), **{n: values.pop(n) for n in NAMES})
-        identity_proposals.replace_proposal(row, identity, actor=actor, now=now)
+        names = {name: values.pop(name) for name in NAMES}
+        identity_proposals.propose_names(row, names, actor=actor, now=now)
     for name, value in values.items():
         setattr(row, name, value)
     row.tags = list(tags)
