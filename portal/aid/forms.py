@@ -9,7 +9,7 @@ from operator import attrgetter
 from typing import Any, ClassVar, Self
 
 from flask import request
-from flask_babel import LazyString, ngettext
+from flask_babel import LazyString, gettext, ngettext
 from flask_babel import lazy_gettext as _
 from wtforms import BooleanField, Field, SelectField
 from wtforms.fields import SelectChoice
@@ -406,7 +406,7 @@ class RegisteredForm(Form):
             del form.corrected
         else:
             old, new = money(notice.registered_cents, "EUR"), money(left, "EUR")
-            form.corrected.description = _(
+            form.corrected.description = gettext(
                 "It said %(old)s, and has to say %(new)s.", old=old, new=new
             )
         return form

@@ -149,7 +149,7 @@ def hand_over(report: FunderReport, *, comment: str, actor: Actor, now: datetime
     lock(report)
     with db.session.no_autoflush:  # constraints hold only after all changes
         REPORT.make("hand_over", report, actor=actor, now=now)
-        require_compared(report)
+        renew_comparison(report, now=now)
         report.comment = comment
         names = in_both_languages(report.programme)
         sender = cluster.profile()
@@ -158,11 +158,14 @@ def hand_over(report: FunderReport, *, comment: str, actor: Actor, now: datetime
     audit.record(ProgrammeAction.REPORT_HANDED_OVER, report.programme, actor=actor, now=now)
 
 
-def require_compared(report: FunderReport) -> None:
-    """Refuse a draft that does not say what has changed since the last report."""
+def renew_comparison(report: FunderReport, *, now: datetime) -> None:
+    """Compare a draft with a report that was handed over since; staff read any changes first."""
     last = queries.last_handed_over(report)
     if last and report.content.get("since") != str(last.id):
-        raise Refused(NOT_COMPARED)
+        comparison = compare_with_last(report, now=now)
+        if comparison["changes"]:
+            raise Refused(NOT_COMPARED)
+        report.content = report.content | comparison
 
 
 def freeze_disclosure(*, now: datetime) -> None:

@@ -94,8 +94,9 @@ def test_a_reason_is_wanted_and_a_version_that_was_followed_stays(office, sessio
     page = office.fill("governance.take_back_adoption", {"reason": " "}, id=wrong.id, expect=422)
     assert "Write in a sentence what went wrong." in page.select_one("#reason-error").text
     make.StrategyReview(strategy=wrong)
-    page = office.fill("governance.take_back_adoption", REASON, id=wrong.id, expect=409)
-    assert "A year of this version was reviewed" in page.text
+    opened = office.get("governance.take_back_adoption", id=wrong.id)
+    sent = office.send("governance.take_back_adoption", REASON, id=wrong.id, expect=409)
+    assert all("A year of this version was reviewed" in page.text for page in (opened, sent))
     assert wrong.state is StrategyState.ADOPTED
 
 

@@ -113,7 +113,8 @@ def test_a_number_that_is_here_leads_to_asking(browser, session, make, founder, 
     row = session.scalar(select(JoinRequest))
     assert (row.person_id, row.state) == (founder.id, RequestState.OPEN)
     assert "asks to join" in letters(boss.email)[0].subject
-    send(browser, address, {"message": "again"}, expect=409)
+    assert "You have asked to join this organisation already." in browser.open("GET", address).text
+    browser.send("members.ask_to_join", expect=409, country="NO", number="923609016")
     # The step that asks for the number cannot be skipped.
     details = "/organisations/new/details?kind=norwegian&number=923609016&country=NO"
     send(browser, details, FACTS, expect=422)

@@ -51,9 +51,10 @@ def test_an_hour_that_staff_settled_is_not_confirmed_by_both(app, browser, sessi
 
 
 @pytest.mark.both_databases
-def test_a_draft_from_before_the_last_report_is_made_again_first(app, browser, session, places):
+def test_a_draft_that_misses_what_has_changed_is_made_again(app, browser, session, make, places):
     programme = places[0].cohort.programme
     first = made(app, browser, session, programme, to_on="2025-06-30")
+    hold_hour(make, places[0], 2)
     second = made(app, browser, session, programme, from_on="2025-07-01")
     browser.fill("programmes.funder_report", FINAL, id=first.id)
     page = browser.fill("programmes.funder_report", FINAL, id=second.id, expect=409)
@@ -61,3 +62,4 @@ def test_a_draft_from_before_the_last_report_is_made_again_first(app, browser, s
     assert second.state is not ReportState.HANDED_OVER
     again = made(app, browser, session, programme, from_on="2025-07-01")
     browser.fill("programmes.funder_report", FINAL, id=again.id)
+    assert again.content["changes"]

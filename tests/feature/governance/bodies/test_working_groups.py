@@ -149,5 +149,6 @@ def test_who_has_a_seat_from_a_later_day_does_not_join_as_well(browser, make, me
     group = make.Body(slug="export", joining=BodyJoining.OPEN, **GROUP)
     make.BodySeat(body=group, person=member, starts_at=days(9))
     browser.sign_in(member)
-    page = browser.fill("governance.join_body", slug="export", expect=422)
+    assert not browser.get("governance.join_body", slug="export").select("main form")
+    page = browser.send("governance.join_body", slug="export", expect=422)
     assert "Kari Nes has a seat here in that time already." in page.main.text

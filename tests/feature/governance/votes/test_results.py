@@ -94,7 +94,7 @@ def test_two_certify_and_the_assembly_has_resolved(browser, session, make, offic
     assert browser.response.data.startswith(b"%PDF"), document
     browser.sign_in(office)
     browser.send("governance.certify_ballot", expect=409, id=ballot.id)
-    browser.fill("governance.cancel_ballot", {"reason": "No."}, expect=409, id=ballot.id)
+    browser.send("governance.cancel_ballot", {"reason": "No."}, expect=409, id=ballot.id)
     session.add(FollowUp(resolution_id=made.id, owner_id=office.id))
     session.commit()
     for language, title in (("en", ballot.title_en), ("nb", ballot.title_nb)):
