@@ -411,9 +411,9 @@ class RegisteredForm(Form):
             )
         return form
 
-    def is_corrected(self) -> bool:
-        """Tell whether the register is said to have the sum that is left."""
-        return "corrected" in self and bool(self.corrected.data)
+    def keeps_sum(self) -> bool:
+        """Tell whether the sum in the register is still to be corrected."""
+        return "corrected" in self and not self.corrected.data
 
 
 class LinkForm(BlankForm):

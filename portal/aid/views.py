@@ -257,12 +257,11 @@ def note_registered(notice: AidNotice, form: RegisteredForm) -> ResponseReturnVa
         )
     day, reference = form.registered_on.data, form.reference.data or ""
     actor, now = current_actor(), request_time()
-    keep_sum = not form.is_corrected()
+    keep_sum = form.keeps_sum()
     ledger.note_registered(
         notice, day, reference=reference, keep_sum=keep_sum, actor=actor, now=now
     )
-    is_owed = keep_sum and "corrected" in form
-    flash(_("Noted. The sum is still to be corrected there.") if is_owed else _("Noted."))
+    flash(_("Noted. The sum is still to be corrected there.") if keep_sum else _("Noted."))
     return redirect(url_for(".index"))
 
 

@@ -124,13 +124,18 @@ def write(session: MentorSession, notes: Notes) -> None:
         session.agreed = notes.agreed
 
 
+def why_planned(session: MentorSession) -> Sentence | None:
+    """Say that what was agreed has become milestones already, if so."""
+    return PLANNED if session.planned_at else None
+
+
 def plan_agreed(session: MentorSession, due_on: date, *, actor: Actor, now: datetime) -> int:
     """Make milestones of all that was agreed, once; return how many."""
     require(policy.arranges(actor, session))
     lock(session)
     points, participation = agreed_points(session.agreed), session.participation
-    if session.planned_at is not None:
-        raise Refused(PLANNED)
+    if reason := why_planned(session):
+        raise Refused(reason)
     if participation is None or session.state is not SessionState.HELD or not points:
         raise Refused(NOTHING_AGREED)
     require_in_cohort(participation)

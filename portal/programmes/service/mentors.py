@@ -89,12 +89,17 @@ def invitation_link(mentor: Mentor, *, now: datetime) -> str:
     return newcomers.link_for(mentor.person, f"/mentors/{mentor.id}/accept", now=now)
 
 
+def why_not_invited(mentor: Mentor) -> Sentence | None:
+    """Say that the invitation to be a mentor is over, if so."""
+    return INVITATION_OVER if mentor.ended_on else None
+
+
 def accept(mentor: Mentor, profile: Profile, *, actor: Actor, now: datetime) -> None:
     """Accept the invitation to be a mentor, and store the profile."""
     require(policy.is_mentor(actor, mentor))
     lock(mentor)
-    if mentor.ended_on is not None:
-        raise Refused(INVITATION_OVER)
+    if reason := why_not_invited(mentor):
+        raise Refused(reason)
     write(mentor, profile)
     mentor.accepted_at = mentor.accepted_at or now
     record(MentorAction.ACCEPTED, mentor, actor=actor, now=now)

@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from portal.core.errors import NotAllowed, Refused
+from portal.core.errors import NotAllowed, Refused, present
 from portal.core.wording import N_, Bilingual, Quotation, Sentence
 from portal.extensions import db
 from portal.models import Actor, AuditEvent, Milestone, Participation
@@ -17,6 +17,15 @@ from portal.programmes.service.cohorts import end_waits
 
 NOT_GONE = Sentence(N_("This company has not left the cohort."))
 MERGED = Sentence(N_("This company has become a part of another, which is in this cohort or was."))
+
+
+def why_not_readmitted(participation: Participation) -> Sentence | None:
+    """Say that a company has not left, is merged, or that its cohort is over, if so."""
+    if queries.last_departure(participation) is None:
+        return NOT_GONE
+    if participation.cohort.state in OVER:
+        return COHORT_OVER
+    return MERGED if participation.organisation.merged_into_id else None
 
 
 def readmit(
@@ -36,13 +45,9 @@ def readmit(
     ids = participation.cohort_id, participation.organisation_id
     waiting = lock_waiting_applications(*ids)
     lock(participation)
-    departure = queries.last_departure(participation)
-    if departure is None:
-        raise Refused(NOT_GONE)
-    if participation.cohort.state in OVER:
-        raise Refused(COHORT_OVER)
-    if participation.organisation.merged_into_id:
-        raise Refused(MERGED)
+    if refusal := why_not_readmitted(participation):
+        raise Refused(refusal)
+    departure = present(queries.last_departure(participation))
     why = Quotation(by_language.en, by_language.nb) if by_language else reason
     reinstate_participation(participation, departure, reason=why, actor=actor, now=now)
     bring_back_parts(participation, departure, reason=why, actor=actor, now=now)

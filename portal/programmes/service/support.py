@@ -239,6 +239,11 @@ def sign(participation: Participation, *, name: str, actor: Actor, now: datetime
     return True
 
 
+def why_settled(participation: Participation) -> Sentence | None:
+    """Say that the unused aid of a place was looked at already, if so."""
+    return ALREADY_ADJUSTED if participation.aid_settled_at else None
+
+
 def take_back_unused(
     unused: UnusedAid, cents: int, *, reason: str, actor: Actor, now: datetime
 ) -> None:
@@ -248,8 +253,8 @@ def take_back_unused(
     """
     participation = unused.participation
     lock(participation)
-    if participation.aid_settled_at:
-        raise Refused(ALREADY_ADJUSTED)
+    if refusal := why_settled(participation):
+        raise Refused(refusal)
     for each in unused.grants:
         ledger.lock_scheme(each.entry.scheme)
     unused = unused_aid(participation.id, actor=actor)  # staff may have taken back a part

@@ -259,7 +259,7 @@ def end_participation(participation: Participation, form: EndForm) -> ResponseRe
 def readmit(participation: Participation, form: ReadmitForm) -> ResponseReturnValue:
     """Take a company back that left its cohort."""
     if not form.accepted:
-        closed = None if participation.left_on else returns.NOT_GONE
+        closed = returns.why_not_readmitted(participation)
         return form.page(
             "programmes/cohorts/readmit.html", participation=participation, closed=closed
         )

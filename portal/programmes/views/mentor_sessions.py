@@ -213,7 +213,7 @@ def plan_agreed(session: MentorSession, form: PlanAgreedForm) -> ResponseReturnV
     """Make milestones of what was agreed."""
     if not form.accepted:
         points = rules.agreed_points(session.agreed)
-        closed = mentor_reports.PLANNED if session.planned_at else None
+        closed = mentor_reports.why_planned(session)
         return form.page(
             "programmes/mentors/plan_agreed.html", session=session, agreed=points, closed=closed
         )

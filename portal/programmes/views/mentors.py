@@ -117,7 +117,7 @@ def mentor(mentor: Mentor) -> ResponseReturnValue:
 def accept(mentor: Mentor, form: AcceptMentorForm) -> ResponseReturnValue:
     """Say yes, and what one can help with."""
     if not form.accepted:
-        closed = service.INVITATION_OVER if mentor.ended_on else None
+        closed = service.why_not_invited(mentor)
         return form.page("programmes/mentors/accept.html", mentor=mentor, closed=closed)
     service.accept(mentor, form.profile(), actor=current_actor(), now=request_time())
     flash(_("Thank you. Open some hours, so that companies can book them."), "good")

@@ -70,7 +70,7 @@ def settle_aid(unused: UnusedAid, form: UnusedAidForm) -> ResponseReturnValue:
         )
         flash(_("Noted. What is taken back frees the company’s room."))
         return redirect(url_for(".participation", id=unused.participation.id))
-    closed = service.ALREADY_ADJUSTED if unused.participation.aid_settled_at else None
+    closed = service.why_settled(unused.participation)
     return form.page("programmes/support/settle.html", unused=unused, closed=closed)
 
 

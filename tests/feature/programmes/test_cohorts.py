@@ -243,7 +243,8 @@ def test_nobody_is_taken_back_without_a_place_or_into_a_cohort_that_is_over(
     assert "Every place in this cohort is held." in page.text
     cohort.held, cohort.state = 0, CohortState.COMPLETED
     assert "Take it back" not in browser.get("programmes.participation", id=place.id).text
-    browser.fill("programmes.readmit", {"reason": "A mistake."}, id=place.id, expect=409)
+    assert not browser.get("programmes.readmit", id=place.id).select("main form")
+    browser.send("programmes.readmit", {"reason": "A mistake."}, id=place.id, expect=409)
     assert place.state is ParticipationState.TERMINATED
 
 

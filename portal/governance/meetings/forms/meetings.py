@@ -233,7 +233,7 @@ class StepOutForm(BlankForm):
 
     def chosen_address(self) -> str:
         """Return the address of who steps out, if one was written."""
-        return self.address.data or "" if "address" in self else ""
+        return (self.address.data or "") if "address" in self else ""
 
     def chosen_person_id(self) -> UUID:
         """Return who steps out."""

@@ -12,6 +12,7 @@ from portal.models import (
     RenewalOutcome,
     RenewalRun,
     RenewalVerdict,
+    ResultRow,
     TierRequestTakes,
 )
 
@@ -103,6 +104,24 @@ def quantity_left(quantity: int, used: int) -> int:
 def renewal_count(tallies: Mapping[str, int]) -> int:
     """Return how many members a run renews."""
     return tallies.get(RenewalVerdict.RENEW.value, 0)
+
+
+def is_void(line: ResultRow) -> bool:
+    """Tell whether nothing is left of the period that a line of a run gave."""
+    ends_before = line.ends_on is not None and line.ends_on <= line.from_on
+    return line.outcome is RenewalOutcome.RENEWED and (ends_before or not line.has_period)
+
+
+def change_since_run(line: ResultRow) -> Sentence | None:
+    """Say what took away the period that a line of a run gave, or a part of it."""
+    if line.outcome is not RenewalOutcome.RENEWED:
+        return None
+    if not line.has_period:
+        return Sentence(N_("The period was taken back."))
+    if line.ends_on and line.ends_on < line.to_on:
+        last = line.ends_on - timedelta(days=1)
+        return Sentence(N_("The last day of membership is %(day)s."), {"day": last})
+    return None
 
 
 def cannot_start(run: RenewalRun, *, now: datetime) -> Sentence | None:

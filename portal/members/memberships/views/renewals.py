@@ -21,7 +21,7 @@ from portal.models import (
     RenewalVerdict,
     ResultRow,
 )
-from portal.platform.language import day, localized_text
+from portal.platform.language import localized_text, translate_sentence
 from portal.web import exports
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.forms.form import Form
@@ -75,7 +75,7 @@ def renewal_run(run: RenewalRun, form: StartForm) -> ResponseReturnValue:
         found=renewals_queries.renewal_lines(run, show, request.args.get("mark")),
         to_renew=periods.renewal_count(run.tallies),
         other_kind_is_asked=other_kind_is_asked(run),
-        change_since=change_since,
+        change_since_run=periods.change_since_run,
     )
 
 
@@ -110,30 +110,14 @@ def line_headings() -> list[str]:
 def line_cells(row: ResultRow) -> list[object]:
     """Put a line into the reader's language. Who is not renewed, or no longer, has no price."""
     renewed = row.verdict is RenewalVerdict.RENEW and row.outcome is not RenewalOutcome.SKIPPED
-    costs = renewed and row.price_ore is not None and not is_void(row)
+    costs = renewed and row.price_ore is not None and not periods.is_void(row)
+    change = periods.change_since_run(row)
     return [
         *(row.number, row.display_name, row.organisation_number, localized_text(row, "name")),
         *(row.from_on, day_before(row.to_on), _((row.outcome or row.verdict).label)),
         *((row.price_ore / 100, _(row.vat_code.label)) if costs else ("", "")),
-        *(row.billing_email, row.invoice_reference, change_since(row)),
+        *(row.billing_email, row.invoice_reference, translate_sentence(change) if change else ""),
     ]
-
-
-def is_void(row: ResultRow) -> bool:
-    """Tell whether nothing is left of the period that a line gave."""
-    ends_before = row.ends_on is not None and row.ends_on <= row.from_on
-    return row.outcome is RenewalOutcome.RENEWED and (ends_before or not row.has_period)
-
-
-def change_since(row: ResultRow) -> str:
-    """Say what took away the period that a line gave, or a part of it."""
-    if row.outcome is not RenewalOutcome.RENEWED:
-        return ""
-    if not row.has_period:
-        return str(_("The period was taken back."))
-    if row.ends_on and row.ends_on < row.to_on:
-        return str(_("The last day of membership is %(day)s.", day=day(day_before(row.ends_on))))
-    return ""
 
 
 @bp.post("/admin/renewals/<uuid:id>/start")

@@ -129,8 +129,8 @@ def close(row: Affiliation, *, actor: Actor, now: datetime, reason: str = "") ->
 
     One that was given while this transaction waited for its lock ends at its own start.
     """
-    if row.ends_at is not None:
-        raise Refused(ENDED)
+    if ended := why_ended(row):
+        raise Refused(ended)
     row.ends_at, row.ended_by_id = max(now, row.starts_at), actor.id
     row.reason = reason or row.reason
     db.session.flush()
@@ -232,14 +232,19 @@ def affiliate(
     return row
 
 
+def why_ended(row: Affiliation) -> Sentence | None:
+    """Say that a role has ended, if so."""
+    return ENDED if row.ends_at else None
+
+
 def change_role(
     row: Affiliation, role: AffiliationRole, *, actor: Actor, now: datetime
 ) -> Affiliation:
     """End what somebody is in an organisation and make them something else."""
     lock(row.organisation_id)
     db.session.refresh(row)
-    if row.ends_at is not None:
-        raise Refused(ENDED)
+    if ended := why_ended(row):
+        raise Refused(ended)
     new = grant(row.person, row.organisation, role=role, actor=actor, now=now)
     audit.record(
         MemberAction.ROLE_CHANGED,

@@ -13,6 +13,7 @@ from portal.members.accounts.service.staff_roles import people_who_work_on
 from portal.members.audit_actions import MemberAction
 from portal.members.organisations import policy
 from portal.members.organisations.mails import identity_proposals
+from portal.members.organisations.queries.identity_proposals import open_proposal_id
 from portal.members.organisations.rules import organisations
 from portal.members.organisations.service import company_figures
 from portal.members.organisations.service.affiliations import (
@@ -93,10 +94,8 @@ def propose_names(
 ) -> None:
     """Propose the names that were changed, with all else that waits. The caller checks rights."""
     lock(organisation.id)
-    waits = select(OrganisationProposal).filter_by(
-        organisation_id=organisation.id, state=ProposalState.OPEN
-    )
-    before = db.session.scalar(waits)
+    before_id = open_proposal_id(organisation)
+    before = db.session.get_one(OrganisationProposal, before_id) if before_id else None
     changed = {key: name for key, name in names.items() if name != getattr(organisation, key)}
     identity = Identity(**(vars(identity_of(before or organisation)) | changed))
     message = before.message if before else ""

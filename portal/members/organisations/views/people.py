@@ -128,7 +128,7 @@ def change_role(affiliation: Affiliation, form: RoleForm) -> ResponseReturnValue
         )
         flash(_("The role is changed."))
         return redirect(url_for(".people", slug=affiliation.organisation.slug))
-    closed = affiliations.ENDED if affiliation.ends_at else None
+    closed = affiliations.why_ended(affiliation)
     return form.page("members/role.html", affiliation=affiliation, closed=closed)
 
 
@@ -138,7 +138,7 @@ def end_affiliation(affiliation: Affiliation, form: Form) -> ResponseReturnValue
     """End what somebody is in an organisation."""
     actor = current_actor()
     if not form.accepted:
-        closed = affiliations.ENDED if affiliation.ends_at else None
+        closed = affiliations.why_ended(affiliation)
         return form.page("members/end_affiliation.html", affiliation=affiliation, closed=closed)
     affiliations.end_affiliation(affiliation, actor=actor, now=request_time())
     flash(_("The role has ended."))
