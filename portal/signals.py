@@ -6,7 +6,6 @@ from portal.events.service import place_owners
 from portal.excellence.indicators.service import first_set
 from portal.governance.bodies.service import departures
 from portal.governance.meetings.service import meetings
-from portal.governance.strategy.service import responses
 from portal.governance.votes.service import deputies
 from portal.initiatives.service import initiatives
 from portal.members.memberships.service import benefits
@@ -56,7 +55,6 @@ def init_app() -> None:
         withdrawal.end_applications_of_duplicate,
         articles.note_merge,
         cohorts.end_waits_of_survivor,
-        responses.drop_unsent_of_duplicate,
     )
     hook_into(signals.REPORT_LISTS_EXPIRED, funder_reports.freeze_disclosure)
     hook_into(signals.SEAT_GIVEN, meetings.call_newcomer)

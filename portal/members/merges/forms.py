@@ -14,8 +14,8 @@ from portal.extensions import db
 from portal.members.accounts.forms.fields import line_field, text_field
 from portal.members.accounts.queries.email_owners import holder
 from portal.members.merges import queries
-from portal.members.merges.organisations import have_own_numbers
 from portal.models import Organisation, Person
+from portal.models.members.merges import have_own_numbers
 from portal.platform.auth.who import current_actor
 from portal.web.forms.form import BlankForm, Form
 

@@ -26,6 +26,7 @@ from portal.models import (
     Organisation,
     Person,
     Presence,
+    Registration,
     Resolution,
     Review,
     ReviewState,
@@ -55,6 +56,7 @@ def of_people(survivor: Person, duplicate: Person, *, now: datetime) -> dict[str
         "places_twice": select_events(duplicate, now=now).where(
             Event.id.in_(select_events(survivor, now=now))
         ),
+        "coordinates_no_more": select_delegates(duplicate, now=now),
     }
 
 
@@ -130,3 +132,16 @@ def select_events(person: Person, *, now: datetime) -> Select[UUID]:
         Delegate.person_id == person.id, Delegate.state.in_(ACTIVE_STATES)
     )
     return select(Event.id).where(Event.id.in_(theirs), Event.starts_at > now)
+
+
+def select_delegates(coordinator: Person, *, now: datetime) -> Select[UUID]:
+    """Select the others whom somebody has registered for events to come."""
+    theirs = select(Registration.id).where(
+        Registration.registered_by_id == coordinator.id,
+        Registration.event.has(Event.starts_at > now),
+    )
+    return select(Delegate.id).where(
+        Delegate.registration_id.in_(theirs),
+        Delegate.state.in_(ACTIVE_STATES),
+        Delegate.person_id.is_distinct_from(coordinator.id),
+    )

@@ -12,7 +12,7 @@ from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.memberships.service.memberships import end_membership
-from portal.members.merges import cohorts, reference_rules, roles
+from portal.members.merges import cohorts, reference_rules, roles, voices, votes
 from portal.members.merges.mails import organisations_merged
 from portal.members.organisations.rules.memberships import status
 from portal.members.organisations.service import successions
@@ -25,9 +25,6 @@ from portal.models import (
     AidHistory,
     Application,
     ApplicationState,
-    Ballot,
-    BallotEntitlement,
-    BallotState,
     ConsultationResponse,
     ControlLink,
     DeadlineExtension,
@@ -51,6 +48,7 @@ from portal.models import (
     article_organisation,
 )
 from portal.models.members.applications import OPEN_JOINING
+from portal.models.members.merges import have_own_numbers
 from portal.platform import cluster, mail, signals
 from portal.platform.cluster import today
 from portal.platform.organisations import people_to_notify
@@ -104,12 +102,6 @@ def select_ending_applications(survivor: Organisation, duplicate: Organisation) 
     )
 
 
-def have_own_numbers(survivor: Organisation, duplicate: Organisation) -> bool:
-    """Tell whether the two are registered companies, each with a number of its own."""
-    own = (survivor.country, survivor.number), (duplicate.country, duplicate.number)
-    return bool(survivor.number and duplicate.number) and own[0] != own[1]
-
-
 def reopens_aid_history(survivor: Organisation, duplicate: Organisation) -> bool:
     """Tell whether the survivor's earlier aid is confirmed, and that of a company it buys is not.
 
@@ -138,10 +130,11 @@ def merge(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now:
     unite_partners(survivor, duplicate)
     if reopens_aid_history(survivor, duplicate):
         db.session.execute(delete(AidHistory).where(AidHistory.organisation_id == survivor.id))
+    voices.drop_unsent(survivor, duplicate, now=now)
+    votes.lapse_second_votes(survivor, duplicate, now=now)
     move_rows(survivor, duplicate)
     unite_links(survivor)
     cohorts.carry_agreements(survivor, duplicate)
-    lapse_second_votes(survivor, duplicate, now=now)
     duplicate.merged_into_id, duplicate.listed = survivor.id, False
     if duplicate.number and not survivor.number:
         move_number(survivor, duplicate)
@@ -280,7 +273,7 @@ def rows_that_stay(survivor: Organisation) -> dict[str, ColumnElement[bool]]:
         ConsultationResponse.organisation_id == survivor.id
     )
     rows: dict[str, ColumnElement[bool]] = {
-        "ballot_entitlement": entitlement_stays(survivor),
+        "ballot_entitlement": votes.entitlement_stays(survivor),
         "consultation_response": ConsultationResponse.consultation_id.in_(heard),
         "deadline_extension": DeadlineExtension.call_id.in_(extended),
         "application": and_(Application.state.in_(LIVE_STATES), Application.call_id.in_(calls)),
@@ -289,52 +282,6 @@ def rows_that_stay(survivor: Organisation) -> dict[str, ColumnElement[bool]]:
     if survivor.number:  # figures go where the number goes; another company's stay what they are
         rows |= {"company_accounts": true(), "company_group_link": true()}
     return rows
-
-
-def entitlement_stays(survivor: Organisation) -> ColumnElement[bool]:
-    """Return which rights to vote stay: only an unused one in an open vote moves, as no second."""
-    open_ballots = select(Ballot.id).where(Ballot.state == BallotState.OPEN)
-    own = select(BallotEntitlement.ballot_id).where(
-        BallotEntitlement.organisation_id == survivor.id
-    )
-    return or_(
-        BallotEntitlement.voted_at.is_not(None),
-        BallotEntitlement.ballot_id.not_in(open_ballots),
-        BallotEntitlement.ballot_id.in_(own),
-    )
-
-
-def select_lapsing_votes(
-    survivor: Organisation, duplicate: Organisation, *, now: datetime
-) -> Select[BallotEntitlement]:
-    """Select the unused votes in open ballots that would be a second one after the merge.
-
-    Of a secret ballot nobody knows here who has voted.
-    """
-    vote = BallotEntitlement
-    has_vote = select(vote.ballot_id).filter_by(organisation_id=survivor.id)
-    second = (vote.organisation_id == duplicate.id) & vote.ballot_id.in_(has_vote)
-    if not have_own_numbers(survivor, duplicate):  # one company, which may have voted as the other
-        voted = select(vote.ballot_id).where(
-            vote.organisation_id == duplicate.id, vote.voted_at.is_not(None)
-        )
-        second |= (vote.organisation_id == survivor.id) & vote.ballot_id.in_(voted)
-    open_ballots = select(Ballot.id).where(
-        Ballot.state == BallotState.OPEN, Ballot.closes_at > now, Ballot.secret.is_(False)
-    )
-    return select(vote).where(second, vote.voted_at.is_(None), vote.ballot_id.in_(open_ballots))
-
-
-def lapse_second_votes(survivor: Organisation, duplicate: Organisation, *, now: datetime) -> None:
-    """Take the votes that nobody may cast after the merge out of their ballots."""
-    lapsing = select_lapsing_votes(survivor, duplicate, now=now)
-    ballots = select(Ballot).where(
-        Ballot.id.in_(lapsing.with_only_columns(BallotEntitlement.ballot_id))
-    )
-    for ballot in db.session.scalars(ballots.order_by(Ballot.id).with_for_update()).all():
-        for entitlement in db.session.scalars(lapsing.filter_by(ballot_id=ballot.id)).all():
-            ballot.total_votes = (ballot.total_votes or 0) - entitlement.weight
-            db.session.delete(entitlement)
 
 
 def move_number(survivor: Organisation, duplicate: Organisation) -> None:
@@ -394,12 +341,17 @@ def fits_maximum(event: Event, survivor: Organisation, duplicate: Organisation) 
 
 
 def unite_registrations(event: Event, organisation: Organisation) -> None:
-    """Make one registration of all that an organisation has for an event: the oldest stays."""
+    """Make one registration of all that an organisation has for an event.
+
+    The oldest stays, unless only a later one has a coordinator who is still written to.
+    """
     rows = select(Registration).where(
         Registration.event_id == event.id, Registration.organisation_id == organisation.id
     )
-    oldest_first = rows.order_by(Registration.created_at, Registration.id)
-    fresh = oldest_first.execution_options(populate_existing=True)
+    in_order = rows.order_by(
+        Registration.coordinates_still.desc(), Registration.created_at, Registration.id
+    )
+    fresh = in_order.execution_options(populate_existing=True)
     registrations = db.session.scalars(fresh).all()
     first, others = registrations[0], [row.id for row in registrations[1:]]
     first.purchase_reference = next(

@@ -13,12 +13,10 @@ from portal.extensions import db
 from portal.members.merges import loose_ends
 from portal.members.merges.cohorts import select_ending_waits
 from portal.members.merges.organisations import (
-    have_own_numbers,
     membership_ending,
     reopens_aid_history,
     rows_that_stay,
     select_ending_applications,
-    select_lapsing_votes,
     shared_events,
 )
 from portal.members.merges.reference_rules import (
@@ -28,6 +26,7 @@ from portal.members.merges.reference_rules import (
     count_references,
 )
 from portal.members.merges.roles import live_roles
+from portal.members.merges.votes import select_lapsing_votes
 from portal.models import (
     AffiliationRole,
     Application,
@@ -37,6 +36,7 @@ from portal.models import (
     Person,
     StaffGrant,
 )
+from portal.models.members.merges import have_own_numbers
 from portal.platform import language
 from portal.platform.cluster import today
 
@@ -227,4 +227,7 @@ CLASH_TEXTS: Mapping[str, str] = {
                         " Both count, so take out what was entered twice."),
     "places_twice": N_("Events to come for which both accounts are registered: %(number)s. Both"
                        " places stay until one is cancelled."),
+    "coordinates_no_more": N_("People whom the account that goes has registered for events to come:"
+                              " %(number)s. They keep their places and get their own letters, but"
+                              " the account that is kept gets no copies."),
 }  # fmt: skip

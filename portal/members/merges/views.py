@@ -11,11 +11,11 @@ from portal.members.accounts.queries import people
 from portal.members.blueprint import bp
 from portal.members.merges import policy, queries, service
 from portal.members.merges.forms import KeepApartForm, MergeOrganisationForm, MergePersonForm
-from portal.members.merges.organisations import have_own_numbers
 from portal.members.merges.preview import T, moving_rows, sentences
 from portal.members.merges.workflow import MERGE
 from portal.members.organisations.queries import organisations
 from portal.models import MergeRecord, Organisation, Person
+from portal.models.members.merges import have_own_numbers
 from portal.platform import audit
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.forms.form import Form

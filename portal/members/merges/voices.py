@@ -6,8 +6,14 @@ from uuid import UUID
 from sqlalchemy import Select, and_, delete, or_, select
 
 from portal.extensions import db
-from portal.models import Consultation, ConsultationAnswer, ConsultationResponse, Person
-from portal.models.members.merges import Mergeable
+from portal.models import (
+    Consultation,
+    ConsultationAnswer,
+    ConsultationResponse,
+    Organisation,
+    Person,
+)
+from portal.models.members.merges import Mergeable, have_own_numbers
 from portal.platform.cluster import today
 
 Response = ConsultationResponse
@@ -30,23 +36,26 @@ def select_answered(of: Mergeable, *, now: datetime) -> Select[UUID]:
 def select_lapsing(survivor: Mergeable, duplicate: Mergeable, *, now: datetime) -> Select[UUID]:
     """Select the unsent responses that a merge removes.
 
-    Of a person's, those of the account that goes, and of the other where that one has answered.
+    Those of the one that goes, and of the other where that one has answered. A company that takes
+    over another keeps its own voice, and gets the other's where it has none.
     """
-    if isinstance(survivor, Person):
-        answered = Response.consultation_id.in_(select_answered(duplicate, now=now))
+    answered = Response.consultation_id.in_(select_answered(duplicate, now=now))
+    if isinstance(survivor, Organisation) and isinstance(duplicate, Organisation):
+        asked = Response.consultation_id.in_(select_asked(survivor, now=now))
+        lapses = and_(Response.organisation_id == duplicate.id, asked)
+        if not have_own_numbers(survivor, duplicate):
+            lapses |= and_(Response.organisation_id == survivor.id, answered)
+    else:
         asked = Response.consultation_id.in_(select_asked(duplicate, now=now))
         lapses = or_(
             and_(Response.person_id == duplicate.id, asked),
             and_(Response.person_id == survivor.id, answered),
         )
-    else:
-        asked = Response.consultation_id.in_(select_asked(survivor, now=now))
-        lapses = and_(Response.organisation_id == duplicate.id, asked)
     return select(Response.id).where(lapses, Response.sent_at.is_(None))
 
 
-def drop_unsent(survivor: Person, duplicate: Person, *, now: datetime) -> None:
-    """Remove the responses that nobody can send after a merge of accounts, or that were second."""
+def drop_unsent(survivor: Mergeable, duplicate: Mergeable, *, now: datetime) -> None:
+    """Remove the responses that nobody can send after a merge, or that were second."""
     ids = db.session.scalars(select_lapsing(survivor, duplicate, now=now).with_for_update()).all()
     db.session.execute(delete(ConsultationAnswer).where(ConsultationAnswer.response_id.in_(ids)))
     db.session.execute(delete(Response).where(Response.id.in_(ids)))

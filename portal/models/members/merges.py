@@ -116,3 +116,9 @@ class MergeRecord(Row):
         """Select what this person may see: staff who look after membership, everything."""
         everything = select(cls)
         return everything if actor.works_on(StaffRole.MEMBERSHIP) else everything.where(false())
+
+
+def have_own_numbers(survivor: Organisation, duplicate: Organisation) -> bool:
+    """Tell whether the two are registered companies, each with a number of its own."""
+    own = (survivor.country, survivor.number), (duplicate.country, duplicate.number)
+    return bool(survivor.number and duplicate.number) and own[0] != own[1]

@@ -468,7 +468,8 @@ def test_a_consultation_and_a_question_that_are_sent_twice_are_there_once(office
 
 
 def test_who_answered_for_a_duplicate_hears_the_outcome(app, theirs, session, make, fjord, kari):
-    consultation = make.Consultation(state=ConsultationState.ANSWERED)
+    over = {"opens_on": date(2020, 1, 1), "closes_on": date(2020, 2, 1)}
+    consultation = make.Consultation(state=ConsultationState.ANSWERED, **over)
     make.colleague(fjord, "representative")
     make.ConsultationResponse(consultation=consultation, organisation=fjord)
     response = make.ConsultationResponse(

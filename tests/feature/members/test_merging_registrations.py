@@ -145,3 +145,14 @@ def test_who_leaves_later_gives_up_a_place_that_could_not_move(
     browser.fill("members.end_affiliation", slug=kept.slug, id=role.id)
     session.expire_all()
     assert place.person_id is None
+
+
+def test_the_registration_goes_on_whose_coordinator_is_still_written_to(
+    session, make, both, merged
+):
+    _event, lost, kept = both()
+    for row in session.scalars(select(Registration)):
+        row.registered_by = make.colleague(row.organisation)
+        row.created_at = days(-5 if row.organisation is lost else -3)
+    merged(kept, lost)
+    assert session.scalars(select(Registration)).one().coordinates_still

@@ -8,7 +8,7 @@ from sqlalchemy import select
 from portal.extensions import db
 from portal.governance.strategy.service.responses import add_responses
 from portal.members.merges.preview import moving_rows
-from portal.models import Consultation, ConsultationResponse, MergeRecord, OfficePost
+from portal.models import Consultation, ConsultationResponse, MergeRecord, NumberKind, OfficePost
 from portal.platform.database import transaction
 from tests.factories.base import days
 from tests.feature.governance.merges import merge_organisations, merge_people
@@ -115,6 +115,12 @@ def test_the_preview_tells_of_two_places_at_one_event(make, merge, kept, lost):
     assert merge() == {"places_twice": 1}
 
 
+def test_the_preview_tells_of_delegates_whose_letters_are_copied_no_more(make, merge, lost):
+    for event in (make.Event(), make.Event(past=True)):
+        make.delegate(make.ticket(event, 5), registered_by=lost)
+    assert merge() == {"coordinates_no_more": 1}
+
+
 def test_of_two_mentors_the_kept_one_goes_on(session, make, merge, kept, lost):
     own = make.Mentoring(mentor__person=kept)
     other = make.Mentoring(mentor__person=lost, participation=own.participation)
@@ -145,3 +151,21 @@ def test_the_preview_tells_of_the_draft_of_a_company_that_is_deleted(app, sessio
     lost = make.ConsultationResponse(consultation=own.consultation, saved_at=days(-1)).organisation
     make.ConsultationResponse(organisation=lost, saved_at=days(-1))
     assert merge_organisations(app, session, make, own.organisation, lost) == {"drafts_deleted": 1}
+
+
+@pytest.mark.parametrize("number", [None, "310000007"], ids=["here twice", "taken over"])
+def test_a_member_that_was_here_twice_goes_on_with_the_answer_that_it_sent(
+    app, session, make, number
+):
+    kept = make.Organisation(number="300000002", number_kind=NumberKind.NORWEGIAN)
+    kind = NumberKind.NORWEGIAN if number else NumberKind.NONE
+    lost = make.Organisation(number=number, number_kind=kind)
+    consultation = make.ConsultationResponse(organisation=kept).consultation
+    make.ConsultationResponse(
+        consultation=consultation, organisation=lost, saved_at=days(-1), sent_at=days(-1)
+    )
+    merge_organisations(app, session, make, kept, lost)
+    session.expire_all()
+    rows = session.scalars(select(ConsultationResponse))
+    has_sent = {row.organisation: row.sent_at is not None for row in rows}
+    assert has_sent == ({kept: False, lost: True} if number else {kept: True})

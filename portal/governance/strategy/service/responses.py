@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import and_, delete, select
+from sqlalchemy import and_, select
 from sqlalchemy.orm import selectinload
 
 from portal.core.errors import Refused
@@ -62,22 +62,6 @@ def add_responses(consultation: Consultation, *, now: datetime) -> None:
         defaults = {"consultation_id": consultation.id, "version": 1, "created_at": now}
         once = insert(ConsultationResponse).on_conflict_do_nothing()
         db.session.execute(once, [row | defaults for row in new])
-
-
-def drop_unsent_of_duplicate(organisation_id: UUID, *, now: datetime) -> None:
-    """Remove the unsent responses that stayed with a merged organisation, until their last day.
-
-    Nobody can send them, so they would count as somebody who was asked and did not answer.
-    """
-    not_over = select(Consultation.id).where(Consultation.closes_on >= rules.local_day(now=now))
-    unsent = select(ConsultationResponse.id).where(
-        ConsultationResponse.organisation_id == organisation_id,
-        ConsultationResponse.sent_at.is_(None),
-        ConsultationResponse.consultation_id.in_(not_over),
-    )
-    ids = db.session.scalars(unsent.with_for_update()).all()
-    db.session.execute(delete(ConsultationAnswer).where(ConsultationAnswer.response_id.in_(ids)))
-    db.session.execute(delete(ConsultationResponse).where(ConsultationResponse.id.in_(ids)))
 
 
 def lock_response(response: ConsultationResponse) -> None:

@@ -422,6 +422,21 @@ def test_who_belongs_to_another_member_too_reads_which_has_voted_before_its_merg
     assert other.display_name in page.select_one("[aria-labelledby=yours]").text
 
 
+@pytest.mark.parametrize("third_is_kept", [True, False])
+def test_a_member_that_was_here_three_times_votes_once(
+    app, browser, session, make, strime, ballot, third_is_kept
+):
+    second, third = make.Organisation(), make.voting_member()
+    for each in (strime, second, third):
+        each.number_kind, each.number = NumberKind.NONE, None
+    cast_for(browser, make, ballot, strime)
+    merge_organisations(app, session, make, second, strime)
+    merge_organisations(
+        app, session, make, *((third, second) if third_is_kept else (second, third))
+    )
+    assert session.scalars(select(BallotEntitlement.organisation_id)).all() == [strime.id]
+
+
 def test_a_member_that_takes_over_one_that_has_voted_keeps_its_own_vote(
     app, browser, session, make, strime, by_tier, ballot
 ):
