@@ -218,6 +218,16 @@ def vacancy_letter(delegate: Delegate, person: Person) -> Letter:
     return to_representative(delegate, person, words)
 
 
+def vacant_place_offered(delegate: Delegate, person: Person) -> Letter:
+    """Tell somebody who binds an organisation that it is the turn of a delegate who has left it."""
+    words = LetterTemplate(
+        N_("It is your turn: a place at “%(event)s”"),
+        (N_("A place at “%(event)s” is free until %(until)s for somebody who has left"
+            " %(organisation)s. Accept it and give it to a colleague, or decline it."),),
+    )  # fmt: skip
+    return to_representative(delegate, person, words)
+
+
 def vacant_place_moved(delegate: Delegate, person: Person) -> Letter:
     """Tell somebody who binds an organisation that the event of its vacant place has moved."""
     words = LetterTemplate(

@@ -17,6 +17,7 @@ from portal.events.audit_actions import DelegateAction
 from portal.events.mails import delegates as letters
 from portal.events.service import capacity, place_aid
 from portal.events.service.delegate_history import add_change, make_step, record_action
+from portal.events.service.notifications import people_for_vacancy
 from portal.extensions import db
 from portal.models import PORTAL, Actor, Delegate, DelegateState, Event, Quota, TicketType
 from portal.platform import mail
@@ -114,6 +115,8 @@ def make_offer(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
     step = make_step(delegate, "promote", actor=actor, now=now, offer_expires_at=until)
     record_action(DelegateAction.OFFERED, delegate, actor=actor, now=now, step=step)
     mail.queue(*letters.offer_letters(delegate))
+    for person in people_for_vacancy(delegate, now=now):
+        mail.queue(letters.vacant_place_offered(delegate, person))
 
 
 def end_offer(delegate: Delegate, *, now: datetime) -> None:

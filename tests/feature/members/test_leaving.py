@@ -146,6 +146,20 @@ def test_the_company_hears_that_their_place_is_vacant(session, boss, given_up, s
     assert f"/events/delegates/{delegate.id}" in letter.text
 
 
+def test_the_company_hears_that_it_is_the_turn_of_who_has_left(
+    app, browser, session, boss, given_up
+):
+    delegate = given_up("waitlisted")
+    with app.app_context():
+        jobs.promote()
+    session.rollback()
+    texts = session.scalars(select(OutgoingMail.text).filter_by(recipient=boss.email))
+    assert sum("Accept it and give it to a colleague" in " ".join(t.split()) for t in texts) == 1
+    browser.sign_in(boss)
+    browser.press("events.delegate", "Accept", id=delegate.id)
+    assert delegate.state == "confirmed"
+
+
 @pytest.mark.parametrize("registered_them", [False, True])
 @pytest.mark.parametrize(
     ("endpoint", "values", "news"),
