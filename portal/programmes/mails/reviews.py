@@ -79,12 +79,25 @@ def reminder(reviewer: Reviewer, number: int) -> Letter:
 def call_cancelled(reviewer: Reviewer) -> Letter:
     """Tell a reviewer that there is nothing more to read."""
     values = sentence_values(reviewer)
-    text = N_("the call is cancelled, so you need read no more applications. Thank you for your"
+    text = N_("the call has ended, so you need read no more applications. Thank you for your"
               " time.")  # fmt: skip
     return Letter(
         **mail.to(reviewer.person),
         subject=Sentence(N_("No more reviews are needed: “%(call)s”"), values),
         paragraphs=(Sentence(N_("Hello %(name)s,"), values), Sentence(text)),
+        why=WHY,
+    )
+
+
+def call_resumed(reviewer: Reviewer) -> Letter:
+    """Tell a reviewer that a call that had ended goes on."""
+    values = sentence_values(reviewer)
+    text = N_("the call goes on after all, and your reviews are needed again.")
+    return Letter(
+        **mail.to(reviewer.person),
+        subject=Sentence(N_("Applications for you to read: “%(call)s”"), values),
+        paragraphs=(Sentence(N_("Hello %(name)s,"), values), Sentence(text)),
+        button=(Sentence(N_("Go on reading")), mail.link("/programmes/reviews")),
         why=WHY,
     )
 

@@ -39,6 +39,7 @@ from portal.programmes.audit_actions import (
     ProgrammeAction,
 )
 from portal.programmes.mails import cohort_endings as letters
+from portal.programmes.mails import reviews as review_letters
 from portal.programmes.queries import cohort_endings as queries
 from portal.programmes.queries import cohort_sessions as session_queries
 from portal.programmes.queries.applications import applicants_to_notify, live_application
@@ -46,6 +47,7 @@ from portal.programmes.queries.cohorts import lock_cohort, why_it_joined
 from portal.programmes.queries.decisions import lock_pending_decision
 from portal.programmes.queries.figure_requests import CALL as CALL_REMINDER
 from portal.programmes.queries.offers import lock_open_offer
+from portal.programmes.queries.reviews import reviewers_who_owe
 from portal.programmes.rules import cohort_endings as rules
 from portal.programmes.rules.figure_times import SILENT_AFTER
 from portal.programmes.service import (
@@ -131,6 +133,8 @@ def end_cohort(
     for participation in locked.participations:
         end_participation(participation, plan, actor=actor, now=now)
         close_figure_requests(participation, plan, actor=actor, now=now)
+    reviewers = [each for call in locked.calls for each in reviewers_who_owe(call.id)]
+    mail.queue_to_notified(*map(review_letters.call_cancelled, reviewers))
     for application in locked.applications:
         end_application(application, plan, actor=actor, now=now)
     for call in locked.calls:
@@ -263,6 +267,9 @@ def reinstate_all(
         if event.subject_type == Participation.__tablename__:
             participation = db.session.get_one(Participation, event.subject_id)
             milestones.give_time_after_pause(participation, actor=actor, now=now)
+        elif event.subject_type == Call.__tablename__:  # and their applications
+            reviewers = reviewers_who_owe(event.subject_id)
+            mail.queue_to_notified(*map(review_letters.call_resumed, reviewers))
 
 
 def restore_mentorings_and_sessions(

@@ -34,3 +34,20 @@ def test_who_has_reviews_to_write_hears_that_the_call_is_cancelled(browser, sess
     browser.fill("programmes.cancel_call", why, id=read.stage.call_id)
     told = [to for to, subject in mails(session) if subject.startswith("No more reviews")]
     assert told == [owed.reviewer.person.email] != [done.reviewer.person.email]
+
+
+def test_who_has_reviews_to_write_hears_that_the_cohort_ends_and_goes_on(
+    browser, session, team, colleague, read
+):
+    owed, _done = read("Alfa", 50.0, 60.0)
+    owed.state, owed.submitted_at, owed.score = ReviewState.ASSIGNED, None, None
+    why, cohort_id = {"reason": "The funding ends."}, read.stage.call.cohort_id
+    browser.sign_in(team)
+    browser.fill("programmes.end_cohort", why, id=cohort_id, move="cancel")
+    browser.sign_in(colleague)
+    browser.fill("programmes.reopen_cohort", why, id=cohort_id)
+    told = [subject for to, subject in mails(session) if to == owed.reviewer.person.email]
+    assert [subject.partition(":")[0] for subject in told] == [
+        "No more reviews are needed",
+        "Applications for you to read",
+    ]
