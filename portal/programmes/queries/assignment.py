@@ -35,7 +35,7 @@ from portal.models import (
     ReviewState,
     organisation_tag,
 )
-from portal.programmes.rules.assignment import LEFT, Reader, ReviewsNeeded
+from portal.programmes.rules.assignment import LEFT, Reader, ReviewsNeeded, less_given_from_trade
 
 #: Marks a tie that is already stored, as a conflict or a review.
 RECORDED = "told"
@@ -82,9 +82,12 @@ def pool(stage: CallStage) -> Pool:
         *((tie.application_id, tie.reviewer_id) for tie in ties),
     ]:
         barred[application_id].add(reviewer_id)
+    ready = readers(stage, Counter(row.reviewer_id for row in counted))
+    lacking = needs(stage, Counter(row.application_id for row in counted), barred)
+    given = [(row.application_id, row.reviewer_id) for row in counted]
     return Pool(
-        readers=readers(stage, Counter(row.reviewer_id for row in counted)),
-        needs=needs(stage, Counter(row.application_id for row in counted), barred),
+        readers=ready,
+        needs=less_given_from_trade(lacking, ready, given),
         ties=ties,
         left={(row.application_id, row.reviewer_id): row.id for row in reviews if row.was_left},
     )

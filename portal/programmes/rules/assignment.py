@@ -5,9 +5,9 @@ path to the reviewer with the least load, which gives an optimal semi-matching (
 Semi-Matchings for Bipartite Graphs, 2006).
 """
 
-from collections import defaultdict, deque
+from collections import Counter, defaultdict, deque
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from uuid import UUID
 
 #: The `void_reason` of a review that was unread when its reviewer said no or was released.
@@ -73,6 +73,7 @@ class Plan:
     slot_of: dict[tuple[UUID, UUID], Slot] = field(default_factory=dict)
     slots: dict[UUID, list[Slot]] = field(default_factory=dict)
     load: dict[UUID, int] = field(default_factory=dict)
+    minds_trades: bool = True
 
     def __post_init__(self) -> None:
         self.load = {reader.id: reader.assigned for reader in self.readers}
@@ -81,7 +82,8 @@ class Plan:
     def may_read(self, slot: Slot) -> Iterator[Reader]:
         """Go through those who may fill a slot, those with the least to read first."""
         for reader in sorted(self.readers, key=lambda each: self.load[each.id]):
-            qualified = not slot.from_trade or reader.trades & slot.need.trades
+            needs_trade = slot.from_trade and self.minds_trades
+            qualified = not needs_trade or reader.trades & slot.need.trades
             if qualified and reader.id not in slot.need.barred:
                 yield reader
 
@@ -151,21 +153,56 @@ class Plan:
 
 
 def propose(readers: Sequence[Reader], needs: Sequence[ReviewsNeeded]) -> Proposal:
-    """Plan who reads what. The same readers and needs give the same plan."""
+    """Plan who reads what. The same readers and needs give the same plan.
+
+    A review from the trade comes first, and gives way where it would cost another its review.
+    """
     plan = Plan(readers=readers)
-    short_from_trade: dict[UUID, int] = {}
     for need in needs:
         for _number in range(min(need.from_trade, need.wanted)):
-            if not plan.fill(Slot(need=need, from_trade=True)):
-                short_from_trade[need.id] = short_from_trade.get(need.id, 0) + 1
-    short: dict[UUID, int] = {}
-    for need in needs:
-        others = need.wanted - min(need.from_trade, need.wanted) + short_from_trade.get(need.id, 0)
-        for _number in range(others):
-            if not plan.fill(Slot(need=need, from_trade=False)):
-                short[need.id] = short.get(need.id, 0) + 1
-    pairs = [(slot.need.id, reader.id) for slot, reader in plan.reader_of.items()]
-    return Proposal(pairs=sorted(pairs), short=short, short_from_trade=short_from_trade)
+            plan.fill(Slot(need=need, from_trade=True))
+    minds_any_trade = bool(plan.reader_of)
+    empty = [slot for slot in open_slots(plan, needs) if not plan.fill(slot)]
+    if minds_any_trade:
+        plan.minds_trades = False
+        empty = [slot for slot in empty if not plan.fill(slot)]
+    return Proposal(
+        pairs=sorted((slot.need.id, reader.id) for slot, reader in plan.reader_of.items()),
+        short=Counter(sorted(slot.need.id for slot in empty)),
+        short_from_trade=lacking_from_trade(plan, needs),
+    )
+
+
+def open_slots(plan: Plan, needs: Sequence[ReviewsNeeded]) -> Iterator[Slot]:
+    """Go through the reviews that are not planned, in rounds: who lacks most gets one first."""
+    planned = Counter(slot.need.id for slot in plan.reader_of)
+    for lack in range(max((need.wanted for need in needs), default=0), 0, -1):
+        for need in needs:
+            if need.wanted - planned[need.id] >= lack:
+                yield Slot(need=need, from_trade=False)
+
+
+def lacking_from_trade(plan: Plan, needs: Sequence[ReviewsNeeded]) -> Mapping[UUID, int]:
+    """Return how many reviews from its trade each application lacks, if any."""
+    wanted = Counter({need.id: min(need.from_trade, need.wanted) for need in needs})
+    planned = Counter(
+        slot.need.id for slot, reader in plan.reader_of.items() if reader.trades & slot.need.trades
+    )
+    return wanted - planned
+
+
+def less_given_from_trade(
+    needs: Sequence[ReviewsNeeded], readers: Sequence[Reader], given: Sequence[tuple[UUID, UUID]]
+) -> Sequence[ReviewsNeeded]:
+    """Take the reviews from its trade that an application has already off what it needs."""
+    knows = {reader.id: reader.trades for reader in readers}
+    trades = {need.id: need.trades for need in needs}
+    has = Counter(
+        application_id
+        for application_id, reader_id in given
+        if knows.get(reader_id, frozenset()).intersection(trades.get(application_id, ()))
+    )
+    return [replace(need, from_trade=max(need.from_trade - has[need.id], 0)) for need in needs]
 
 
 def next_for(reader: Reader, needs: Sequence[ReviewsNeeded]) -> UUID | None:

@@ -7,7 +7,13 @@ from uuid import UUID
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from portal.programmes.rules.assignment import Reader, ReviewsNeeded, next_for, propose
+from portal.programmes.rules.assignment import (
+    Reader,
+    ReviewsNeeded,
+    less_given_from_trade,
+    next_for,
+    propose,
+)
 
 A, B, C, D = (UUID(int=number) for number in range(1, 5))
 FILM, SOUND = UUID(int=90), UUID(int=91)
@@ -53,6 +59,26 @@ def test_one_of_the_reviews_is_by_somebody_who_knows_the_trade():
     assert (len(strange.pairs), sum(strange.short_from_trade.values())) == (2, 1)
 
 
+def test_too_few_reviews_are_shared_evenly_among_the_applications():
+    proposal = propose([Reader(id=id, offered=5) for id in (A, B, C, D)], needs(10, wanted=3))
+    assert list(Counter(need for need, _reader in proposal.pairs).values()) == [2] * 10
+
+
+def test_a_review_from_the_trade_gives_way_where_another_would_have_none():
+    readers = [Reader(id=A, offered=1, trades=frozenset({FILM})), Reader(id=B, offered=5)]
+    film = ReviewsNeeded(id=C, wanted=1, from_trade=1, trades=frozenset({FILM}))
+    proposal = propose(readers, [film, ReviewsNeeded(id=D, wanted=1, barred=frozenset({B}))])
+    assert proposal.pairs == [(C, B), (D, A)]
+    assert (proposal.short, proposal.short_from_trade) == ({}, {C: 1})
+
+
+def test_a_review_from_the_trade_that_is_given_is_not_needed_again():
+    readers = [Reader(id=A, offered=9, trades=frozenset({FILM})), Reader(id=B, offered=9)]
+    has, lacks = needs(2, wanted=1, from_trade=1, trades=frozenset({FILM}))
+    left = less_given_from_trade([has, lacks], readers, [(has.id, A), (lacks.id, B)])
+    assert [need.from_trade for need in left] == [0, 1]
+
+
 def test_one_more_is_the_neediest_that_one_may_read():
     first, second = needs(1, wanted=1)[0], ReviewsNeeded(id=D, wanted=2)
     assert next_for(Reader(id=A, offered=1), [first, second]) == D
@@ -79,11 +105,16 @@ def most_that_fit(readers, wanted):
 @given(
     st.lists(st.integers(0, 3), min_size=1, max_size=3),
     st.lists(st.tuples(st.integers(0, 2), st.frozensets(st.sampled_from([A, B, C]))), max_size=4),
+    st.frozensets(st.sampled_from([A, B, C])),
 )
-def test_no_plan_meets_more_needs(offers, asked):
-    readers = [Reader(id=id, offered=n) for id, n in zip((A, B, C), offers, strict=False)]
+def test_no_plan_meets_more_needs(offers, asked, know_film):
+    film = frozenset({FILM})
+    readers = [
+        Reader(id=id, offered=n, trades=film if id in know_film else frozenset())
+        for id, n in zip((A, B, C), offers, strict=False)
+    ]
     wanted = [
-        ReviewsNeeded(id=UUID(int=100 + n), wanted=number, barred=barred)
+        ReviewsNeeded(id=UUID(int=100 + n), wanted=number, barred=barred, from_trade=1, trades=film)
         for n, (number, barred) in enumerate(asked)
     ]
     proposal = propose(readers, wanted)
