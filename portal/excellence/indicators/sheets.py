@@ -8,7 +8,9 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
+from functools import reduce
 from io import StringIO
+from itertools import groupby
 
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
@@ -37,8 +39,8 @@ COLUMN_OF = {name: column for column, names in HEADINGS.items() for name in name
 MOST = 200
 #: No minimum is as large, in hundredths: such a number is a sum of money, or a slip.
 TOO_LARGE = 100_000_000
-CODE = re.compile(r"[0-9]{1,2}(?:[.,][0-9]{1,2})*\.?")
-CODE_AND_NAME = re.compile(r"([0-9]{1,2}(?:\.[0-9]{1,2})+)[.:)]?\s+(\S.*)")
+CODE = re.compile(r"[0-9]{1,2}(?:(?:[.,][0-9]{1,2})+[a-z]?)?\.?")
+CODE_AND_NAME = re.compile(r"([0-9]{1,2}(?:\.[0-9]{1,2})+[a-z]?)[.:)]?\s+(\S.*)")
 #: What a spreadsheet makes of 4.2: as a file has it, and as it is shown and copied.
 DAY = re.compile(r"[0-9]{4}-([0-9]{2})-([0-9]{2})")
 WRITTEN_DAY = re.compile(r"([0-9]{1,2})\.([0-9]{1,2})\.[0-9]{4}")
@@ -54,8 +56,17 @@ UNITS |= dict.fromkeys(("year", "years", "år"), IndicatorUnit.YEARS)
 MONTHS_IN_WORDS = {"month", "months", "måned", "måneder"}
 NO_UNIT = {"fte", "årsverk", "day", "days", "dager", "hours", "timer", "weeks", "uker", "km", "nok",
            "kr", "eur"}  # fmt: skip
-#: A minimum is the least that passes. What is the most that passes is written by hand.
-AT_MOST = re.compile(r"[<≤]|\b(?:at most|no more than|max|høyst|maks)", re.IGNORECASE)
+#: A minimum is the least that passes. What may mean anything else is entered by hand.
+AT_LEAST = re.compile(
+    r"(?:\A|≥|>=|\b(?:at least|min\.?|minst|minimum(?: of)?):?)\s*\Z", re.IGNORECASE
+)
+AT_MOST = re.compile(
+    r"[<≤]|\b(?:at most|max|høyst|maks"
+    r"|(?:or|eller) (?:less|fewer|lower|below|under|mindre|færre|lavere))",
+    re.IGNORECASE,
+)
+#: 1,000 and 1.000 are a thousand to some, and one to others.
+THOUSANDS = re.compile(r"[0-9][.,][0-9]{3}")
 YES = {"yes", "ja", "required", "påkrevd", "x"}
 
 NONE = Sentence(
@@ -112,10 +123,8 @@ def read_indicators(text: str) -> Sequence[SheetIndicator]:
     """Read indicators from pasted lines. Raises Refused with the reason."""
     rows = read_sheet(text.encode(), "").rows
     indicators: list[SheetIndicator] = []
-    for each in read_rows(rows):
-        if indicators and (each.code, each.name) == (indicators[-1].code, indicators[-1].name):
-            indicators[-1] = join(indicators[-1], each)
-            continue
+    for _same, its_rows in groupby(read_rows(rows), key=lambda row: (row.code, row.name)):
+        each = reduce(join, its_rows)
         code = follow(each.code, indicators[-1].code if indicators else "")
         if code in {other.code for other in indicators}:
             raise Refused(Sentence(TWICE, {"code": code}))
@@ -129,32 +138,47 @@ def read_indicators(text: str) -> Sequence[SheetIndicator]:
 
 def join(one: SheetIndicator, other: SheetIndicator) -> SheetIndicator:
     """Put the rows of one indicator together: a sheet may have one for each document."""
-    measure, evidence = (
-        "; ".join(dict.fromkeys(filter(None, texts)))
-        for texts in ((one.measure, other.measure), (one.evidence, other.evidence))
+    measure, evidence, wanted = (
+        "; ".join(dict.fromkeys(filter(None, (getattr(one, name), getattr(other, name)))))
+        for name in ("measure", "evidence", "wanted")
     )
-    return replace(one, measure=measure, evidence=evidence)
+    return with_texts(one, {"measure": measure, "evidence": evidence, "minimum": wanted})
+
+
+def with_texts(row: SheetIndicator, texts: Mapping[str, str]) -> SheetIndicator:
+    """Return an indicator with the measure, the evidence and the minimum that some cells say."""
+    wanted = texts.get("minimum", "")
+    unit, minimum, unread = read_minimum(wanted)
+    return replace(
+        row, measure=texts.get("measure", ""), evidence=texts.get("evidence", ""),
+        unit=unit, minimum=minimum, wanted=wanted, unread=unread,
+    )  # fmt: skip
 
 
 def read_rows(rows: Rows) -> Iterator[SheetIndicator]:
-    """Yield the indicators of a list; a row without the number of one may begin a group."""
+    """Yield the indicators of a list; a row without a number goes on with one or begins a group."""
     columns, below = find_columns(rows)
     dotted = any("." in read_code(cell_at(cells, columns["code"]))[0] for cells in below)
-    group = ""
+    group, above = "", None
     for cells in below:
         texts = {key: cell_at(cells, place) for key, place in columns.items()}
         code, rest = read_code(texts["code"])
-        if not code or (dotted and "." not in code):
+        if above and continues(above, texts):
+            yield with_texts(above, texts)
+        elif not code or (dotted and "." not in code):
             group = begin_group(cells, texts, code) or group
-            continue
-        group = texts.get("group") or group
-        if name := texts.get("name") or rest or read_beside(cells, columns):
-            unit, minimum, unread = read_minimum(texts.get("minimum", ""))
-            yield SheetIndicator(
-                code=code, name=name, group=group,
-                measure=texts.get("measure", ""), evidence=texts.get("evidence", ""),
-                unit=unit, minimum=minimum, wanted=texts.get("minimum", ""), unread=unread,
-            )  # fmt: skip
+        else:
+            group = texts.get("group") or group
+            name = texts.get("name") or rest or read_beside(cells, columns)
+            above = SheetIndicator(code=code, name=name, group=group) if name else None
+            if above:
+                yield with_texts(above, texts)
+
+
+def continues(above: SheetIndicator, texts: Mapping[str, str]) -> bool:
+    """Tell whether a row only says more of the indicator above it, as under merged cells."""
+    is_same = all(texts.get(key, "") in {"", getattr(above, key)} for key in ("name", "group"))
+    return is_same and not texts["code"] and bool(texts.get("evidence") or texts.get("minimum"))
 
 
 def read_beside(cells: Sequence[str], columns: Mapping[str, int]) -> str:
@@ -248,7 +272,11 @@ def read_minimum(text: str) -> tuple[IndicatorUnit | None, int | None, str]:
     if text.casefold() in YES:
         return IndicatorUnit.PRESENT, 100, ""
     numbers = NUMBER.findall(text)
-    if len(numbers) != 1 or AT_MOST.search(text) or numbers[0][1].casefold() in NO_UNIT:
+    if (
+        len(numbers) != 1
+        or not is_least(text, numbers[0][0])
+        or numbers[0][1].casefold() in NO_UNIT
+    ):
         return None, None, text
     value, word = Decimal(numbers[0][0].replace(",", ".")) * 100, numbers[0][1].casefold()
     if value >= TOO_LARGE:
@@ -257,3 +285,9 @@ def read_minimum(text: str) -> tuple[IndicatorUnit | None, int | None, str]:
         value, word = value / 12, "years"
     unit = UNITS.get(word, IndicatorUnit.NUMBER) if word else None
     return unit, int(value), ""
+
+
+def is_least(text: str, number: str) -> bool:
+    """Tell whether a text says beyond doubt that its number is the least that passes."""
+    before = text.partition(number)[0]
+    return bool(AT_LEAST.search(before)) and not (AT_MOST.search(text) or THOUSANDS.search(number))

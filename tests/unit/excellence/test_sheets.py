@@ -131,3 +131,45 @@ def test_a_column_before_the_numbers_holds_the_groups_and_a_note_begins_none():
 def test_a_minimum_of_yes_asks_that_something_is_there():
     (read,) = read_indicators("No.;Indicator;Minimum\n4.1;Plan;Ja")
     assert (read.unit, read.minimum) == (IndicatorUnit.PRESENT, 100)
+
+
+def minimum_of(text):
+    (read,) = read_indicators(f"No.;Indicator;Minimum\n1.1;Commitment;{text}")
+    return read.minimum, read.unread
+
+
+@pytest.mark.parametrize(
+    "text", ["10 %", ">= 10 %", "At least 10 % of them", "Members: minst 10", "10 or more"]
+)
+def test_the_least_that_passes_is_read(text):
+    assert minimum_of(text) == (10_00, "")
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "less than 10 %", "under 10 %", "up to 10", "not more than 10 %", "10 % or less",
+        "inntil 10 %", "ikke mer enn 10", "10 eller færre", "more than 10", "1,000", "1.000",
+    ],
+)  # fmt: skip
+def test_any_other_limit_is_left_to_people(text):
+    assert minimum_of(text) == (None, text)
+
+
+@pytest.mark.parametrize("second", ["2.1;Innovation", ";"], ids=["repeated", "merged cells"])
+def test_a_minimum_may_stand_on_the_second_row_of_an_indicator(second):
+    lines = ("No.;Indicator;Evidence;Minimum", "2.9;Cooperation;;", "2.1;Innovation;List;",
+             f"{second};Contracts;90 %", "2.11;Growth;;")  # fmt: skip
+    _before, read, after = read_indicators("\n".join(lines))
+    assert (read.code, read.evidence, read.minimum) == ("2.10", "List; Contracts", 90_00)
+    assert after.group == ""
+
+
+def test_two_minimums_of_one_indicator_are_left_to_people():
+    (read,) = read_indicators("No.;Indicator;Minimum\n1.1;Commitment;90 %\n1.1;Commitment;15")
+    assert (read.minimum, read.unread) == (None, "90 %; 15")
+
+
+def test_a_number_may_end_in_a_letter():
+    read = read_indicators("1.1;Commitment\n1.2a;Companies\n1.2b;Research\n1.3;Size")
+    assert [each.code for each in read] == ["1.1", "1.2a", "1.2b", "1.3"]

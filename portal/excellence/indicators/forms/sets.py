@@ -84,6 +84,7 @@ class SetForm(Form):
     seen = HiddenField()
     key = NewKey()
     indicators: Sequence[SheetIndicator] = ()
+    other_sheets: Sequence[str] = ()
 
     @classmethod
     def about(cls, *_subjects: object) -> Self:
@@ -94,7 +95,7 @@ class SetForm(Form):
         """Read the indicators, from the file if there is one."""
         if self.file.upload:
             field.data = write_lines(self.file.upload)
-            field.raw_data = [field.data]
+            field.raw_data, self.other_sheets = [field.data], self.file.upload.other_sheets
             self.file.data = None  # its lines are kept, so nobody has to choose it again
         if not field.data:
             if not self.file.errors:
