@@ -47,8 +47,8 @@ class OrganisationRecord:
 
     `roles` are role and job title of its people, by e-mail address. `is_member` says that it has a
     membership that was not ended, `periods` are those of all that it had, `invoices` where those of
-    this one go, `is_represented` that somebody can act for it; an address that the list gives as
-    its own is not taken for somebody.
+    this one go, `endings` the first days without the others. `acting` are those who can act for
+    it, by id or else by address, each with whether that is somebody and not its own address.
     """
 
     id: UUID | None = None
@@ -57,7 +57,8 @@ class OrganisationRecord:
     facts: dict[str, Any]
     roles: dict[str, tuple[AffiliationRole, str]] = field(default_factory=dict)
     is_member: bool = False
-    is_represented: bool = False
+    acting: dict[UUID | str, bool] = field(default_factory=dict)
+    endings: set[date] = field(default_factory=set)
     periods: list["Period"] = field(default_factory=list)
     invoices: dict[str, str] = field(default_factory=dict)
 
@@ -69,8 +70,12 @@ class OrganisationRecord:
     @property
     def has_nobody(self) -> bool:
         """Tell that it is a member for which nobody could act, not even by its own address."""
-        acting = any(role in ACTING for role, _title in self.roles.values())
-        return self.is_member and not self.is_represented and not acting
+        return self.is_member and not self.acting
+
+    @property
+    def is_represented(self) -> bool:
+        """Tell that somebody can act for it; its own address is not taken for somebody."""
+        return any(self.acting.values())
 
     @property
     def name_keys(self) -> set[str]:
@@ -154,11 +159,7 @@ def load_records(rows: Sequence[RowValues], *, now: datetime) -> Records:
     for address, role in in_parts(roles, EmailAddress.address, records.people):
         if role.organisation_id in companies:
             companies[role.organisation_id].roles[address] = (role.role, role.title)
-    acting = select(Affiliation.organisation_id).where(
-        Affiliation.ends_at.is_(None), Affiliation.role.in_(ACTING)
-    )
-    for (id,) in in_parts(acting, Affiliation.organisation_id, companies):
-        companies[id].is_represented = True
+    add_acting(companies)
     add_memberships(companies)
     return records
 
@@ -205,6 +206,17 @@ def read_person(row: Person, address: str) -> PersonRecord:
     )
 
 
+def add_acting(companies: dict[UUID, OrganisationRecord]) -> None:
+    """Read who can act for these organisations."""
+    acting = (
+        select(Affiliation.organisation_id, Person.id, Person.name)
+        .join(Affiliation.person)
+        .where(Affiliation.ends_at.is_(None), Affiliation.role.in_(ACTING))
+    )
+    for id, person_id, name in in_parts(acting, Affiliation.organisation_id, companies):
+        companies[id].acting[person_id] = name != companies[id].name
+
+
 def add_memberships(companies: dict[UUID, OrganisationRecord]) -> None:
     """Read which memberships these organisations have and had."""
     with_periods = selectinload(Membership.periods).joinedload(MembershipPeriod.tier)
@@ -218,6 +230,8 @@ def add_memberships(companies: dict[UUID, OrganisationRecord]) -> None:
         ]
         if live:
             company.invoices = {name: getattr(row, name) for name in INVOICE_FIELDS}
+        else:
+            company.endings.add(row.ends_on)
 
 
 def in_parts(

@@ -46,6 +46,13 @@ NO_INVOICES = N_(
 )
 LEAVES = N_("%(organisation)s resigned: its last day as a member is %(last)s")
 CAME_BACK = N_("%(organisation)s left on %(last)s and came back later: it stays a member.")
+HAS_LEFT = N_(
+    "%(organisation)s has resigned: only a row that gives its new first day makes it a member"
+    " again."
+)
+LEFT_OTHERWISE = N_(
+    "%(organisation)s has resigned already, to another day. A list does not change that."
+)
 
 
 def plan_membership(plan: Plan) -> None:
@@ -57,18 +64,28 @@ def plan_membership(plan: Plan) -> None:
             plan.add_error("tier", NO_MEMBER)
         elif "tier" in fields:
             find_tier(plan, fields["tier"])  # the second fault of a row is told with the first
-    elif "left_on" in fields and company.periods:
+    elif "left_on" in fields and company.periods and not begins_later(plan, company):
         plan_resignation(plan, company, fields["left_on"])
+    elif not stated and plan.defaults.get("tier") and company.periods and not company.is_member:
+        plan.add_step(ImportVerdict.SAME, HAS_LEFT, organisation=company.name)
     elif stated or plan.defaults.get("tier"):
         plan_periods(plan, company)
-    if company and (company.is_member or plan.periods):
+    if company:
         plan_invoices(plan, company)
-    elif company and set(INVOICE_FIELDS) & fields.keys():
-        plan.add_step(ImportVerdict.SAME, NO_INVOICES, organisation=company.name)
+
+
+def begins_later(plan: Plan, company: OrganisationRecord) -> bool:
+    """Tell whether the first day of a row lies behind all periods that are here."""
+    first = plan.values.fields.get("from_on")
+    return first is not None and all(each.to_on <= first for each in company.periods)
 
 
 def plan_invoices(plan: Plan, company: OrganisationRecord) -> None:
     """See whether the invoices of a member would go elsewhere."""
+    if not (company.is_member or plan.periods):
+        if set(INVOICE_FIELDS) & plan.values.fields.keys():
+            plan.add_step(ImportVerdict.SAME, NO_INVOICES, organisation=company.name)
+        return
     for key in INVOICE_FIELDS:
         before, after = company.invoices.get(key, ""), plan.values.fields.get(key)
         if after and after != before:
@@ -79,8 +96,9 @@ def plan_invoices(plan: Plan, company: OrganisationRecord) -> None:
 def plan_resignation(plan: Plan, company: OrganisationRecord, last: date) -> None:
     """See whether a membership that is here would end; one that ended stays as it is."""
     if not company.is_member:
-        return
-    if joins_after(company, last):
+        if last + DAY not in company.endings:
+            plan.add_step(ImportVerdict.SAME, LEFT_OTHERWISE, organisation=company.name)
+    elif joins_after(company, last):
         plan.add_step(ImportVerdict.SAME, CAME_BACK, organisation=company.name, last=last)
     else:
         plan.ends_on = last + DAY

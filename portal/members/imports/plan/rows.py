@@ -110,12 +110,16 @@ def update_records(plan: Plan) -> None:
         company.periods += plan.periods
         company.invoices |= plan.invoices
         company.is_member = (company.is_member or bool(plan.periods)) and not plan.ends_on
+        company.endings |= {plan.ends_on} if plan.ends_on else set()
     for person in plan.people:
         person.record.facts |= person.facts
         records.people[person.record.email] = person.record
         if company and person.role:
             company.roles[person.record.email] = person.role
-            company.is_represented |= acts(person, company)
+            who = person.record.id or person.record.email
+            company.acting.pop(who, None)
+            if person.role[0] in ACTING:
+                company.acting[who] = acts(person, company)
     for about, value in statements(plan):
         records.stated.setdefault(about, (plan.values.number, value))
 

@@ -1,0 +1,85 @@
+"""Lists in which members leave and come back, and in which those who act for them change."""
+
+from datetime import date
+
+import pytest
+from sqlalchemy import select
+
+from portal.members.imports.apply import BATCH
+from portal.models import Affiliation, Membership, Person
+from tests.feature.members.import_steps import checked, csv, written
+
+SPELL = ["Bedrift", "Medlemskap", "Fra", "Til", "Utmeldt"]
+
+
+@pytest.fixture(autouse=True)
+def office(time_machine, make, browser):
+    time_machine.move_to("2026-06-10T09:00:00+02:00", tick=True)
+    make.MembershipTier(code="gull")
+    browser.sign_in(make.staff("membership"))
+
+
+@pytest.fixture
+def bring(browser, session, work):
+    return lambda *rows, **choices: written(browser, session, work, csv(*rows), **choices)
+
+
+def spells(session):
+    rows = session.scalars(select(Membership).order_by(Membership.ends_on))
+    return [([each.from_on.year for each in row.periods], row.ends_on) for row in rows]
+
+
+def test_the_row_of_a_colleague_makes_no_member_of_who_has_resigned(session, bring):
+    row = bring(
+        ["Bedrift", "Kontaktperson", "E-post", "Utmeldt"],
+        ["Fjord", "Kari Ås", "kari@fjord.example", "2023-12-31"],
+        ["Fjord", "Ola Li", "ola@fjord.example", ""],
+        tier="gull", from_on="2020-01-01",
+    )  # fmt: skip
+    assert spells(session) == [([2020], date(2024, 1, 1))]
+    assert (row.tallies["written"], row.tallies["refused"]) == (2, 0)
+
+
+def test_who_came_back_and_has_given_notice_has_both_memberships(session, bring):
+    spans = (("2015-01-01", "", "2018-12-31"), ("2023-01-01", "", "2026-12-31"))
+    for _time in range(2):
+        bring(SPELL, *(["Fjord", "gull", *span] for span in spans))
+        assert spells(session) == [([2015], date(2019, 1, 1)), ([2023], date(2027, 1, 1))]
+
+
+def test_the_last_period_comes_with_the_notice(session, bring):
+    bring(SPELL, ["Fjord", "gull", "2025-01-01", "2025-12-31", ""])
+    bring(SPELL, ["Fjord", "gull", "2026-01-01", "2026-12-31", "2026-12-31"])
+    assert spells(session) == [([2025, 2026], date(2027, 1, 1))]
+
+
+def test_another_day_of_leaving_is_said_to_change_nothing(browser, bring):
+    bring(SPELL, ["Fjord", "gull", "2026-01-01", "", "2026-08-31"])
+    for day in ("2026-08-31", "2026-12-31"):
+        row = bring(SPELL, ["Fjord", "gull", "2026-01-01", "", day])
+        page = browser.get("members.member_import", id=row.id, show="same").main.text
+        assert ("to another day" in page) is (day == "2026-12-31")
+
+
+@pytest.mark.parametrize("before", [0, BATCH - 1], ids=["one batch", "two batches"])
+def test_the_first_person_below_the_own_address_of_a_company_acts_for_it(session, bring, before):
+    bring(
+        ["Bedrift", "Kontaktperson", "E-post"],
+        *([f"Firma {number}", "Per Li", f"per{number}@x.example"] for number in range(before)),
+        ["Fjord", "", "post@fjord.example"],
+        ["Fjord", "Kari Ås", "kari@fjord.example"],
+    )
+    role = select(Affiliation.role).join(Affiliation.person).where(Person.name == "Kari Ås")
+    assert session.scalar(role) == "administrator"
+
+
+def test_the_preview_counts_a_member_whose_only_administrator_is_one_no_more(
+    browser, session, work, bring
+):
+    bring(
+        ["Bedrift", "Kontaktperson", "E-post", "Medlemskap", "Fra"],
+        ["Fjord", "Kari Ås", "kari@fjord.example", "gull", "2026-01-01"],
+    )
+    lowered = csv(["Bedrift", "E-post", "Rolle"], ["Fjord", "kari@fjord.example", "Medlem"])
+    row = checked(browser, session, work, lowered)
+    assert "nobody who can act for it" in browser.get("members.member_import", id=row.id).text
