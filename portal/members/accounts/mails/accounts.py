@@ -58,6 +58,21 @@ def account_exists(person: Person, after: str = "", *, address: str) -> Letter:
     )  # fmt: skip
 
 
+def account_closed(person: Person, *, address: str) -> Letter:
+    """Tell somebody who signs up again why they cannot sign in."""
+    recipient: mail.Recipient = {**mail.to(person), "address": address}
+    return Letter(
+        **recipient,
+        subject=Sentence(N_("You already have an account")),
+        paragraphs=(
+            Sentence(N_("Hello %(name)s,"), {"name": person.name}),
+            Sentence(N_("This account is closed. Write to us if you think that is a mistake.")),
+        ),
+        urgent=True,
+        why=SIGNED_UP_HERE,
+    )
+
+
 def reset(person: Person, token: str, after: str = "", *, address: str) -> Letter:
     """Let somebody choose a new password, by the address of theirs that they gave."""
     recipient: mail.Recipient = {**mail.to(person), "address": address}

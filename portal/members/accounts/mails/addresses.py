@@ -12,7 +12,10 @@ OURS = "/account/addresses"
 ACCOUNT = Sentence(N_("You get this e-mail because you have an account here."))
 GIVEN = Sentence(N_("You get this e-mail because somebody gave this address as theirs."))
 NOT_YOU = Sentence(
-    N_("If it was not you, choose a new password at once: then every browser is signed out.")
+    N_(
+        "If it was not you, choose a new password at once: then every browser is signed out. Then"
+        " remove every address and linked account that is not yours: they still sign in."
+    )
 )
 
 

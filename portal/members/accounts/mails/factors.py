@@ -60,9 +60,11 @@ def removal_asked(person: Person) -> Letter:
     return about_removal(
         person,
         N_("Somebody asks us to take away your second factors"),
-        N_("Somebody who knows your password tells us that they lost what they sign in with. Before"
-           " we take anything away, one of us makes sure that it is you, and a second one agrees."),
-        N_("If it is not you, answer to this cluster at once: somebody knows your password."),
+        N_("Somebody who began to sign in as you tells us that they lost what they sign in with."
+           " Before we take anything away, one of us makes sure that it is you, and a second one"
+           " agrees."),
+        N_("If it is not you, answer to this cluster at once: somebody has your password, your"
+           " mailbox or an account that is linked to yours."),
     )  # fmt: skip
 
 

@@ -37,6 +37,10 @@ from portal.platform.versions import require_version
 FIRST_VALID = timedelta(days=14)
 VERIFY_VALID, RESET_VALID = timedelta(days=3), timedelta(minutes=60)
 SEND_RESET = "members.send_reset"
+COMES_BACK = N_(
+    "Our letters to %(email)s come back, so we send no more. If the address is mistyped, sign up"
+    " again with the right one. If it is right, write to us."
+)
 
 USED = Sentence(
     N_("This link has been used already, or it is too old. Ask for a new e-mail and use the"
@@ -93,7 +97,10 @@ def sign_up(account: Account, *, key: UUID | None = None, now: datetime) -> Pers
     owner = email_owners.holder(account.email)
     if owner:
         imitate_sign_up(account, now=now)
-        mail.queue(accounts.account_exists(owner, account.after, address=account.email))
+        if owner.state is PersonState.ACTIVE:
+            mail.queue(accounts.account_exists(owner, account.after, address=account.email))
+        else:
+            mail.queue(accounts.account_closed(owner, address=account.email))
         audit.record(MemberAction.SIGNED_UP_AGAIN, owner, actor=PORTAL, now=now)
         return None
     person, secret = create_account(account, now=now)
@@ -251,10 +258,11 @@ def spare_address_of(token: str) -> EmailAddress | None:
 
 
 def address_of_token(token: str) -> str:
-    """Return where a letter with such a link went; for one that we do not know, nothing."""
+    """Return where a letter with such a link went; nothing if it is unknown or has several ways."""
     id = token.partition(".")[0]
     row = db.session.get(OneTimeToken, UUID(id)) if is_hex(id) else None
-    return row.person.email if row and row.person else ""
+    person = row.person if row else None
+    return person.email if person and not email_owners.has_others(person.id) else ""
 
 
 def is_hex(text: str) -> bool:
@@ -277,6 +285,8 @@ def ask_to_verify(*, after: str = "", key: UUID | None = None, actor: Actor, now
         return
     person = db.session.get_one(Person, actor.id)
     if person.verified_at is None:
+        if mail.is_unreachable(person.email):
+            raise Refused(Sentence(COMES_BACK, {"email": person.email}))
         secret = issue_token(person, TokenPurpose.VERIFY, now=now)
         mail.queue(accounts.verify(person, secret, after=after))
     audit.record(MemberAction.VERIFY_ASKED, person, actor=actor, now=now)

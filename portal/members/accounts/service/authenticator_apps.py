@@ -13,6 +13,7 @@ from portal.members.accounts.audit_actions import SecondFactorAction
 from portal.members.accounts.mails import factors as factors_mails
 from portal.members.accounts.queries import factors as factors_queries
 from portal.members.accounts.service.factor_locks import lock_person, update_factor_since
+from portal.members.accounts.service.factor_proofs import withdraw_removal
 from portal.members.accounts.service.passkeys import notify_owner
 from portal.models import Actor, AuthenticatorApp, Person
 from portal.platform import audit
@@ -45,6 +46,7 @@ def confirm_app(step: int, salt: str, *, actor: Actor, now: datetime) -> None:
     db.session.execute(used)
     row.confirmed_at, row.last_step = now, step
     update_factor_since(person, now=now)
+    withdraw_removal(person, now=now)
     notify_owner(person, factors_mails.APP_ADDED)
     audit.record(SecondFactorAction.APP_ADDED, person, actor=actor, now=now)
 

@@ -12,6 +12,7 @@ from portal.members.accounts.mails import factors as factors_mails
 from portal.members.accounts.passkey_ceremonies import Registration
 from portal.members.accounts.queries import factors as factors_queries
 from portal.members.accounts.service.factor_locks import lock_person, update_factor_since
+from portal.members.accounts.service.factor_proofs import withdraw_removal
 from portal.models import PORTAL, Actor, Passkey, Person
 from portal.platform import audit, mail
 
@@ -41,6 +42,7 @@ def add_passkey(new: Registration, name: str, *, actor: Actor, now: datetime) ->
     )
     db.session.add(row)
     update_factor_since(person, now=now)
+    withdraw_removal(person, now=now)
     notify_owner(person, factors_mails.PASSKEY_ADDED)
     audit.record(SecondFactorAction.PASSKEY_ADDED, person, actor=actor, now=now)
     return row

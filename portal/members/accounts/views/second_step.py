@@ -84,6 +84,8 @@ def lost_factors(form: LostForm) -> ResponseReturnValue:
     """Let somebody who lost their second factors ask for a reset."""
     half = form.half
     if half is None:
+        if form.is_submitted():
+            flash(_("That took too long, and nothing was sent. Sign in and ask again."), "warning")
         return redirect(url_with_next(".sign_in"))
     if not form.accepted:
         waiting = factors.live_removal(half.person_id)

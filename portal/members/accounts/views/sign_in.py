@@ -64,7 +64,9 @@ def redirect_after_sign_in(entered: sessions.Entered) -> Response:
     """Send somebody to where they wanted, in their language, from a browser that we know again."""
     for address in email_owners.unreachable_addresses(entered.person.id):
         message = _("We cannot reach you at %(email)s: our letters come back.", email=address)
-        flash(message + " " + _("Look after your addresses on your account’s page."), "warning")
+        if entered.person.verified_at:  # others cannot open that page
+            message += " " + _("Look after your addresses on your account’s page.")
+        flash(message, "warning")
     response = make_response(redirect(first_page(entered.person)))
     set_language_cookie(response, entered.person.language)
     remember_browser(response, entered.person.id)
