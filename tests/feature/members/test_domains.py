@@ -40,7 +40,7 @@ def test_an_administrator_with_an_address_there_confirms_it_by_that(
     assert letters(f"kari@{FIRM}")[0].subject == f"{FIRM} belongs to Firma"
 
 
-def test_without_an_address_there_staff_confirm_it(browser, session, make, firm):
+def test_without_an_address_there_staff_confirm_it(browser, session, make, firm, letters):
     browser.sign_in(make.colleague(firm, email="kari@elsewhere.example"))
     browser.fill("members.domains", {"domain": FIRM}, slug="firma")
     row = domain_of(session)
@@ -53,6 +53,7 @@ def test_without_an_address_there_staff_confirm_it(browser, session, make, firm)
     assert domain_of(session).method == "staff"
     browser.press("members.domains", "Remove", slug="firma")
     assert domain_of(session) is None
+    assert letters("kari@elsewhere.example")[-1].subject == f"We have removed the domain {FIRM}"
 
 
 def test_an_organisation_that_nobody_confirmed_confirms_no_domain(browser, session, make, firm):

@@ -341,3 +341,25 @@ def test_staff_are_not_offered_to_change_their_own_role(browser, make, firm, bos
     page = browser.get("members.people", slug=firm.slug)
     assert len(page.select("a[href$='/role']")) == 1
     assert not page.select(f"a[href$='{own.id}/role']")
+
+
+@pytest.mark.parametrize(
+    ("joined_as", "ends_as"), [("member", "representative"), ("administrator", "administrator")]
+)
+def test_who_joined_meanwhile_gets_the_higher_role(
+    another_browser, session, make, firm, invited, joined_as, ends_as
+):
+    address = invited()
+    another_browser.sign_in(make.colleague(firm, joined_as, email="new@example.org"))
+    press(another_browser, address, "Accept")
+    assert roles(session, firm) == ["administrator", ends_as]
+
+
+def test_an_invitation_is_no_way_back_to_a_role_that_was_taken(
+    browser, session, make, firm, invited
+):
+    invited()
+    person = make.colleague(firm, "representative", email="new@example.org")
+    row = session.scalars(select(Affiliation).filter_by(person=person)).one()
+    browser.fill("members.change_role", {"role": "member"}, slug=firm.slug, id=row.id)
+    assert session.scalars(select(Invitation.state)).one() is InvitationState.REVOKED

@@ -116,6 +116,9 @@ def use_benefit(
     lock_membership(membership, now=now)
     if key and (existing := db.session.get(BenefitUse, key)):
         return existing
+    then = benefits.promised_benefit(membership.organisation_id, benefit.key, day=use.used_on)
+    if then and then[0] is membership:  # its kind of that day may have been another
+        benefit = then[1]
     require_right_to_benefit(membership, benefit, use, now=now)
     remaining = periods.quantity_left(
         benefit.quantity, benefits.used_quantity(membership, benefit, day=use.used_on)

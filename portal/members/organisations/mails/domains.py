@@ -32,3 +32,23 @@ def domain_verified(row: OrganisationDomain, readers: Iterable[Person]) -> list[
         )
         for person in readers
     ]  # fmt: skip
+
+
+def domain_removed(row: OrganisationDomain, readers: Iterable[Person]) -> list[Letter]:
+    """Tell an organisation's administrators that staff removed a domain of theirs."""
+    words = {"domain": row.domain, "organisation": row.organisation.display_name}
+    text = N_("We have removed %(domain)s from the domains of %(organisation)s, so nobody is"
+              " offered to join by an address there. You can still invite colleagues. Write to us"
+              " if you think that is a mistake.")  # fmt: skip
+    return [
+        Letter(
+            **mail.to(person),
+            subject=Sentence(N_("We have removed the domain %(domain)s"), words),
+            paragraphs=(
+                Sentence(N_("Hello %(name)s,"), {"name": person.name}),
+                Sentence(text, words),
+            ),
+            why=TASKS,
+        )
+        for person in readers
+    ]

@@ -106,6 +106,7 @@ def grant(
     db.session.flush()
     if before:
         revoke_invitations(row.person_id, row.organisation_id, actor=actor, now=now)
+        revoke_unused_invitations(row, actor=actor, now=now)
     else:
         close_join_request(row, actor=actor, now=now)
     successions.close_filled(row, actor=actor, now=now)
@@ -176,7 +177,7 @@ def revoke_invitations(
 
 
 def revoke_unused_invitations(row: Affiliation, *, actor: Actor, now: datetime) -> None:
-    """Withdraw the invitations to somebody who leaves: they would be a way back."""
+    """Withdraw the invitations to somebody whose role ends: they would be a way back to it."""
     addresses = select(EmailAddress.address).where(EmailAddress.person_id == row.person_id)
     waiting = select(Invitation).where(
         Invitation.organisation_id == row.organisation_id,

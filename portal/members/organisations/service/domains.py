@@ -83,8 +83,11 @@ def verify_domain(row: OrganisationDomain, *, actor: Actor, now: datetime) -> No
 
 
 def remove_domain(row: OrganisationDomain, *, actor: Actor, now: datetime) -> None:
-    """Name a domain no longer."""
+    """Name a domain no longer. Where staff do so, the administrators are told."""
     about, organisation = domain_audit_context(row, actor=actor), row.organisation
+    if not actor.belongs_to(organisation.id):
+        readers = affiliations.administrators_of(organisation.id)
+        mail.queue(*domains_mails.domain_removed(row, readers))
     db.session.delete(row)
     audit.record(DomainAction.REMOVED, organisation, actor=actor, now=now, about=about)
 

@@ -32,6 +32,7 @@ from portal.platform.organisations import require_unmerged
 from portal.platform.repeats import is_repeat
 
 VALID = timedelta(days=14)
+RANKS = (AffiliationRole.MEMBER, AffiliationRole.REPRESENTATIVE, AffiliationRole.ADMINISTRATOR)
 
 WAITS_ALREADY = Sentence(
     N_("An invitation to this address is waiting for an answer already. You can send it again.")
@@ -153,19 +154,23 @@ def revoke(row: Invitation, *, actor: Actor, now: datetime) -> None:
 
 
 def accept_invitation(row: Invitation, *, actor: Actor, now: datetime) -> Affiliation:
-    """Join an organisation, if whoever invited may still do so."""
+    """Join an organisation, if whoever invited may still do so.
+
+    Who has come in another way meanwhile gets the higher of the two roles.
+    """
     step = INVITATION.make("accept", row, actor=actor, now=now)
     row.answered_at = now
     if not sender_may_invite(row, now=now):
         raise Refused(NO_LONGER)
     person = db.session.get_one(Person, actor.id)
     affiliation = affiliations.live_affiliation(person.id, row.organisation_id)
-    joined = affiliation or affiliations.grant(
-        person, row.organisation, role=row.role, actor=actor, now=now
-    )
+    if affiliation is None or RANKS.index(affiliation.role) < RANKS.index(row.role):
+        affiliation = affiliations.grant(
+            person, row.organisation, role=row.role, actor=actor, now=now
+        )
     about = About(organisation_id=row.organisation_id, step=step)
     audit.record(MemberAction.INVITATION_ACCEPTED, row, actor=actor, now=now, about=about)
-    return joined
+    return affiliation
 
 
 def sender_may_invite(row: Invitation, *, now: datetime) -> bool:

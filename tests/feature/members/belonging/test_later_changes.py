@@ -7,7 +7,15 @@ import pytest
 from sqlalchemy import select
 
 from portal.members.memberships.queries.benefits import promised_benefit
-from portal.models import EndReason, RenewalLine, RenewalRun, SizeClass, TierRequest, members_on
+from portal.models import (
+    BenefitUse,
+    EndReason,
+    RenewalLine,
+    RenewalRun,
+    SizeClass,
+    TierRequest,
+    members_on,
+)
 from tests.support.statements import recorded_statements
 
 YEAR, NEXT_YEAR = ("2026-01-01", "2027-01-01"), ("2027-01-01", "2028-01-01")
@@ -226,3 +234,17 @@ def test_the_price_of_the_next_period_is_not_that_of_this_one(
     another_browser.fill("members.ask_about_membership", slug=row.organisation.slug)
     staff.fill("members.tier_request", id=session.scalar(select(TierRequest.id)))
     assert "12,000" in price_on_page(another_browser, make, row)
+
+
+def test_a_benefit_is_noted_on_a_day_of_the_kind_before(
+    browser, session, make, member, gold, silver
+):
+    row = member(("2025-01-01", "2025-06-01"))
+    make.MembershipPeriod(
+        membership=row, tier=gold, from_on=date(2025, 6, 1), to_on=date(2099, 1, 1)
+    )
+    before = make.Benefit(tier=silver, key="tickets", quantity=2)
+    make.Benefit(tier=gold, key="tickets", quantity=4)
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.use_benefit", {"used_on": "2025-05-20"}, slug=row.organisation.slug)
+    assert session.scalar(select(BenefitUse.benefit_id)) == before.id
