@@ -1,5 +1,8 @@
 """What this room keeps about people."""
 
+from sqlalchemy import ColumnElement, or_
+
+from portal.core import clock
 from portal.core.wording import N_
 from portal.models import Article, ArticleRevision, NewsFeed
 from portal.platform.personal_data import DataCategory, Erasure, by_person, register
@@ -8,6 +11,11 @@ PUBLISHED = N_(
     "What was published, and who wrote it, is part of the public record of the cluster"
     " (personopplysningsloven § 3, freedom of expression)."
 )
+
+
+def is_unread() -> ColumnElement[bool]:
+    """Return what is true of an article that is not out: one that is scheduled, too."""
+    return or_(Article.published_at.is_(None), Article.published_at > clock.now())
 
 
 HOLDINGS = (
@@ -28,7 +36,7 @@ HOLDINGS = (
         key="unpublished_bylines",
         label=N_("Their name over news that was never published"),
         model=Article,
-        belongs_to=lambda whose: (Article.author_id == whose.id) & Article.published_at.is_(None),
+        belongs_to=lambda whose: (Article.author_id == whose.id) & is_unread(),
         on_erasure=Erasure.NAMELESS,
         reason=N_("Nobody ever read it. The name goes, the text is the organisation’s."),
         cleared={"byline": ""},

@@ -1,6 +1,5 @@
 """Forms for an article's details, its publication, and answers to proposals."""
 
-from collections import Counter
 from typing import Self
 from uuid import UUID
 
@@ -74,7 +73,7 @@ class DetailsFields(Form):
             audience=article.audience,
             tier_id=str(article.tier_id or ""),
             tags=[tag.key for tag in article.tags],
-            members="\n".join(distinct_names(article.organisations)),
+            members="\n".join(queries.distinct_names(article.organisations)),
             success=article.success,
         )
         form.audience.choices = choices(Audience)
@@ -89,9 +88,12 @@ class DetailsFields(Form):
         return form
 
     def validate_tier_id(self, field: SelectField) -> None:
-        """Require a tier where an article is for one."""
+        """Require a tier where an article is for one, and publish none for all by a slip."""
         if self.audience.data is Audience.TIER and not field.data:
             raise StopValidation(_("Choose the kind of membership that it is for."))
+        if self.audience.data is Audience.PUBLIC and field.data and field.data != field.object_data:
+            raise StopValidation(_("It is for everybody as it stands. Choose one kind of membership"
+                                   " under “For whom”, or none here."))  # fmt: skip
 
     def validate_members(self, field: Prose) -> None:
         """Find every member that is named."""
@@ -115,15 +117,6 @@ class DetailsFields(Form):
             organisations=find_organisations(names),
             success=self.success.data,
         )
-
-
-def distinct_names(organisations: list[Organisation]) -> list[str]:
-    """Return what finds each organisation again: its name, or its address if others have that."""
-    names = [each.display_name for each in organisations]
-    counts = Counter(row.name_key for row in queries.organisations_called(names)) if names else {}
-    return [
-        each.display_name if counts.get(each.name_key) == 1 else each.slug for each in organisations
-    ]
 
 
 def find_organisations(names: list[str]) -> list[Organisation]:
@@ -154,8 +147,9 @@ class OfVersion(Form):
     number = EditedVersion()
 
     def show(self, number: int) -> Self:
-        """Remember which version is on the screen now."""
-        self.number.data = number
+        """Remember which version is on the screen now. Another mistake does not hide a new one."""
+        if self.number.errors or not self.errors:
+            self.number.data = number
         return self
 
 

@@ -1,12 +1,13 @@
 """What editors, and those who propose, look up of articles."""
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import Row, func, or_, select
-from sqlalchemy.orm import joinedload, selectinload
+from sqlalchemy import ColumnElement, Row, func, or_, select
+from sqlalchemy.orm import InstrumentedAttribute, joinedload, selectinload
 
 from portal.core.alphabet import organisation_key
 from portal.core.errors import present
@@ -132,17 +133,20 @@ def version(article: Article, number: int) -> ArticleRevision:
 
 def version_of_proposer(article: Article) -> ArticleRevision:
     """Return what its proposer or a representative wrote last, whatever the editors made of it."""
+    theirs = select(ArticleRevision).where(is_proposers(article.id))
+    return present(db.session.scalar(theirs))
+
+
+def is_proposers(article_id: UUID | InstrumentedAttribute[UUID]) -> ColumnElement[bool]:
+    """Return what is true of the last version that the proposers of an article wrote."""
     # Each edit of a proposal is one version, and editors write only after the last of them.
     edits = select(func.count()).where(
         AuditEvent.subject_type == Article.__tablename__,
-        AuditEvent.subject_id == article.id,
+        AuditEvent.subject_id == article_id,
         AuditEvent.action == NewsAction.PROPOSAL_EDITED.value,
     )
-    theirs = select(ArticleRevision).where(
-        ArticleRevision.article_id == article.id,
-        ArticleRevision.number == edits.scalar_subquery() + 1,
-    )
-    return present(db.session.scalar(theirs))
+    number = edits.correlate(Article).scalar_subquery() + 1
+    return (ArticleRevision.article_id == article_id) & (ArticleRevision.number == number)
 
 
 def revision(id: UUID, number: int, *, actor: Actor) -> ArticleRevision:
@@ -178,13 +182,12 @@ def versions(article: Article, mark: str | None) -> PageOfRows:
 
 def proposals(mark: str | None, *, actor: Actor) -> PageOfRows:
     """Return what was proposed for the organisations that somebody belongs to, newest first."""
-    first = (ArticleRevision.article_id == Article.id) & (ArticleRevision.number == 1)
     query = (
         select(
             Article.id, Article.created_at, Article.state, Article.published_at,
             ArticleRevision.title, Organisation.display_name,
         )
-        .join(ArticleRevision, first)
+        .join_from(Article, ArticleRevision, is_proposers(Article.id))
         .join(Organisation, Organisation.id == Article.proposed_for_id)
         .where(Article.proposed_for_id.in_(actor.organisation_ids))
     )  # fmt: skip
@@ -220,6 +223,15 @@ def organisations_called(names: Sequence[str]) -> Sequence[Organisation]:
     matches = or_(Organisation.name_key.in_(keys), Organisation.slug.in_([*names]))
     query = select(Organisation).where(matches, Organisation.merged_into_id.is_(None))
     return db.session.scalars(query.limit(200)).all()
+
+
+def distinct_names(organisations: list[Organisation]) -> list[str]:
+    """Return what finds each organisation again: its name, or its address if others have that."""
+    names = [each.display_name for each in organisations]
+    counts = Counter(row.name_key for row in organisations_called(names)) if names else {}
+    return [
+        each.display_name if counts.get(each.name_key) == 1 else each.slug for each in organisations
+    ]
 
 
 def taken_slugs(prefix: str, *, but: UUID | None = None) -> set[str]:

@@ -194,6 +194,8 @@ def detail_values(article: Article) -> dict[str, object]:
         "byline": article.byline,
         "audience": article.audience,
         "tier_id": str(article.tier_id or ""),
+        "tags": [tag.key for tag in article.tags],
+        "members": "\n".join(queries.distinct_names(article.organisations)),
         "success": article.success,
     }
 

@@ -62,7 +62,8 @@ def publish(
     audit.record(action, article, actor=actor, now=now, about=audit_context(article, step))
     if article.proposed_for_id:
         write = mails.publication_letter if out else mails.schedule_letter
-        letter = write(article, queries.newest_version(article).title)
+        version = queries.newest_version if out else queries.version_of_proposer
+        letter = write(article, version(article).title)
         mail.queue(*mails.to_proposers(article, letter, now=now))
 
 
@@ -73,7 +74,7 @@ def audit_context(article: Article, step: Step) -> About:
     """
     if article.proposed_for_id is None:
         return About(step=step)
-    title = queries.version(article, 1).title
+    title = queries.version_of_proposer(article).title
     return About(organisation_id=article.proposed_for_id, step=step, details={"title": title})
 
 
@@ -118,7 +119,7 @@ def call_back(article: Article, *, actor: Actor, now: datetime) -> None:
     """Take an article out of the schedule before anybody saw it, and tell who proposed it."""
     letters = []
     if article.proposed_for_id:  # the day that was planned stands in the letter
-        letter = mails.called_back(article, queries.newest_version(article).title)
+        letter = mails.called_back(article, queries.version_of_proposer(article).title)
         letters = mails.to_proposers(article, letter, now=now)
     step = ARTICLE.make("call_back", article, actor=actor, now=now)
     unpublish(article, now=now)
@@ -141,7 +142,7 @@ def archive(article: Article, *, version: int | None = None, actor: Actor, now: 
     note_change(article, was_public=was_public, now=now)
     audit.record(NewsAction.ARCHIVED, article, actor=actor, now=now, about=About(step=step))
     if waits:
-        letter = mails.put_away(article, queries.newest_version(article).title)
+        letter = mails.put_away(article, queries.version_of_proposer(article).title)
         mail.queue(*mails.to_proposers(article, letter, now=now))
 
 

@@ -18,6 +18,7 @@ from portal.news.service import proposals
 from portal.news.service import publication as service
 from portal.news.views.blueprint import bp
 from portal.news.workflow import ARTICLE
+from portal.platform import language
 from portal.web.access import allows, current_actor, request_time
 
 
@@ -109,8 +110,13 @@ def archive(article: Article, form: ArchiveForm) -> ResponseReturnValue:
 @allows(policy.edits, on=queries.article)
 def restore(article: Article) -> ResponseReturnValue:
     """Bring an archived article back as a draft."""
-    service.restore(article, actor=current_actor(), now=request_time())
+    published_at, now = article.published_at, request_time()
+    service.restore(article, actor=current_actor(), now=now)
     flash(_("It is a draft again. Publish it to show it to readers."), "good")
+    if published_at and published_at <= now:
+        day = language.day(language.day_of(published_at, language.zone()))
+        flash(_("It was published on %(day)s. Enter that day when you publish it again,"
+                " or it is the newest news.", day=day), "warning")  # fmt: skip
     return back_to(article)
 
 

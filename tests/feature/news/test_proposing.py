@@ -254,3 +254,12 @@ def test_what_a_proposer_writes_as_an_editor_is_not_what_was_sent(
     theirs.sign_in(make.colleague(member))
     page = theirs.get("news.proposal", id=id).text
     assert ("In Amsterdam." in page, "Unpolished words." in page) == (True, False)
+
+
+def test_proposers_read_their_own_last_title_until_it_is_out(ours, theirs, proposal, session):
+    ours.fill("news.edit_proposal", {"title": "We won second prize"}, id=proposal.id)
+    theirs.press("news.article", "Take it up", id=proposal.id)
+    theirs.fill("news.edit_text", {"title": "Weak story"}, id=proposal.id)
+    assert [a.text for a in ours.get("news.proposals").select(".rows a")] == ["We won second prize"]
+    theirs.fill("news.archive", id=proposal.id)
+    assert "Your news is not published: “We won second prize”" in str(subjects(session))
