@@ -18,8 +18,8 @@ KIN = str.maketrans({"ä": "æ", "ö": "ø"})
 #: In Norwegian a last consonant doubles before an ending: program, programmet, programmer.
 DOUBLED = re.compile(r"(?<=..)([^\W\d_])\1\Z")
 
-#: What one ending hides from the stemmer: museum and museet, kamera and kameraer, kurs and kurset.
-HIDDEN = re.compile(r"(?:(?<=....)um|(?<=...)(?:er)?a|(?<=...)(?:er|s))\Z")
+#: What one ending hides from the stemmer: museum, museet; kamera, kameraer; nyhet, nyheter.
+HIDDEN = re.compile(r"(?:(?<=....)um|(?<=...)(?:er)?a|(?<=...)(?:er|et|s))\Z")
 
 ALGORITHMS = {"en": "english", "nb": "norwegian"}
 #: Words that nearly every text has, as they are folded. They are neither kept nor looked for.
