@@ -37,6 +37,7 @@ MEANT = N_(
 MEANT_OTHERWISE = N_(
     "Did you mean %(meant)s? The register says %(before)s. If %(typed)s is right, send it again."
 )
+BELOW_ZERO = N_("A figure here cannot be below 0. You wrote “%(typed)s”.")
 NOT_WHOLE = N_("Only whole numbers count here. Did you mean %(below)s or %(above)s?")
 AS_BEFORE = N_("What you had not written is filled in as last time.")
 NOTHING_NEW = N_("Where only what is new since then counts, that is 0.")
@@ -44,7 +45,7 @@ STILL_EMPTY = N_("What you did not answer then is empty, which is no answer, and
 NOTHING = _("Write at least one figure, or say what has become of the company.")
 NO_FIGURE = _("Write at least one figure.")
 #: In these states a value that was filled in from a register is not saved.
-GONE = frozenset({CompanyFate.SOLD, CompanyFate.UNREACHABLE})
+GONE = frozenset({CompanyFate.CLOSED, CompanyFate.SOLD, CompanyFate.UNREACHABLE})
 #: How many colleagues one company may send its link to.
 HANDED_OVER = "5 per 1 day"
 
@@ -72,6 +73,8 @@ class FigureField(DisplayValue, Trimmed):
         self.data = read_figure(typed, self.unit) if typed else None
         if typed and self.data is None:
             wrong = NOT_AN_AMOUNT if self.unit is FigureUnit.MONEY else NOT_A_NUMBER
+            if read_figure(typed.lstrip("-−–"), self.unit) is not None:
+                wrong = BELOW_ZERO
             raise ValueError(translate_sentence(Sentence(wrong, {"typed": typed})))
         if self.data and self.whole and self.data % 100:
             below, self.data = self.data // 100, None

@@ -21,6 +21,7 @@ COMPARED = N_("%(companies)s: %(before)s → %(now)s")
 AVERAGED = N_("%(companies)s: %(before)s → %(now)s on average")
 ADDED = N_("%(companies)s: %(now)s since the start")
 NOBODY, NOTHING_TO_COMPARE = N_("Nobody has answered yet"), N_("Nothing to compare yet")
+NOT_LAST_TIME = N_("No company gave it when it was last asked")
 JOB, JOBS = N_("%(number)s job"), N_("%(number)s jobs")
 OF_ONE, OF_MANY = N_("%(counted)s of %(asked)s company"), N_("%(counted)s of %(asked)s companies")
 #: Why companies are in neither sum, or count as nothing.
@@ -77,7 +78,8 @@ def count_companies(counted: int, asked: int) -> str:
 def describe_change(figure: Figure, change: Change) -> str:
     """Say what came of a figure from the start to now: “2 of 3 companies: 5 → 5 jobs”."""
     if not change.counted:
-        return translate(NOBODY if change.before is None else NOTHING_TO_COMPARE)
+        no_sum = NOT_LAST_TIME if change.companies else NOBODY
+        return translate(no_sum if change.before is None else NOTHING_TO_COMPARE)
     share = change.counted if figure.unit is FigureUnit.PERCENT else 1  # which nobody adds up
     now = write_figure(round(change.now / share), figure.unit)
     if figure.unit is FigureUnit.PEOPLE:

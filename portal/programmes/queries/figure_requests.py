@@ -459,6 +459,18 @@ def requests_to_look_up(*, now: datetime) -> Sequence[UUID]:
     return db.session.scalars(statement.order_by(FigureRequest.id)).all()
 
 
+def has_later_request(request: FigureRequest) -> bool:
+    """Tell whether the company was asked about a later day for the same place or application."""
+    later = select(FigureRequest.id).where(
+        FigureRequest.organisation_id == request.organisation_id,
+        FigureRequest.participation_id == request.participation_id,
+        FigureRequest.application_id == request.application_id,
+        FigureRequest.as_of > request.as_of,
+        ~is_withdrawn(),
+    )
+    return db.session.scalar(later.limit(1)) is not None
+
+
 def select_unread_figures(actor: Actor, *, now: datetime) -> AnySelect | None:
     """Select the cohorts of this person with answers that nobody has accepted or asked about."""
     if not actor.works_on(StaffRole.PROGRAMMES):

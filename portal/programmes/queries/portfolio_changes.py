@@ -171,19 +171,22 @@ def select_starts_and_nows(
 def select_first_and_last(
     scope: Scope, figures: Sequence[Figure], *, today: date, until: date, actor: Actor
 ) -> CTE:
-    """Select, for each company and figure, the first request for it and the last that is due."""
+    """Select, for each company and figure, the first request for it and the last that is due.
+
+    That a company closed is its last answer, whatever was asked then.
+    """
     company = select_companies(scope, actor=actor)
-    asks_for_figure = exists().where(
+    asked = exists().where(
         requested_figure.c.request_id == FigureRequest.id, requested_figure.c.figure_id == Figure.id
     )
-    requests = select_comparable_requests(scope, company, until=until).where(
-        asks_for_figure.correlate_except(requested_figure)
-    )
+    asks_for_figure = asked.correlate_except(requested_figure)
+    answers_it = or_(FigureRequest.fate == CompanyFate.CLOSED, asks_for_figure)
+    requests = select_comparable_requests(scope, company, until=until)
     pairs = select(
         company,
         Figure.id.label("figure_id"),
-        earliest(requests).label("first_id"),
-        newest(requests.where(is_due(today))).label("last_id"),
+        earliest(requests.where(asks_for_figure)).label("first_id"),
+        newest(requests.where(answers_it, is_due(today))).label("last_id"),
     ).join_from(company, Figure, Figure.id.in_([figure.id for figure in figures]))
     return pairs.cte("pair").prefix_with("MATERIALIZED")  # else each use runs the subqueries again
 

@@ -113,5 +113,6 @@ def current_value(
 def valid_hundredths(request: type[FigureRequest]) -> ScalarSelect[int | None]:
     """Select that value, or NULL where staff asked back or a register speaks of a sold company."""
     is_sold = and_(request.fate == CompanyFate.SOLD, FigureValue.source == FigureSource.REGISTER)
-    is_void = or_(request.state == FigureRequestState.RETURNED, is_sold)
+    never_answered = and_(request.state == FigureRequestState.WAIVED, request.question != "")
+    is_void = or_(request.state == FigureRequestState.RETURNED, never_answered, is_sold)
     return current_value(case((is_void, None), else_=FigureValue.hundredths), request)

@@ -106,8 +106,8 @@ def closure_figure(record: CompanyRecord | None) -> RegisterFigure | None:
 def turnover(
     accounts: CompanyAccounts | None, *, as_of: date, to_kroner: ToKroner
 ) -> RegisterFigure | None:
-    """Return the turnover of the last accounts. Group accounts and missing values give None."""
-    if accounts is None or accounts.of_group or accounts.turnover is None:
+    """Return the turnover of the last accounts. Of a group, or missing or below 0, it is None."""
+    if accounts is None or accounts.of_group or accounts.turnover is None or accounts.turnover < 0:
         return None
     is_year = (accounts.last_on - accounts.first_on).days + 1 in A_YEAR
     if not is_year or not months_after(as_of, -ACCOUNTS_COUNT) < accounts.last_on <= as_of:

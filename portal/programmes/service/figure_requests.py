@@ -17,6 +17,7 @@ from portal.models import (
     Application,
     Cohort,
     CompanyFate,
+    CompanyRecord,
     EmailAddress,
     FigureMoment,
     FigureRequest,
@@ -212,7 +213,10 @@ def ask_for_call_if_silent(request: FigureRequest, *, now: datetime) -> None:
 
 
 def look_up(request: FigureRequest, *, now: datetime) -> None:
-    """Save what open registers know of a company that does not answer."""
+    """Save what open registers know of a company that does not answer.
+
+    That it is closed is the answer to its newest request alone: earlier it was in business.
+    """
     lock(request)
     is_unreachable = request.fate is CompanyFate.UNREACHABLE
     if not is_unreachable and not times.is_silent(request, today=today(now=now)):
@@ -221,8 +225,16 @@ def look_up(request: FigureRequest, *, now: datetime) -> None:
     if closure := closure_figure(company_record):
         if request.state in queries.UNANSWERED:
             waive(request, reason=closure.source, actor=PORTAL, now=now)
-        request.fate = CompanyFate.CLOSED
-        return
+        if not queries.has_later_request(request):
+            request.fate = CompanyFate.CLOSED
+            return
+    save_register_values(request, company_record, now=now)
+
+
+def save_register_values(
+    request: FigureRequest, company_record: CompanyRecord | None, *, now: datetime
+) -> None:
+    """Answer from the registers what a request still lacks."""
     from_registers = register_figures(request.organisation, company_record, as_of=request.as_of)
     answered = {value.figure_id for value in request.values}
     new_values = [

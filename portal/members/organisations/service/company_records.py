@@ -24,8 +24,9 @@ COPIED_FIELDS = (
 ADDED = ("legal_form", "address", "place", "website", "size")
 #: So many organisations are asked about with one question.
 BATCH = 50
-#: Even where nothing was heard of a change, a record is asked for again after this time.
-FRESH = timedelta(days=180)
+#: Even where nothing was heard of a change, a record is asked for again after this time: before
+#: its number of employees is too old for a company's figures.
+FRESH = timedelta(days=90)
 
 
 def due_organisations(*, now: datetime) -> Sequence[Organisation]:

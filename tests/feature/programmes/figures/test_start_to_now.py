@@ -1,0 +1,94 @@
+"""What counts from the start to now when a company closes, is doubted or leaves a field empty."""
+
+from datetime import UTC, datetime
+
+import pytest
+from sqlalchemy import select
+
+from portal.core import clock
+from portal.models import FigureRequest, FigureRhythm, PlannedFigure
+from tests.feature.programmes.figures.request_steps import accounts, newest_link, record, told
+
+pytestmark = pytest.mark.both_databases
+
+
+@pytest.fixture
+def portfolio(browser, team, cohort):
+    def read():
+        browser.sign_in(team, now=clock.now())
+        return browser.get("programmes.cohort_figures", id=cohort.id).main.text
+
+    return read
+
+
+@pytest.fixture
+def answer_on(browser, session, later, run_jobs):
+    def answer(day, answers):
+        later(*day)
+        run_jobs()
+        browser.sign_out()
+        browser.fill("figures.answer", answers, token=newest_link(session))
+
+    return answer
+
+
+@pytest.fixture
+def quarterly_grants(browser, session, grants, link):
+    """Grants are asked each quarter, and the company began with three jobs."""
+    session.scalars(
+        select(PlannedFigure).filter_by(figure=grants)
+    ).one().rhythm = FigureRhythm.QUARTER
+    browser.fill("figures.answer", {"figure_employees": "3"}, token=link)
+
+
+@pytest.mark.usefixtures("link")
+def test_a_later_bankruptcy_leaves_the_start_as_it_was(
+    session, company, later, run_jobs, portfolio
+):
+    in_register = record(company, datetime(2026, 3, 20, tzinfo=UTC))
+    session.add(in_register)
+    for day in ((2026, 4, 1), (2026, 8, 31), (2026, 10, 1)):
+        later(*day)
+        run_jobs()
+    later(2027, 2, 1)
+    in_register.bankrupt, in_register.asked_at = True, clock.now()
+    run_jobs()
+    assert "12 → 0 jobs" in portfolio()
+
+
+@pytest.mark.usefixtures("quarterly_grants")
+def test_who_closes_has_no_jobs_also_where_they_were_not_asked(answer_on, portfolio):
+    answer_on((2026, 6, 2), {"fate": "closed"})
+    assert "3 → 0 jobs" in portfolio()
+
+
+@pytest.mark.usefixtures("quarterly_grants")
+def test_a_figure_that_was_doubted_and_never_confirmed_does_not_count(
+    browser, session, answer_on, portfolio
+):
+    answer_on((2026, 6, 2), {"figure_grants_raised": "50000000"})
+    assert "50,000,000 since the start" in portfolio()
+    newest = session.scalar(select(FigureRequest.id).order_by(FigureRequest.as_of.desc()))
+    browser.fill("programmes.ask_back", {"question": "50 million?"}, id=newest)
+    answer_on((2026, 8, 31), {"figure_grants_raised": "0"})
+    assert "50,000,000" not in portfolio()
+
+
+@pytest.mark.usefixtures("quarterly_grants")
+def test_an_empty_field_at_the_end_is_not_called_no_answer_ever(answer_on, portfolio):
+    answer_on((2026, 6, 2), {"figure_grants_raised": "500000"})
+    answer_on((2026, 8, 31), {"figure_employees": "4"})
+    assert "No company gave it when it was last asked" in portfolio()
+
+
+def test_who_has_closed_confirms_nothing_that_stood_in_the_fields(browser, session, company, link):
+    session.add(record(company, clock.now()))
+    browser.fill("figures.answer", {"fate": "closed"}, token=link)
+    assert told(session) == []
+
+
+def test_a_figure_below_zero_is_neither_filled_in_nor_taken(browser, session, company, link):
+    session.add(accounts(company, clock.now(), turnover=-5000))
+    assert not browser.get("figures.answer", token=link).select_one("#figure_turnover").get("value")
+    page = browser.fill("figures.answer", {"figure_turnover": "-5 000"}, token=link, expect=422)
+    assert "cannot be below 0" in page.text
