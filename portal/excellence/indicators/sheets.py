@@ -8,7 +8,6 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
-from functools import reduce
 from io import StringIO
 from itertools import groupby
 
@@ -58,7 +57,7 @@ NO_UNIT = {"fte", "årsverk", "day", "days", "dager", "hours", "timer", "weeks",
            "kr", "eur"}  # fmt: skip
 #: A minimum is the least that passes. What may mean anything else is entered by hand.
 AT_LEAST = re.compile(
-    r"(?:\A|≥|>=|\b(?:at least|min\.?|minst|minimum(?: of)?):?)\s*\Z", re.IGNORECASE
+    r"(?:\A|≥|>=|\b(?:at least|min\.?|minst|minstekrav|minimum(?: of| på)?):?)\s*\Z", re.IGNORECASE
 )
 AT_MOST = re.compile(
     r"[<≤]|\b(?:at most|max|høyst|maks"
@@ -124,7 +123,7 @@ def read_indicators(text: str) -> Sequence[SheetIndicator]:
     rows = read_sheet(text.encode(), "").rows
     indicators: list[SheetIndicator] = []
     for _same, its_rows in groupby(read_rows(rows), key=lambda row: (row.code, row.name)):
-        each = reduce(join, its_rows)
+        each = join(*its_rows)
         code = follow(each.code, indicators[-1].code if indicators else "")
         if code in {other.code for other in indicators}:
             raise Refused(Sentence(TWICE, {"code": code}))
@@ -136,13 +135,13 @@ def read_indicators(text: str) -> Sequence[SheetIndicator]:
     return indicators
 
 
-def join(one: SheetIndicator, other: SheetIndicator) -> SheetIndicator:
+def join(*rows: SheetIndicator) -> SheetIndicator:
     """Put the rows of one indicator together: a sheet may have one for each document."""
     measure, evidence, wanted = (
-        "; ".join(dict.fromkeys(filter(None, (getattr(one, name), getattr(other, name)))))
+        "; ".join(dict.fromkeys(filter(None, (getattr(row, name) for row in rows))))
         for name in ("measure", "evidence", "wanted")
     )
-    return with_texts(one, {"measure": measure, "evidence": evidence, "minimum": wanted})
+    return with_texts(rows[0], {"measure": measure, "evidence": evidence, "minimum": wanted})
 
 
 def with_texts(row: SheetIndicator, texts: Mapping[str, str]) -> SheetIndicator:
@@ -167,6 +166,7 @@ def read_rows(rows: Rows) -> Iterator[SheetIndicator]:
             yield with_texts(above, texts)
         elif not code or (dotted and "." not in code):
             group = begin_group(cells, texts, code) or group
+            above = None
         else:
             group = texts.get("group") or group
             name = texts.get("name") or rest or read_beside(cells, columns)

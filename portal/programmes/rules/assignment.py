@@ -66,7 +66,7 @@ class Slot:
 
 @dataclass
 class Plan:
-    """What is planned so far."""
+    """What is planned so far. `stuck` are slots that cannot make room for any other."""
 
     readers: Sequence[Reader]
     reader_of: dict[Slot, Reader] = field(default_factory=dict)
@@ -74,6 +74,7 @@ class Plan:
     slots: dict[UUID, list[Slot]] = field(default_factory=dict)
     load: dict[UUID, int] = field(default_factory=dict)
     minds_trades: bool = True
+    stuck: set[Slot] = field(default_factory=set)
 
     def __post_init__(self) -> None:
         self.load = {reader.id: reader.assigned for reader in self.readers}
@@ -106,6 +107,7 @@ class Plan:
             if self.load[reader.id] == min(room):
                 break
         if best is None:
+            self.stuck.update(before)
             return False
         self.move_up(*best, before=before)
         return True
@@ -129,7 +131,7 @@ class Plan:
                 else:
                     given_up = [sibling] if sibling else []
                 for other in given_up:
-                    if other is not start and other not in before:
+                    if other is not start and other not in before and other not in self.stuck:
                         before[other] = slot, reader
                         waiting.append(other)
 
@@ -164,7 +166,7 @@ def propose(readers: Sequence[Reader], needs: Sequence[ReviewsNeeded]) -> Propos
     minds_any_trade = bool(plan.reader_of)
     empty = [slot for slot in open_slots(plan, needs) if not plan.fill(slot)]
     if minds_any_trade:
-        plan.minds_trades = False
+        plan.minds_trades, plan.stuck = False, set()
         empty = [slot for slot in empty if not plan.fill(slot)]
     return Proposal(
         pairs=sorted((slot.need.id, reader.id) for slot, reader in plan.reader_of.items()),

@@ -7,6 +7,7 @@ from sqlalchemy import select
 
 from portal.members.imports.apply import BATCH
 from portal.models import Affiliation, Membership, Person
+from tests.factories.base import days
 from tests.feature.members.import_steps import checked, csv, written
 
 SPELL = ["Bedrift", "Medlemskap", "Fra", "Til", "Utmeldt"]
@@ -58,7 +59,7 @@ def test_another_day_of_leaving_is_said_to_change_nothing(browser, bring):
     for day in ("2026-08-31", "2026-12-31"):
         row = bring(SPELL, ["Fjord", "gull", "2026-01-01", "", day])
         page = browser.get("members.member_import", id=row.id, show="same").main.text
-        assert ("to another day" in page) is (day == "2026-12-31")
+        assert ("another last day" in page) is (day == "2026-12-31")
 
 
 @pytest.mark.parametrize("before", [0, BATCH - 1], ids=["one batch", "two batches"])
@@ -83,3 +84,17 @@ def test_the_preview_counts_a_member_whose_only_administrator_is_one_no_more(
     lowered = csv(["Bedrift", "E-post", "Rolle"], ["Fjord", "kari@fjord.example", "Medlem"])
     row = checked(browser, session, work, lowered)
     assert "nobody who can act for it" in browser.get("members.member_import", id=row.id).text
+
+
+def test_a_day_of_leaving_needs_no_kind_of_membership(session, bring):
+    bring(SPELL, ["Fjord", "gull", "2025-01-01", "2025-12-31", ""])
+    bring(SPELL, ["Fjord", "", "2026-01-01", "", "2026-03-31"])
+    assert spells(session) == [([2025], date(2026, 4, 1))]
+
+
+def test_who_trades_under_their_own_name_acts_for_their_company(session, make, bring):
+    company = make.Organisation(display_name="Kari Ås", legal_name="Kari Ås")
+    make.colleague(company, name="Kari Ås", last_signed_in_at=days(-1))
+    bring(["Bedrift", "Kontaktperson", "E-post"], ["Kari Ås", "Ola Li", "ola@kari.example"])
+    role = select(Affiliation.role).join(Affiliation.person).where(Person.name == "Ola Li")
+    assert session.scalar(role) == "member"

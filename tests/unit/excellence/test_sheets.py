@@ -173,3 +173,8 @@ def test_two_minimums_of_one_indicator_are_left_to_people():
 def test_a_number_may_end_in_a_letter():
     read = read_indicators("1.1;Commitment\n1.2a;Companies\n1.2b;Research\n1.3;Size")
     assert [each.code for each in read] == ["1.1", "1.2a", "1.2b", "1.3"]
+
+
+def test_what_stands_below_a_heading_says_nothing_of_the_indicator_above_it():
+    (read,) = read_indicators("No.;Indicator;Minimum\n1.1;Commitment;2\n;Total;\n;;17")
+    assert read.minimum == 2_00

@@ -22,7 +22,7 @@ from portal.search.stems import stem, tidy, words
         ("nyheter", "nyhet", "nb"),
         ("universitetet", "universitet", "nb"),
         ("aktivitetene", "aktivitet", "nb"),
-        ("budsjettet", "budsjett", "nb"),
+        ("kilometeren", "kilometer", "nb"),
         ("companies", "Company", "en"),
         ("streaming", "streams", "en"),
         ("Café", "cafe", "en"),

@@ -38,8 +38,8 @@ FIRST_VALID = timedelta(days=14)
 VERIFY_VALID, RESET_VALID = timedelta(days=3), timedelta(minutes=60)
 SEND_RESET = "members.send_reset"
 COMES_BACK = N_(
-    "Our letters to %(email)s come back, so we send no more. If the address is mistyped, sign up"
-    " again with the right one. If it is right, write to us."
+    "Our letters to %(email)s come back, so we send no more. Confirm another address, if your"
+    " account has one, or write to us. If you mistyped it when you signed up, sign up again."
 )
 
 USED = Sentence(

@@ -209,12 +209,12 @@ def read_person(row: Person, address: str) -> PersonRecord:
 def add_acting(companies: dict[UUID, OrganisationRecord]) -> None:
     """Read who can act for these organisations."""
     acting = (
-        select(Affiliation.organisation_id, Person.id, Person.name)
+        select(Affiliation.organisation_id, Person.id, Person.name, Person.last_signed_in_at)
         .join(Affiliation.person)
         .where(Affiliation.ends_at.is_(None), Affiliation.role.in_(ACTING))
     )
-    for id, person_id, name in in_parts(acting, Affiliation.organisation_id, companies):
-        companies[id].acting[person_id] = name != companies[id].name
+    for id, person_id, name, was_here in in_parts(acting, Affiliation.organisation_id, companies):
+        companies[id].acting[person_id] = bool(was_here) or name != companies[id].name
 
 
 def add_memberships(companies: dict[UUID, OrganisationRecord]) -> None:

@@ -47,11 +47,11 @@ NO_INVOICES = N_(
 LEAVES = N_("%(organisation)s resigned: its last day as a member is %(last)s")
 CAME_BACK = N_("%(organisation)s left on %(last)s and came back later: it stays a member.")
 HAS_LEFT = N_(
-    "%(organisation)s has resigned: only a row that gives its new first day makes it a member"
-    " again."
+    "The membership of %(organisation)s ends or has ended: only a row with days of its own begins"
+    " a new one."
 )
 LEFT_OTHERWISE = N_(
-    "%(organisation)s has resigned already, to another day. A list does not change that."
+    "The membership of %(organisation)s has another last day already. A list does not change that."
 )
 
 
@@ -66,7 +66,7 @@ def plan_membership(plan: Plan) -> None:
             find_tier(plan, fields["tier"])  # the second fault of a row is told with the first
     elif "left_on" in fields and company.periods and not begins_later(plan, company):
         plan_resignation(plan, company, fields["left_on"])
-    elif not stated and plan.defaults.get("tier") and company.periods and not company.is_member:
+    elif stays_ended(plan, company):
         plan.add_step(ImportVerdict.SAME, HAS_LEFT, organisation=company.name)
     elif stated or plan.defaults.get("tier"):
         plan_periods(plan, company)
@@ -75,9 +75,20 @@ def plan_membership(plan: Plan) -> None:
 
 
 def begins_later(plan: Plan, company: OrganisationRecord) -> bool:
-    """Tell whether the first day of a row lies behind all periods that are here."""
-    first = plan.values.fields.get("from_on")
-    return first is not None and all(each.to_on <= first for each in company.periods)
+    """Tell whether a row gives a period, with its kind, that lies behind all that is here."""
+    fields = plan.values.fields
+    if "from_on" not in fields or not (fields.get("tier") or plan.defaults.get("tier")):
+        return False
+    known_until = max(*(each.to_on for each in company.periods), *company.endings, date.min)
+    return bool(known_until <= fields["from_on"])
+
+
+def stays_ended(plan: Plan, company: OrganisationRecord) -> bool:
+    """Tell whether a row gives a former member a kind of membership, but no day of its own."""
+    fields = plan.values.fields
+    has_kind = bool(fields.get("tier") or plan.defaults.get("tier"))
+    is_former = bool(company.periods) and not company.is_member
+    return is_former and has_kind and not fields.keys() & {"from_on", "last_on"}
 
 
 def plan_invoices(plan: Plan, company: OrganisationRecord) -> None:
