@@ -7,6 +7,7 @@ from sqlalchemy import ColumnElement, Row, Select, case, func, or_, select
 from portal.core.dates import months_after
 from portal.core.wording import N_, Bilingual
 from portal.extensions import db
+from portal.governance.strategy.presentation import half_up
 from portal.models import (
     Ballot,
     BallotState,
@@ -321,7 +322,7 @@ def satisfaction_answers(at: AsOf) -> Reading:
     last = years[-1] if years and years[-1].closed_on >= since else None
     if last is None:
         return Reading(value=None, counted=rows)
-    mean = round(float(last.mean or 0), 1)
+    mean = half_up(float(last.mean or 0) * 10) / 10
     return Reading(
         value=percent(last.answered, last.asked),
         numbers={"answered": last.answered, "asked": last.asked, "mean": mean},

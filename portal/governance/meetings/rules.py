@@ -123,7 +123,8 @@ def count_quorum(
 ) -> Quorum:
     """Count the votes present: one for each seat whose holder or deputy attends.
 
-    `without` are the people who stepped out. Their seats do not count, neither there nor missing.
+    `without` are the people who stepped out. Their seats do not count, neither there nor missing,
+    unless a deputy is there to vote instead.
     """
     there = {
         seat.deputy_of_id or seat.id
@@ -136,6 +137,7 @@ def count_quorum(
         for seat in seats
         if seat.votes and seat.deputy_of_id not in seat_ids and seat.person_id not in without
     }
+    votes |= there & {seat.id for seat in seats if seat.votes}
     return Quorum(there=len(there & votes), of=len(votes), needed=votes_needed(len(votes), percent))
 
 

@@ -54,13 +54,18 @@ def chart(question: ConsultationQuestion, counts: Mapping[int, int]) -> Chart:
     ]
     rated = question.kind is ConsultationQuestionKind.RATING and answered
     total = sum(n * times for n, times in counts.items())
-    mean = round(total / answered, 1) if rated else None
+    mean = half_up(total * 10 / answered) / 10 if rated else None
     return Chart(question=question, answered=answered, bars=bars, mean=mean)
+
+
+def half_up(number: float) -> int:
+    """Round as people and spreadsheets do: `round` makes 12 of 12.5."""
+    return int(number + 0.5)
 
 
 def share(number: int, answered: int) -> int:
     """Return a share in whole percent."""
-    return round(number * 100 / answered) if answered else 0
+    return half_up(number * 100 / answered) if answered else 0
 
 
 def labels(question: ConsultationQuestion) -> Iterator[tuple[int, str]]:

@@ -7,7 +7,6 @@ from portal.core.wording import N_, Bilingual, Sentence
 from portal.governance.meetings.rules import SILENCE
 from portal.models import Actor, BodyMeeting, MeetingMinutes, Person
 from portal.platform import mail, newcomers
-from portal.platform.cluster import today
 from portal.platform.mail import Letter
 
 WHY = N_("You get this because you have or had a seat in %(body)s.")
@@ -28,7 +27,7 @@ def to_approve(minutes: MeetingMinutes, people: Iterable[Person]) -> Sequence[Le
             " it, and approve it or ask for a correction. Without an answer by %(until)s it may"
             " count as approved."
         )
-    values = {"until": today(now=now + SILENCE)}
+    values = {"until": now + SILENCE}
     return [letter(meeting, person, subject, text=text, more=values, now=now) for person in people]
 
 

@@ -224,14 +224,14 @@ def papers_of(item_ids: Collection[UUID]) -> Mapping[UUID, Sequence[StoredFile]]
 
 
 def resolutions_of(item_ids: Collection[UUID]) -> Mapping[UUID, Sequence[Resolution]]:
-    """Return what was resolved about items, but for what was replaced since."""
+    """Return what was resolved about items, but for what was corrected under the same item."""
     rows = select(Resolution).where(Resolution.item_id.in_(item_ids))
     resolutions_by_item: defaultdict[UUID, list[Resolution]] = defaultdict(list)
     rows = rows.options(WITH_OWNER, WITH_VOTES).order_by(Resolution.id)
     every = db.session.scalars(rows).unique().all()
-    replaced = {each.supersedes_id for each in every}
+    corrected = {(each.item_id, each.supersedes_id) for each in every}
     for resolution in every:
-        if resolution.item_id and resolution.id not in replaced:
+        if resolution.item_id and (resolution.item_id, resolution.id) not in corrected:
             resolutions_by_item[resolution.item_id].append(resolution)
     return resolutions_by_item
 

@@ -21,6 +21,7 @@ from portal.governance.strategy.service.consultations import (
     ConsultationTerms,
     QuestionTerms,
     Verdict,
+    option_lines,
 )
 from portal.models import (
     Body,
@@ -223,11 +224,7 @@ class EditQuestionForm(Edited, QuestionForm):
     @classmethod
     def about(cls, question: ConsultationQuestion) -> Self:
         """Show the options line by line."""
-        options = {
-            f"options_{code}": "\n".join(option[code] for option in question.options)
-            for code in ("en", "nb")
-        }
-        form = cls(obj=question, data=options)
+        form = cls(obj=question, data=option_lines(question))
         form.kind.choices = choices(ConsultationQuestionKind)
         form.edited_version.data = form.edited_version.data or question.version
         return form

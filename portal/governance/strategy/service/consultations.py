@@ -30,7 +30,7 @@ from portal.models import (
 from portal.platform import audit, jobs
 from portal.platform.audit import About
 from portal.platform.locks import lock
-from portal.platform.versions import require_version
+from portal.platform.versions import bump_version, require_version
 
 TELL = "consultations.tell"
 UNANSWERED = Sentence(
@@ -114,7 +114,8 @@ def edit_consultation(
     """Change a consultation; one that is open can last longer and ask more people."""
     lock(consultation)
     stored_values = {name: getattr(consultation, name) for name in asdict(terms)}
-    require_version(consultation, version, theirs=stored_values)
+    asked = {"bodies": [body.id for body in consultation.bodies]}
+    require_version(consultation, version, theirs=stored_values | asked)
     if reason := why_not_editable(consultation):
         raise Refused(reason)
     if consultation.state is ConsultationState.PUBLISHED:
@@ -124,6 +125,7 @@ def edit_consultation(
         consultation.asked_count = consultation.answered_count = None
     change(consultation, terms)
     consultation.bodies = [*bodies]
+    bump_version(consultation)
     audit.record(ConsultationAuditAction.EDITED, consultation, actor=actor, now=now)
 
 
@@ -183,11 +185,20 @@ def edit_question(
     now: datetime,
 ) -> None:
     """Edit a question."""
-    require_version(question, version, theirs={"label_en": question.label_en})
+    stored_values = {name: getattr(question, name) for name in asdict(terms)}
+    require_version(question, version, theirs=stored_values | option_lines(question))
     require_draft(question.consultation)
     require_one_satisfaction(question.consultation, terms, but=question)
     change(question, terms)
     audit.record(ConsultationAuditAction.EDITED, question.consultation, actor=actor, now=now)
+
+
+def option_lines(question: ConsultationQuestion) -> dict[str, str]:
+    """Return what can be chosen in each language, a line each, by field of the form."""
+    return {
+        f"options_{code}": "\n".join(option[code] for option in question.options)
+        for code in ("en", "nb")
+    }
 
 
 def require_one_satisfaction(

@@ -10,7 +10,8 @@ from wtforms.validators import InputRequired, NumberRange
 from portal.governance.meetings.forms.replacement import ReplacedForm
 from portal.governance.votes.forms.ballots import as_id
 from portal.governance.votes.presentation import name_option
-from portal.governance.votes.service.results import Counts, read_elected
+from portal.governance.votes.rules.results import written_counts
+from portal.governance.votes.service.results import Counts, read_elected, saved_counts
 from portal.models import Ballot
 from portal.web.forms.fields import Label, MaxLength, Prose, WholeField
 from portal.web.forms.form import Form
@@ -42,19 +43,27 @@ class CountsForm(Form):
         description=_("Who counted, and what else belongs into it."),
         validators=[MaxLength(4000)],
     )
+    seen = HiddenField()
 
     @classmethod
     def about(cls, ballot: Ballot) -> Self:
         """Ask for a number for each option."""
         fields = {f"votes_{n}": votes_field(name_option(o)) for n, o in enumerate(ballot.options)}
-        defaults = {f"votes_{n}": option.votes for n, option in enumerate(ballot.options)}
         form: type[Self] = type(cls.__name__, (cls,), fields)
-        return form(used=ballot.used_votes, notes=ballot.notes, **defaults)
+        return form(data=saved_counts(ballot), seen=written_counts(ballot))
+
+    def show(self, ballot: Ballot) -> Self:
+        """Remember that what a colleague entered meanwhile is on the screen now, if it is."""
+        if self.theirs or self.form_errors:
+            self.seen.data = written_counts(ballot)
+        return self
 
     def counts(self, ballot: Ballot) -> Counts:
         """Return what was counted."""
         votes = {option.id: self[f"votes_{n}"].data for n, option in enumerate(ballot.options)}
-        return Counts(used=self.used.data, votes=votes, notes=self.notes.data or "")
+        return Counts(
+            used=self.used.data, votes=votes, notes=self.notes.data or "", seen=self.seen.data
+        )
 
 
 class LotsForm(Form):

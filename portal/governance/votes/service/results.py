@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from portal.core.errors import Mistake, NotAllowed, Refused, present
+from portal.core.errors import Clash, Mistake, NotAllowed, Refused, present
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.rules import SeatPeriod, last_day_of_term, takes_room
@@ -62,6 +62,10 @@ MORE_THAN_CHOSEN = N_(
     " %(most)s at most."
 )
 MORE_THAN_USED = N_("Nobody can have more votes than were cast: %(used)s.")
+NOT_FOR_CANDIDATES = N_(
+    "%(rest)s of the votes cast were for candidates. So none has more than that,"
+    " and together they have from %(rest)s to %(most)s."
+)
 DRAW_FIRST = Sentence(N_("Some candidates have as many votes as each other. Draw lots first."))
 NOBODY_TIED = Sentence(N_("No lots have to be drawn."))
 DRAW_SOME = N_("Choose as many as there are seats left: %(left)s.")
@@ -71,11 +75,15 @@ CHANGED = Sentence(N_("The counts were changed meanwhile. Read them again, then 
 
 @dataclass(frozen=True, kw_only=True)
 class Counts:
-    """What was counted in the meeting: votes cast in all, and those of each option."""
+    """What was counted in the meeting: votes cast in all, and those of each option.
+
+    `seen` is what `written_counts` returned when the form was opened.
+    """
 
     used: int
     votes: Mapping[UUID, int]
     notes: str = ""
+    seen: str | None = None
 
 
 def why_no_counts(ballot: Ballot, *, now: datetime) -> Sentence | None:
@@ -91,11 +99,21 @@ def enter_counts(ballot: Ballot, counts: Counts, *, actor: Actor, now: datetime)
         raise Refused(NOT_SECRET)
     require_closed(ballot, actor=actor, now=now)
     require_possible(ballot, counts)
+    is_same = all(option.votes == counts.votes.get(option.id, 0) for option in ballot.options)
+    is_repeat = is_same and (ballot.used_votes, ballot.notes) == (counts.used, counts.notes)
+    if counts.seen and counts.seen != written_counts(ballot) and not is_repeat:
+        raise Clash(saved_counts(ballot), version=ballot.version)
     ballot.used_votes, ballot.notes = counts.used, counts.notes
     ballot.first_certified_by_id = ballot.first_certified_at = None
     for option in ballot.options:
-        option.votes, option.drawn = counts.votes.get(option.id, 0), False
+        option.votes, option.drawn = counts.votes.get(option.id, 0), option.drawn and is_same
     audit.record(BallotAction.COUNTED, ballot, actor=actor, now=now)
+
+
+def saved_counts(ballot: Ballot) -> dict[str, object]:
+    """Return what is entered for a secret vote, by field of the form."""
+    votes = {f"votes_{n}": option.votes for n, option in enumerate(ballot.options)}
+    return {**votes, "used": ballot.used_votes, "notes": ballot.notes}
 
 
 def require_closed(ballot: Ballot, *, actor: Actor, now: datetime) -> None:
@@ -126,6 +144,17 @@ def require_possible(ballot: Ballot, counts: Counts) -> None:
         raise Mistake("used", Sentence(text, values))
     if max(counts.votes.values(), default=0) > counts.used:
         raise Mistake("used", Sentence(MORE_THAN_USED, {"used": counts.used}))
+    if ballot.seats > 1:
+        require_possible_for_candidates(ballot, counts)
+
+
+def require_possible_for_candidates(ballot: Ballot, counts: Counts) -> None:
+    """Refuse counts of candidates that do not fit the votes that were for any of them."""
+    votes = [counts.votes.get(option.id, 0) for option in ballot.options if option.person_id]
+    rest = counts.used - (sum(counts.votes.values()) - sum(votes))
+    most = rest * ballot.seats
+    if max(votes, default=0) > rest or not rest <= sum(votes) <= most:
+        raise Mistake("used", Sentence(NOT_FOR_CANDIDATES, {"rest": rest, "most": most}))
 
 
 def read_elected(ballot: Ballot) -> ElectionResult[BallotOption]:

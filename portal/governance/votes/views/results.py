@@ -53,7 +53,7 @@ def enter_counts(ballot: Ballot, form: CountsForm) -> ResponseReturnValue:
     """Enter what a secret vote in the meeting came to."""
     if not form.accepted:
         closed = service.why_no_counts(ballot, now=request_time())
-        return form.page("governance/votes/counts.html", ballot=ballot, closed=closed)
+        return form.show(ballot).page("governance/votes/counts.html", ballot=ballot, closed=closed)
     counts, now = form.counts(ballot), request_time()
     service.enter_counts(ballot, counts, actor=current_actor(), now=now)
     flash(_("The counts are entered. Two people certify them."))

@@ -63,3 +63,11 @@ def test_answers_in_writing_add_up(given_answers):
     left = given_answers.count(WrittenChoice.STEPPED_OUT)
     assert result.quorum.of == len(given_answers) - left
     assert result.yes + result.no <= result.quorum.there == len(answers) - left
+
+
+def test_a_deputy_who_is_there_counts_for_a_member_who_stepped_out():
+    board = [*seats(5), Seat(id=9, person_id=9, votes=True, deputy_of_id=1)]
+    there = dict.fromkeys((0, 1, 2), Presence.PRESENT)
+    alone = count_quorum(board, there, percent=50, without={1})
+    helped = count_quorum(board, there | {9: Presence.PRESENT}, percent=50, without={1})
+    assert (alone.there, alone.of, helped.there, helped.of) == (2, 4, 3, 5)

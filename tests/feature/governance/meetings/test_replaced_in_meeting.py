@@ -1,0 +1,21 @@
+"""A resolution that a later item of the same meeting replaces was adopted all the same."""
+
+from sqlalchemy import select
+
+from portal.models import Resolution
+from tests.factories.base import days
+
+
+def test_it_stays_in_the_minutes(browser, session, make, past_meeting, kari):
+    [first] = past_meeting.items
+    again = {"position": 2, "proposal": "Borrow half.", "created_at": days(-3)}
+    second = make.AgendaItem(meeting=past_meeting, **again)
+    browser.sign_in(kari)
+    browser.fill("governance.resolve", {"outcome": "adopted"}, id=first.id)
+    earlier = session.scalars(select(Resolution)).one()
+    replacing = {"outcome": "adopted", "replaces_id": str(earlier.id)}
+    browser.fill("governance.resolve", replacing, id=second.id)
+    for item in (first, second):
+        browser.fill("governance.write_minutes", {"minutes_text": "Talked."}, id=item.id)
+    browser.send("governance.send_minutes", id=past_meeting.id)
+    assert first.proposal in browser.get("governance.minutes", id=past_meeting.id).main.text

@@ -1,0 +1,70 @@
+"""The counts of a secret election: only possible ones, and none is replaced unseen."""
+
+import pytest
+
+from portal.models import BallotKind, BallotState
+from tests.factories.base import days
+from tests.support.browser import data_to_submit
+
+COUNTS = "governance.enter_counts"
+
+
+@pytest.fixture
+def election(browser, make):
+    """Ten members elect some of three candidates, and the office is signed in."""
+
+    def of(seats):
+        for _each in range(10):
+            make.voting_member()
+        ballot = make.Ballot(
+            kind=BallotKind.ELECTION, seats_body=make.Body(), secret=True, seats=seats,
+            state=BallotState.SCHEDULED,
+        )  # fmt: skip
+        for n in (1, 2, 3):
+            make.BallotOption(ballot=ballot, answer="candidate", person=make.Person(), position=n)
+        make.BallotOption(ballot=ballot, answer="abstain", position=100)
+        ballot.opens_at, ballot.closes_at = days(-8), days(-1)
+        browser.sign_in(make.staff("membership"))
+        return ballot
+
+    return of
+
+
+def counts(*votes):
+    return {"used": "10"} | {f"votes_{n}": str(number) for n, number in enumerate(votes)}
+
+
+def on_screen(browser):
+    return data_to_submit(browser.read().cssselect("main form[method=post]")[0])
+
+
+def test_an_older_form_does_not_undo_a_correction_unseen(browser, another_browser, make, election):
+    ballot = election(1)
+    browser.fill(COUNTS, counts(6, 4, 0, 0), id=ballot.id)
+    browser.get(COUNTS, id=ballot.id)
+    older = on_screen(browser) | {"notes": "Counted by Kari."}
+    another_browser.sign_in(make.staff("membership"))
+    another_browser.fill(COUNTS, counts(4, 6, 0, 0), id=ballot.id)
+    page = browser.send(COUNTS, older, id=ballot.id, expect=409)
+    assert [each.text for each in page.select(".theirs p")][:2] == ["4", "6"]
+    assert [option.votes for option in ballot.options] == [4, 6, 0, 0]
+    browser.send(COUNTS, on_screen(browser), id=ballot.id)
+    assert [option.votes for option in ballot.options] == [6, 4, 0, 0]
+
+
+def test_lots_stay_until_the_counts_change(browser, election):
+    ballot = election(1)
+    browser.fill(COUNTS, counts(5, 5, 0, 0), id=ballot.id)
+    browser.fill("governance.draw_lots", {"drawn": [str(ballot.options[0].id)]}, id=ballot.id)
+    browser.fill(COUNTS, {"notes": "Drawn by Kari."}, id=ballot.id)
+    assert ballot.options[0].drawn
+    browser.fill(COUNTS, counts(4, 4, 2, 0), id=ballot.id)
+    assert not ballot.options[0].drawn
+
+
+@pytest.mark.parametrize(
+    ("votes", "status"), [((9, 3, 0, 8), 422), ((1, 1, 0, 0), 422), ((2, 1, 1, 8), 302)]
+)
+def test_the_candidates_have_what_the_votes_for_any_of_them_allow(browser, election, votes, status):
+    page = browser.fill(COUNTS, counts(*votes), id=election(2).id, expect=status)
+    assert ("were for candidates" in page.text) is (status == 422)
