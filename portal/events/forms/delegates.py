@@ -69,6 +69,19 @@ class DetailsForm(Form):
     name = Trimmed(_("Name"), validators=[InputRequired(_("Write the name.")), LINE], render_kw=OFF)
     title = Trimmed(_("Job title"), validators=[LINE], render_kw=OFF)
     phone = phone_field()
+    purchase_reference = Trimmed(
+        _("Purchase reference"),
+        description=_("Left empty, the one that was given stays."),
+        validators=[LINE],
+    )
+
+    @classmethod
+    def about(cls, delegate: Delegate) -> Self:
+        """Fill in what is known; whoever binds the organisation can mend what its invoice says."""
+        form = cls(obj=delegate, purchase_reference=delegate.registration.purchase_reference)
+        if not (delegate.price_ore and policy.binds(current_actor(), delegate)):
+            del form.purchase_reference
+        return form
 
 
 class SubstituteForm(Form):

@@ -225,14 +225,24 @@ def save_former_holder(delegate: Delegate, former_id: UUID | None, *, now: datet
 
 
 def correct(
-    delegate: Delegate, *, name: str, phone: str, title: str, actor: Actor, now: datetime
+    delegate: Delegate,
+    *,
+    name: str,
+    phone: str,
+    title: str,
+    purchase_reference: str = "",
+    actor: Actor,
+    now: datetime,
 ) -> None:
-    """Mend the spelling of a name, a number or a title: the person stays the same."""
+    """Mend a name, a number, a title or the purchase reference: the person stays the same."""
     lock_event_of(delegate)
     require_right(delegate, policy.speaks_for, actor=actor, now=now)
     registrations.check_name(name, field="name")
     if delegate.state not in ACTIVE_STATES:
         raise Refused(HAS_ENDED)
+    if purchase_reference:
+        require_right(delegate, policy.binds, actor=actor, now=now)
+        save_reference(delegate, delegate.ticket, purchase_reference)
     delegate.name, delegate.phone, delegate.title = " ".join(name.split()), phone, title
     delegate.updated_at = now
     record_action(DelegateAction.CORRECTED, delegate, actor=actor, now=now)
