@@ -1,6 +1,6 @@
 """What staff do with an event, from its draft to its end."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta
 from uuid import UUID
@@ -12,7 +12,7 @@ from uuid_utils.compat import uuid7
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.slugs import distinct, slug
 from portal.core.wording import N_, Bilingual, Sentence
-from portal.events import policy, rules
+from portal.events import policy, rules, zones
 from portal.events.audit_actions import EventAction
 from portal.events.queries.delegates import largest_delegation
 from portal.events.service import notifications, place_aid
@@ -171,9 +171,7 @@ def edit_event(
     """Change what an event says. When and where it is only moves once people know it."""
     require_staff(actor=actor)
     lock_to_offer(event.id)
-    names = (*terms.columns(), "alternative_en", "alternative_nb")
-    theirs = {name: getattr(event, name) for name in names}
-    require_version(event, version, theirs=theirs)
+    require_version(event, version, theirs=saved_answers(event, terms.columns()))
     if reason := rules.why_not_editable(event, now=now):
         raise Refused(reason)
     check_dates(terms)
@@ -193,6 +191,17 @@ def edit_event(
     audit.record(EventAction.EDITED, event, actor=actor, now=now)
     if event.state is EventState.PUBLISHED:
         fill_places(event, now=now)
+
+
+def saved_answers(event: Event, columns: Iterable[str]) -> dict[str, object]:
+    """Return what an event says now, by field of its forms: some columns, and what is none."""
+    is_zone_of_place = event.zone == zones.zone_of(event.country, event.place)
+    return {name: getattr(event, name) for name in columns} | {
+        "zone": "" if is_zone_of_place else event.zone,
+        "tier_ids": [tier.id for tier in event.tiers],
+        "alternative_en": event.alternative_en or "",
+        "alternative_nb": event.alternative_nb or "",
+    }
 
 
 def publication_obstacles(event: Event, *, now: datetime) -> Sequence[Sentence]:
@@ -247,7 +256,8 @@ def move_event(
     """Hold an event at another time or place. Registrations stand, and everybody is told."""
     require_staff(actor=actor)
     lock_to_offer(event.id)
-    require_version(event, version, theirs=asdict(to))
+    names = (*WHEN_AND_WHERE, "address")
+    require_version(event, version, theirs=saved_answers(event, names))
     if event.state is EventState.DRAFT:
         raise Refused(NOT_PUBLISHED)
     if refused := rules.why_not_editable(event, now=now):
@@ -256,7 +266,6 @@ def move_event(
         raise Mistake("starts_at", wrong)
     if wrong := rules.wrong_dates(to.starts_at, to.ends_at):
         raise Mistake("ends_at", wrong)
-    names = (*WHEN_AND_WHERE, "address")
     changed = [name for name in names if getattr(event, name) != getattr(to, name)]
     if not changed:
         raise Mistake("starts_at", NOTHING_MOVED)

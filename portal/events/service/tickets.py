@@ -206,7 +206,8 @@ def saved_answers(ticket: TicketType, terms: TicketTerms) -> dict[str, object]:
     answers = {name: getattr(ticket, name) for name in terms.columns()}
     if ticket.price_ore is None:  # its form shows a tax all the same
         del answers["vat_code"]
-    return answers | {"quota_ids": [quota.id for quota in ticket.quotas]}
+    basis = ticket.aid_scheme.key if ticket.aid_scheme else ""
+    return answers | {"quota_ids": [quota.id for quota in ticket.quotas], "aid_basis": basis}
 
 
 def remove_ticket(ticket: TicketType, *, actor: Actor, now: datetime) -> None:

@@ -22,7 +22,7 @@ from portal.models import (
     VatCode,
 )
 from portal.platform import audit
-from portal.platform.versions import require_version
+from portal.platform.versions import bump_version, require_version
 
 FIELDS = (
     "kind", "name_en", "name_nb", "about_en", "about_nb", "audience", "unit", "price_ore",
@@ -75,11 +75,23 @@ def edit_item(
     item: CatalogueItem, terms: ItemTerms, *, version: int | None, actor: Actor, now: datetime
 ) -> None:
     """Change the terms; what was promised before stays as it was."""
-    require_version(item, version, theirs={name: getattr(item, name) for name in FIELDS})
+    require_version(item, version, theirs=saved_answers(item))
     if terms.unit is not item.unit and is_asked_for(item):
         raise Mistake("unit", UNIT_STAYS)
     write(item, terms)
+    bump_version(item)
     audit.record(InitiativeAction.ITEM_EDITED, item, actor=actor, now=now)
+
+
+def saved_answers(item: CatalogueItem) -> dict[str, object]:
+    """Return what an item says now, by field of the form."""
+    answers = {name: getattr(item, name) for name in FIELDS}
+    if item.price_ore is None:  # its form shows a tax all the same
+        del answers["vat_code"]
+    return answers | {
+        "tier_ids": [tier.id for tier in item.tiers],
+        "scheme": str(item.scheme_id or ""),
+    }
 
 
 def write(item: CatalogueItem, terms: ItemTerms) -> None:

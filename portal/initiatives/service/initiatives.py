@@ -272,8 +272,9 @@ def edit_contract(
     now: datetime,
 ) -> None:
     """Change a contract: a new last day, a new file, or that it may end."""
-    fields = ("partner_id", "title", "starts_on", "ends_on", "accepted")
-    require_version(contract, version, theirs={name: getattr(contract, name) for name in fields})
+    fields = ("partner_id", "title", "starts_on", "ends_on")
+    theirs = {name: getattr(contract, name) for name in fields} | {"may_end": contract.accepted}
+    require_version(contract, version, theirs=theirs)
     write_contract(contract, terms, actor=actor)
     about = audit.About(note=terms.title, internal=True)
     audit.record(

@@ -27,7 +27,7 @@ from portal.platform.language import localized_text, translate_sentence
 from portal.programmes.queries.reviews import ties_named, trades
 from portal.programmes.service.conflicts import ConflictDetails
 from portal.programmes.service.reviewers import Commitment
-from portal.programmes.service.reviews import Opinion, ScoreInput, find_missing
+from portal.programmes.service.reviews import Opinion, ScoreInput, find_missing, saved_answers
 from portal.web.forms.choices import as_id
 from portal.web.forms.fields import MaxLength, Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
@@ -153,18 +153,11 @@ class ReviewForm(Edited, Form):
     @classmethod
     def about(cls, review: Review) -> Self:
         """Ask about each thing that is scored, with what was given so far."""
-        scores = {score.criterion_id: score for score in review.scores}
         is_in = review.state is ReviewState.SUBMITTED
         fields: dict[str, object] = {"criteria": review.stage.criteria, "is_in": is_in}
-        data: dict[str, object] = {"note": review.note, "feedback": review.feedback}
         for criterion in review.stage.criteria:
-            name, score = criterion.id.hex, scores.get(criterion.id)
             fields |= fields_of(criterion)
-            if score:
-                unjudged = "none" if score.cannot_judge or review.submitted_at else None
-                data[f"score_{name}"] = str(score.value) if score.value else unjudged
-                data[f"comment_{name}"] = score.comment
-        form: Self = type(cls.__name__, (cls,), fields)(data=data)
+        form: Self = type(cls.__name__, (cls,), fields)(data=saved_answers(review))
         if form.edited_version.data is None:
             form.edited_version.data = review.version
         return form

@@ -196,7 +196,8 @@ def edit_criterion(
     now: datetime,
 ) -> None:
     """Reword a term: first in English, then in Norwegian. Without limits, those stay."""
-    theirs = {"text_en": criterion.text_en, "text_nb": criterion.text_nb}
+    names = ("text_en", "text_nb", "measure", "at_least", "at_most")
+    theirs = {name: getattr(criterion, name) for name in names}
     require_version(criterion, version, theirs=theirs)
     require_draft(criterion.call)
     criterion.text_en, criterion.text_nb = texts

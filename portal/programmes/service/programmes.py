@@ -24,7 +24,7 @@ from portal.models import (
 from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
-from portal.platform.versions import require_version
+from portal.platform.versions import bump_version, require_version
 from portal.programmes import places
 from portal.programmes.audit_actions import ProgrammeAction
 from portal.programmes.mails import cohorts as letters
@@ -155,6 +155,7 @@ def edit_cohort(
         require_no_session_after(cohort, terms.ends_on)
     if terms.capacity != cohort.capacity:
         resize(cohort, terms.capacity)
+        bump_version(cohort)
     if terms.ends_on > cohort.ends_on:
         for participation in cohort_queries.companies_asked_for_final_figures(cohort):
             figure_requests.count_as_during(participation, actor=actor, now=now)

@@ -22,7 +22,7 @@ from portal.models import (
 from portal.platform import audit
 from portal.platform.audit import About
 from portal.platform.locks import lock
-from portal.platform.versions import require_version
+from portal.platform.versions import bump_version, require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import ReviewAction
 from portal.programmes.queries import reviews as queries
@@ -92,7 +92,7 @@ def fill_in(
     """Save a review, and submit it if it is finished."""
     require(policy.reviews(actor, review))
     lock(review)
-    require_version(review, version, theirs={"note": review.note, "feedback": review.feedback})
+    require_version(review, version, theirs=saved_answers(review))
     if reason := rules.not_editable(review):
         raise Refused(reason)
     finished = finished or review.state is ReviewState.SUBMITTED
@@ -100,11 +100,22 @@ def fill_in(
         for name, reason in find_missing(review.stage.criteria, opinion).items():
             raise Mistake(name, reason)
     save_scores(review, opinion)
+    bump_version(review)
     review.note, review.feedback = opinion.note, opinion.feedback
     if not finished:
         record(ReviewAction.SAVED, review, actor=actor, now=now)
         return
     submit(review, opinion, actor=actor, now=now)
+
+
+def saved_answers(review: Review) -> dict[str, object]:
+    """Return what a review says now, by field of the form."""
+    answers: dict[str, object] = {"note": review.note, "feedback": review.feedback}
+    for score in review.scores:
+        unjudged = "none" if score.cannot_judge or review.submitted_at else None
+        answers[f"score_{score.criterion_id.hex}"] = str(score.value) if score.value else unjudged
+        answers[f"comment_{score.criterion_id.hex}"] = score.comment
+    return answers
 
 
 def find_missing(criteria: Sequence[RubricCriterion], opinion: Opinion) -> Mapping[str, Sentence]:

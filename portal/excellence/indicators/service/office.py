@@ -1,7 +1,7 @@
 """What is kept about the office: since when there is one, who works there, what they learn."""
 
 from dataclasses import asdict, dataclass
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from uuid import UUID
 
 from sqlalchemy import or_, select
@@ -64,7 +64,9 @@ def edit_post(
 ) -> None:  # fmt: skip
     """Change a post, or say when it ended."""
     new = {"person_id": person_id, **asdict(words)}
-    require_version(post, version, theirs={name: getattr(post, name) for name in new})
+    last_on = post.to_on and post.to_on - timedelta(days=1)
+    theirs = {name: getattr(post, name) for name in new} | {"last_on": last_on}
+    require_version(post, version, theirs=theirs)
     check_days(words)
     require_time(person_id, words, but=post)
     for name, value in new.items():

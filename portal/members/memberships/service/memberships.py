@@ -228,7 +228,8 @@ def end_membership(
     require_membership_staff(actor=actor)
     lock_membership(membership, now=now)
     if version is not None:  # a colleague may have ended it for another day
-        require_version(membership, version, theirs={})
+        ended = {"ends_on": membership.ends_on, "reason": membership.end_reason}
+        require_version(membership, version, theirs=ended if membership.ends_on else {})
     membership.ends_on, membership.end_reason = ends_on, reason
     membership.end_note, membership.notice_given_on = note, None
     record(MemberAction.MEMBERSHIP_ENDED, membership, note=note, actor=actor, now=now)

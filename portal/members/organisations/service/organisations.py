@@ -31,7 +31,7 @@ from portal.models import (
 from portal.platform import audit, files, mail
 from portal.platform.audit import About
 from portal.platform.files import Upload
-from portal.platform.versions import require_version
+from portal.platform.versions import bump_version, require_version
 
 CONFIRM_FIRST = Sentence(
     N_("Confirm your e-mail address first: we sent you a message with a button for it.")
@@ -209,6 +209,7 @@ def edit_organisation(
     for name, value in values.items():
         setattr(row, name, value)
     row.tags = list(tags)
+    bump_version(row)
     if logo:
         save_logo(row, logo, actor=actor)
     behalf = None if actor.belongs_to(row.id) else row.id
@@ -229,7 +230,12 @@ def proposes_names(row: Organisation, facts: Facts, *, actor: Actor) -> bool:
 def stored_facts(row: Organisation) -> dict[str, object]:
     """Return what is kept of an organisation, by field of the form."""
     names = (*Facts.__annotations__, *Shown.__annotations__)
-    return {name: getattr(row, name) for name in names} | {"tags": [tag.key for tag in row.tags]}
+    lists = {
+        "offered": [*row.offered],
+        "sought": [*row.sought],
+        "tags": [tag.key for tag in row.tags],
+    }
+    return {name: getattr(row, name) for name in names} | lists
 
 
 def confirm(row: Organisation, *, actor: Actor, now: datetime) -> None:
