@@ -14,6 +14,7 @@ from portal.programmes.queries import applications as application_queries
 from portal.programmes.queries import figure_requests as figure_queries
 from portal.programmes.queries import milestones as milestone_queries
 from portal.programmes.queries import offers as offer_queries
+from portal.programmes.queries import register_lookups
 from portal.programmes.queries import reviews as review_queries
 from portal.programmes.service import (
     applications,
@@ -151,7 +152,7 @@ def look_figures_up() -> None:
     """Take what registers know of companies that do not answer."""
     now = clock.now()
     with transaction(writing=False):
-        silent = figure_queries.requests_to_look_up(now=now)
+        silent = register_lookups.requests_to_look_up(now=now)
     find = figure_queries.any_request
     jobs.for_each(silent, lambda id: figure_requests.look_up(find(id), now=now))
 

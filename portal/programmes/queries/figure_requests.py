@@ -15,7 +15,6 @@ from portal.core.dates import months_after
 from portal.core.errors import Missing, present
 from portal.extensions import db
 from portal.models import (
-    SOLE_PROPRIETOR,
     Actor,
     AnySelect,
     Application,
@@ -24,13 +23,11 @@ from portal.models import (
     Cohort,
     CohortState,
     CompanyFate,
-    CompanyRecord,
     EmailAddress,
     Figure,
     FigureMoment,
     FigureRequest,
     FigureRequestState,
-    FigureValue,
     MergeRecord,
     MergeState,
     Organisation,
@@ -41,7 +38,6 @@ from portal.models import (
     Reminder,
     ResultRow,
     StaffRole,
-    requested_figure,
 )
 from portal.models.base import is_one_of
 from portal.models.programmes.cohorts import never_began
@@ -54,7 +50,6 @@ from portal.programmes.queries.portfolio_scope import is_withdrawn
 from portal.programmes.queries.programmes import is_up_to
 from portal.programmes.rules import figure_times as times
 from portal.programmes.rules.figure_times import FigureTime, ParticipationPeriod
-from portal.programmes.rules.register_figures import KNOWN
 
 LaterRequest = aliased(FigureRequest)
 #: The reminder that asks staff to call a company.
@@ -427,48 +422,6 @@ def requests_to_call(*, now: datetime) -> Sequence[UUID]:
     )
     in_order = statement.order_by(FigureRequest.due_on, FigureRequest.id).limit(AT_ONCE)
     return db.session.scalars(in_order).all()
-
-
-def requests_to_look_up(*, now: datetime) -> Sequence[UUID]:
-    """Return the unanswered requests for which registers may have values: for jobs."""
-    today, requested = cluster.today(now=now), requested_figure.c
-    has_value = exists().where(
-        FigureValue.request_id == requested.request_id, FigureValue.figure_id == requested.figure_id
-    )
-    lacking = (
-        select(Figure.id)
-        .join(requested_figure, requested.figure_id == Figure.id)
-        .where(requested.request_id == FigureRequest.id, Figure.key.in_(KNOWN), ~has_value)
-    )
-    is_closed = exists().where(
-        CompanyRecord.organisation_id == FigureRequest.organisation_id,
-        or_(CompanyRecord.bankrupt, CompanyRecord.deleted_on.is_not(None)),
-    )
-    silent = FigureRequest.state.in_(UNANSWERED) & (
-        FigureRequest.due_on <= today - times.SILENT_AFTER
-    )
-    statement = (
-        select(FigureRequest.id)
-        .join(FigureRequest.organisation)
-        .where(FigureRequest.as_of > months_after(today, -18))
-        .where(or_(silent, FigureRequest.fate == CompanyFate.UNREACHABLE))
-        .where(or_(lacking.exists(), is_closed))
-        .where(Organisation.legal_form != SOLE_PROPRIETOR)
-    )
-    # No limit: those of which registers know nothing stay, and would keep the rest out.
-    return db.session.scalars(statement.order_by(FigureRequest.id)).all()
-
-
-def has_later_request(request: FigureRequest) -> bool:
-    """Tell whether the company was asked about a later day for the same place or application."""
-    later = select(FigureRequest.id).where(
-        FigureRequest.organisation_id == request.organisation_id,
-        FigureRequest.participation_id == request.participation_id,
-        FigureRequest.application_id == request.application_id,
-        FigureRequest.as_of > request.as_of,
-        ~is_withdrawn(),
-    )
-    return db.session.scalar(later.limit(1)) is not None
 
 
 def select_unread_figures(actor: Actor, *, now: datetime) -> AnySelect | None:

@@ -95,6 +95,20 @@ def used_keys(call: Call) -> Sequence[str]:
     return db.session.scalars(statement).all()
 
 
+def was_asked_before(question: Question) -> bool:
+    """Tell whether an earlier version of its call's questions has a question."""
+    earlier = (
+        select(Question.id)
+        .join(FormVersion)
+        .where(
+            FormVersion.call_id == question.section.form.call_id,
+            Question.key == question.key,
+            Question.id != question.id,
+        )
+    )
+    return db.session.scalar(earlier.limit(1)) is not None
+
+
 def last_form_number(call: Call) -> int:
     """Return the number of the newest version of a call's questions."""
     highest = select(func.max(FormVersion.number)).where(FormVersion.call_id == call.id)

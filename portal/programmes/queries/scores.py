@@ -1,10 +1,13 @@
 """All reviews of a stage, for a file."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from uuid import UUID
 
+from sqlalchemy import select
 from sqlalchemy.orm import joinedload, selectinload
 
-from portal.models import Actor, CallStage, Review, Reviewer, ReviewState
+from portal.extensions import db
+from portal.models import Actor, CallStage, Review, Reviewer, ReviewState, StageResult
 from portal.platform.paging import fetch_for_file
 
 #: How many reviews fit in one file.
@@ -23,3 +26,9 @@ def reviews_for_file(stage: CallStage, *, actor: Actor) -> Sequence[Review]:
     )
     ordered = whole.order_by(Review.application_id, Review.id)
     return fetch_for_file(ordered, most=MOST)
+
+
+def results_of(stage: CallStage) -> Mapping[UUID, StageResult]:
+    """Return how each application stands in a stage, to put beside reviews that one may see."""
+    results = db.session.scalars(select(StageResult).filter_by(stage_id=stage.id))
+    return {each.application_id: each for each in results}

@@ -159,7 +159,9 @@ def propose(readers: Sequence[Reader], needs: Sequence[ReviewsNeeded]) -> Propos
 
     A review from the trade comes first, and gives way where it would cost another its review.
     """
-    plan = Plan(readers=readers)
+    # Who may read nothing would have the least load for ever, and every search would look for them.
+    free = [each for each in readers if any(each.id not in need.barred for need in needs)]
+    plan = Plan(readers=free)
     for need in needs:
         for _number in range(min(need.from_trade, need.wanted)):
             plan.fill(Slot(need=need, from_trade=True))

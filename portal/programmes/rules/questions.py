@@ -85,14 +85,18 @@ def unmatched_options(english: Sequence[str], norwegian: Sequence[str]) -> Sente
 
 
 def options_with_codes(
-    english: Sequence[str], norwegian: Sequence[str], *, existing: Sequence[dict[str, str]] = ()
+    english: Sequence[str],
+    norwegian: Sequence[str],
+    *,
+    existing: Sequence[dict[str, str]] = (),
+    are_columns: bool = False,
 ) -> list[dict[str, str]]:
     """Return options with their codes, which stay when an option is moved or its spelling mended.
 
     An option with the same text keeps its code wherever it stands; one at the same place does where
     it is the same in either language, but for its spelling. Any other is new: answers are kept by
     code, and nobody who chose one option has chosen the next. The texts are the English ones where
-    there are any.
+    there are any. A column of a table also stays the same when its heading gets longer or shorter.
     """
     texts, language = (english, "en") if english else (norwegian, "nb")
     by_text = {option[language]: option["code"] for option in existing if option[language]}
@@ -100,6 +104,8 @@ def options_with_codes(
     pairs = list(zip_longest(english, norwegian, fillvalue=""))
     for place, option in enumerate(existing[: len(texts)]):
         same = any(map(is_respelled, (option["en"], option["nb"]), pairs[place]))
+        shorter, longer = sorted((option[language], texts[place]), key=len)
+        same |= are_columns and bool(shorter) and longer.casefold().startswith(shorter.casefold())
         if codes[place] is None and option[language] not in texts and same:
             codes[place] = option["code"]
     for place, code in enumerate(codes):

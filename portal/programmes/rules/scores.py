@@ -36,7 +36,8 @@ class Cut:
 def review_score(weights: Mapping[UUID, int], values: Mapping[UUID, int | None]) -> float | None:
     """Return the weighted score of a review from 0 to 100, or None if too little was scored.
 
-    Unscored criteria are left out; they do not count as 0.
+    Unscored criteria are left out; they do not count as 0. It is not rounded: means of rounded
+    scores would part applications that are tied.
     """
     scored = {key: value for key, value in values.items() if value is not None}
     whole = sum(weights.values())
@@ -44,7 +45,7 @@ def review_score(weights: Mapping[UUID, int], values: Mapping[UUID, int | None])
     if weight == 0 or 100 * weight < LEAST_ANSWERED * whole:
         return None
     gained = sum(weights.get(key, 0) * (value - LOWEST_SCORE) for key, value in scored.items())
-    return round(100 * gained / (weight * (HIGHEST_SCORE - LOWEST_SCORE)), 2)
+    return 100 * gained / (weight * (HIGHEST_SCORE - LOWEST_SCORE))
 
 
 def summarise_scores(scores: Iterable[float | None]) -> ScoreSummary:
@@ -53,7 +54,8 @@ def summarise_scores(scores: Iterable[float | None]) -> ScoreSummary:
     if not values:
         return ScoreSummary(mean=None, reviews=0, spread=None)
     spread = round(max(values) - min(values), 2)
-    return ScoreSummary(mean=round(fmean(values), 2), reviews=len(values), spread=spread)
+    mean = round(round(fmean(values), 8), 2)  # the first drops what floats get wrong
+    return ScoreSummary(mean=mean, reviews=len(values), spread=spread)
 
 
 def cut_after(ranked: Sequence[tuple[UUID, float]], places: int) -> Cut:

@@ -2,7 +2,9 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from decimal import Decimal
 
+from portal.core.amounts import read_amount, read_number
 from portal.core.wording import N_, Sentence
 from portal.models import Criterion, Measure
 
@@ -43,3 +45,9 @@ def verdicts(criteria: Sequence[Criterion], values: Mapping[Measure, int]) -> Se
 def fits(criteria: Sequence[Criterion], values: Mapping[Measure, int]) -> bool:
     """Tell whether nothing that is known keeps a company from a call."""
     return all(outside_limits(each, values) is None for each in criteria)
+
+
+def read_measure(measure: Measure, text: str) -> int | None:
+    """Return a whole number as people type it; a turnover may be “25 mill. kr”."""
+    plain = read_amount(text) if measure is Measure.TURNOVER else read_number(text, decimals=0)
+    return int(Decimal(plain)) if plain else None

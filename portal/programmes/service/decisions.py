@@ -1,6 +1,6 @@
 """Assessment of a submitted application: checklist, intake, decision and publication."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
@@ -29,6 +29,7 @@ from portal.programmes.queries import decisions as queries
 from portal.programmes.queries.applications import applicants_to_notify, live_application
 from portal.programmes.queries.cohorts import lock_cohort
 from portal.programmes.queries.decisions import Checklist, ChecklistItem
+from portal.programmes.queries.many_decisions import scores_of
 from portal.programmes.queries.organisations import lock_organisation
 from portal.programmes.queries.stages import stages
 from portal.programmes.rules import answers as answer_rules
@@ -281,11 +282,19 @@ def publish_all(
     if reason := rules.too_few_places(approved.offers, cohort.capacity - cohort.held):
         raise Refused(reason)
     published = 0
-    for decision in sorted(approved.decisions, key=lambda each: each.waiting_rank or 0):
+    for decision in in_waiting_order(approved.decisions):
         if not waits_for_aid(decision, now=now):
             apply_decision(decision, actor=actor, now=now)
             published += 1
     return published
+
+
+def in_waiting_order(decisions: Sequence[ApplicationDecision]) -> Sequence[ApplicationDecision]:
+    """Put those without a place on the waiting list first, by score, and the others by place."""
+    scores = scores_of(decisions)
+    return sorted(
+        decisions, key=lambda each: (each.waiting_rank or 0, -scores.get(each.application_id, -1))
+    )
 
 
 def waits_for_aid(decision: ApplicationDecision, *, now: datetime) -> bool:

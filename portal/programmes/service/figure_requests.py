@@ -39,6 +39,7 @@ from portal.platform.repeats import is_repeat
 from portal.programmes.audit_actions import FigureAction
 from portal.programmes.mails import figures as letters
 from portal.programmes.queries import figure_requests as queries
+from portal.programmes.queries import register_lookups
 from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.queries.register_figures import record_to_use, register_figures
 from portal.programmes.rules import figure_times as times
@@ -225,7 +226,7 @@ def look_up(request: FigureRequest, *, now: datetime) -> None:
     if closure := closure_figure(company_record):
         if request.state in queries.UNANSWERED:
             waive(request, reason=closure.source, actor=PORTAL, now=now)
-        if not queries.has_later_request(request):
+        if not register_lookups.has_later_request(request):
             request.fate = CompanyFate.CLOSED
             return
     save_register_values(request, company_record, now=now)

@@ -33,6 +33,10 @@ from portal.programmes.rules.company_facts import facts_for
 from portal.programmes.service import copies, positions
 from portal.programmes.workflow import FORM
 
+CURRENCY_STAYS = Sentence(
+    N_("Applicants may have answered in this currency. Remove the question, and add a new one"
+       " for another currency.")
+)  # fmt: skip
 BEGUN = Sentence(N_("A new version is begun already. Go on with that one."))
 ONLY_DRAFT = Sentence(N_("These questions are published together with the call."))
 NOTHING_NEW = Sentence(N_("There is no new version to publish."))
@@ -170,6 +174,9 @@ def edit_question(
     """Reword a question. Its key and the kind of its answer stay as they are."""
     require_version(question, version, theirs=field_values(question))
     require_draft(question.section.form)
+    is_amount, unit = question.kind is QuestionKind.AMOUNT, unit_of(question.kind, words.unit)
+    if is_amount and unit != question.unit and queries.was_asked_before(question):
+        raise Mistake("currency", CURRENCY_STAYS)
     reword(question, words)
     form, action = question.section.form, ProgrammeAction.QUESTION_EDITED
     record_change(form, action, part=Bilingual.of(words, "label"), actor=actor, now=now)
@@ -295,7 +302,10 @@ def options_of(question: Question, words: QuestionWords) -> list[dict[str, str]]
     if reason := rules.unmatched_options(words.options_en, words.options_nb):
         raise Mistake("options_nb", reason)
     return rules.options_with_codes(
-        words.options_en, words.options_nb, existing=question.options or ()
+        words.options_en,
+        words.options_nb,
+        existing=question.options or (),
+        are_columns=question.kind is QuestionKind.ROWS,
     )
 
 

@@ -6,7 +6,6 @@ from datetime import datetime
 from flask import render_template, request
 from flask.typing import ResponseReturnValue
 
-from portal.core.amounts import read_number
 from portal.models import Actor, Application, Call, Criterion, Programme
 from portal.programmes import policy
 from portal.programmes.queries import calls as call_queries
@@ -62,15 +61,15 @@ def check_of(call: Call, criteria: Sequence[Criterion]) -> dict[str, object]:
     """Return what the terms say of the numbers in the address, and which other calls fit them."""
     measures = terms.required_measures(criteria)
     typed = {each: request.args.get(each.value, "")[:20].strip() for each in measures}
-    read = {each: read_number(text, decimals=0) for each, text in typed.items()}
-    values = {each: int(number) for each, number in read.items() if number}
+    read = {each: terms.read_measure(each, text) for each, text in typed.items()}
+    values = {each: number for each, number in read.items() if number is not None}
     verdicts = terms.verdicts(criteria, values)
     outside = any(each.reason for each in verdicts)
     others = queries.other_open_calls(call, now=request_time()) if outside else []
     return {
         "measures": measures,
         "typed": typed,
-        "unread": [each for each, text in typed.items() if text and not read[each]],
+        "unread": [each for each, text in typed.items() if text and each not in values],
         "verdicts": verdicts,
         "outside": outside,
         "fitting": [each for each in others if terms.fits(each.criteria, values)],

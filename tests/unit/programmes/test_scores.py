@@ -1,5 +1,6 @@
 """Scores worked out by hand."""
 
+from itertools import combinations_with_replacement, product
 from uuid import UUID
 
 import pytest
@@ -59,3 +60,17 @@ def test_a_score_stays_between_0_and_100_and_no_answer_is_no_answer(given):
     assert score is None or 0 <= score <= 100
     answered = {key: value for key, value in values.items() if value is not None}
     assert scores.review_score(weights, answered) == score
+
+
+@pytest.mark.parametrize("reviews", [2, 3, 4])
+def test_as_many_points_in_all_give_the_same_mean(reviews):
+    weights = dict.fromkeys(range(3), 1)
+    by_points = {
+        sum(values): scores.review_score(weights, dict(enumerate(values)))
+        for values in product(range(1, 6), repeat=3)
+    }
+    means = {
+        (sum(points), scores.summarise_scores(map(by_points.get, points)).mean)
+        for points in combinations_with_replacement(by_points, reviews)
+    }
+    assert len(means) == len(dict(means))

@@ -7,6 +7,7 @@ import pytest
 
 from portal.models import CompanyFate, FigureRequest, ParticipationState
 from portal.programmes.queries import figure_requests as queries
+from portal.programmes.queries import register_lookups
 from tests.feature.programmes.figures.request_steps import record
 from tests.feature.programmes.records import mails
 from tests.support.overlaps import meanwhile
@@ -37,7 +38,7 @@ def test_a_register_does_not_overrule_what_a_company_has_just_told(
     session.add(record(company, datetime(2026, 3, 20, tzinfo=UTC), bankrupt=True))
     later(2026, 4, 1)
     sold = partial(browser.fill, "figures.answer", {"fate": "sold"}, token=link)
-    with meanwhile(app, sold, after=(queries, "requests_to_look_up")):
+    with meanwhile(app, sold, after=(register_lookups, "requests_to_look_up")):
         run_jobs()
     assert figure_request.fate is CompanyFate.SOLD
 
