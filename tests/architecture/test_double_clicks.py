@@ -25,9 +25,9 @@ SEND_AGAIN = {
 }  # fmt: skip
 #: These can be sent with other answers, though the same are refused.
 STAY_OPEN = {
-    "events.edit_event", "initiatives.edit_item", "members.ask_privacy",
-    "members.edit_organisation", "members.enter_privacy_request", "members.give_grant",
-    "members.merge_organisation", "members.merge_person", "members.start_membership",
+    "events.move_event", "members.ask_privacy", "members.enter_privacy_request",
+    "members.give_grant", "members.merge_organisation", "members.merge_person",
+    "members.start_membership",
 }  # fmt: skip
 
 
