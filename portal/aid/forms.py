@@ -4,7 +4,6 @@ import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from datetime import date
-from decimal import Decimal
 from operator import attrgetter
 from typing import Any, ClassVar, Self
 
@@ -33,14 +32,15 @@ from portal.aid.pasted_lines import (
 from portal.aid.queries import accounts, ledger
 from portal.aid.queries.accounts import SchemeRoom
 from portal.aid.queries.ledger import taken_back
-from portal.core.amounts import named_currencies, read_number, without_euro
+from portal.aid.rate_fields import RateOfThatDay, RateOfToday
+from portal.core.amounts import named_currencies, without_euro
 from portal.core.dates import DAY_FIRST, MONTH_FIRST
 from portal.core.errors import Refused
 from portal.core.wording import N_, Bilingual, Money, Sentence
 from portal.models import AidEntry, AidNotice, AidScheme, Organisation, Participation
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import aid_years, today
-from portal.platform.exchange_rates import KRONER, rate_on, rate_to_compare, write_rate
+from portal.platform.exchange_rates import KRONER, rate_on
 from portal.platform.language import day, localized_text, money, translate_sentence
 from portal.web.forms.fields import DayField, Label, MaxLength, NewKey, Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
@@ -49,11 +49,6 @@ from portal.web.money import KronerField
 
 EURO = "EUR"
 ROOM = N_("%(scheme)s: room for %(left)s")
-#: A rate that differs by more than this share from the last known one is a typing error.
-FAR = Decimal("0.25")
-FAR_FROM_LAST = N_(
-    "This is far from the last rate that we know, %(rate)s on %(day)s. Look where the comma is."
-)
 NAME_THE_LAW = InputRequired(_("Name the law or the regulation."))
 WORDS = MaxLength(LONGEST_TEXT)
 REASON = [
@@ -104,33 +99,6 @@ class EuroSum(Sum):
             self.data = None
             raise ValueError(self.unreadable)
         super().process_formdata([without_euro(text)])
-
-
-class EuroRate(Trimmed):
-    """What one euro costs in kroner; `euro` is the number."""
-
-    euro: Decimal | None = None
-
-    def post_validate(self, form: Form, validation_stopped: bool) -> None:
-        """Refuse an implausible rate. The comma in 11,648 is read as a decimal mark."""
-        if self.errors or not self.data:
-            return
-        number = read_number(self.data) or read_number(f"{self.data}0")
-        if number is None or not 1 < Decimal(number) < 100:
-            raise ValidationError(str(_("Write a rate, such as 11.6480.")))
-        self.euro = Decimal(number)
-
-
-class RateOfToday(EuroRate):
-    """What one euro costs today. A lost or shifted comma shows beside the last rate."""
-
-    def post_validate(self, form: Form, validation_stopped: bool) -> None:
-        """Refuse what is more than a quarter from the last rate that is known."""
-        super().post_validate(form, validation_stopped)
-        last = rate_to_compare(EURO, today(now=request_time()))
-        if self.euro and last and abs(self.euro / last.rate - 1) > FAR:
-            values = {"rate": write_rate(last.rate), "day": last.quoted_on}
-            raise ValidationError(translate_sentence(Sentence(FAR_FROM_LAST, values)))
 
 
 def not_in_future(_form: Form, field: Field) -> None:
@@ -236,7 +204,7 @@ class EarlierAidForm(AidForm):
         [InputRequired(_("Choose a day.")), not_in_future],
         description=_("The day on which it was promised with legal effect, not that of payment."),
     )
-    rate = EuroRate(
+    rate = RateOfThatDay(
         _("What did one euro cost that day, in kroner?"),
         description=_("Only if the portal does not know it."),
     )
@@ -292,8 +260,10 @@ class EarlierListForm(Form):
         _("The lines"),
         [InputRequired(_("Paste at least one line."))],
         description=_(
-            "Copy six columns from your spreadsheet: company, day, sum, currency, who gave it, what"
-            " for. Leave “who gave it” empty where it was we ourselves."
+            "Copy six columns from your spreadsheet: company, day, sum, currency, who gave it,"
+            " what for. Leave “who gave it” empty where it was we ourselves. Leave out aid that"
+            " came with a place in a cohort here: enter that on the company’s account, with its"
+            " place."
         ),
         render_kw={"rows": 12},
     )
@@ -478,6 +448,7 @@ class RateForm(BlankForm):
         _("What does one euro cost, in kroner?"),
         [InputRequired(_("Write a rate, such as 11.6480."))],
     )
+    is_right = BooleanField(_("This rate is right, however far it is from the last"))
     source = Trimmed(
         _("Who says so?"),
         [InputRequired(_("Write where the rate is from.")), WORDS],

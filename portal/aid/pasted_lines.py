@@ -42,10 +42,14 @@ HEADINGS = {
 }  # fmt: skip
 #: What the heading of the sums may say of them all, and how that is written behind one of them.
 UNITS = {
-    "tusen": re.compile(r"\b1[ .]?000\b|\b(?:tusen|thousand|t(?:kr|nok)\b)", re.IGNORECASE),
-    "mill": re.compile(r"\b(?:mill|m(?:kr|nok)\b)", re.IGNORECASE),
-    "EUR": re.compile(r"€|\beuro?\b", re.IGNORECASE),
+    "tusen": re.compile(
+        r"\b1[ .,]?000\b|['’]000|\b(?:tusen|thousand|[kt](?:kr|nok|eur)\b)", re.IGNORECASE
+    ),
+    "mill": re.compile(r"\b(?:mill|m(?:kr|nok|eur)\b)", re.IGNORECASE),
+    "EUR": re.compile(r"€|\b[kmt]?euro?\b", re.IGNORECASE),
 }
+#: A title that says so of all sums: “Alle beløp i 1000 kr”.
+ALL_SUMS = re.compile(r"\b(?:beløp|tall|amounts|sums|figures) (?:er |are )?in? (.+)", re.IGNORECASE)
 #: What some programs write behind a day.
 MIDNIGHT = re.compile(r"[ T]00:00(:00)?\Z")
 #: A day first, with a year of two figures: 12.03.25, 12.mar.25. With dashes alone it may begin with
@@ -126,12 +130,20 @@ def read_rows(text: str) -> Iterator[tuple[int, Sequence[str]]]:
         if not any(cells) or is_total(cells):
             continue
         if not in_body and stands_above(cells):
-            order = order_columns(cells)
-            heading = "".join(cells[order[SUM] : order[SUM] + 1])
-            unit = " ".join(unit for unit, pattern in UNITS.items() if pattern.search(heading))
+            order = order_columns(cells) if sum(map(bool, cells)) > 1 else order
+            unit = find_unit(cells, order) or unit
             continue
         in_body = True
         yield number, in_order(cells, order, unit) if len(cells) == COLUMNS else cells
+
+
+def find_unit(cells: Sequence[str], order: Sequence[int]) -> str:
+    """Return the unit of all sums, if a title or the heading of their column names one."""
+    if sum(map(bool, cells)) > 1:
+        text = "".join(cells[order[SUM] : order[SUM] + 1])
+    else:
+        text = " ".join(ALL_SUMS.findall("".join(cells)))
+    return " ".join(unit for unit, pattern in UNITS.items() if pattern.search(text))
 
 
 def in_order(cells: Sequence[str], order: Sequence[int], unit: str) -> Sequence[str]:

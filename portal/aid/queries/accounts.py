@@ -381,6 +381,7 @@ def to_register(mark: str | None = None, *, size: int = LINES) -> PageOfRows:
     query = (
         select(
             AidEntry.id, AidEntry.granted_on, cents.label("cents"), amount.label("amount"),
+            AidEntry.currency,
             AidEntry.currency, AidNotice.registered_cents,
             AidEntry.purpose, AidEntry.purpose_nb, AidNotice.register_due_on,
             Organisation.id.label("organisation_id"), Organisation.display_name,

@@ -17,7 +17,7 @@ from portal.models import Actor, AidScheme, Organisation, ResultRow
 from portal.platform import audit, cluster
 from portal.platform.audit import About
 from portal.platform.cluster import today
-from portal.platform.exchange_rates import store_rate
+from portal.platform.exchange_rates import KRONER, store_rate
 from portal.platform.language import localized_text, translate
 from portal.platform.versions import require_version
 
@@ -116,7 +116,8 @@ def register_rows(grants: Iterable[ResultRow]) -> Sequence[Sequence[object]]:
     giver = profile.name if profile else ""
     rows = [
         (row.number or "", row.display_name, giver, row.granted_on, row.cents / 100,
-         row.amount / 100, grant, localized_text(row, "basis"), translated_text(row, "purpose"),
+         row.amount / 100 if row.currency == KRONER else None,
+         grant, localized_text(row, "basis"), translated_text(row, "purpose"),
          row.register_due_on, row.industry_code,
          row.registered_cents / 100 if row.registered_cents else None)
         for row in grants

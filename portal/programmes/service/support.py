@@ -39,7 +39,7 @@ from portal.programmes.queries.cohorts import nothing_to_sign
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.queries.support import PlaceUse, UnusedAid, unused_aid
-from portal.programmes.rules.cohorts import not_in_cohort
+from portal.programmes.rules.cohorts import not_in_cohort, without_signature
 from portal.programmes.rules.support import SupportKind, share_out, support_lines, value_by_scheme
 
 NONE_OF = {
@@ -323,6 +323,8 @@ def grant_more(use: PlaceUse, number: int, *, key: UUID, actor: Actor, now: date
     if not use.lines:
         raise Refused(NONE_OF[use.kind])
     place, line = use.participation, use.lines[0]
+    if unsigned := without_signature(place, now=now):  # it would take the room that is held
+        raise Refused(unsigned)
     value = AidValue.of(number * line.each, KRONER, on=today(now=now))
     purpose = in_both(Sentence(SO_MANY[use.kind], {"number": number}))
     scheme = aid_queries.scheme(line.scheme)

@@ -311,3 +311,10 @@ def test_a_disputed_hour_is_not_used_until_it_is_settled(browser, session, make,
     assert "0 of 2" in browser.get("programmes.grant_hours", id=place.id).text
     hour.company_confirmed_at = days(-1)
     assert "1 of 2" in browser.get("programmes.grant_hours", id=place.id).text
+
+
+def test_no_more_hours_are_granted_before_the_agreement_is_signed(browser, place):
+    place.signed_at = None
+    hours = {"number": "2", "declared": "y"}
+    page = browser.fill("programmes.grant_hours", hours, id=place.id, expect=409)
+    assert "signs the agreement first" in page.text

@@ -1,0 +1,76 @@
+"""Fields for a rate of the euro that somebody types: a slipped comma is ten times the aid."""
+
+from contextlib import suppress
+from decimal import Decimal
+
+from flask_babel import lazy_gettext as _
+from wtforms.validators import (
+    ValidationError,
+)
+
+from portal.aid.service.valuation import EURO
+from portal.core.amounts import read_number
+from portal.core.errors import Refused
+from portal.core.wording import N_, Sentence
+from portal.platform.auth.who import request_time
+from portal.platform.cluster import today
+from portal.platform.exchange_rates import rate_on, rate_to_compare, write_rate
+from portal.platform.language import translate_sentence
+from portal.web.forms.fields import Trimmed
+from portal.web.forms.form import Form
+
+#: A rate that differs by more than this share from the last known one is a typing error.
+FAR = Decimal("0.25")
+FAR_FROM_KNOWN = N_(
+    "We know the rate of that day: %(rate)s. Leave this empty, or look where the comma is."
+)
+FAR_FROM_LAST = N_(
+    "This is far from the last rate that we know, %(rate)s on %(day)s. Look where the comma is."
+)
+
+
+class EuroRate(Trimmed):
+    """What one euro costs in kroner; `euro` is the number."""
+
+    euro: Decimal | None = None
+
+    def post_validate(self, form: Form, validation_stopped: bool) -> None:
+        """Refuse an implausible rate. The comma in 11,648 is read as a decimal mark."""
+        if self.errors or not self.data:
+            return
+        number = read_number(self.data) or read_number(f"{self.data}0")
+        if number is None or not 1 < Decimal(number) < 100:
+            raise ValidationError(str(_("Write a rate, such as 11.6480.")))
+        self.euro = Decimal(number)
+
+
+class RateOfToday(EuroRate):
+    """What one euro costs today. A lost or shifted comma shows beside the last rate."""
+
+    def post_validate(self, form: Form, validation_stopped: bool) -> None:
+        """Refuse what is more than a quarter from the last rate, unless it is confirmed."""
+        super().post_validate(form, validation_stopped)
+        last = rate_to_compare(EURO, today(now=request_time()))
+        if (
+            self.euro
+            and last
+            and abs(self.euro / last.rate - 1) > FAR
+            and not form["is_right"].data
+        ):
+            values = {"rate": write_rate(last.rate), "day": last.quoted_on}
+            raise ValidationError(translate_sentence(Sentence(FAR_FROM_LAST, values)))
+
+
+class RateOfThatDay(EuroRate):
+    """What one euro cost on the day of the form's `granted_on`, which we may know ourselves."""
+
+    def post_validate(self, form: Form, validation_stopped: bool) -> None:
+        """Refuse what is more than a quarter from the rate that is known for that day."""
+        super().post_validate(form, validation_stopped)
+        if not (self.euro and form["granted_on"].data):
+            return
+        with suppress(Refused):  # none is known
+            known = rate_on(EURO, form["granted_on"].data).rate
+            if abs(self.euro / known - 1) > FAR:
+                values = {"rate": write_rate(known)}
+                raise ValidationError(translate_sentence(Sentence(FAR_FROM_KNOWN, values)))

@@ -1,0 +1,55 @@
+"""A unit above a pasted list, or a comma in a rate, does not change a sum unseen."""
+
+import pytest
+from sqlalchemy import select, update
+
+from portal.models import AidEntry, ExchangeRate
+from tests.factories.base import days
+
+
+@pytest.fixture
+def office(browser, make):
+    make.AidScheme(key="small")
+    make.Organisation(display_name="Fjordlyd", slug="fjordlyd")
+    browser.sign_in(make.staff("programmes"))
+    return browser
+
+
+def enter_rate(office, rate, expect=302, **more):
+    return office.fill("aid.enter_rate", {"rate": rate, "source": "ECB", **more}, expect=expect)
+
+
+@pytest.mark.parametrize(
+    ("title", "heading", "currency"),
+    [
+        ("", "Beløp (1000 kr)", "NOK"), ("", "Beløp (kNOK)", "NOK"),
+        ("", "Amount (NOK '000)", "NOK"), ("", "Beløp (TEUR)", "EUR"),
+        ("Støtte, alle beløp i 1000 kr", "Beløp", "NOK"),
+        ("Tak: EUR 300 000", "Beløp (tkr)", "NOK"),
+    ],
+)  # fmt: skip
+def test_unit_and_order_hold_below_a_subheading(office, session, title, heading, currency):
+    enter_rate(office, "11,5")
+    lines = (
+        title, f"Bedrift;Dato;{heading};Valuta;Formål;Giver", "Inkubator 2025;;;;;",
+        f"Fjordlyd;{session.scalar(select(ExchangeRate.quoted_on))};250;;Messe;Fylket",
+    )  # fmt: skip
+    office.fill("aid.enter_list", {"scheme": "small", "lines": "\n".join(lines)})
+    entry = session.scalars(select(AidEntry)).one()
+    assert (entry.amount, entry.currency, entry.grantor) == (250_000_00, currency, "Fylket")
+
+
+def test_a_wrong_first_rate_does_not_lock_out_the_right_one(office, session):
+    enter_rate(office, "1,1648")
+    session.execute(update(ExchangeRate).values(quoted_on=days(-2).date()))
+    assert enter_rate(office, "11,648", expect=422).select("[name=is_right]")
+    office.send("aid.enter_rate", {"rate": "11,648", "source": "ECB", "is_right": "y"})
+    assert 11_648_000 in session.scalars(select(ExchangeRate.millionths)).all()
+
+
+def test_a_typed_rate_is_compared_with_that_of_its_day(office, session):
+    enter_rate(office, "11,5")
+    day = session.scalar(select(ExchangeRate.quoted_on))
+    aid = {"scheme": "small", "purpose": "Fair", "amount": "1150000", "granted_on": str(day)}
+    page = office.fill("aid.enter_earlier", aid | {"rate": "1,15"}, slug="fjordlyd", expect=422)
+    assert "We know the rate of that day" in page.text
