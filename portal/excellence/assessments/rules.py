@@ -31,6 +31,10 @@ LATE = N_(
     " still freeze it. The experts have less time to read it."
 )
 OVER = Sentence(N_("This assessment is over."))
+NEVER_FROZEN = Sentence(
+    N_("The evidence was not frozen before the visit, so no result can be entered. Give the visit"
+       " days that are not over, and freeze it first.")
+)  # fmt: skip
 NOT_OVER = Sentence(N_("Enter the result when the visit is over."))
 FROZEN = Sentence(N_("The evidence is frozen. Nothing in it can be changed any more."))
 STILL_NEW = Sentence(
@@ -70,6 +74,12 @@ def not_freezable(assessment: Assessment, *, now: datetime) -> Sentence | None:
         return VISIT_OVER
     first = first_day(starts) - FREEZE_FROM
     return Sentence(TOO_EARLY, {"day": first}) if own_day(now) < first else None
+
+
+def why_no_result(assessment: Assessment, *, now: datetime) -> Sentence:
+    """Say what has to come before a result that cannot be entered yet."""
+    is_over = not_freezable(assessment, now=now) is VISIT_OVER
+    return NEVER_FROZEN if is_over and assessment.state is AssessmentState.PREPARING else NOT_OVER
 
 
 def freezable_before(*, now: datetime) -> datetime:

@@ -129,6 +129,7 @@ def certificate_parts(*, now: datetime) -> Iterator[AnySelect]:
     )
     today = rules.own_day(now)
     over = Assessment.certificate_to < today
+    is_renewed = later.where(~over | Later.visit_starts_at.is_not(None))
     renewable = or_(
         Assessment.renewable_to >= today,
         Assessment.renewable_to.is_(None)
@@ -144,7 +145,7 @@ def certificate_parts(*, now: datetime) -> Iterator[AnySelect]:
         Assessment.state == AssessmentState.PASSED,
         Assessment.certificate_to <= rules.own_day(now + rules.RENEWAL),
         renewable,
-        ~later,
+        ~is_renewed,
     )
     yield select(
         literal("certificate"), Assessment.id, literal(""), no_day, Assessment.visit_ends_at

@@ -81,14 +81,10 @@ def previous_score(score: AssessmentScore) -> AssessmentScore | None:
 
 
 def without_offer(score: AssessmentScore, points: int | None, note: str) -> tuple[int | None, str]:
-    """Leave out of an answer what was filled in from last time and nobody changed."""
+    """Leave out an answer that was filled in from last time, if nobody changed any of it."""
     previous = previous_score(score)
-    if previous is None:
-        return points, note
-    return (
-        None if points == previous.own_points else points,
-        "" if note == previous.own_note else note,
-    )
+    is_untouched = previous and (points, note) == (previous.own_points, previous.own_note)
+    return (None, "") if is_untouched else (points, note)
 
 
 def add_document(

@@ -34,7 +34,7 @@ def result(assessment: Assessment, form: EditResultForm) -> ResponseReturnValue:
     """Enter the points of the report."""
     now, can_enter = request_time(), ASSESSMENT.offers("fail", assessment, actor=current_actor())
     if not form.is_submitted() and (not can_enter or rules.not_over(assessment, now=now)):
-        return lead_back(assessment, rules.NOT_OVER)
+        return lead_back(assessment, rules.why_no_result(assessment, now=now))
     if not form.accepted:
         expert_scores = packs.scores_of_experts(assessment, now=now)
         page = "excellence/assessments/result.html"
