@@ -19,7 +19,7 @@ KIN = str.maketrans({"ä": "æ", "ö": "ø"})
 DOUBLED = re.compile(r"(?<=..)([^\W\d_])\1\Z")
 
 #: What one ending hides from the stemmer: museum, museet; kamera, kameraer; nyhet, nyheter.
-HIDDEN = re.compile(r"(?:(?<=....)um|(?<=...)(?:er)?a|(?<=...)(?:er|s)|(?:(?<=..h)|(?<=..it))et)\Z")
+HIDDEN = re.compile(r"(?:(?<=....)um|(?<=...)(?:er)?a|(?<=...)(?:er|s)|(?<=..[ht])et)\Z")
 
 ALGORITHMS = {"en": "english", "nb": "norwegian"}
 #: Words that nearly every text has, as they are folded. They are neither kept nor looked for.

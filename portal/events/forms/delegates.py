@@ -71,7 +71,7 @@ class DetailsForm(Form):
     phone = phone_field()
     purchase_reference = Trimmed(
         _("Purchase reference"),
-        description=_("Left empty, the one that was given stays."),
+        description=_("It is the same for all who were registered together."),
         validators=[LINE],
     )
 

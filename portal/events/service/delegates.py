@@ -242,7 +242,7 @@ def correct(
         raise Refused(HAS_ENDED)
     if purchase_reference:
         require_right(delegate, policy.binds, actor=actor, now=now)
-        save_reference(delegate, delegate.ticket, purchase_reference)
+        delegate.registration.purchase_reference = purchase_reference
     delegate.name, delegate.phone, delegate.title = " ".join(name.split()), phone, title
     delegate.updated_at = now
     record_action(DelegateAction.CORRECTED, delegate, actor=actor, now=now)

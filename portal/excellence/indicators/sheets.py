@@ -178,7 +178,7 @@ def read_rows(rows: Rows) -> Iterator[SheetIndicator]:
 def continues(above: SheetIndicator, texts: Mapping[str, str]) -> bool:
     """Tell whether a row only says more of the indicator above it, as under merged cells."""
     is_same = all(texts.get(key, "") in {"", getattr(above, key)} for key in ("name", "group"))
-    return is_same and not texts["code"] and bool(texts.get("evidence") or texts.get("minimum"))
+    return is_same and not texts["code"] and any(map(texts.get, ("measure", "evidence", "minimum")))
 
 
 def read_beside(cells: Sequence[str], columns: Mapping[str, int]) -> str:

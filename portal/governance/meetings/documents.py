@@ -1,6 +1,6 @@
 """Minutes as a document to be kept."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict
 from uuid import UUID
 
@@ -46,7 +46,7 @@ def contents(meeting: BodyMeeting, read: ReadableMinutes) -> Mapping[str, object
         ]
         + members_there(read)
         + describe_approval(read),
-        "items": [item_contents(item) for item in read.items],
+        "items": [item_contents(item, read.items) for item in read.items],
     }
 
 
@@ -84,22 +84,28 @@ def describe_approval(read: ReadableMinutes) -> list[Mapping[str, str]]:
     ]
 
 
-def item_contents(item: MinutedItem) -> Mapping[str, object]:
-    """Return what the document says of an item."""
+def item_contents(item: MinutedItem, items: Sequence[MinutedItem] = ()) -> Mapping[str, object]:
+    """Return what the document says of an item; another of `items` may replace its resolution."""
+    later = {row.supersedes_id: row.number for each in items for row in each.resolutions}
     names = ", ".join(person.name for person in item.stepped_out)
     return {
         "title": item.title,
         "paragraphs": list(read_paragraphs(translate(HIDDEN) if item.hidden else item.text)),
         "stepped_out": translate(N_("Stepped out: %(names)s"), names=names) if names else "",
-        "resolutions": [resolution_contents(row, item.follow_ups) for row in item.resolutions],
+        "resolutions": [
+            resolution_contents(row, item.follow_ups, later.get(row.id, ""))
+            for row in item.resolutions
+        ],
     }
 
 
 def resolution_contents(
-    row: Resolution, follow_ups: Mapping[UUID, MinutedFollowUp] | None = None
+    row: Resolution, follow_ups: Mapping[UUID, MinutedFollowUp] | None = None, replaced_by: str = ""
 ) -> Mapping[str, object]:
     """Return what the document says of a resolution; without `follow_ups`, who sees to it now."""
     heading = f"{row.number} · {translate(row.outcome.label)}"
+    if replaced_by:
+        heading += " · " + translate(N_("replaced by %(number)s"), number=replaced_by)
     follow_up = row.follow_up if follow_ups is None else follow_ups.get(row.id)
     owner = name_owner(follow_up) if follow_up else ""
     votes = [

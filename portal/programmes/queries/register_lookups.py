@@ -14,13 +14,13 @@ from portal.models import (
     CompanyRecord,
     Figure,
     FigureRequest,
+    FigureRequestState,
     FigureValue,
     Organisation,
     requested_figure,
 )
 from portal.platform import cluster
 from portal.programmes.queries.figure_requests import UNANSWERED
-from portal.programmes.queries.portfolio_scope import is_withdrawn
 from portal.programmes.rules import figure_times as times
 from portal.programmes.rules.register_figures import KNOWN
 
@@ -56,12 +56,12 @@ def requests_to_look_up(*, now: datetime) -> Sequence[UUID]:
 
 
 def has_later_request(request: FigureRequest) -> bool:
-    """Tell whether the company was asked about a later day for the same place or application."""
+    """Tell whether the company has answered, or is asked, about a later day of the same place."""
     later = select(FigureRequest.id).where(
         FigureRequest.organisation_id == request.organisation_id,
         FigureRequest.participation_id == request.participation_id,
         FigureRequest.application_id == request.application_id,
         FigureRequest.as_of > request.as_of,
-        ~is_withdrawn(),
+        or_(FigureRequest.state != FigureRequestState.WAIVED, FigureRequest.fate.is_not(None)),
     )
     return db.session.scalar(later.limit(1)) is not None

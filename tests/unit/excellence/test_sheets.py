@@ -178,3 +178,9 @@ def test_a_number_may_end_in_a_letter():
 def test_what_stands_below_a_heading_says_nothing_of_the_indicator_above_it():
     (read,) = read_indicators("No.;Indicator;Minimum\n1.1;Commitment;2\n;Total;\n;;17")
     assert read.minimum == 2_00
+
+
+def test_a_measure_may_run_over_several_rows():
+    lines = "No.;Indicator;Measure;Minimum\n1.1;Commitment;Share;\n;;of members;\n;;;15\n1.2;Size;;"
+    read, after = read_indicators(lines)
+    assert (read.measure, read.minimum, after.group) == ("Share; of members", 15_00, "")

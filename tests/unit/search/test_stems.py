@@ -19,6 +19,7 @@ from portal.search.stems import stem, tidy, words
         ("senteret", "senter", "nb"),
         ("lederen", "leder", "nb"),
         ("kurset", "kurs", "nb"),
+        ("fakultetet", "fakultet", "nb"),
         ("nyheter", "nyhet", "nb"),
         ("universitetet", "universitet", "nb"),
         ("aktivitetene", "aktivitet", "nb"),

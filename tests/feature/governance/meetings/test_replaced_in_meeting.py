@@ -18,4 +18,7 @@ def test_it_stays_in_the_minutes(browser, session, make, past_meeting, kari):
     for item in (first, second):
         browser.fill("governance.write_minutes", {"minutes_text": "Talked."}, id=item.id)
     browser.send("governance.send_minutes", id=past_meeting.id)
-    assert first.proposal in browser.get("governance.minutes", id=past_meeting.id).main.text
+    for endpoint in ("governance.meeting", "governance.minutes"):
+        shown, _later = browser.get(endpoint, id=past_meeting.id).select(".banner:has(.said)")
+        assert first.proposal in shown.text
+        assert f"{earlier.replaced_by.number} took its place" in shown.text

@@ -70,6 +70,7 @@ def test_a_figure_that_was_doubted_and_never_confirmed_does_not_count(
     assert "50,000,000 since the start" in portfolio()
     newest = session.scalar(select(FigureRequest.id).order_by(FigureRequest.as_of.desc()))
     browser.fill("programmes.ask_back", {"question": "50 million?"}, id=newest)
+    assert "none of those" in browser.get("programmes.waive_figures", id=newest).text
     answer_on((2026, 8, 31), {"figure_grants_raised": "0"})
     assert "50,000,000" not in portfolio()
 
@@ -92,3 +93,15 @@ def test_a_figure_below_zero_is_neither_filled_in_nor_taken(browser, session, co
     assert not browser.get("figures.answer", token=link).select_one("#figure_turnover").get("value")
     page = browser.fill("figures.answer", {"figure_turnover": "-5 000"}, token=link, expect=422)
     assert "cannot be below 0" in page.text
+
+
+def test_figures_that_staff_enter_after_a_question_count(
+    browser, session, link, answer_on, portfolio
+):
+    browser.fill("figures.answer", {"figure_employees": "3"}, token=link)
+    answer_on((2026, 8, 31), {"figure_employees": "7"})
+    assert "3 → 7 jobs" in portfolio()
+    start = session.scalar(select(FigureRequest.id).order_by(FigureRequest.as_of))
+    browser.fill("programmes.ask_back", {"question": "No turnover?"}, id=start)
+    browser.fill("programmes.enter_figures", {"source_note": "Phone"}, id=start)
+    assert "3 → 7 jobs" in portfolio()
