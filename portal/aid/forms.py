@@ -40,14 +40,13 @@ from portal.core.wording import N_, Bilingual, Money, Sentence
 from portal.models import AidEntry, AidNotice, AidScheme, Organisation, Participation
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import aid_years, today
-from portal.platform.exchange_rates import KRONER, rate_on
+from portal.platform.exchange_rates import EURO, KRONER, rate_on
 from portal.platform.language import day, localized_text, money, translate_sentence
 from portal.web.forms.fields import DayField, Label, MaxLength, NewKey, Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.organisations import OrganisationField
 from portal.web.money import KronerField
 
-EURO = "EUR"
 ROOM = N_("%(scheme)s: room for %(left)s")
 NAME_THE_LAW = InputRequired(_("Name the law or the regulation."))
 WORDS = MaxLength(LONGEST_TEXT)

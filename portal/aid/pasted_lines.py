@@ -122,7 +122,7 @@ def read_rows(text: str) -> Iterator[tuple[int, Sequence[str]]]:
     between = next((mark for mark in ("\t", ";") if mark in text), ",")
     in_body = False
     order: Sequence[int] = range(COLUMNS)
-    unit = ""
+    units: set[str] = set()
     for number, row in split_rows(text.splitlines(keepends=True), between):
         cells = [" ".join(cell.split()) for cell in row]
         while len(cells) > COLUMNS and not cells[-1]:
@@ -131,19 +131,19 @@ def read_rows(text: str) -> Iterator[tuple[int, Sequence[str]]]:
             continue
         if not in_body and stands_above(cells):
             order = order_columns(cells) if sum(map(bool, cells)) > 1 else order
-            unit = find_unit(cells, order) or unit
+            units |= find_units(cells, order)
             continue
-        in_body = True
+        in_body, unit = True, " ".join(each for each in UNITS if each in units)
         yield number, in_order(cells, order, unit) if len(cells) == COLUMNS else cells
 
 
-def find_unit(cells: Sequence[str], order: Sequence[int]) -> str:
-    """Return the unit of all sums, if a title or the heading of their column names one."""
+def find_units(cells: Sequence[str], order: Sequence[int]) -> set[str]:
+    """Return the scale and currency of all sums that a title or their heading names."""
     if sum(map(bool, cells)) > 1:
         text = "".join(cells[order[SUM] : order[SUM] + 1])
     else:
         text = " ".join(ALL_SUMS.findall("".join(cells)))
-    return " ".join(unit for unit, pattern in UNITS.items() if pattern.search(text))
+    return {unit for unit, pattern in UNITS.items() if pattern.search(text)}
 
 
 def in_order(cells: Sequence[str], order: Sequence[int], unit: str) -> Sequence[str]:

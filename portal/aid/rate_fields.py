@@ -8,13 +8,12 @@ from wtforms.validators import (
     ValidationError,
 )
 
-from portal.aid.service.valuation import EURO
 from portal.core.amounts import read_number
 from portal.core.errors import Refused
 from portal.core.wording import N_, Sentence
 from portal.platform.auth.who import request_time
 from portal.platform.cluster import today
-from portal.platform.exchange_rates import rate_on, rate_to_compare, write_rate
+from portal.platform.exchange_rates import EURO, rate_on, rate_to_compare, write_rate
 from portal.platform.language import translate_sentence
 from portal.web.forms.fields import Trimmed
 from portal.web.forms.form import Form
@@ -43,6 +42,10 @@ class EuroRate(Trimmed):
             raise ValidationError(str(_("Write a rate, such as 11.6480.")))
         self.euro = Decimal(number)
 
+    def is_far_from(self, rate: Decimal) -> bool:
+        """Tell whether what was typed is too far from another rate to be meant."""
+        return self.euro is not None and abs(self.euro / rate - 1) > FAR
+
 
 class RateOfToday(EuroRate):
     """What one euro costs today. A lost or shifted comma shows beside the last rate."""
@@ -51,12 +54,7 @@ class RateOfToday(EuroRate):
         """Refuse what is more than a quarter from the last rate, unless it is confirmed."""
         super().post_validate(form, validation_stopped)
         last = rate_to_compare(EURO, today(now=request_time()))
-        if (
-            self.euro
-            and last
-            and abs(self.euro / last.rate - 1) > FAR
-            and not form["is_right"].data
-        ):
+        if last and self.is_far_from(last.rate) and not form["is_right"].data:
             values = {"rate": write_rate(last.rate), "day": last.quoted_on}
             raise ValidationError(translate_sentence(Sentence(FAR_FROM_LAST, values)))
 
@@ -71,6 +69,6 @@ class RateOfThatDay(EuroRate):
             return
         with suppress(Refused):  # none is known
             known = rate_on(EURO, form["granted_on"].data).rate
-            if abs(self.euro / known - 1) > FAR:
+            if self.is_far_from(known):
                 values = {"rate": write_rate(known)}
                 raise ValidationError(translate_sentence(Sentence(FAR_FROM_KNOWN, values)))

@@ -16,7 +16,7 @@ from portal.models import ExchangeRate
 from portal.platform import language
 from portal.platform.database import insert
 
-KRONER, BANK = "NOK", "Norges Bank"
+KRONER, EURO, BANK = "NOK", "EUR", "Norges Bank"
 LaterRate = aliased(ExchangeRate)
 #: Banks are closed for five days at Easter; a rate that is older than this is nobody's any more.
 OLDEST = timedelta(days=7)

@@ -54,13 +54,12 @@ from portal.models import (
     ResultRow,
     StaffRole,
 )
-from portal.platform.exchange_rates import has_rate
+from portal.platform.exchange_rates import EURO, has_rate
 from portal.platform.paging import Order, PageOfRows, page
 
 Parent = aliased(Organisation)
 #: Requests for help that may be answered with a yes.
 UNANSWERED_HELP = (HelpState.ASKED, HelpState.QUESTIONED)
-EURO = "EUR"
 #: So many lines stand on a page, and so many of what staff answer one after the other.
 LINES = 20
 #: Counts on a desk are capped at this number.
@@ -381,7 +380,6 @@ def to_register(mark: str | None = None, *, size: int = LINES) -> PageOfRows:
     query = (
         select(
             AidEntry.id, AidEntry.granted_on, cents.label("cents"), amount.label("amount"),
-            AidEntry.currency,
             AidEntry.currency, AidNotice.registered_cents,
             AidEntry.purpose, AidEntry.purpose_nb, AidNotice.register_due_on,
             Organisation.id.label("organisation_id"), Organisation.display_name,

@@ -9,9 +9,8 @@ from portal.core.wording import N_, Money, Sentence
 from portal.models import (
     ExchangeRate,
 )
-from portal.platform.exchange_rates import rate_on
+from portal.platform.exchange_rates import EURO, rate_on
 
-EURO = "EUR"
 #: Whose rate it is that was typed with a grant.
 AS_ENTERED = N_("as entered")
 NO_RATE = N_(

@@ -194,7 +194,7 @@ def edit_event(
 
 
 def saved_answers(event: Event, columns: Iterable[str]) -> dict[str, object]:
-    """Return what an event says now, by field of its forms: some columns, and what is none."""
+    """Return what an event says now, by form field: these columns, and what forms derive."""
     is_zone_of_place = event.zone == zones.zone_of(event.country, event.place)
     return {name: getattr(event, name) for name in columns} | {
         "zone": "" if is_zone_of_place else event.zone,

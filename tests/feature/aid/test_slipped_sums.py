@@ -26,6 +26,7 @@ def enter_rate(office, rate, expect=302, **more):
         ("", "Amount (NOK '000)", "NOK"), ("", "Beløp (TEUR)", "EUR"),
         ("Støtte, alle beløp i 1000 kr", "Beløp", "NOK"),
         ("Tak: EUR 300 000", "Beløp (tkr)", "NOK"),
+        ("Alle beløp i tusen", "Beløp (EUR)", "EUR"),
     ],
 )  # fmt: skip
 def test_unit_and_order_hold_below_a_subheading(office, session, title, heading, currency):

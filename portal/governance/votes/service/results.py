@@ -100,8 +100,8 @@ def enter_counts(ballot: Ballot, counts: Counts, *, actor: Actor, now: datetime)
     require_closed(ballot, actor=actor, now=now)
     require_possible(ballot, counts)
     is_same = all(option.votes == counts.votes.get(option.id, 0) for option in ballot.options)
-    is_repeat = is_same and (ballot.used_votes, ballot.notes) == (counts.used, counts.notes)
-    if counts.seen and counts.seen != written_counts(ballot) and not is_repeat:
+    is_saved = is_same and (ballot.used_votes, ballot.notes) == (counts.used, counts.notes)
+    if counts.seen and counts.seen != written_counts(ballot) and not is_saved:
         raise Clash(saved_counts(ballot), version=ballot.version)
     ballot.used_votes, ballot.notes = counts.used, counts.notes
     ballot.first_certified_by_id = ballot.first_certified_at = None
