@@ -157,6 +157,8 @@ UNITS = {"euro": "EUR", "kroner": "NOK", "hours": N_("hours"), "percent": "%"}
 NOT_DISCLOSED = N_("Not told: it would say something about one or two companies.")
 NOT_TOLD = N_("not told")
 NOT_ENTERED = N_("not entered")
+OLDER_AID_ADDED = N_("%(company)s was given %(amount)s more in aid than an older report says.")
+OLDER_AID_TAKEN_BACK = N_("%(company)s was given %(amount)s less in aid than an older report says.")
 #: What is missing where nobody entered a sum.
 UNENTERED = {
     "money.budget": N_("Nobody has entered a budget for this period."),
@@ -370,4 +372,12 @@ def describe_gaps(report: FunderReport) -> Sequence[str]:
             translate(N_("Places whose worth nobody has entered: %(count)s. Their aid is missing in"
                          " the total."), count=unknown)
         )  # fmt: skip
-    return [*notes, *(translate(UNENTERED[key]) for key in UNENTERED if values.get(key, 0) is None)]
+    notes += [translate(UNENTERED[key]) for key in UNENTERED if values.get(key, 0) is None]
+    return [*notes, *describe_older_aid(report)]
+
+
+def describe_older_aid(report: FunderReport) -> Iterator[str]:
+    """Say of each company how its aid has changed for the time of a report before the last."""
+    for company, cents in report.content.get("older_aid", ()):
+        text = OLDER_AID_ADDED if cents > 0 else OLDER_AID_TAKEN_BACK
+        yield translate(text, company=company, amount=amount(abs(cents), "EUR"))

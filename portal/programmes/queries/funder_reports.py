@@ -5,23 +5,27 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import func, select, union_all
+from sqlalchemy import exists, func, select, union_all
 from sqlalchemy.orm import joinedload, load_only
 
+from portal.aid.queries.ledger import join_organisation
 from portal.core.errors import present
 from portal.extensions import db
 from portal.models import (
     Actor,
+    AidEntry,
     BudgetLine,
     Expense,
     FigureRequest,
     FunderReport,
+    Organisation,
     Programme,
     ReportState,
     ResultRow,
     StaffRole,
 )
 from portal.models.programmes.conflicts import select_conflicted_applications
+from portal.programmes.queries.report_sections import came_with_a_place
 from portal.programmes.rules.funder_reports import (
     ReportSection,
     Shares,
@@ -64,6 +68,29 @@ def last_handed_over(report: FunderReport) -> FunderReport | None:
         FunderReport.id != report.id,
     )
     return db.session.scalar(statement.order_by(FunderReport.handed_over_at.desc()).limit(1))
+
+
+def changes_of_older_aid(report: FunderReport, last: FunderReport) -> Sequence[tuple[str, int]]:
+    """Return by company the cents that were entered or taken back since the `last` report.
+
+    Only for days that an older report told of and these two do not: no number of theirs shows it.
+    """
+    told = exists().where(
+        FunderReport.programme_id == report.programme_id,
+        FunderReport.state == ReportState.HANDED_OVER,
+        AidEntry.granted_on.between(FunderReport.from_on, FunderReport.to_on),
+    )
+    cents = func.sum(AidEntry.cents)
+    statement = (
+        select(Organisation.display_name, cents)
+        .select_from(AidEntry)
+        .where(came_with_a_place(report.programme), told, AidEntry.created_at > last.made_at)
+        .where(*(~AidEntry.granted_on.between(each.from_on, each.to_on) for each in (report, last)))
+        .group_by(Organisation.id)
+        .having(cents != 0)
+        .order_by(Organisation.name_key, Organisation.id)
+    )
+    return [(name, int(total)) for name, total in db.session.execute(join_organisation(statement))]
 
 
 def handed_over() -> Sequence[FunderReport]:

@@ -297,13 +297,18 @@ def milestones(programme: Programme, period: Period) -> ReportSection:
     )
 
 
-def aid(programme: Programme, period: Period) -> ReportSection:
-    """Return the aid that companies were given with their places, less what was taken back."""
+def came_with_a_place(programme: Programme) -> ColumnElement[bool]:
+    """Tell whether a line of the ledger is for a place in a programme."""
     places = (
         select(Participation.id)
         .join(Participation.cohort)
         .where(Cohort.programme_id == programme.id)
     )
+    return and_(AidEntry.about_type == Participation.__tablename__, AidEntry.about_id.in_(places))
+
+
+def aid(programme: Programme, period: Period) -> ReportSection:
+    """Return the aid that companies were given with their places, less what was taken back."""
     lines = (
         select(
             Organisation.id, Organisation.slug, Organisation.display_name, Organisation.number,
@@ -311,7 +316,7 @@ def aid(programme: Programme, period: Period) -> ReportSection:
             AidEntry.purpose, AidEntry.purpose_nb, AidScheme.name_en, AidScheme.name_nb,
         )
         .join(AidEntry.scheme)
-        .where(AidEntry.about_type == Participation.__tablename__, AidEntry.about_id.in_(places))
+        .where(came_with_a_place(programme))
         .where(AidEntry.granted_on.between(period.from_on, period.to_on))
         .order_by(Organisation.name_key, AidEntry.granted_on, AidEntry.id)
     )  # fmt: skip

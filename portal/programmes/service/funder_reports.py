@@ -127,6 +127,7 @@ def compare_with_last(report: FunderReport, *, now: datetime) -> dict[str, objec
     return {
         "changes": [vars(change) for change in changed_numbers(last_sections, sections)],
         "changed_lists": [each.as_dict() for each in lists],
+        "older_aid": queries.changes_of_older_aid(report, last),
         "since": str(last.id),
         "compared": (last.from_on.isoformat(), last.to_on.isoformat()),
     }
@@ -163,7 +164,7 @@ def renew_comparison(report: FunderReport, *, now: datetime) -> None:
     last = queries.last_handed_over(report)
     if last and report.content.get("since") != str(last.id):
         comparison = compare_with_last(report, now=now)
-        if comparison["changes"]:
+        if comparison["changes"] or comparison["older_aid"]:
             raise Refused(NOT_COMPARED)
         report.content = report.content | comparison
 

@@ -4,7 +4,8 @@ from datetime import date
 
 import pytest
 
-from portal.models import ParticipationState, ReportState, SessionState, SessionWord
+from portal.core import clock
+from portal.models import AidKind, ParticipationState, ReportState, SessionState, SessionWord
 from tests.feature.programmes.report_data import at, made
 
 FINAL = {"comment": "", "is_final": "y"}
@@ -63,3 +64,32 @@ def test_a_draft_that_misses_what_has_changed_is_made_again(app, browser, sessio
     again = made(app, browser, session, programme, from_on="2025-07-01")
     browser.fill("programmes.funder_report", FINAL, id=again.id)
     assert again.content["changes"]
+
+
+@pytest.mark.both_databases
+def test_aid_that_is_taken_back_from_an_older_report_is_told_once(
+    app, browser, session, make, places
+):
+    def report_on(first, last):
+        report = made(app, browser, session, places[0].cohort.programme, from_on=first, to_on=last)
+        browser.fill("programmes.funder_report", FINAL, id=report.id)
+        return browser.get("programmes.funder_report", id=report.id).text
+
+    def enter(place, day, **more):
+        about = {"about_type": "participation", "about_id": place.id, "created_at": clock.now()}
+        return make.AidEntry(organisation=place.organisation, granted_on=day, **about, **more)
+
+    spring = date(2025, 3, 1)
+    grant = enter(places[0], spring, kind=AidKind.GRANTED)
+    report_on("2025-03-01", "2025-06-30")
+    report_on("2025-07-01", "2025-12-31")
+    enter(places[0], spring, kind=AidKind.REVERSED, cents=-5_000_00, reverses_id=grant.id)
+    enter(places[1], spring, cents=700_00)
+    for day in (date(2025, 2, 28), date(2025, 7, 1), date(2026, 1, 1)):  # in no older report
+        enter(places[2], day)
+    less, more, other = (place.organisation.display_name for place in places)
+    text = " ".join(report_on("2026-01-01", "2026-03-31").split())
+    assert f"{less} was given EUR 5,000 less in aid than an older report says." in text
+    assert f"{more} was given EUR 700 more in aid" in text
+    assert f"{other} was given" not in text
+    assert "older report" not in report_on("2026-04-01", "2026-06-30")

@@ -85,7 +85,12 @@ def clear_lists(keys: Sequence[UUID], *, now: datetime) -> None:
     signals.send(signals.REPORT_LISTS_EXPIRED, now=now)
     for report in db.session.scalars(select(FunderReport).where(FunderReport.id.in_(keys))):
         sections = [without_lists(section) for section in report.content["sections"]]
-        cleared = {"sections": sections, "changed_lists": [], "lists_cleared": True}
+        cleared = {
+            "sections": sections,
+            "changed_lists": [],
+            "older_aid": [],
+            "lists_cleared": True,
+        }
         report.content = report.content | cleared
 
 
