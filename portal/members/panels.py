@@ -22,6 +22,7 @@ from portal.members.organisations.rules.memberships import RENEWAL_NOTICE
 from portal.members.privacy.queries import open_requests
 from portal.models import Actor
 from portal.platform import cluster, language
+from portal.platform.cluster import end_of_day
 from portal.web.panels import Line, Panel
 
 
@@ -130,7 +131,7 @@ def application_line(task: DeskTask) -> Line:
         why=Sentence(N_("They are promised an answer by %(day)s."), {"day": day_of(task.at)}),
         endpoint="members.handle_joining",
         values={"id": task.id},
-        due=task.at,
+        due=task.at and end_of_day(task.at),
     )
 
 

@@ -1,7 +1,7 @@
 """The cluster that this portal serves, as every page needs it."""
 
 from collections.abc import Sequence
-from datetime import date, datetime, timedelta
+from datetime import date, datetime, time, timedelta
 from typing import Any, NamedTuple
 from uuid import UUID
 from zoneinfo import ZoneInfo
@@ -88,6 +88,11 @@ def zone() -> str:
 def today(*, now: datetime) -> date:
     """Return the day it is where the cluster is."""
     return now.astimezone(ZoneInfo(zone())).date()
+
+
+def end_of_day(moment: datetime) -> datetime:
+    """Return the last moment of the day on which a moment lies where the cluster is."""
+    return datetime.combine(today(now=moment), time.max, ZoneInfo(zone()))
 
 
 def day_of(moment: SQLColumnExpression[datetime | None]) -> ColumnElement[date]:

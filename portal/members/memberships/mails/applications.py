@@ -5,7 +5,8 @@ from datetime import date, datetime
 
 from portal.core.wording import N_, Money, Quotation, Sentence
 from portal.members.accounts.rules.display import day_before
-from portal.models import MembershipApplication, Organisation, Person
+from portal.members.memberships.rules.applications import first_period
+from portal.models import JoiningState, MembershipApplication, Organisation, Person
 from portal.platform import mail
 from portal.platform.cluster import today
 from portal.platform.mail import Letter
@@ -16,6 +17,13 @@ APPEAL = Sentence(
     N_("If you think that we are wrong, answer this within four weeks by writing to us: the board"
        " then looks at it again.")
 )  # fmt: skip
+
+PERIOD_COSTS = N_("The first period lasts until %(last)s and costs %(price)s, excluding VAT.")
+YEAR_COSTS = N_("The first period lasts until %(last)s. A year costs %(price)s, excluding VAT.")
+OTHER_KIND = N_(
+    "The first period lasts until %(last)s. It is of another kind than you applied for: see which,"
+    " and what it costs, on the page of your membership."
+)
 
 
 def hello(person: Person) -> Sentence:
@@ -233,7 +241,7 @@ def application_approved(
                 hello(person),
                 Sentence(N_("%(organisation)s is a member from %(day)s, with number %(number)s."),
                          values),
-                first_price(row, values),
+                first_price(row, values, usual=period == first_period(row.tier.year, period[0])),
                 Sentence(N_("Look at your public page next, and invite your colleagues: what is for"
                             " members is open to all who belong to your organisation.")),
             ),
@@ -244,13 +252,17 @@ def application_approved(
     ]  # fmt: skip
 
 
-def first_price(row: MembershipApplication, values: Mapping[str, object]) -> Sentence:
-    """Say how long the first period is, and what it costs."""
+def first_price(
+    row: MembershipApplication, values: Mapping[str, object], *, usual: bool
+) -> Sentence:
+    """Say how long the first period is, and what it costs if it has the `usual` length."""
+    if row.state is JoiningState.WITHDRAWN:
+        return Sentence(OTHER_KIND, values)
     if not row.price_ore:
         return Sentence(N_("The first period lasts until %(last)s."), values)
-    price = {"price": Money(row.price_ore)}
-    text = N_("The first period lasts until %(last)s and costs %(price)s, excluding VAT.")
-    return Sentence(text, {**values, **price})
+    return Sentence(
+        PERIOD_COSTS if usual else YEAR_COSTS, {**values, "price": Money(row.price_ore)}
+    )
 
 
 def application_declined(

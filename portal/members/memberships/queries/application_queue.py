@@ -20,6 +20,7 @@ from portal.models import (
     ResultRow,
 )
 from portal.models.base import is_one_of
+from portal.platform import cluster
 from portal.platform.paging import Order, PageOfRows, fetch_for_file, page
 
 Handler = aliased(Person)
@@ -118,7 +119,7 @@ def in_state(show: str, *, now: datetime) -> Sequence[ColumnElement[bool]]:
     if show == QUEUE:
         return (is_one_of(state, QUEUED_JOINING),)
     if show == LATE:
-        late = MembershipApplication.promised_at <= now
+        late = cluster.day_of(MembershipApplication.promised_at) < cluster.today(now=now)
         return (is_one_of(state, QUEUED_JOINING), state == JoiningState.SUBMITTED, late)
     one = JoiningState.of(show)
     among = DECIDED_JOINING if one in DECIDED_JOINING else QUEUED_JOINING

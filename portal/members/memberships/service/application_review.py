@@ -15,8 +15,8 @@ from portal.members.memberships.rules import applications as applications_rules
 from portal.members.memberships.service.application_steps import (
     applicant_recipients,
     audit_context,
-    deciders,
     lock_application,
+    second_approvers,
 )
 from portal.members.memberships.service.applications import open_application, require_no_membership
 from portal.members.memberships.service.memberships import start_membership
@@ -154,6 +154,7 @@ def resume(row: MembershipApplication, *, actor: Actor, now: datetime) -> None:
     row.promised_at = now + timedelta(days=prices.promise().promised_days)
     if declined:
         row.reason, row.reminded_at = "", None
+        row.save_reason(None)
         void_first_approval(row)
         mail.queue(*applications_mails.application_resumed(row, applicant_recipients(row)))
     audit.record(
@@ -214,11 +215,13 @@ def require_valid_start(from_on: date, *, now: datetime) -> None:
 
 def approve_first(row: MembershipApplication, *, actor: Actor, now: datetime) -> None:
     """Record the first of two approvals, and ask colleagues for the second."""
+    promised_days = prices.promise().promised_days
     step = JOINING.make("approve_first", row, actor=actor, now=now)
+    if row.deferred_until:
+        row.promised_at = now + timedelta(days=promised_days)
     row.deferred_until = None
     row.first_approved_by_id, row.first_approved_at = actor.id, now
-    others = [person for person in deciders(row, now=now) if person.id != actor.id]
-    mail.queue(*applications_mails.to_confirm(row, actor.name, others))
+    mail.queue(*applications_mails.to_confirm(row, actor.name, second_approvers(row, now=now)))
     about = audit_context(row, step=step, internal=True)
     audit.record(MembershipApplicationAction.FIRST_APPROVED, row, actor=actor, now=now, about=about)
 

@@ -36,12 +36,31 @@ def applicant_recipients(row: MembershipApplication) -> list[Person]:
 def staff_recipients(row: MembershipApplication, *, now: datetime) -> list[Person]:
     """Return the recipients among staff: its handler, else all who may decide."""
     people = deciders(row, now=now)
-    return [person for person in people if person.id == row.handler_id] or people
+    able = people
+    if row.handler_id not in {None, *(person.id for person in people)}:
+        able = impartial_staff(row, StaffRole.ADMINISTRATOR, now=now)
+    return [person for person in able if person.id == row.handler_id] or people
 
 
 def deciders(row: MembershipApplication, *, now: datetime) -> list[Person]:
-    """Return who looks after members, but for those who belong to the organisation."""
-    staff = people_who_work_on(StaffRole.MEMBERSHIP, now=now)
+    """Return who looks after members and may decide; where none of them may, administrators."""
+    return impartial_staff(row, StaffRole.MEMBERSHIP, now=now) or impartial_staff(
+        row, StaffRole.ADMINISTRATOR, now=now
+    )
+
+
+def second_approvers(row: MembershipApplication, *, now: datetime) -> list[Person]:
+    """Return who is asked for the second approval: administrators, if nobody else is left."""
+    for role in (StaffRole.MEMBERSHIP, StaffRole.ADMINISTRATOR):
+        staff = impartial_staff(row, role, now=now)
+        if others := [person for person in staff if person.id != row.first_approved_by_id]:
+            return others
+    return []
+
+
+def impartial_staff(row: MembershipApplication, role: StaffRole, *, now: datetime) -> list[Person]:
+    """Return who works in a role, but for those who belong to the organisation."""
+    staff = people_who_work_on(role, now=now)
     return [p for p in staff if not affiliations.live_affiliation(p.id, row.organisation_id)]
 
 

@@ -260,7 +260,7 @@ def close_fulfilled(
 ) -> MembershipApplication | None:
     """Close the open application of an organisation that became a member another way.
 
-    It is approved, and returned, if it was sent for the kind that was given; else it is withdrawn.
+    It is approved if it was sent for the kind that was given, else withdrawn; returned if sent.
     One that is locked is being answered, by somebody who waits for the organisation's lock.
     """
     waiting = select(MembershipApplication).where(
@@ -276,11 +276,12 @@ def close_fulfilled(
         not in COUNTS
     ):
         return None
+    if row.submitted_at:
+        membership.billing_email = row.billing_email or membership.billing_email
+        membership.invoice_reference = row.invoice_reference or membership.invoice_reference
     if row.submitted_at is None or row.tier_id != periods[-1].tier_id:
         close(row, "supersede", MembershipApplicationAction.SUPERSEDED, actor=actor, now=now)
-        return None
-    membership.billing_email = row.billing_email or membership.billing_email
-    membership.invoice_reference = row.invoice_reference or membership.invoice_reference
+        return row if row.submitted_at else None
     with db.session.no_autoflush:  # the row meets its constraints only when it is approved
         row.membership = membership
         close(row, "fulfil", MembershipApplicationAction.APPROVED, actor=actor, now=now)

@@ -49,7 +49,7 @@ def start_at_once(
 
 
 def answer_application(membership: Membership, span: Span, *, actor: Actor, now: datetime) -> None:
-    """Close the application of a new member, and welcome those who got what they applied for."""
+    """Close the application of a new member, and welcome those who sent it."""
     if row := applications.close_fulfilled(membership, actor=actor, now=now):
         readers, number = applicant_recipients(row), membership.number
         mail.queue(*application_approved(row, number=number, period=span, readers=readers))

@@ -4,12 +4,15 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime
 
+from sqlalchemy import select
+
 from portal.core.errors import NotAllowed
 from portal.extensions import db
 from portal.members.memberships import policy
 from portal.members.memberships.audit_actions import AgreementAction
 from portal.members.memberships.queries import two_person_rule
-from portal.models import Actor, Cluster, JoiningTerms
+from portal.members.memberships.service.application_review import void_first_approval
+from portal.models import Actor, Cluster, JoiningState, JoiningTerms, MembershipApplication
 from portal.platform import audit, cluster
 from portal.platform.audit import About
 
@@ -34,6 +37,8 @@ def change(row: Cluster, rule: ByTwo, *, actor: Actor, now: datetime) -> None:
     db.session.add_all([joining, membership])
     for tier in two_person_rule.tiers():
         tier.two_approve = tier.code in rule.kinds
+    if not rule.applications:
+        void_needless_approvals()
     cluster.forget()
     details = {
         "exclusions": rule.exclusions,
@@ -42,3 +47,14 @@ def change(row: Cluster, rule: ByTwo, *, actor: Actor, now: datetime) -> None:
     }
     about = About(details=details)
     audit.record(AgreementAction.CHANGED, row, actor=actor, now=now, about=about)
+
+
+def void_needless_approvals() -> None:
+    """Void first approvals where one person decides now: their giver could not go on."""
+    waiting = select(MembershipApplication).where(
+        MembershipApplication.state == JoiningState.SUBMITTED,
+        MembershipApplication.first_approved_by_id.is_not(None),
+        MembershipApplication.tier.has(two_approve=False),
+    )
+    for row in db.session.scalars(waiting.order_by(MembershipApplication.id).with_for_update()):
+        void_first_approval(row)

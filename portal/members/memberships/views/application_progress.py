@@ -6,8 +6,8 @@ from datetime import datetime
 from portal.core.wording import N_, Sentence
 from portal.members.memberships.rules.applications import is_late
 from portal.models import JoiningState as S
-from portal.models import MembershipApplication
-from portal.platform.cluster import today
+from portal.models import MembershipApplication, ResultRow
+from portal.platform.cluster import end_of_day, today
 from portal.platform.language import translate
 
 NEXT = {
@@ -39,9 +39,14 @@ class Stage:
     href: str = ""
 
 
+def is_overdue(row: MembershipApplication | ResultRow, *, now: datetime) -> bool:
+    """Tell whether our answer is late: what was promised is a day, so all of it counts."""
+    return is_late(row.promised_at and end_of_day(row.promised_at), row.state, now=now)
+
+
 def describe_next_step(row: MembershipApplication, *, now: datetime) -> Sentence:
     """Say what happens next, and whose turn it is."""
-    if row.promised_at and is_late(row.promised_at, row.state, now=now):
+    if row.promised_at and is_overdue(row, now=now):
         return Sentence(LATE, {"promised": today(now=row.promised_at)})
     gaps: dict[str, object] = {
         "organisation": row.organisation.display_name,

@@ -19,9 +19,9 @@ from portal.members.memberships.forms.application_review import (
 from portal.members.memberships.queries import application_queue, prices
 from portal.members.memberships.queries import applications as applications_queries
 from portal.members.memberships.queries.application_queue import ApplicationFilter
-from portal.members.memberships.rules import applications as applications_rules
 from portal.members.memberships.rules.applications import first_period
 from portal.members.memberships.service import application_review
+from portal.members.memberships.views.application_progress import is_overdue
 from portal.members.memberships.workflow import JOINING
 from portal.models import JoiningState, MembershipApplication, ResultRow
 from portal.platform import audit
@@ -45,11 +45,7 @@ def joining_queue() -> ResponseReturnValue:
     page = application_queue.queue(
         filters, request.args.get("mark"), actor=current_actor(), now=now
     )
-    late = {
-        row.id
-        for row in page.rows
-        if applications_rules.is_late(row.promised_at, row.state, now=now)
-    }
+    late = {row.id for row in page.rows if is_overdue(row, now=now)}
     states = [state for state in JoiningState if state is not JoiningState.DRAFT]
     return render_template(
         "members/applications/queue.html", found=page, list_filter=filters, late=late, states=states
@@ -107,7 +103,7 @@ def handle_joining(row: MembershipApplication, form: AssignForm) -> ResponseRetu
     return form.page(
         "members/applications/handle.html",
         row=row,
-        late=applications_rules.is_late(row.promised_at, row.state, now=now),
+        late=is_overdue(row, now=now),
         is_first=application_review.waits_for_first(row, now=now),
         messages=applications_queries.messages(row.id),
         timeline=audit.timeline(row, request.args.get("mark"), internal=True),

@@ -17,11 +17,13 @@ from portal.members.memberships.forms.applications import (
     WithdrawForm,
 )
 from portal.members.memberships.queries import applications as applications_queries
+from portal.members.memberships.queries import prices
 from portal.members.memberships.queries import prices as prices_queries
 from portal.members.memberships.queries.applications import queue_position
 from portal.members.memberships.queries.tiers import tier
 from portal.members.memberships.rules import applications as applications_rules
 from portal.members.memberships.service import applications as applications_service
+from portal.members.memberships.service.application_review import appeal_of
 from portal.members.memberships.views.application_progress import describe_next_step, stages
 from portal.members.memberships.workflow import JOINING
 from portal.models import JoiningState, MembershipApplication, TierPrice
@@ -67,6 +69,7 @@ def joining(row: MembershipApplication) -> ResponseReturnValue:
         row=row,
         next=describe_next_step(row, now=request_time()),
         stages=stages(row),
+        appeal=appeal_of(prices.promise()) if row.state is JoiningState.DECLINED else None,
         place=queue_position(row) if applications_rules.waits_for_us(row) else None,
         messages=applications_queries.messages(row.id),
         timeline=audit.timeline(row, request.args.get("mark"), internal=False),

@@ -85,13 +85,8 @@ def clear_lists(keys: Sequence[UUID], *, now: datetime) -> None:
     signals.send(signals.REPORT_LISTS_EXPIRED, now=now)
     for report in db.session.scalars(select(FunderReport).where(FunderReport.id.in_(keys))):
         sections = [without_lists(section) for section in report.content["sections"]]
-        cleared = {
-            "sections": sections,
-            "changed_lists": [],
-            "older_aid": [],
-            "lists_cleared": True,
-        }
-        report.content = report.content | cleared
+        cleared = {"changed_lists": [], "older_aid": [], "lists_cleared": True}
+        report.content = report.content | {"sections": sections} | cleared
 
 
 def without_lists(section: Mapping[str, Any]) -> Mapping[str, object]:

@@ -26,6 +26,7 @@ from portal.members.privacy.retention.guests import (
 )
 from portal.members.privacy.retention.programme_applications import (
     clear_applications,
+    empty_audit_notes,
     select_ended,
 )
 from portal.members.privacy.retention.programme_results import (
@@ -37,6 +38,7 @@ from portal.models import (
     AddressClaim,
     AidEntry,
     AidNotice,
+    AuditEvent,
     ContactNote,
     EmailAddress,
     EnquiryState,
@@ -73,6 +75,8 @@ def empty_applications(keys: Sequence[UUID], *, now: datetime) -> None:
     columns = ("billing_email", "invoice_reference", "reason", "reason_en", "reason_nb")
     empty(MembershipApplication.id, answers={}, **dict.fromkeys(columns, ""))(keys, now=now)
     empty(JoiningMessage.application_id, text="")(keys, now=now)
+    is_application = AuditEvent.subject_type == MembershipApplication.__tablename__
+    empty_audit_notes(is_application & AuditEvent.subject_id.in_(keys), now=now)
 
 
 def forget_copies(keys: Sequence[UUID], *, now: datetime) -> None:
