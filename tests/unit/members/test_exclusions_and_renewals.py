@@ -169,7 +169,7 @@ def test_wishes_go_on_as_the_table_says(name, state):
 
 
 def span(tier, first, after):
-    return Thing(tier_id=tier, from_on=date.fromisoformat(first), to_on=date.fromisoformat(after))
+    return Thing(tier_id=tier, **vars(period(first, after)))
 
 
 SILVER, GOLD = UUID(int=11), UUID(int=12)

@@ -114,7 +114,7 @@ def test_a_suspension_of_the_past_stays_one():
 )
 def test_notice_takes_effect_as_the_statutes_say(takes, given_on, expected):
     year = [Thing(from_on=FIRST, year_from_on=FIRST, to_on=date(2025, 1, 1))]
-    terms = Thing(resignation=takes, notice_months=3)
+    terms = Thing(resignation=takes, notice_months=3, grace_days=60)
     found = resignation_takes_effect(year, date.fromisoformat(given_on), terms=terms)
     assert found == date.fromisoformat(expected)
 

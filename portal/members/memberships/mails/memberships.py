@@ -3,6 +3,7 @@
 from dataclasses import replace
 from datetime import date
 
+from portal.core.dates import months_after
 from portal.core.wording import N_, Bilingual, Money, Quotation, Sentence
 from portal.members.accounts.rules.display import day_before
 from portal.models import (
@@ -215,12 +216,13 @@ def membership_renewed(
     to: Person,
     is_last: bool = False,
 ) -> Letter:
-    """Tell a member that its membership goes on, and its price; the last may be no whole year."""
+    """Tell a member that its membership goes on, and its price; it may be no whole year."""
     words = {
         "organisation": organisation.display_name, "tier": tier, "first": line.from_on,
         "last": day_before(line.to_on),
     }  # fmt: skip
-    costs = Sentence(YEAR_COSTS if is_last else PERIOD_COSTS, {"price": Money(line.price_ore or 0)})
+    text = YEAR_COSTS if is_last or line.to_on < months_after(line.from_on, 12) else PERIOD_COSTS
+    costs = Sentence(text, {"price": Money(line.price_ore or 0)})
     return Letter(
         **mail.to(to),
         subject=Sentence(N_("The membership of %(organisation)s goes on"), words),

@@ -54,8 +54,7 @@ def first_day(quote: ResultRow, every: Sequence[MembershipPeriod]) -> date:
     day = cluster.today(now=quote.at)
     if quote.takes is not TierRequestTakes.NEXT_PERIOD:
         return quote.from_on or day
-    known = [period for period in every if period.created_at <= quote.at]
-    return periods.changes_on(known, today=day, grace=cluster.grace())
+    return periods.changes_on(periods.known_at(every, quote.at), today=day, grace=cluster.grace())
 
 
 def candidates(

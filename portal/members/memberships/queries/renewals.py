@@ -185,6 +185,13 @@ def select_lines(run: RenewalRun, show: str) -> AnySelect:
         MembershipPeriod.from_on <= RenewalLine.from_on,
         MembershipPeriod.to_on > RenewalLine.from_on,
     )
+    later = aliased(RenewalLine)  # which gave the period anew, after this one's was taken back
+    is_replaced = exists().where(
+        later.membership_id == RenewalLine.membership_id,
+        later.from_on == RenewalLine.from_on,
+        later.outcome == RenewalOutcome.RENEWED,
+        later.created_at > RenewalLine.created_at,
+    )
     rows = (
         select(
             RenewalLine.id,
@@ -198,7 +205,7 @@ def select_lines(run: RenewalRun, show: str) -> AnySelect:
             Membership.billing_email,
             Membership.invoice_reference,
             Membership.ends_on,
-            has_period.label("has_period"),
+            (has_period & ~is_replaced).label("has_period"),
             Organisation.number.label("organisation_number"),
             MembershipTier.name_en,
             MembershipTier.name_nb,

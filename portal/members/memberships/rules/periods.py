@@ -62,9 +62,15 @@ def changes_on(
 
     In the days of `grace` a renewal follows the last period; after them it begins today.
     """
-    later = [period.from_on for period in periods if period.from_on > today]
+    later = [period.year_from_on for period in periods if period.year_from_on > today]
     over = max((period.to_on for period in periods), default=today)
     return min(later, default=over if today < over + grace else today)
+
+
+def known_at(periods: Sequence[MembershipPeriod], moment: datetime) -> Sequence[MembershipPeriod]:
+    """Return the periods that were there at a moment, with the parts split off them since."""
+    years = {period.year_from_on for period in periods if period.created_at <= moment}
+    return [period for period in periods if period.year_from_on in years]
 
 
 def first_day(

@@ -14,11 +14,24 @@ from portal.members.memberships.service.memberships import (
     renew,
     start_membership,
 )
-from portal.members.memberships.service.status_changes import note_return
+from portal.members.memberships.service.status_changes import (
+    announce_return,
+    note_return,
+    status_of,
+)
 from portal.members.memberships.service.tier_changes import announce_tier
 from portal.members.memberships.service.tier_requests import announce_grant, close_fulfilled
-from portal.models import Actor, Membership, MembershipPeriod, MembershipTier, Organisation
-from portal.platform import mail
+from portal.members.organisations.rules.memberships import covers
+from portal.models import (
+    Actor,
+    Membership,
+    MembershipPeriod,
+    MembershipStatus,
+    MembershipTier,
+    Organisation,
+    TierRequestTakes,
+)
+from portal.platform import cluster, mail
 
 TWO = Sentence(
     N_("Here two people approve a new member: the organisation applies, and one of you approves it"
@@ -48,12 +61,27 @@ def start_at_once(
     return membership
 
 
-def answer_application(membership: Membership, span: Span, *, actor: Actor, now: datetime) -> None:
-    """Close the application of a new member, and welcome those who sent it."""
+def answer_application(membership: Membership, span: Span, *, actor: Actor, now: datetime) -> bool:
+    """Close the application of a new member, and welcome those who sent it; tell if any did."""
     if row := applications.close_fulfilled(membership, actor=actor, now=now):
         readers, number = applicant_recipients(row), membership.number
         mail.queue(*application_approved(row, number=number, period=span, readers=readers))
         note_return(membership, span[0], now=now)
+    return row is not None
+
+
+def answer_request(period: MembershipPeriod, *, actor: Actor, now: datetime) -> bool:
+    """Grant the request that a new period fulfils, and say so to the member; tell if any was."""
+    membership, tier_ids = period.membership, {period.membership_id: period.tier_id}
+    if period is not membership.periods[-1]:  # an earlier one is not what was asked for
+        return False
+    granted = close_fulfilled(tier_ids, actor=actor, now=now)
+    if covers(period, cluster.today(now=now)):
+        granted += close_fulfilled(tier_ids, takes=TierRequestTakes.AT_ONCE, actor=actor, now=now)
+    for request in granted:
+        note_return(membership, period.from_on, now=now)
+        announce_grant(request, period.from_on, now=now)
+    return bool(granted)
 
 
 def renew_at_once(
@@ -68,12 +96,12 @@ def renew_at_once(
     """Add a period of the same kind, or of another that takes no two."""
     require_one_approver(membership, tier, from_on)
     span = {"from_on": from_on, "to_on": to_on}
+    had_lapsed = status_of(membership, now=now) is MembershipStatus.LAPSED
     period = renew(membership, tier, **span, actor=actor, now=now)
-    if period is membership.periods[-1]:  # an earlier one is not the next that was asked for
-        for request in close_fulfilled({membership.id: tier.id}, actor=actor, now=now):
-            note_return(membership, from_on, now=now)
-            announce_grant(request, from_on, now=now)
-    answer_application(membership, (from_on, to_on), actor=actor, now=now)
+    told = answer_request(period, actor=actor, now=now)
+    told |= answer_application(membership, (from_on, to_on), actor=actor, now=now)
+    if had_lapsed and not told:
+        announce_return(membership, from_on, now=now)
     return period
 
 
@@ -83,6 +111,7 @@ def change_tier_at_once(
     """Give a membership another tier that takes no two, and tell its people."""
     require_one_approver(membership, tier, from_on)
     change_tier(membership, tier, from_on=from_on, actor=actor, now=now)
+    close_fulfilled({membership.id: tier.id}, takes=TierRequestTakes.AT_ONCE, actor=actor, now=now)
     announce_tier(membership, tier, from_on, now=now)
 
 

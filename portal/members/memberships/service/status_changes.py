@@ -114,6 +114,22 @@ def note_return(membership: Membership, from_on: date, *, now: datetime) -> None
         db.session.add(notice)
 
 
+def status_of(membership: Membership, *, now: datetime) -> MembershipStatus:
+    """Say how a membership stands today."""
+    today, grace = cluster.today(now=now), cluster.grace()
+    return memberships_rules.status(membership, membership.periods, today=today, grace=grace)
+
+
+def announce_return(membership: Membership, from_on: date, *, now: datetime) -> None:
+    """Tell a lapsed member that it counts again from a past day, which the job does not look at."""
+    if (
+        from_on < cluster.today(now=now)
+        and status_of(membership, now=now) in STANDS[Turn.REINSTATED]
+    ):
+        note_return(membership, from_on, now=now)
+        mail.queue(*letters([(membership, Turn.REINSTATED)], now=now))
+
+
 def notify_part(day: date, after: UUID | None, *, now: datetime) -> UUID | None:
     """Announce a day's changes for a batch; return its last id, if there is more.
 
@@ -177,7 +193,7 @@ def is_news(row: Membership, turn: MembershipTurn, *, day: date, now: datetime) 
         return True
     if turn is Turn.RENEWAL_DUE and lapse_reminders.has_come(row, today=today, grace=grace):
         return False
-    return memberships_rules.status(row, row.periods, today=today, grace=grace) in STANDS[turn]
+    return status_of(row, now=now) in STANDS[turn]
 
 
 def letters(
@@ -189,8 +205,7 @@ def letters(
     months = terms.terms().reinstatement_months
     with_request = tier_requests.memberships_that_ask([row.id for row, _turn in turned])
     for row, turn in turned:
-        last = max((each.to_on for each in row.periods), default=cluster.today(now=now))
-        lapses = last + cluster.grace()
+        lapses = memberships_rules.runs_until(row.periods, cluster.today(now=now)) + cluster.grace()
         is_due = turn is Turn.RENEWAL_DUE
         until = day_before(lapses) if is_due else months_after(lapses, months)
         if turn is Turn.OVER and row.ends_on:

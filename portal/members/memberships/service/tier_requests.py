@@ -1,6 +1,6 @@
 """A member asks for another year or another kind of membership; staff agree, or say why not."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 from uuid import UUID
@@ -32,6 +32,7 @@ from portal.members.organisations.service.affiliations import live_affiliation
 from portal.models import (
     Actor,
     Membership,
+    MembershipPeriod,
     MembershipTier,
     Person,
     TierRequest,
@@ -47,6 +48,7 @@ ASKED_ALREADY = Sentence(
 )
 NOTICE = Sentence(N_("Notice was given: the membership ends. Take the notice back first."))
 ANOTHER = Sentence(N_("You have approved this already. Somebody else has to approve it too."))
+RENEW_FIRST = Sentence(N_("No period runs today. Renew the membership first, on its page."))
 NOT_BEFORE_TODAY = Sentence(N_("Choose today or a later day."))
 
 
@@ -140,16 +142,20 @@ def announce_grant(row: TierRequest, first: date, *, now: datetime) -> None:
 
 
 def close_fulfilled(
-    tier_ids: Mapping[UUID, UUID], *, actor: Actor, now: datetime
+    tier_ids: Mapping[UUID, UUID],
+    *,
+    actor: Actor,
+    now: datetime,
+    takes: TierRequestTakes = TierRequestTakes.NEXT_PERIOD,
 ) -> list[TierRequest]:
-    """Grant the requests for a next period that these memberships just got, in these tiers.
+    """Grant the requests for the tiers that these memberships just got, at once or next.
 
     One that is locked is being answered, by somebody who waits for the membership's lock.
     """
     waiting = select(TierRequest).where(
         TierRequest.membership_id.in_(tier_ids),
         TierRequest.state == TierRequestState.ASKED,
-        TierRequest.takes == TierRequestTakes.NEXT_PERIOD,
+        TierRequest.takes == takes,
     )
     requests = db.session.scalars(
         waiting.order_by(TierRequest.id).with_for_update(skip_locked=True)
@@ -179,6 +185,29 @@ def is_first_approver(row: TierRequest, *, actor: Actor) -> bool:
     return terms_queries.tier_requires_two(row.tier) and row.first_approved_by_id == actor.id
 
 
+def begins_on(row: TierRequest, periods: Sequence[MembershipPeriod], *, now: datetime) -> date:
+    """Return the first day of what was asked for: that period may have begun before the answer."""
+    today, grace = cluster.today(now=now), cluster.grace()
+    if row.takes is TierRequestTakes.NEXT_PERIOD:
+        known = periods_rules.known_at(periods, row.created_at)
+        meant = periods_rules.changes_on(
+            known, today=cluster.today(now=row.created_at), grace=grace
+        )
+        if any(period.year_from_on == meant and today < period.to_on for period in periods):
+            return meant
+    return periods_rules.first_day(row.takes, periods, today=today, grace=grace)
+
+
+def cannot_grant(row: TierRequest, period: MembershipPeriod | None) -> Sentence | None:
+    """Say why there is nothing to agree to, given the period in which it would begin."""
+    at_once = row.takes is TierRequestTakes.AT_ONCE
+    if period is None:
+        return RENEW_FIRST if at_once else None
+    if period.tier_id != row.tier_id:
+        return None
+    return periods_rules.SAME_TIER if at_once else periods_rules.RENEWED
+
+
 def apply_request(row: TierRequest, from_on: date | None, *, actor: Actor, now: datetime) -> date:
     """Change the kind, or renew the membership; return the first day of it."""
     membership, today = row.membership, cluster.today(now=now)
@@ -186,8 +215,8 @@ def apply_request(row: TierRequest, from_on: date | None, *, actor: Actor, now: 
     if membership.ends_on is not None:
         raise Refused(NOTICE)
     periods = periods_of(membership)
-    first = periods_rules.first_day(row.takes, periods, today=today, grace=cluster.grace())
-    if wrong := periods_rules.cannot_request(row.takes, row.tier_id, periods, today=today):
+    first = begins_on(row, periods, now=now)
+    if wrong := cannot_grant(row, periods_rules.period_covering(periods, first)):
         raise Refused(wrong)
     if row.takes is TierRequestTakes.AT_ONCE:
         first = from_on or today

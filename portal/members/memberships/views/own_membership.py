@@ -68,7 +68,8 @@ def dates(row: Membership, *, status: MembershipStatus | None) -> dict[str, obje
     """Return what a page tells of a membership; of one that lapsed, until when it may come back."""
     today = cluster.today(now=request_time())
     over = max((period.to_on for period in row.periods), default=today)
-    lapses, lapsed = over + cluster.grace(), status is MembershipStatus.LAPSED
+    lapses = memberships.runs_until(row.periods, today) + cluster.grace()
+    lapsed = status is MembershipStatus.LAPSED
     months = terms_queries.terms().reinstatement_months if lapsed else 0
     current = periods.period_on(row.periods, today) or next(iter(row.periods), None)
     return {
@@ -77,6 +78,9 @@ def dates(row: Membership, *, status: MembershipStatus | None) -> dict[str, obje
         "current": current,
         "price": current and period_prices.price_of(row, current, today=today),
         "since": min((period.from_on for period in row.periods), default=None),
+        "begins_on": min(
+            (each.from_on for each in row.periods if each.from_on > today), default=None
+        ),
         "lapses_on": lapses,
         "entered": memberships.period_to_take_back(row.periods, now=request_time()),
         "back_until": months_after(lapses, months),

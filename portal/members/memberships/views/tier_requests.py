@@ -55,7 +55,7 @@ def show_request(row: TierRequest, form: AgreeForm) -> ResponseReturnValue:
         row=row,
         organisation=row.membership.organisation,
         present=periods_rules.period_on(periods, today),
-        begins_on=periods_rules.first_day(row.takes, periods, today=today, grace=cluster.grace()),
+        begins_on=tier_requests_service.begins_on(row, periods, now=now),
         waits_for_first=tier_requests_service.waits_for_first(row, now=now),
         is_first_approver=tier_requests_service.is_first_approver(row, actor=actor),
         moves={move.name for move in TIER_REQUEST.open_to(row, actor=actor)},

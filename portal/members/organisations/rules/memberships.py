@@ -89,6 +89,11 @@ def end_of(periods: Iterable[DayRange]) -> date:
     return max(period.to_on for period in periods)
 
 
+def runs_until(periods: Iterable[DayRange], today: date) -> date:
+    """Return the first day after the periods that have begun: a later one may leave a gap."""
+    return max((period.to_on for period in periods if period.from_on <= today), default=today)
+
+
 def is_suspended(membership: Membership, *, today: date) -> bool:
     """Tell whether a day lies in a suspension, which may have no end yet."""
     start, end = membership.suspended_from, membership.suspended_to
@@ -152,7 +157,8 @@ def resignation_takes_effect(
     periods: Sequence[MembershipPeriod], given_on: date, *, terms: MembershipTerms
 ) -> date:
     """Return the first day without membership for somebody who resigns on a day."""
-    if terms.resignation is ResignationTakes.NOTICE:
+    has_lapsed = bool(periods) and end_of(periods) + timedelta(days=terms.grace_days) <= given_on
+    if terms.resignation is ResignationTakes.NOTICE and not has_lapsed:
         return months_after(given_on, terms.notice_months)
     running = [period for period in periods if period.year_from_on <= given_on]
     return max(end_of(running), given_on) if running else given_on
