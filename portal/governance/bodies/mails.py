@@ -41,6 +41,8 @@ def appointment_letter(seat: BodySeat, link: str, *, belongs: bool) -> Letter:
     """Tell somebody that they have a seat, and what it waits for if it does not count yet."""
     day = language.day_of(seat.starts_at, language.zone())
     about = values(seat) | {"role": seat.role, "day": day}
+    if seat.deputy_of:
+        about["principal"] = seat.deputy_of.person.name
     if seat.ends_at:
         about["last"] = language.day_of(seat.ends_at, language.zone()) - DAY
     rules = N_("Companies that compete sit here together. Read the rules on competition, and accept"
@@ -52,6 +54,7 @@ def appointment_letter(seat: BodySeat, link: str, *, belongs: bool) -> Letter:
     texts = (
         N_("Hello %(name)s,"),
         N_("You have a seat in “%(body)s”: %(role)s, from %(day)s."),
+        *((N_("You are the deputy of %(principal)s."),) if seat.deputy_of else ()),
         *((N_("Your term lasts until %(last)s."),) if seat.ends_at else ()),
         *((whose,) if seat.organisation else ()),
         *((rules,) if has_rules_to_accept(seat) else ()),
@@ -94,6 +97,18 @@ def seat_ended_letter(seat: BodySeat) -> Letter:
             Sentence(N_("Hello %(name)s,"), about),
             Sentence(text, about),
         ),
+        why=Sentence(N_("You get this because you had a seat in “%(body)s”."), about),
+    )
+
+
+def seat_withdrawn_letter(seat: BodySeat) -> Letter:
+    """Tell somebody that a seat or a term of theirs does not begin after all."""
+    about = values(seat) | {"day": language.day_of(seat.starts_at, language.zone())}
+    text = N_("Your term in “%(body)s” that was to begin on %(day)s is taken back.")
+    return Letter(
+        **mail.to(seat.person),
+        subject=Sentence(N_("Your seat in “%(body)s”"), about),
+        paragraphs=(Sentence(N_("Hello %(name)s,"), about), Sentence(text, about)),
         why=Sentence(N_("You get this because you had a seat in “%(body)s”."), about),
     )
 

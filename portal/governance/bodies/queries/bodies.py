@@ -106,7 +106,7 @@ def former_seats(body: Body, mark: str | None, *, actor: Actor, now: datetime) -
         )
         .join(Person, BodySeat.person_id == Person.id)
         .outerjoin(Organisation, BodySeat.organisation_id == Organisation.id)
-        .where(*over)
+        .where(*over, BodySeat.ends_at > BodySeat.starts_at)
     )  # fmt: skip
     return paging.page(query, Order(BodySeat.ends_at, BodySeat.id, descending=True), mark)
 

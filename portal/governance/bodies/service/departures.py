@@ -10,7 +10,7 @@ from sqlalchemy.orm import joinedload
 from portal.extensions import db
 from portal.governance.bodies import mails
 from portal.governance.bodies.queries import seats as queries
-from portal.governance.bodies.service.successions import LEFT, ask_who_follows
+from portal.governance.bodies.service.successions import LEFT, ask_who_follows, successor_of
 from portal.governance.bodies.workflow import SEAT_REQUEST
 from portal.models import (
     PORTAL,
@@ -38,7 +38,8 @@ def end_with_affiliation(person_id: UUID, organisation_id: UUID, *, now: datetim
     if waiting:
         people = representatives(organisation_id, but=person_id)
         mail.queue(*(mails.successor_wanted(seat, each) for seat in waiting for each in people))
-        mail.queue_to_notified(*(mails.seat_ended_letter(seat) for seat in waiting))
+    held = [seat for seat in ended if seat.starts_at <= now and seat.body.dissolved_on is None]
+    mail.queue_to_notified(*map(mails.seat_ended_letter, held))
 
 
 def end_with_account(person: Person, *, now: datetime) -> None:
@@ -48,14 +49,16 @@ def end_with_account(person: Person, *, now: datetime) -> None:
 
 
 def end_seats(*which: ColumnElement[bool], now: datetime) -> Sequence[BodySeat]:
-    """End seats; those that had begun wait for a successor."""
+    """End seats; those that had begun wait for a successor, unless one is named already."""
     rows = select(BodySeat).where(*which, queries.not_over(now=now)).order_by(BodySeat.id)
     whole = (joinedload(BodySeat.body), joinedload(BodySeat.organisation))
     seats = db.session.scalars(rows.options(*whole)).all()
+    followed = [seat for seat in seats if successor_of(seat) not in (None, *seats)]
     for seat in seats:
         if seat.starts_at > now:
             ask_who_follows(seat)
-        seat.awaits_successor = seat.starts_at <= now and seat.body.dissolved_on is None
+        is_held = seat.starts_at <= now and seat.body.dissolved_on is None
+        seat.awaits_successor = is_held and seat not in followed
         seat.ends_at, seat.reason = max(now, seat.starts_at), LEFT
     return seats
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import exists, select
+from sqlalchemy import Exists, SQLColumnExpression, exists, select
 from sqlalchemy.orm import aliased
 
 from portal.core.errors import Mistake, NotAllowed, Refused
@@ -26,6 +26,7 @@ from portal.governance.bodies.service.successions import (
     dropped_successors,
     predecessors,
     stop_waiting,
+    successor_of,
 )
 from portal.models import (
     Actor,
@@ -106,6 +107,7 @@ def appoint(
     answer_request(seat, actor=actor, now=now)
     announce(seat, now=now)
     record(BodyAction.APPOINTED, seat, follows=mine, actor=actor, now=now)
+    follow_principal(seat, now=now)
     return seat
 
 
@@ -229,12 +231,19 @@ def end_seat(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
         record(BodyAction.LEFT_EMPTY, seat, actor=actor, now=now)
         return
     require_undecided(seat, now=now)
-    if seat.starts_at > now:
+    is_ahead = seat.starts_at > now
+    if is_ahead:
         ask_who_follows(seat)
     close(seat, ENDED, actor=actor, now=now)
-    if actor.id != seat.person_id:
-        mail.queue_to_notified(mails.seat_ended_letter(seat))
+    if actor.id != seat.person_id and not db.session.scalar(select(was_told_of_end(seat.id))):
+        write = mails.seat_withdrawn_letter if is_ahead else mails.seat_ended_letter
+        mail.queue_to_notified(write(seat))
     record(BodyAction.ENDED, seat, actor=actor, now=now)
+
+
+def was_told_of_end(seat_id: UUID | SQLColumnExpression[UUID]) -> Exists:
+    """Return what is true of a seat whose holder had the letter that its term is over."""
+    return exists().where(Reminder.subject_id == seat_id, Reminder.rule == TERM_OVER)
 
 
 def lock(seat: BodySeat) -> None:
@@ -271,7 +280,7 @@ def notify_former_holders(*, now: datetime) -> None:
         later.person_id == BodySeat.person_id,
         (later.ends_at.is_(None)) | (later.ends_at > BodySeat.ends_at),
     )
-    was_notified = exists().where(Reminder.subject_id == BodySeat.id, Reminder.rule == TERM_OVER)
+    was_notified = was_told_of_end(BodySeat.id)
     over = (BodySeat.ends_at <= now, BodySeat.ends_at > now - IS_NEWS, Body.dissolved_on.is_(None))
     was_held = (BodySeat.reason.in_(("", HANDED_ON)), BodySeat.created_at < BodySeat.ends_at)
     query = select(BodySeat).join(BodySeat.person).join(BodySeat.body)
@@ -314,6 +323,7 @@ def hand_on(
         carry_over(earlier, following, now=now)
     announce(following, now=now)
     record(BodyAction.HANDED_ON, following, follows=(seat, *others), actor=actor, now=now)
+    follow_principal(following, now=now)
     return following
 
 
@@ -373,6 +383,14 @@ def carry_over(seat: BodySeat, following: BodySeat, *, now: datetime) -> None:
     later = queries.not_over(now=following.starts_at)
     deputies = select(BodySeat).where(BodySeat.deputy_of_id == seat.id, later)
     for deputy in db.session.scalars(deputies).all():
+        stand_in_for(following, deputy, now=now)
+
+
+def follow_principal(deputy: BodySeat, *, now: datetime) -> None:
+    """Let a new deputy go on to the successor of a seat that was handed on before they came."""
+    following = deputy.deputy_of and successor_of(deputy.deputy_of)
+    lasts = following and not is_past(deputy, now=following.starts_at)
+    if following and lasts and following.person_id != deputy.person_id:
         stand_in_for(following, deputy, now=now)
 
 

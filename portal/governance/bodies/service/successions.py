@@ -36,6 +36,19 @@ def predecessors(seat: BodySeat) -> Sequence[BodySeat]:
     return found
 
 
+def successor_of(seat: BodySeat) -> BodySeat | None:
+    """Return the seat that follows one which was handed on, unless it was dropped again."""
+    if seat.reason != HANDED_ON:
+        return None
+    later = select(BodySeat).where(
+        BodySeat.body_id == seat.body_id,
+        BodySeat.starts_at >= seat.ends_at,
+        BodySeat.ends_at.is_distinct_from(BodySeat.starts_at),
+    )
+    in_order = db.session.scalars(later.order_by(BodySeat.starts_at, BodySeat.id)).all()
+    return next((each for each in in_order if predecessors(each)[:1] == [seat]), None)
+
+
 def likely_predecessors(seat: BodySeat) -> Sequence[BodySeat]:
     """Return a seat that was handed on when this one begins, where the audit names none."""
     of_deputy = BodySeat.deputy_of_id.is_not(None)

@@ -110,7 +110,20 @@ def release_letters(
     """Tell deputies who were called that they are not needed any more."""
     subject = N_("You need not stand in: %(body)s on %(when)s")
     first = N_("You were called to “%(title)s” as a deputy. Nobody is away for whom you stand in.")
-    notices = letters(meeting, people, subject, first=(first,), last=(OUT,), now=now)
+    return out_of_calendar(letters(meeting, people, subject, first=(first,), last=(OUT,), now=now))
+
+
+def outgoing_letters(
+    meeting: BodyMeeting, people: Iterable[Person], *, now: datetime
+) -> Sequence[Letter]:
+    """Tell people that a meeting has moved to a time when their term is over."""
+    subject = N_("Changed: %(body)s meets on %(when)s")
+    first = N_("Your term is over by then, so you are not called to “%(title)s” any more.")
+    return out_of_calendar(letters(meeting, people, subject, first=(first,), last=(OUT,), now=now))
+
+
+def out_of_calendar(notices: Iterable[Letter]) -> Sequence[Letter]:
+    """Let letters take a meeting that goes on out of their readers' calendars."""
     return [replace(each, entry=each.entry and replace(each.entry, cancelled=True))
             for each in notices]  # fmt: skip
 

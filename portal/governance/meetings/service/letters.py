@@ -57,15 +57,11 @@ def writer(
 
 
 def write_to_people(meeting: BodyMeeting, news: str, *, now: datetime) -> None:
-    """Tell everybody who is called to a meeting what is new about it.
-
-    Another time also reaches those who could have come to the first, and have left by then.
-    """
+    """Tell everybody who is called to a meeting what is new about it."""
     if of_members(meeting):
         write_later(meeting, news)
     else:
-        find = queries.people_to_call if news == "changed" else queries.people_expected
-        people = find(meeting, now=now)
+        people = queries.people_expected(meeting, now=now)
         if news == "called":
             call(meeting, people, now=now)
         else:
@@ -121,6 +117,16 @@ def release_deputies(meeting: BodyMeeting, invitees: Iterable[Person], *, now: d
         calls = delete(Reminder).where(Reminder.rule == call_rule(meeting))
         db.session.execute(calls.where(Reminder.subject_id.in_([each.id for each in spared])))
         mail.queue_to_notified(*mails.release_letters(meeting, spared, now=now))
+
+
+def release_outgoing(meeting: BodyMeeting, expected: Iterable[Person], *, now: datetime) -> None:
+    """Tell those who were `expected` that a meeting has moved beyond the end of their term."""
+    seated = set(queries.people_to_call(meeting, now=now))
+    outgoing = seated.difference(queries.people_expected(meeting, now=now))
+    if people := [person for person in expected if person in outgoing]:
+        calls = delete(Reminder).where(Reminder.rule == call_rule(meeting))
+        db.session.execute(calls.where(Reminder.subject_id.in_([each.id for each in people])))
+        mail.queue(*mails.outgoing_letters(meeting, people, now=now))
 
 
 def update_deputies(meeting: BodyMeeting, *, now: datetime) -> None:

@@ -19,6 +19,7 @@ from portal.governance.meetings.service.letters import call as call_people
 from portal.governance.meetings.service.letters import (
     forget_former_holders,
     release_deputies,
+    release_outgoing,
     write_to_people,
 )
 from portal.governance.meetings.service.written_procedures import ask_newcomer
@@ -135,7 +136,7 @@ def edit(
     moved = facts.starts_at != before["starts_at"]
     if meeting.called_at and moved:
         meeting.short_notice = check_notice(meeting, facts.starts_at, reason, now=now)
-    invitees = queries.people_to_call(meeting, now=now)
+    invitees = queries.people_expected(meeting, now=now)
     for name, value in asdict(facts).items():
         setattr(meeting, name, value)
     meeting.changed_at = now
@@ -144,6 +145,7 @@ def edit(
         return
     if moved:
         forget_answers(meeting)
+        release_outgoing(meeting, invitees, now=now)
     forget_former_holders(meeting, now=now)
     write_to_people(meeting, "changed", now=now)
     release_deputies(meeting, invitees, now=now)

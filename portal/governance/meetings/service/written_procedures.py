@@ -224,15 +224,19 @@ def decide(
 def words_of(
     procedure: WrittenProcedure, *, adopted: bool, without: Collection[UUID]
 ) -> ResolutionWords:
-    """Return the resolution that a proposal became. Only what is adopted is carried out."""
-    carried_out = adopted and procedure.owner_id not in without
+    """Return the resolution that a proposal became. Only what is adopted is carried out.
+
+    Where whoever was to do so stepped out, it falls to the sender, who can choose another.
+    """
+    owner_id = procedure.sent_by_id if procedure.owner_id in without else procedure.owner_id
+    carried_out = adopted and owner_id not in without
     return ResolutionWords(
         title=procedure.title,
         text=procedure.proposal,
         outcome=ResolutionOutcome.ADOPTED if adopted else ResolutionOutcome.REJECTED,
         audience=procedure.audience,
-        owner_id=procedure.owner_id if carried_out else None,
-        due_on=procedure.due_on if carried_out and procedure.owner_id else None,
+        owner_id=owner_id if carried_out else None,
+        due_on=procedure.due_on if carried_out and owner_id else None,
     )
 
 

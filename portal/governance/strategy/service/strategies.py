@@ -1,5 +1,6 @@
 """How a version of the strategy is written, read, adopted, and followed."""
 
+from collections.abc import Iterable
 from dataclasses import asdict, dataclass
 from datetime import date, datetime
 from typing import Any
@@ -52,6 +53,7 @@ NEVER_IN_FORCE = Sentence(
     N_("No body adopted this version. Write the review below the strategy in force.")
 )
 NOT_YET = Sentence(N_("This day has not come yet."))
+Part = StrategyAim | StrategyAction
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -154,8 +156,20 @@ def edit(
     """Change a part of a version that nobody adopted yet."""
     require_unfrozen(of)
     require_version(row, version, theirs={name: getattr(row, name) for name in asdict(terms)})
+    place = getattr(row, "position", None)
     change(row, terms)
+    if isinstance(row, Part) and row.position != place:
+        renumber(of.aims if isinstance(row, StrategyAim) else row.aim.actions, placing=row)
     audit.record(StrategyAuditAction.EDITED, of, actor=actor, now=now)
+
+
+def renumber(parts: Iterable[Part], *, placing: Part | None = None) -> None:
+    """Number aims or actions from 1 in their order, with one of them at the place it names."""
+    in_order = [part for part in parts if part is not placing]
+    if placing:
+        in_order.insert(placing.position - 1, placing)
+    for place, part in enumerate(in_order, start=1):
+        part.position = place
 
 
 def add_aim(
@@ -166,6 +180,7 @@ def add_aim(
         return existing
     require_unfrozen(strategy)
     aim = StrategyAim(id=key or uuid7(), strategy_id=strategy.id, **asdict(terms))
+    renumber(strategy.aims, placing=aim)
     db.session.add(aim)
     audit.record(StrategyAuditAction.EDITED, strategy, actor=actor, now=now)
     return aim
@@ -179,6 +194,7 @@ def add_action(
         return existing
     require_unfrozen(aim.strategy)
     action = StrategyAction(id=key or uuid7(), aim_id=aim.id, **asdict(terms))
+    renumber(aim.actions, placing=action)
     db.session.add(action)
     audit.record(StrategyAuditAction.EDITED, aim.strategy, actor=actor, now=now)
     return action
@@ -187,6 +203,7 @@ def add_action(
 def remove_aim(aim: StrategyAim, *, actor: Actor, now: datetime) -> None:
     """Take an aim out of a draft, with its actions."""
     require_unfrozen(aim.strategy)
+    renumber([each for each in aim.strategy.aims if each is not aim])
     delete_aim(aim)
     audit.record(StrategyAuditAction.EDITED, aim.strategy, actor=actor, now=now)
 
@@ -195,6 +212,7 @@ def remove_action(action: StrategyAction, *, actor: Actor, now: datetime) -> Non
     """Take an action out of a draft."""
     strategy = action.aim.strategy
     require_unfrozen(strategy)
+    renumber([each for each in action.aim.actions if each is not action])
     delete_action(action)
     audit.record(StrategyAuditAction.EDITED, strategy, actor=actor, now=now)
 
@@ -360,7 +378,14 @@ def update_action(
 def hand_over(action: StrategyAction, owner_id: UUID, *, actor: Actor, now: datetime) -> None:
     """Let somebody else answer for an action, also of a version that is adopted."""
     is_new = owner_id not in (action.owner_id, actor.id)
-    action.owner_id = owner_id
+    copies = select(StrategyAction).join(StrategyAction.aim).join(StrategyAim.strategy)
+    in_drafts = copies.where(
+        StrategyAction.first_id == action.history_id,
+        StrategyAction.owner_id == action.owner_id,
+        Strategy.state.not_in(queries.ONCE_IN_FORCE),
+    )
+    for each in (action, *db.session.scalars(in_drafts)):  # or adopting a draft would undo it
+        each.owner_id = owner_id
     audit.record(StrategyAuditAction.HANDED_OVER, action, actor=actor, now=now)
     if is_new:
         mail.queue(mails.handed_over(action, db.session.get_one(Person, owner_id)))

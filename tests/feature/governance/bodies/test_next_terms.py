@@ -1,0 +1,109 @@
+"""Terms that are given ahead, in any order, and what their holders read of them."""
+
+from datetime import timedelta
+
+import pytest
+from sqlalchemy import select
+
+from portal.core import clock
+from portal.governance.bodies.service import departures
+from portal.models import OutgoingMail
+from portal.platform import jobs
+from portal.platform.database import transaction
+from tests.factories.base import days
+from tests.factories.members import today
+from tests.feature.governance.bodies.conftest import seats
+
+
+def day(ahead):
+    return str(today() + timedelta(days=ahead))
+
+
+@pytest.fixture
+def staff(browser, make):
+    person = make.staff("membership")
+    browser.sign_in(person)
+    return person
+
+
+@pytest.fixture
+def group(make):
+    return make.Body(slug="lab", kind="working_group", term_months=12)
+
+
+@pytest.fixture
+def give(browser, session, make, staff, group):
+    def appoint(name, **answers):
+        person = make.Person(name=name)
+        browser.fill("governance.appoint", {"email": person.email} | answers, slug="lab")
+        return seats(session, person_id=person.id)[0]
+
+    return appoint
+
+
+def written(session):
+    session.commit()
+    letters = session.scalars(select(OutgoingMail).order_by(OutgoingMail.id))
+    return [" ".join(letter.text.split()) for letter in letters]
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("order", ["member first", "deputy first", "deputy is new"])
+def test_a_deputy_stands_in_for_the_next_term_too(browser, session, give, order):
+    member = give("Liv", ends_on=day(10))
+    if order == "deputy is new":
+        browser.fill("governance.hand_on_seat", id=member.id)
+        deputy = give("Dag", ends_on=day(99), deputy_of_id=str(member.id))
+    else:
+        deputy = give("Dag", ends_on=day(10), deputy_of_id=str(member.id))
+        for seat in (member, deputy) if order == "member first" else (deputy, member):
+            browser.fill("governance.hand_on_seat", id=seat.id)
+    terms = [seat.id for seat in seats(session, person_id=member.person_id)]
+    assert [seat.deputy_of_id for seat in seats(session, person_id=deputy.person_id)] == terms
+    assert any("You are the deputy of Liv." in text for text in written(session))
+
+
+@pytest.mark.parametrize("follows", ["another", "the same"])
+def test_a_seat_that_another_is_to_have_waits_for_nobody(
+    app, browser, session, make, staff, group, follows
+):
+    firm = make.Organisation()
+    liv, ola = make.colleague(firm, "member"), make.colleague(firm, "member")
+    seat = make.BodySeat(body=group, person=liv, organisation=firm)
+    answers = {"email": (ola if follows == "another" else liv).email, "starts_on": day(9)}
+    browser.fill("governance.hand_on_seat", answers, id=seat.id)
+    ids = liv.id, firm.id
+    session.commit()
+    with app.app_context(), transaction():
+        departures.end_with_affiliation(*ids, now=clock.now())
+    assert sum("has ended" in text for text in written(session)) == 1
+    assert seat.awaits_successor is (follows == "the same")
+
+
+def test_former_seats_show_their_last_day_and_only_those_that_were_held(browser, at, staff, give):
+    give("Liv", starts_on="2022-01-01", ends_on="2023-12-31")
+    browser.send("governance.end_seat", id=give("Never", starts_on=day(5)).id)
+    give("Dag", ends_on="2041-03-31")  # a day of 23 hours
+    at(days(20))
+    browser.sign_in(staff)
+    former = browser.get("governance.people_of_body", slug="lab").main.text
+    assert "31 December 2023" in former
+    assert "Never" not in former
+    assert "until 31 March 2041" in browser.get("governance.body", slug="lab").text
+
+
+def test_who_loses_the_next_term_is_not_thanked_for_this(browser, session, give):
+    browser.fill("governance.hand_on_seat", id=give("Liv", ends_on=day(50)).id)
+    browser.send("governance.end_seat", id=seats(session)[-1].id)
+    assert "is taken back." in written(session)[-1]
+
+
+def test_a_term_that_ran_out_is_told_once(app, browser, session, at, staff, give):
+    seat = give("Liv", ends_on=day(5))
+    at(days(8))
+    session.commit()
+    with app.app_context():
+        jobs.REGISTRY["body_seats.tell_former_holders"]()
+    browser.sign_in(staff)
+    browser.press("governance.hand_on_seat", "Leave it empty", id=seat.id)
+    assert sum("has ended" in text for text in written(session)) == 1
