@@ -279,15 +279,12 @@ def event_moved(delegate: Delegate) -> list[Letter]:
     if before.at == event.starts_at:
         moved = N_("“%(event)s” now begins on %(starts)s, ends on %(ends)s, and takes place in"
                    " %(place)s.")  # fmt: skip
+    stands = N_("Your registration stands. Calendars that follow the portal move by themselves.")
+    no_place = N_("Your registration stands, but you have no place yet. We write when you get one.")
+    waits = delegate.state in {DelegateState.WAITLISTED, DelegateState.REQUESTED}
     words = LetterTemplate(
         N_("“%(event)s” has moved"),
-        (
-            moved,
-            WHY,
-            N_("Your registration stands. Calendars that follow the portal move by themselves."),
-            OTHERWISE,
-            ASK,
-        ),
+        (moved, WHY, *((no_place,) if waits else (stands, OTHERWISE)), ASK),
         with_entry=delegate.state is DelegateState.CONFIRMED,
     )  # fmt: skip
     reason = event.quote_reason(event.move_reason)

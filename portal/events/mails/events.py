@@ -22,7 +22,7 @@ AFTER = {
 
 def until_later(event: Event) -> bool:
     """Tell whether free places are offered longer than people can register."""
-    return rules.offers_end(event) > event.registration_closes_at
+    return rules.offers_end(event) > event.registration_closes_at and not event.promotion_paused
 
 
 def to_coordinator(event: Event, person: Person, words: LetterTemplate, **more: object) -> Letter:
@@ -69,7 +69,7 @@ def closes_soon(event: Event, person: Person) -> Letter:
     words = LetterTemplate(
         N_("Registration for “%(event)s” closes on %(closes)s"),
         (
-            N_("Until then you can register more colleagues, change tickets or withdraw."),
+            N_("Until then you can register more colleagues."),
             AFTER[until_later(event)],
         ),
     )

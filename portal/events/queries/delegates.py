@@ -116,6 +116,11 @@ class DelegateFilter:
         return bool(self.state) or self.narrows_by_more
 
     @property
+    def is_of_ended(self) -> bool:
+        """Whether it asks for registrations that have ended, to whom no message goes."""
+        return self.state is not None and self.state not in ACTIVE_STATES
+
+    @property
     def narrows_by_more(self) -> bool:
         """Whether it leaves anybody out for another reason than how they stand."""
         return bool(self.ticket or self.alone or self.begins)

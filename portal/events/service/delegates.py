@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 from uuid_utils.compat import uuid7
 
 from portal.core.addresses import email_address
@@ -230,7 +230,7 @@ def correct(
     name: str,
     phone: str,
     title: str,
-    purchase_reference: str = "",
+    purchase_reference: str | None = None,
     actor: Actor,
     now: datetime,
 ) -> None:
@@ -240,12 +240,20 @@ def correct(
     registrations.check_name(name, field="name")
     if delegate.state not in ACTIVE_STATES:
         raise Refused(HAS_ENDED)
-    if purchase_reference:
+    if purchase_reference is not None:
         require_right(delegate, policy.binds, actor=actor, now=now)
-        delegate.registration.purchase_reference = purchase_reference
+        correct_reference(delegate.registration, purchase_reference)
     delegate.name, delegate.phone, delegate.title = " ".join(name.split()), phone, title
     delegate.updated_at = now
     record_action(DelegateAction.CORRECTED, delegate, actor=actor, now=now)
+
+
+def correct_reference(registration: Registration, reference: str) -> None:
+    """Replace a purchase reference; it is emptied only where no ticket asks for one."""
+    asked = any(each.ticket.needs_purchase_reference for each in registration.delegates)
+    if asked and registration.purchase_reference:
+        registrations.require_reference(reference)
+    registration.purchase_reference = reference
 
 
 def require_right(
@@ -359,13 +367,27 @@ def reinstate(
         title=delegate.title,
     )
     before = delegate.registration
+    stays = before.coordinates_still or before.registered_by_id == delegate.person_id
     booking = Booking(
         organisation_id=delegate.organisation_id,
-        client_token=f"reinstated:{delegate.id}",
+        client_token=token_to_reinstate(delegate),
         people=(again,),
         purchase_reference=purchase_reference or before.purchase_reference,
+        note=before.note,
         deed=DelegateAction.REINSTATED,
         language=before.language,
-        coordinator_id=before.registered_by_id if before.coordinates_still else None,
+        coordinator_id=before.registered_by_id if stays else None,
     )
     return registrations.register(delegate.event, booking, actor=actor, now=now)
+
+
+def token_to_reinstate(delegate: Delegate) -> str:
+    """Return a token that stays the same until the place that it gave is lost again."""
+    token = f"reinstated:{delegate.id}"
+    lost = select(func.count()).select_from(Delegate).join(Delegate.registration).where(
+        Registration.event_id == delegate.event_id,
+        Registration.client_token.startswith(token),
+        Delegate.state.not_in(ACTIVE_STATES) | (Delegate.email != delegate.email),
+    )  # fmt: skip
+    times = db.session.scalar(lost)
+    return f"{token}:{times}" if times else token

@@ -34,12 +34,13 @@ def cluster_name() -> str:
 def calendar_file(
     entries: Sequence[CalendarEntry], *, name: str, file: str, feed: bool = True
 ) -> Response:
-    """Return a calendar as a file, with the moment at which it last changed."""
+    """Return a calendar as a file to save, or as a feed to follow."""
     content = calendar.write_calendar(entries, name=name, feed=feed)
     response = Response(content, content_type=MEDIA_TYPE)
     disposition = "inline" if feed else "attachment"
     response.headers.set("Content-Disposition", disposition, filename=f"{file}.ics")
-    response.last_modified = calendar.last_modified(entries)
+    if not feed:  # an entry that drops out of a feed leaves no moment behind; the ETag tells
+        response.last_modified = calendar.last_modified(entries)
     return response
 
 

@@ -254,7 +254,7 @@ def reinstate(delegate: Delegate, form: ReinstateForm) -> ResponseReturnValue:
     registration_id = service.reinstate(
         delegate, purchase_reference=form.reference, actor=current_actor(), now=request_time()
     )
-    flash(_("Registered again, behind those who wait."), "good")
+    flash(_("Registered again. Whoever was waiting comes first."), "good")
     return redirect(url_for(".registration", id=registration_id))
 
 

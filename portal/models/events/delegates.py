@@ -28,7 +28,7 @@ from portal.models.events.events import Event, TicketType
 from portal.models.events.words import ACTIVE_STATES, DelegateState, VatCode
 from portal.models.members.organisations import Affiliation, Organisation
 from portal.models.members.people import Person, StaffGrant
-from portal.models.members.words import PersonState, StaffRole
+from portal.models.members.words import AffiliationRole, PersonState, StaffRole
 from portal.models.names import Named
 from portal.models.platform import SEQUENCE
 
@@ -64,14 +64,14 @@ class Registration(Row):
     note: Mapped[str] = mapped_column(default="")
     language: Mapped[str] = mapped_column(default="en")
 
-    #: Whether whoever registered them still works for the organisation, or looks after events;
+    #: Whether whoever registered them still binds the organisation, or looks after events;
     #: who does not, or is blocked, hears no more of them.
     coordinates_still: Mapped[bool] = column_property(
         or_(
             exists()
             .where(Affiliation.person_id == registered_by_id)
             .where(Affiliation.organisation_id == organisation_id)
-            .where(Affiliation.ends_at.is_(None))
+            .where(Affiliation.ends_at.is_(None), Affiliation.role != AffiliationRole.MEMBER)
             .correlate_except(Affiliation),
             exists()
             .where(StaffGrant.person_id == registered_by_id, StaffGrant.ends_at.is_(None))

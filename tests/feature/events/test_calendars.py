@@ -90,8 +90,7 @@ def test_an_unchanged_calendar_is_not_sent_again(browser, at, ibc):
     at(NOW + timedelta(hours=3))
     asked = {"If-None-Match": headers["ETag"]}
     assert browser.client.get("/events/calendar.ics", headers=asked).status_code == 304
-    since = {"If-Modified-Since": headers["Last-Modified"]}
-    assert browser.client.get("/events/calendar.ics", headers=since).status_code == 304
+    assert "Last-Modified" not in headers  # it would hide that an event has dropped out
     ibc.sequence, ibc.updated_at = 4, NOW
     browser.session.commit()
     assert browser.client.get("/events/calendar.ics", headers=asked).status_code == 200
