@@ -1,6 +1,7 @@
 """Letters about the sessions of a cohort, each with its time for the reader's calendar."""
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from datetime import timedelta
 
 from portal.core.wording import N_, Bilingual, InZone, Sentence
@@ -27,6 +28,11 @@ CANCELLED: Words = (
     N_("Cancelled: “%(title)s” on %(when)s"),
     (N_("“%(title)s” on %(when)s does not take place. Your calendar strikes it out."),),
 )
+RELEASED: Words = (
+    N_("Out of your calendar: “%(title)s” on %(when)s"),
+    (N_("You do not answer for a company in “%(cohort)s” any more. Your calendar strikes"
+        " “%(title)s” out."),),
+)  # fmt: skip
 
 
 def letters(session: CohortSession, people: Iterable[Person], words: Words) -> Sequence[Letter]:
@@ -53,6 +59,14 @@ def letters(session: CohortSession, people: Iterable[Person], words: Words) -> S
         )
         for person in people
     ]
+
+
+def releases(session: CohortSession, people: Iterable[Person]) -> Sequence[Letter]:
+    """Take a session that goes on out of the calendars of people who are expected no more."""
+    entry = replace(calendar_entry(session), cancelled=True)
+    why = Sentence(N_("You get this because we sent you this session earlier."))
+    notices = letters(session, people, RELEASED)
+    return [replace(each, entry=entry, prose="", button=None, why=why) for each in notices]
 
 
 def calendar_entry(session: CohortSession) -> CalendarEntry:

@@ -28,6 +28,7 @@ from portal.models import (
     ResultRow,
 )
 from portal.models.members.people import is_notified
+from portal.platform.auth.roles import in_force
 from portal.platform.cluster import today
 from portal.platform.organisations import BINDING
 from portal.platform.paging import Order, PageOfRows, page
@@ -322,6 +323,17 @@ def chosen_companies(
         statement = statement.where(Participation.id.in_(ids))
     in_order = statement.order_by(Organisation.name_key, Participation.id)
     return db.session.scalars(in_order.limit(MOST).options(*with_cohort_and_company())).all()
+
+
+def is_looked_after_by(person_id: UUID, *, now: datetime) -> ColumnElement[bool]:
+    """Return what is true of a company's part that is somebody's, or nobody's and they bind it."""
+    binds = select(Affiliation.organisation_id).where(
+        Affiliation.person_id == person_id,
+        Affiliation.role.in_(BINDING),
+        *in_force(Affiliation, now=now),
+    )
+    is_nobodys = Participation.responsible_id.is_(None) & Participation.organisation_id.in_(binds)
+    return or_(Participation.responsible_id == person_id, is_nobodys)
 
 
 def people_to_notify(

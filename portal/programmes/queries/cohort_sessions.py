@@ -22,7 +22,7 @@ from portal.models import (
     StaffRole,
 )
 from portal.platform.cluster import day_of, today
-from portal.programmes.queries.cohort_companies import MOST
+from portal.programmes.queries.cohort_companies import MOST, is_looked_after_by, people_to_notify
 from portal.programmes.queries.mentor_sessions import LOOK_BACK
 from portal.programmes.queries.programmes import select_programme_team
 from portal.programmes.rules.cohorts import PRESENT
@@ -45,6 +45,14 @@ def same_session(cohort: Cohort, **words: object) -> CohortSession | None:
     """Return a session of the cohort with exactly these values, if any."""
     statement = select(CohortSession).filter_by(cohort_id=cohort.id, cancelled_at=None, **words)
     return db.session.scalar(statement.limit(1))
+
+
+def readers(cohort: Cohort, *, now: datetime) -> Sequence[Person]:
+    """Return who is written to about the sessions of a cohort, without a permission check."""
+    takes_part = (Participation.cohort_id == cohort.id, Participation.state.in_(PRESENT))
+    companies = db.session.scalars(select(Participation).where(*takes_part)).all()
+    by_company = people_to_notify(companies, now=now).values()
+    return list(dict.fromkeys(person for people in by_company for person in people))
 
 
 def coming_sessions(cohort: Cohort, *, now: datetime, most: int = NEXT) -> Sequence[CohortSession]:
@@ -144,7 +152,7 @@ def sessions_in_calendar(person_id: UUID, *, now: datetime) -> Sequence[CohortSe
     """
     looks_after = exists().where(
         Participation.cohort_id == CohortSession.cohort_id,
-        Participation.responsible_id == person_id,
+        is_looked_after_by(person_id, now=now),
         Participation.state.in_(PRESENT),
     )
     team = select_programme_team(Person.id, now=now)

@@ -26,6 +26,7 @@ from portal.models import (
     SessionState,
 )
 from portal.platform.auth.who import request_time
+from portal.programmes.queries.cohort_companies import is_looked_after_by
 from portal.programmes.rules.cohorts import PRESENT
 
 #: So many fit on a page; nobody has more in a few weeks.
@@ -151,7 +152,9 @@ def free_and_unconfirmed(
     unconfirmed = or_(
         MentorSession.mentor_confirmed_at.is_(None), MentorSession.company_confirmed_at.is_(None)
     )
-    over = MentorSession.starts_at.between(now - LOOK_BACK, now) & unconfirmed
+    is_recent = MentorSession.starts_at > now - LOOK_BACK
+    counts = MentorSession.state == SessionState.HELD  # for the funder, however old it is
+    over = (MentorSession.starts_at <= now) & (is_recent | counts) & unconfirmed
     statement = select(MentorSession).where(
         MentorSession.mentor_id == mentor.id,
         or_(
@@ -290,7 +293,7 @@ def sessions_in_calendar(person_id: UUID, *, now: datetime) -> Sequence[MentorSe
         or_(Affiliation.ends_at.is_(None), Affiliation.ends_at > now),
     )
     looks_after = or_(
-        MentorSession.booked_by_id == person_id, Participation.responsible_id == person_id
+        MentorSession.booked_by_id == person_id, is_looked_after_by(person_id, now=now)
     )
     statement = (
         select(MentorSession)

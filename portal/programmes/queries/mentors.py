@@ -40,7 +40,7 @@ from portal.models import (
     organisation_tag,
 )
 from portal.programmes.rules.cohorts import PRESENT
-from portal.programmes.rules.mentors import monthly_hours
+from portal.programmes.rules.mentors import Commitment, monthly_hours
 
 #: Over so many days hours that were held are counted for the pool.
 LATELY = timedelta(days=30)
@@ -111,19 +111,26 @@ class Load:
 
 def loads(*, now: datetime, mentor: Mentor | None = None) -> Mapping[UUID, Load]:
     """Return how busy every mentor is, or one of them: two statements."""
-    agreed: dict[UUID, list[Fraction]] = defaultdict(list)
-    for mentor_id, hours, began_on, ends_on in db.session.execute(select_active_mentorings(mentor)):
-        agreed[mentor_id].append(monthly_hours(hours, first=began_on, last=ends_on))
+    agreed = commitments(mentor)
     minutes = held_minutes(now=now, mentor=mentor)
     return defaultdict(Load) | {
         id: Load(
             companies=len(agreed[id]),
-            agreed=sum(agreed[id], Fraction(0)),
+            agreed=sum((each.monthly for each in agreed[id]), Fraction(0)),
             used=minutes.get((id, True), 0),
             unconfirmed=minutes.get((id, False), 0),
         )
         for id in {*agreed, *(each for each, _confirmed in minutes)}
     }
+
+
+def commitments(mentor: Mentor | None = None) -> Mapping[UUID, Sequence[Commitment]]:
+    """Return what every mentor has agreed on, or one of them, by mentor."""
+    agreed: dict[UUID, list[Commitment]] = defaultdict(list)
+    for mentor_id, hours, began_on, ends_on in db.session.execute(select_active_mentorings(mentor)):
+        monthly = monthly_hours(hours, first=began_on, last=ends_on)
+        agreed[mentor_id].append(Commitment(monthly, ends_on))
+    return agreed
 
 
 def select_active_mentorings(mentor: Mentor | None) -> Select[UUID, int, date, date]:
@@ -148,22 +155,6 @@ def held_minutes(*, now: datetime, mentor: Mentor | None) -> Mapping[tuple[UUID,
     if mentor:
         statement = statement.where(MentorSession.mentor_id == mentor.id)
     return {(id, bool(both)): int(minutes) for id, both, minutes in db.session.execute(statement)}
-
-
-def monthly_load(mentor: Mentor, *, but: Mentoring | None = None) -> Fraction:
-    """Return how many hours a month a mentor has agreed on, but for one company."""
-    rows = (
-        select_active_mentorings(mentor).where(Mentoring.id != but.id)
-        if but
-        else select_active_mentorings(mentor)
-    )
-    return sum(
-        (
-            monthly_hours(hours, first=began_on, last=ends_on)
-            for _id, hours, began_on, ends_on in db.session.execute(rows)
-        ),
-        Fraction(0),
-    )
 
 
 def in_running_cohorts(*columns: SQLColumnExpression[object]) -> AnySelect:

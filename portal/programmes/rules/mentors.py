@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 from fractions import Fraction
+from typing import NamedTuple
 from uuid import UUID
 
 from portal.models import Mentor, Service
@@ -26,6 +27,30 @@ def monthly_hours(hours: int, *, first: date, last: date) -> Fraction:
 def hours_that_fit(free: Fraction, *, first: date, last: date) -> int:
     """Return how many hours fit until a day into what is free each month."""
     return max(0, int(free * months_between(first, last)))
+
+
+class Commitment(NamedTuple):
+    """The hours a month that a mentor has agreed on with a company, and until when."""
+
+    monthly: Fraction
+    last: date
+
+
+def share_of_days(first: date, last: date, *, between: tuple[date, date]) -> Fraction:
+    """Return what share of the days from one to another lies between two others, all included."""
+    last = max(first, last)
+    both = (min(last, between[1]) - max(first, between[0])).days + 1
+    return Fraction(max(0, both), (last - first).days + 1)
+
+
+def free_hours(mentor: Mentor, agreed: Iterable[Commitment], *, first: date, last: date) -> int:
+    """Return the hours that a mentor has left for some days, less those away or agreed on."""
+    monthly = Fraction(mentor.hours_a_month)
+    if mentor.away_from and mentor.away_until:
+        monthly *= 1 - share_of_days(first, last, between=(mentor.away_from, mentor.away_until))
+    for each in agreed:
+        monthly -= each.monthly * share_of_days(first, last, between=(first, each.last))
+    return hours_that_fit(monthly, first=first, last=last)
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,6 +1,7 @@
 """Sessions of a whole cohort: planned, moved and cancelled, and who came."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager
 from dataclasses import asdict, dataclass
 from datetime import datetime
 from uuid import UUID
@@ -13,13 +14,14 @@ from portal.platform import audit, mail
 from portal.platform.audit import About
 from portal.platform.cluster import today
 from portal.platform.locks import lock
-from portal.platform.versions import require_version
+from portal.platform.versions import bump_version, require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import CohortAction
 from portal.programmes.mails import cohort_sessions as letters
 from portal.programmes.mails.cohort_sessions import Words
 from portal.programmes.queries import cohort_sessions as queries
 from portal.programmes.queries.cohort_companies import chosen_companies, people_to_notify
+from portal.programmes.queries.cohort_sessions import ALL
 from portal.programmes.queries.cohorts import lock_cohort
 
 TOO_EARLY = Sentence(N_("Choose a time that is not past."))
@@ -185,3 +187,20 @@ def notify(session: CohortSession, words: Words, *, actor: Actor, now: datetime)
     by_company = people_to_notify(companies, now=now).values()
     people = {person.id: person for several in by_company for person in several}
     mail.queue(*letters.letters(session, people.values(), words))
+
+
+@contextmanager
+def calendars_follow(cohort: Cohort, *, now: datetime) -> Iterator[None]:
+    """Send the sessions to come to whom the block brings in, and take them from whom it lets go."""
+    sessions = [s for s in queries.coming_sessions(cohort, now=now, most=ALL) if s.starts_at > now]
+    before = queries.readers(cohort, now=now) if sessions else ()
+    yield
+    after = queries.readers(cohort, now=now) if sessions else ()
+    if {*before} == {*after}:
+        return
+    for session in sessions:
+        bump_version(session)  # a calendar ignores an entry that is no newer than the one it has
+    db.session.flush()
+    come, go = [p for p in after if p not in before], [p for p in before if p not in after]
+    for session in sessions:
+        mail.queue(*letters.letters(session, come, letters.PLANNED), *letters.releases(session, go))

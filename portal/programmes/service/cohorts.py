@@ -43,6 +43,7 @@ from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.queries.start_requirements import start_items
 from portal.programmes.rules import cohorts as rules
 from portal.programmes.service import mentorings, milestones, support
+from portal.programmes.service.cohort_sessions import calendars_follow
 from portal.programmes.service.start_requirements import require_start
 from portal.programmes.workflow import APPLICATION, PARTICIPATION
 
@@ -94,15 +95,16 @@ def admit(
     waiting = queries.lock_waiting_applications(cohort.id, organisation.id)
     check_admission(cohort, organisation, joined_on=joined_on, now=now)
     places.take(cohort.id)
-    participation = Participation(
-        cohort=cohort,
-        organisation=organisation,
-        joined_on=joined_on or rules.usual_first_day(cohort, today=today(now=now)),
-        reason=reason,
-        agreement=latest_agreement(cohort.id),
-    )
-    participation.save_reason(by_language)
-    db.session.add(participation)
+    with calendars_follow(cohort, now=now):
+        participation = Participation(
+            cohort=cohort,
+            organisation=organisation,
+            joined_on=joined_on or rules.usual_first_day(cohort, today=today(now=now)),
+            reason=reason,
+            agreement=latest_agreement(cohort.id),
+        )
+        participation.save_reason(by_language)
+        db.session.add(participation)
     try:
         support.hold_until_signed(participation, now=now)
     except Refused as refusal:
@@ -175,7 +177,8 @@ def name_responsible(
     if participation.responsible_id == person_id:
         return
     person = db.session.get_one(Person, person_id)
-    participation.responsible = person
+    with calendars_follow(participation.cohort, now=now):
+        participation.responsible = person
     about = audit_context(participation, actor=actor, note=person.name)
     audit.record(CohortAction.RESPONSIBLE_NAMED, participation, actor=actor, now=now, about=about)
     if person.id != actor.id:
@@ -371,7 +374,8 @@ def end_participation(
 ) -> None:
     """End a participation early, and release its place and its held aid."""
     lock(participation)
-    with db.session.no_autoflush:  # constraints hold only after all changes
+    # The constraints hold only after all changes.
+    with calendars_follow(participation.cohort, now=now), db.session.no_autoflush:
         step = PARTICIPATION.make(name, participation, actor=actor, now=now)
         participation.left_on = rules.last_day(participation, today=today(now=now))
         participation.reason = reason

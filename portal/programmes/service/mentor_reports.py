@@ -53,6 +53,7 @@ def report(
     dispute. A mentor adds `notes`.
     """
     lock(session)
+    minutes = session.minutes
     if notes is not None:
         require(policy.holds(actor, session))
         write(session, notes)
@@ -68,7 +69,7 @@ def report(
     session.mentor_confirmed_at = first if words[0] is counts else None
     session.company_confirmed_at = second if words[1] is counts else None
     record(MentorAction.MISSED if absent else MentorAction.HELD, session, actor=actor, now=now)
-    if is_confirmed(session) or words == before:
+    if is_confirmed(session) or (words, session.minutes) == (before, minutes):
         return
     others = people_of_company(session, now=now) if by_mentor else mentor_to_notify(session.mentor)
     mail.queue(*letters.confirmation_request(session, others, outcome))

@@ -1,6 +1,6 @@
 """Which mentor follows which company: agreed by staff, within the hours that the mentor has."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 from uuid import UUID
 
@@ -79,12 +79,10 @@ def lock_mentor(id: UUID, participation: Participation, *, now: datetime) -> Men
     return present(mentor)
 
 
-def require_free_hours(
-    mentor: Mentor, terms: Terms, *, first: date, last: date, but: Mentoring | None = None
-) -> None:
+def require_free_hours(mentor: Mentor, terms: Terms, *, first: date, last: date) -> None:
     """Refuse more hours than a mentor has until a day, unless staff said that this is meant."""
-    free = mentor.hours_a_month - mentor_queries.monthly_load(mentor, but=but)
-    fit = rules.hours_that_fit(free, first=first, last=last)
+    agreed = mentor_queries.commitments(mentor)[mentor.id]
+    fit = rules.free_hours(mentor, agreed, first=first, last=last)
     if terms.hours > fit and not terms.beyond:
         values = {"mentor": mentor.person.name, "hours": fit, "day": last}
         raise Mistake("hours", Sentence(ONE_HOUR_FREE if fit == 1 else TOO_MUCH, values))
@@ -107,9 +105,8 @@ def change(
         raise Refused(reason)
     if terms.hours > mentoring.hours:
         last = mentoring.participation.cohort.ends_on
-        require_free_hours(
-            mentoring.mentor, terms, first=mentoring.began_on, last=last, but=mentoring
-        )
+        added = replace(terms, hours=terms.hours - mentoring.hours)
+        require_free_hours(mentoring.mentor, added, first=today(now=now), last=last)
     mentoring.goal, mentoring.hours = terms.goal, terms.hours
     record(MentorAction.CHANGED, mentoring, actor=actor, now=now)
 

@@ -33,6 +33,7 @@ from portal.programmes.queries.applications import applicants_to_notify
 from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.rules import offers as rules
 from portal.programmes.service import support
+from portal.programmes.service.cohort_sessions import calendars_follow
 from portal.programmes.service.cohorts import end_other_waits
 from portal.programmes.workflow import APPLICATION, OFFER
 
@@ -155,13 +156,14 @@ def accept(offer: Offer, *, name: str, actor: Actor, now: datetime) -> Participa
 def add_to_cohort(offer: Offer, *, actor: Actor, now: datetime) -> Participation:
     """Let the company into the cohort, in the place that its offer held."""
     application = offer.application
-    participation = Participation(
-        cohort=offer.cohort,
-        organisation=application.organisation,
-        application_id=application.id,
-        joined_on=today(now=now),
-    )
-    db.session.add(participation)
+    with calendars_follow(offer.cohort, now=now):
+        participation = Participation(
+            cohort=offer.cohort,
+            organisation=application.organisation,
+            application_id=application.id,
+            joined_on=today(now=now),
+        )
+        db.session.add(participation)
     about = About(organisation_id=application.organisation_id)
     audit.record(CohortAction.JOINED, participation, actor=actor, now=now, about=about)
     return participation

@@ -13,6 +13,7 @@ from portal.programmes.queries.cohorts import lock_waiting_applications
 from portal.programmes.rules.offers import COHORT_OVER, OVER
 from portal.programmes.service import mentorings, milestones
 from portal.programmes.service.cohort_endings import reinstate_milestone, reinstate_participation
+from portal.programmes.service.cohort_sessions import calendars_follow
 from portal.programmes.service.cohorts import end_waits
 
 NOT_GONE = Sentence(N_("This company has not left the cohort."))
@@ -49,7 +50,8 @@ def readmit(
         raise Refused(refusal)
     departure = present(queries.last_departure(participation))
     why = Quotation(by_language.en, by_language.nb) if by_language else reason
-    reinstate_participation(participation, departure, reason=why, actor=actor, now=now)
+    with calendars_follow(participation.cohort, now=now):
+        reinstate_participation(participation, departure, reason=why, actor=actor, now=now)
     bring_back_parts(participation, departure, reason=why, actor=actor, now=now)
     milestones.give_time_after_pause(participation, actor=actor, now=now)
     end_waits(participation, waiting, actor=actor, now=now)
