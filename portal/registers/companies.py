@@ -3,8 +3,9 @@
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import UTC, date, datetime, time
 from typing import Any
+from zoneinfo import ZoneInfo
 
 from portal.core.alphabet import name_key, organisation_key
 from portal.models import SOLE_PROPRIETOR, SizeClass
@@ -97,19 +98,19 @@ def search_companies(register: Register, words: str) -> Sequence[RegisteredCompa
 
 def companies_by_number(register: Register, numbers: Sequence[str]) -> list[RegisteredCompany]:
     """Return the companies of several numbers with one question; numbers of nobody are left out."""
-    found, _withdrawn = known_by_number(register, numbers)
-    return found
+    found, _withdrawn, _failed = known_by_number(register, numbers)
+    return [each for each in found if each.legal_form != SOLE_PROPRIETOR]
 
 
 def known_by_number(
     register: Register, numbers: Sequence[str]
-) -> tuple[list[RegisteredCompany], set[str]]:
-    """Return the companies of several numbers, and those numbers that were withdrawn.
+) -> tuple[list[RegisteredCompany], set[str], set[str]]:
+    """Return the companies of some numbers, the numbers withdrawn, and those that gave an error.
 
     The search may leave out who was deleted, of whom the register still tells at their own address.
     """
     question = {"organisasjonsnummer": ",".join(numbers), "size": str(len(numbers))}
-    found, withdrawn = register.read("enheter", read_hits, question), set()
+    found, withdrawn, failed = register.read("enheter", read_hits, question), set(), set()
     for number in sorted(set(numbers) - {each.number for each in found}):
         try:
             found.append(register.read(f"enheter/{number}", read_company))
@@ -120,12 +121,21 @@ def known_by_number(
         except RegisterUnavailable as error:
             if error.rest:  # else it is a fault about this one, and the others go on
                 raise
-    return [each for each in found if each.legal_form != SOLE_PROPRIETOR], withdrawn
+            failed.add(number)
+    return [*map(without_person, found)], withdrawn, failed
 
 
-def changed_numbers(register: Register, since: date) -> Iterator[str]:
-    """Yield the numbers of all companies of which something changed since a day."""
-    question = {"dato": f"{since.isoformat()}T00:00:00.000Z", "size": "10000"}
+def without_person(company: RegisteredCompany) -> RegisteredCompany:
+    """Keep of a sole proprietor, who is a person, only that they are one."""
+    if company.legal_form != SOLE_PROPRIETOR:
+        return company
+    return RegisteredCompany(number=company.number, name="", legal_form=SOLE_PROPRIETOR)
+
+
+def changed_numbers(register: Register, since: date, *, zone: str = "UTC") -> Iterator[str]:
+    """Yield the numbers of all companies of which something changed since a day began in a zone."""
+    midnight = datetime.combine(since, time(), ZoneInfo(zone)).astimezone(UTC)
+    question = {"dato": f"{midnight:%Y-%m-%dT%H:%M}:00.000Z", "size": "10000"}
     while True:
         updates = register.read("oppdateringer/enheter", read_updates, question)
         yield from (number for _id, number in updates)
@@ -219,3 +229,11 @@ def without_legal_form(words: str) -> str:
     """Leave out what every company has in its name, or the register finds them all."""
     name_words = [word for word in words.split() if word.upper().strip(".") not in FORMS]
     return " ".join(name_words or words.split())
+
+
+def everyday_name(name: str) -> str:
+    """Return a name without its legal form: that stands last, or as “AS” first."""
+    words = name.split()
+    if len(words) > 1 and words[-1].upper().strip(".") in FORMS:
+        return " ".join(words[:-1])
+    return " ".join(words[1:] if len(words) > 1 and words[0].upper() == "AS" else words)

@@ -423,3 +423,22 @@ def test_an_archive_is_for_its_owner_and_never_written_over(lived_in, tmp_path):
     assert "exists already: name a new file" in refuse(lived_in, "backup", file)
     assert file.read_bytes() == held
     assert [path.name for path in tmp_path.glob("backup*")] == ["backup.tar.gz"]
+
+
+def test_a_damaged_database_is_named_with_what_to_do(opened, tmp_path):
+    app, file = opened("sqlite"), tmp_path / "backup.tar.gz"
+    run(app, "backup", file)
+    with app.app_context():
+        database = Path(db.engine.url.database)
+        db.engine.dispose()
+    database.write_bytes(database.read_bytes()[:8192])
+    assert "Move portal.db* out" in refuse(app, "restore", file, "--replace")
+
+
+def test_the_search_is_rebuilt_for_an_archive_of_an_earlier_version(opened, data):
+    with (
+        patch("portal.search.index.is_missing", return_value=False),
+        patch("portal.search.index.rebuild") as rebuild,
+    ):
+        run(opened("sqlite", bare=True), "restore", data / "released/abc18f9/backup.tar.gz")
+    rebuild.assert_called_once()

@@ -35,7 +35,8 @@ def firm(make, monkeypatch):
     """A member, of whatever number the register knows."""
 
     def known(_register, numbers):
-        return [companies.RegisteredCompany(number=each, name="Lyd") for each in numbers], set()
+        found = [companies.RegisteredCompany(number=each, name="Lyd") for each in numbers]
+        return found, set(), set()
 
     monkeypatch.setattr(companies, "known_by_number", known)
     row = make.Organisation(number=OLD, number_kind=NumberKind.NORWEGIAN)
@@ -107,7 +108,7 @@ def test_a_company_that_is_merged_gets_no_record(app, session, make, firm, staff
 
 def test_an_edit_does_not_fail_the_job(app, session, firm, monkeypatch):
     told = companies.RegisteredCompany(number=OLD, name="Lyd", website="https://lyd.example")
-    monkeypatch.setattr(companies, "known_by_number", lambda *_asked: ([told], set()))
+    monkeypatch.setattr(companies, "known_by_number", lambda *_asked: ([told], set(), set()))
     session.commit()
     editing = meanwhile(app, ask_for_records, after=(db.session, "flush"))
     with app.app_context(), editing, transaction():

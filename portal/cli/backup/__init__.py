@@ -5,6 +5,7 @@ restored on PostgreSQL and the other way round.
 """
 
 import signal
+import sqlite3
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from pathlib import Path
@@ -12,6 +13,7 @@ from pathlib import Path
 import click
 from flask import current_app
 from flask.cli import with_appcontext
+from sqlalchemy.exc import DatabaseError
 
 from portal.cli import schema
 from portal.cli.backup import archive, load, migration, rows
@@ -24,6 +26,7 @@ from portal.search import index
 archive_path = click.Path(dir_okay=False, path_type=Path)
 MIXED = "FILES_URL holds the instance folder or the database"
 SEPARATE = "Set it to a folder for uploaded files alone, and move those that there are into it."
+DAMAGED = "The database is damaged. Move portal.db* out of the instance folder, then restore."
 AMONG_FILES = "The archive lies among the uploaded files"
 
 
@@ -65,7 +68,7 @@ def restore(file: Path, *, replace: bool) -> None:
         with _tables(file, manifest) as tables:
             schema.bring_up_to_date()
             load.restore(file, manifest, tables, engine=engine, store=store, replace=replace)
-    if index.is_missing():
+    if index.is_missing() or manifest.revision != migration.newest_revision():
         index.rebuild()
     click.echo(f"Restored {_sizes(manifest)} from {file}.")
 
@@ -101,6 +104,10 @@ def _explain_failures(file: Path) -> Iterator[None]:
         raise click.ClickException(f"The file store does not answer ({reason}).") from error
     except UNAVAILABLE as error:
         raise click.ClickException(outages.explain(error).get("advice", str(error))) from error
+    except DatabaseError as error:
+        if outages.code_of(error) not in {sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB}:
+            raise
+        raise click.ClickException(DAMAGED) from error
 
 
 def _tables(

@@ -47,13 +47,14 @@ def ask_registers() -> None:
 def note_changes(register: Register) -> None:
     """Once a day, read which companies changed since the last day that was read."""
     with transaction(writing=False):
-        today = cluster.today(now=clock.now())
+        today, zone = cluster.today(now=clock.now()), cluster.zone()
         counter = db.session.get(Counter, CHANGES)
     if counter is not None and counter.value >= today.toordinal():
         return
     numbers: set[str] = set()
     if counter is not None:
-        numbers.update(companies.changed_numbers(register, date.fromordinal(counter.value)))
+        since = date.fromordinal(counter.value)
+        numbers.update(companies.changed_numbers(register, since, zone=zone))
     with transaction():
         our_numbers = set(db.session.scalars(company_records.known_numbers()))
         company_records.note_changes(sorted(numbers & our_numbers), now=clock.now())
@@ -71,12 +72,14 @@ def ask_batch(register: Register) -> bool:
         numbers = [row.number or "" for row in company_records.due_organisations(now=clock.now())]
     if not numbers:
         return False
-    registered, withdrawn = companies.known_by_number(register, numbers)
+    registered, withdrawn, failed = companies.known_by_number(register, numbers)
     by_number = {company.number: company for company in registered}
     for number in numbers:
         with transaction():
             row = company_records.with_number(number)
-            if row is not None:
+            if row is not None and number in failed:
+                company_records.ask_later(row, now=clock.now())
+            elif row is not None:
                 company_records.store_record(row, by_number.get(number), now=clock.now())
             if row is not None and number in withdrawn:
                 company_figures.remove_figures(row.id)

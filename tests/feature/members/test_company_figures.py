@@ -300,3 +300,27 @@ def test_a_large_group_is_shown_without_sisters_until_the_register_withdraws_it(
     work(days=31)
     browser.sign_in(make.colleague(row))
     assert not browser.get("members.organisation", slug=row.slug).select("#group")
+
+
+def test_a_former_member_is_asked_about_its_group_until_it_is_in_none(
+    app, session, make, open_registers, at
+):
+    number = "351930152"
+    firm = make.Organisation(number=number, number_kind=NumberKind.NORWEGIAN)
+    membership = make.Membership(organisation=firm)
+    session.add(CompanyRecord(organisation=firm, name="Lys AS", asked_at=clock.now()))
+    child = {"organisasjonsnummer": number, "navn": "LYS AS", "grunnlag": "100 %"}
+    group = {"organisasjonsnummer": "389869481", "navn": "LYD AS", "children": [child]}
+    open_registers.bodies[f"/konsernstruktur/{number}"] = group
+    asked = []
+    for _month in range(3):
+        session.commit()
+        at(clock.now() + timedelta(days=40))
+        with app.test_request_context():
+            jobs.ask_figures()
+        asked.append(len(open_registers.requests))
+        open_registers.requests.clear()
+        open_registers.bodies.clear()
+        membership.ends_on, membership.end_reason = clock.now().date(), "resigned"
+    assert asked == [2, 1, 0]
+    assert session.scalar(select(CompanyGroupLink.ended_on))

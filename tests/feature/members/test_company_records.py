@@ -1,5 +1,7 @@
 """What the register of companies says later: asked by the worker, looked at by staff."""
 
+from datetime import UTC, datetime, timedelta
+
 import pytest
 from sqlalchemy import select
 
@@ -164,3 +166,59 @@ def test_who_decides_on_an_application_sees_what_the_register_says(session, make
     page = browser.get("programmes.assess", id=application.id)
     assert "Enhetsregisteret" in page.text
     assert session.scalar(select(Organisation)) is company
+
+
+@pytest.fixture
+def ask_later(app, session, answers, at):
+    """Ask once more, some days later, without news of a change."""
+    answers.bodies["/oppdateringer/enheter"] = {}
+
+    def again(days, *companies):
+        at(clock.now() + timedelta(days=days))
+        ask(app, session, answers, *companies)
+        return session.scalars(select(CompanyRecord)).one()
+
+    return again
+
+
+def test_a_bankruptcy_is_news_after_a_winding_up_was_seen(browser, make, company, ask_later):
+    ask_later(0, told(LYD, "FJORDLYD AS", underAvvikling=True))
+    browser.sign_in(make.staff("membership"))
+    browser.press("members.company_record", "Leave it as it is", slug=company.slug)
+    assert ask_later(91, told(LYD, "FJORDLYD AS", underAvvikling=True)).news_since is None
+    assert ask_later(91, told(LYD, "FJORDLYD AS", konkurs=True)).news_since
+
+
+def test_an_error_about_one_company_wipes_nothing(answers, company, ask_later):
+    ask_later(0, told(LYD, "FJORDLYD AS", konkurs=True))
+    answers.bodies[f"/enheter/{LYD}"] = told(LYD, "FJORDLYD AS", slettedato="2026-12-01")
+    answers.statuses[f"/enheter/{LYD}"] = 500
+    assert ask_later(91).bankrupt
+    answers.statuses.clear()
+    assert ask_later(6).deleted_on is None
+    assert ask_later(2).deleted_on
+
+
+def test_changes_are_read_from_the_midnight_of_the_cluster(answers, at, company, ask_later):
+    at(datetime(2027, 6, 9, 22, 5, tzinfo=UTC))
+    ask_later(0, told(LYD, "FJORDLYD AS"))
+    ask_later(1)
+    assert {"dato": "2027-06-09T22:00:00.000Z", "size": "10000"} in [q for _, q in answers.requests]
+
+
+def test_another_number_brings_its_own_form_and_industry(browser, make, company, ask_later):
+    facts = {"organisasjonsform": {"kode": "DA"}, "naeringskode1": {"kode": "59.200"}}
+    ask_later(0, told(LYD, "FJORDLYD DA", **facts))
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.identity", {"number": LYS}, slug=company.slug)
+    ask_later(0, told(LYS, "FJORDLYD AS", naeringskode1={"kode": "62.100"}))
+    assert (company.legal_form, company.industry_code) == ("AS", "62.100")
+
+
+def test_of_a_sole_proprietor_only_that_is_kept(answers, company, ask_later):
+    facts = {"organisasjonsform": {"kode": "ENK"}, "naeringskode1": {"kode": "59.200"}}
+    record = ask_later(0, told(LYD, "KARI NORDMANN", **facts))
+    assert (company.legal_form, company.industry_code, record.name) == ("ENK", "", "")
+    answers.requests.clear()
+    ask_later(91)
+    assert LYD not in str(answers.requests)

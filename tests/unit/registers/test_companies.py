@@ -120,3 +120,16 @@ def test_changes_are_read_to_their_end(answers):
 )  # fmt: skip
 def test_names_are_written_as_people_do(told, written):
     assert companies.readable_name(told) == written
+
+
+@pytest.mark.parametrize(
+    ("name", "everyday"),
+    [
+        ("DA Vinci Media AS", "DA Vinci Media"),
+        ("AS Fjordlyd", "Fjordlyd"),
+        ("SF Studios as.", "SF Studios"),
+        ("AS", "AS"),
+    ],
+)
+def test_a_name_loses_its_legal_form_and_nothing_else(name, everyday):
+    assert companies.everyday_name(name) == everyday

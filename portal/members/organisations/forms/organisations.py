@@ -21,7 +21,7 @@ from portal.models import NumberKind, Organisation, SizeClass
 from portal.platform import language
 from portal.platform.auth.who import current_actor
 from portal.platform.language import translate_sentence
-from portal.registers.companies import without_legal_form
+from portal.registers.companies import everyday_name
 from portal.web.forms.fields import NewKey
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.words import WordField, choices
@@ -101,7 +101,7 @@ class RegisterForm(FactsFields, Form):
         if not form.is_submitted():
             form.language.data = language.current()
             form.legal_name.data = legible(request.args.get("name", "")).strip()
-            form.display_name.data = without_legal_form(form.legal_name.data)
+            form.display_name.data = everyday_name(form.legal_name.data)
         return form
 
     def registration(self) -> organisations_service.Registration:

@@ -10,6 +10,7 @@ from sqlalchemy import (
     case,
     delete,
     exists,
+    false,
     func,
     or_,
     select,
@@ -45,7 +46,13 @@ AFTER_ERROR = timedelta(days=7)
 def due_companies(
     due_at: InstrumentedAttribute[datetime], *, now: datetime
 ) -> Sequence[Organisation]:
-    """Return the companies that a register is to be asked about now, by a column of theirs."""
+    """Return the companies that a register is to be asked about now, by a column of theirs.
+
+    A former member is asked about its group until it is in none: its old answer would stand.
+    """
+    in_group = exists().where(
+        CompanyGroupLink.organisation_id == Organisation.id, CompanyGroupLink.ended_on.is_(None)
+    )
     rows = (
         select(Organisation)
         .join(CompanyRecord, CompanyRecord.organisation_id == Organisation.id)
@@ -54,7 +61,7 @@ def due_companies(
             CompanyRecord.name != "",
             Organisation.number_kind == NumberKind.NORWEGIAN,
             Organisation.merged_into_id.is_(None),
-            belongs_here(now=now),
+            belongs_here(now=now) | (in_group if due_at is CompanyRecord.group_due_at else false()),
         )
         .order_by(due_at, CompanyRecord.id)
     )

@@ -9,8 +9,9 @@ from portal.core.alphabet import organisation_key
 from portal.extensions import db
 from portal.members.audit_actions import MemberAction
 from portal.members.organisations.service import identity_proposals
+from portal.members.organisations.service.company_figures import AFTER_ERROR
 from portal.members.organisations.service.registered_companies import facts_of
-from portal.models import PORTAL, Actor, CompanyRecord, NumberKind, Organisation
+from portal.models import PORTAL, SOLE_PROPRIETOR, Actor, CompanyRecord, NumberKind, Organisation
 from portal.platform import audit
 from portal.platform.audit import About
 from portal.registers.companies import RegisteredCompany
@@ -37,6 +38,7 @@ def due_organisations(*, now: datetime) -> Sequence[Organisation]:
         .where(
             Organisation.number_kind == NumberKind.NORWEGIAN,
             Organisation.merged_into_id.is_(None),
+            Organisation.legal_form != SOLE_PROPRIETOR,
             or_(CompanyRecord.asked_at.is_(None), CompanyRecord.asked_at < now - FRESH),
         )
         .order_by(Organisation.id)
@@ -80,11 +82,11 @@ def store_record(
 
     Where the register no longer has the company, the record is emptied.
     """
-    record = db.session.scalar(
-        select(CompanyRecord).filter_by(organisation_id=organisation.id).with_for_update()
-    ) or CompanyRecord(organisation_id=organisation.id, created_at=now)
-    before = (record.name, record.ended if record.id else False)
-    if company and not record.name:
+    record = lock_record(organisation, now=now)
+    before = news_in(record)
+    if company and company.legal_form == SOLE_PROPRIETOR:
+        organisation.legal_form = SOLE_PROPRIETOR
+    elif company and not record.name:
         complete(organisation, company, now=now)
     source = company or RegisteredCompany(number="", name="")
     if source.industry_code and not organisation.industry_code:  # what staff corrected stays
@@ -93,10 +95,28 @@ def store_record(
         setattr(record, name, getattr(source, name))
     record.asked_at = now
     differs = bool(record.name) and organisation_key(record.name) != organisation.legal_key
-    if (record.name, record.ended) != before and (differs or record.ended):
+    if news_in(record) != before and (differs or record.ended):
         record.news_since = now
     elif not differs and not record.ended:
         record.news_since = None
+    db.session.add(record)
+
+
+def lock_record(organisation: Organisation, *, now: datetime) -> CompanyRecord:
+    """Return the record of an organisation, locked, or a new one."""
+    rows = select(CompanyRecord).filter_by(organisation_id=organisation.id).with_for_update()
+    return db.session.scalar(rows) or CompanyRecord(organisation_id=organisation.id, created_at=now)
+
+
+def news_in(record: CompanyRecord) -> tuple[object, ...]:
+    """Return what of a record staff look at again when it changes."""
+    return record.name, bool(record.bankrupt), bool(record.winding_up), record.deleted_on
+
+
+def ask_later(organisation: Organisation, *, now: datetime) -> None:
+    """Keep what is known of a company about which the register had an error, for some days."""
+    record = lock_record(organisation, now=now)
+    record.asked_at = now - FRESH + AFTER_ERROR
     db.session.add(record)
 
 

@@ -24,6 +24,7 @@ from portal.members.organisations.service.affiliations import (
 from portal.members.organisations.workflow import PROPOSAL
 from portal.models import (
     Actor,
+    CompanyRecord,
     NumberKind,
     Organisation,
     OrganisationProposal,
@@ -150,6 +151,8 @@ def apply(organisation: Organisation, identity: Identity) -> None:
     """
     check(identity, organisation)
     if identity.number != organisation.number:
+        if db.session.scalar(select(CompanyRecord.id).filter_by(organisation_id=organisation.id)):
+            organisation.legal_form = organisation.industry_code = ""
         company_figures.remove_all(organisation.id)
     for name, value in asdict(identity).items():
         setattr(organisation, name, value)

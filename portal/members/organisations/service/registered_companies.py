@@ -2,7 +2,7 @@
 
 from portal.members.organisations.service.organisations import Facts, Registration
 from portal.models import NumberKind, OrganisationKind
-from portal.registers.companies import RegisteredCompany, without_legal_form
+from portal.registers.companies import RegisteredCompany, everyday_name
 
 #: What an organisation is by its legal form, where that says so; companies are all others.
 KINDS = {
@@ -31,7 +31,7 @@ def facts_of(company: RegisteredCompany, *, language: str) -> Facts:
     """Return what the register tells of a company, for its people to correct and add to."""
     return Facts(
         legal_name=company.name,
-        display_name=without_legal_form(company.name),
+        display_name=everyday_name(company.name),
         kind=KINDS.get(company.legal_form, OrganisationKind.COMPANY),
         size=company.size,
         place=company.place,
