@@ -29,6 +29,7 @@ from portal.governance.meetings.queries.calendars import is_called
 from portal.governance.meetings.rules import SILENCE
 from portal.models import (
     Actor,
+    AgendaItem,
     BodyKind,
     BodyMeeting,
     BodyMeetingState,
@@ -338,10 +339,19 @@ def proposals_to_count(*, actor: Actor, now: datetime) -> DeskQuery | None:
 def meetings_to_see_to(
     *which: ColumnElement[bool], actor: Actor, now: datetime
 ) -> DeskQuery | None:
-    """Select meetings of the bodies that somebody leads; for the office, that nobody leads, too."""
+    """Select meetings of the bodies that somebody leads; for the office, that nobody leads, too.
+
+    Whoever stepped out of an item cannot write all of the minutes.
+    """
     theirs: ColumnElement[bool] = BodyMeeting.body_id.in_(led_by(actor))
     if policy.office(actor):
-        theirs |= ~leading_seats(BodyMeeting.body_id, now=now).exists()
+        stepped_out = exists().where(
+            AgendaItem.meeting_id == BodyMeeting.id,
+            Recusal.item_id == AgendaItem.id,
+            Recusal.person_id == BodySeat.person_id,
+        )
+        leaders = leading_seats(BodyMeeting.body_id, now=now)
+        theirs |= ~leaders.where(~stepped_out.correlate(BodyMeeting, BodySeat)).exists()
     elif not led_by(actor):
         return None
     return select(*columns(**OF_MEETING)).where(theirs, *which)

@@ -37,6 +37,7 @@ from portal.governance.meetings.service.resolutions import (
 from portal.models import (
     AgendaItem,
     BodySeat,
+    FollowUpState,
     Resolution,
     ResolutionOutcome,
     WrittenAnswer,
@@ -173,7 +174,8 @@ class ResolutionForm(BlankForm):
         self.title.data = old.title if old else item.title
         self.text.data = old.text if old else item.proposal
         self.audience.data = old.audience if old else first_audience(item.meeting.body)
-        if old and (follow_up := queries.follow_up_of(old)):
+        follow_up = old and queries.follow_up_of(old)
+        if follow_up and follow_up.state is FollowUpState.OPEN:
             self.owner_id.data, self.due_on.data = follow_up.owner_id, follow_up.due_on
         if old and old.item_id == item.id:  # the same vote, whose minutes are corrected
             self.begin_votes(queries.named_votes(old, actor=current_actor()))

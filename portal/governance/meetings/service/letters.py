@@ -24,6 +24,7 @@ from portal.models import (
     BodySeat,
     MeetingAttendance,
     Person,
+    Presence,
     Reminder,
 )
 from portal.platform import jobs, mail
@@ -109,13 +110,25 @@ def forget_former_holders(meeting: BodyMeeting, *, now: datetime) -> None:
     db.session.execute(answers.where(MeetingAttendance.seat_id.in_(former)))
 
 
+def forget_calls(meeting: BodyMeeting, people: Iterable[Person]) -> None:
+    """Forget that people were called, and that they said they would come."""
+    ids = [person.id for person in people]
+    calls = delete(Reminder).where(Reminder.rule == call_rule(meeting))
+    db.session.execute(calls.where(Reminder.subject_id.in_(ids)))
+    answers = delete(MeetingAttendance).where(
+        MeetingAttendance.meeting_id == meeting.id,
+        MeetingAttendance.presence == Presence.COMING,
+        MeetingAttendance.seat_id.in_(select(BodySeat.id).where(BodySeat.person_id.in_(ids))),
+    )
+    db.session.execute(answers)
+
+
 def release_deputies(meeting: BodyMeeting, invitees: Iterable[Person], *, now: datetime) -> None:
     """Tell deputies who were called that nobody is away any more for whom they stand in."""
     needed = {person.id for person in queries.people_to_call(meeting, now=now)}
     spared = [each for each in invitees if each.id not in needed]
     if spared:
-        calls = delete(Reminder).where(Reminder.rule == call_rule(meeting))
-        db.session.execute(calls.where(Reminder.subject_id.in_([each.id for each in spared])))
+        forget_calls(meeting, spared)
         mail.queue_to_notified(*mails.release_letters(meeting, spared, now=now))
 
 
@@ -124,8 +137,7 @@ def release_outgoing(meeting: BodyMeeting, expected: Iterable[Person], *, now: d
     seated = set(queries.people_to_call(meeting, now=now))
     outgoing = seated.difference(queries.people_expected(meeting, now=now))
     if people := [person for person in expected if person in outgoing]:
-        calls = delete(Reminder).where(Reminder.rule == call_rule(meeting))
-        db.session.execute(calls.where(Reminder.subject_id.in_([each.id for each in people])))
+        forget_calls(meeting, people)
         mail.queue(*mails.outgoing_letters(meeting, people, now=now))
 
 

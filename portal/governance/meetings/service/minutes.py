@@ -15,6 +15,7 @@ from portal.governance.meetings.audit_actions import MeetingAction
 from portal.governance.meetings.mails import minutes as letters
 from portal.governance.meetings.queries import approval
 from portal.governance.meetings.queries import meetings as queries
+from portal.governance.meetings.queries.meetings import places
 from portal.governance.meetings.queries.members import (
     count_quorum,
     of_members,
@@ -89,7 +90,7 @@ def send(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> MeetingMinutes
         meeting=meeting, number=before.number + 1 if before else 1, created_at=now,
         sent_by_id=actor.id,
         items=[freeze_item(item, resolved.get(item.id, ())) for item in meeting.items],
-        presence={str(row.seat_id): row.presence.value for row in there if was_expected(row)},
+        presence=freeze_presence(meeting, there, now=now),
     )  # fmt: skip
     db.session.add(minutes)
     forget_answers(meeting, there)
@@ -106,6 +107,15 @@ def send(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> MeetingMinutes
     if of_members(meeting):
         write_later(meeting, MINUTES)
     return minutes
+
+
+def freeze_presence(
+    meeting: BodyMeeting, there: Sequence[MeetingAttendance], *, now: datetime
+) -> dict[str, str]:
+    """Return who came and who did not, but for those who answered and had left the body by then."""
+    seated = {place.seat.id for place in places(meeting, now=now)}
+    named = [row for row in there if was_expected(row) and (row.was_there or row.seat_id in seated)]
+    return {str(row.seat_id): row.presence.value for row in named}
 
 
 def freeze_item(item: AgendaItem, resolutions: Sequence[Resolution]) -> dict[str, object]:

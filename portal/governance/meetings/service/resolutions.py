@@ -313,14 +313,14 @@ def entrust(
         raise Mistake("owner_id", STEPPED_OUT)
     if due_on and due_on < resolution.decided_on:
         raise Mistake("due_on", Sentence(TOO_EARLY, {"day": resolution.decided_on}))
-    before = follow_up.owner_id if follow_up else None
+    before, was_due = (follow_up.owner_id, follow_up.due_on) if follow_up else (None, None)
     if owner_id != before:
         notify_former_owner(follow_up, actor=actor, now=now)
     follow_up = follow_up or FollowUp(resolution=resolution, created_at=now)
     follow_up.owner_id, follow_up.due_on = owner_id, due_on
     db.session.add(follow_up)
     audit.record(ResolutionAction.ENTRUSTED, resolution, actor=actor, now=now)
-    if owner_id != before:
+    if (owner_id, due_on) != (before, was_due):
         notify_owner(follow_up, actor=actor, now=now)
 
 

@@ -1,7 +1,7 @@
 """How a consultation is drafted, published, and answered thought by thought."""
 
 from collections.abc import Collection
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, replace
 from datetime import date, datetime
 from uuid import UUID
 
@@ -19,6 +19,7 @@ from portal.governance.strategy.workflow import CONSULTATION
 from portal.models import (
     Actor,
     Body,
+    BodyKind,
     Consultation,
     ConsultationAnswer,
     ConsultationQuestion,
@@ -36,6 +37,7 @@ TELL = "consultations.tell"
 UNANSWERED = Sentence(
     N_("Some thoughts wait for an answer. Say what became of each of them before you publish.")
 )
+STAY_ASKED = Sentence(N_("It has opened, so the members stay asked."))
 TOLD_ALREADY = Sentence(N_("What became of it is published, and its givers were told."))
 ASKED_ELSEWHERE = Sentence(
     N_("Another consultation of that year asks already how satisfied members are.")
@@ -91,10 +93,17 @@ def make_consultation(
     """Draft a consultation, once for each key."""
     if key and (existing := db.session.get(Consultation, key)):
         return existing
+    terms = with_assembly(terms, bodies)
     consultation = Consultation(id=key or uuid7(), **asdict(terms), bodies=[*bodies])
     db.session.add(consultation)
     audit.record(ConsultationAuditAction.MADE, consultation, actor=actor, now=now)
     return consultation
+
+
+def with_assembly(terms: ConsultationTerms, bodies: Collection[Body]) -> ConsultationTerms:
+    """Ask every member where the assembly is asked: they sit in it without a seat."""
+    asks_assembly = any(body.kind is BodyKind.ASSEMBLY for body in bodies)
+    return replace(terms, asks_members=terms.asks_members or asks_assembly)
 
 
 def why_not_editable(consultation: Consultation) -> Sentence | None:
@@ -118,8 +127,12 @@ def edit_consultation(
     require_version(consultation, version, theirs=stored_values | asked)
     if reason := why_not_editable(consultation):
         raise Refused(reason)
+    terms = with_assembly(terms, bodies)
     if consultation.state is ConsultationState.PUBLISHED:
         require_possible_days(consultation, terms, now=now)
+        narrows = consultation.asks_members and not terms.asks_members
+        if narrows and rules.has_opened(consultation, now=now):
+            raise Mistake("asks_members", STAY_ASKED)
     require_free_year(consultation, terms.closes_on.year)
     if terms.closes_on != consultation.closes_on:  # it may take answers again
         consultation.asked_count = consultation.answered_count = None

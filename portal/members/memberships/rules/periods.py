@@ -67,6 +67,11 @@ def changes_on(
     return min(later, default=over if today < over + grace else today)
 
 
+def next_start(periods: Sequence[MembershipPeriod], today: date) -> date | None:
+    """Return the first day of the next period that has not begun."""
+    return min((period.from_on for period in periods if period.from_on > today), default=None)
+
+
 def known_at(periods: Sequence[MembershipPeriod], moment: datetime) -> Sequence[MembershipPeriod]:
     """Return the periods that were there at a moment, with the parts split off them since."""
     years = {period.year_from_on for period in periods if period.created_at <= moment}

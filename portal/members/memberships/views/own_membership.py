@@ -78,9 +78,7 @@ def dates(row: Membership, *, status: MembershipStatus | None) -> dict[str, obje
         "current": current,
         "price": current and period_prices.price_of(row, current, today=today),
         "since": min((period.from_on for period in row.periods), default=None),
-        "begins_on": min(
-            (each.from_on for each in row.periods if each.from_on > today), default=None
-        ),
+        "begins_on": periods.next_start(row.periods, today),
         "lapses_on": lapses,
         "entered": memberships.period_to_take_back(row.periods, now=request_time()),
         "back_until": months_after(lapses, months),

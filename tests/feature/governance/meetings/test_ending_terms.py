@@ -2,9 +2,10 @@
 
 from datetime import timedelta
 
+import pytest
 from sqlalchemy import select
 
-from portal.models import BodyMeetingState, FollowUp, WrittenProcedure
+from portal.models import BodyMeetingState, BodySeat, FollowUp, WrittenProcedure
 from tests.factories.base import days
 from tests.factories.members import today
 from tests.feature.governance.meetings.test_convocation import facts
@@ -43,3 +44,42 @@ def test_the_task_of_somebody_who_steps_out_falls_to_the_sender(browser, session
     browser.send("governance.close_procedure", id=id)
     task = session.scalars(select(FollowUp)).one()
     assert (task.owner, task.due_on) == (kari, due_on)
+
+
+def hold(browser, at, meeting, kari):
+    """Say who came as the form proposes it, and send the minutes."""
+    at(days(11))
+    browser.sign_in(kari)
+    browser.fill("governance.meeting_attendance", id=meeting.id)
+    browser.fill("governance.write_minutes", {"minutes_text": "Talk."}, id=meeting.items[0].id)
+    browser.send("governance.send_minutes", id=meeting.id)
+    return browser.get("governance.minutes", id=meeting.id).select_one("aside").text
+
+
+def say(browser, meeting, *answers):
+    for person, label in answers:
+        browser.sign_in(person)
+        browser.press("governance.meeting", label, id=meeting.id)
+
+
+def test_who_left_before_a_meeting_is_not_in_its_minutes(browser, session, at, meeting, kari, per):
+    say(browser, meeting, (per, "I am coming"), (kari, "I am coming"))
+    session.scalar(select(BodySeat).filter_by(person=per)).ends_at = days(2)
+    assert per.name not in hold(browser, at, meeting, kari)
+
+
+def test_a_released_deputy_is_not_taken_to_have_come(
+    browser, session, at, meeting, kari, per, elect
+):
+    seat = session.scalar(select(BodySeat).filter_by(person=per))
+    deputy = elect("Dag Vara", deputy_of_id=seat.id).person
+    say(browser, meeting, (per, "I cannot come"), (deputy, "I am coming"), (per, "I am coming"))
+    assert "Dag Vara" not in hold(browser, at, meeting, kari)
+
+
+@pytest.mark.both_databases
+def test_the_office_writes_minutes_that_the_only_leader_cannot(browser, make, past_meeting, kari):
+    browser.sign_in(make.staff("membership"))
+    assert "Write the minutes" not in browser.get("site.desk").text
+    make.Recusal(item=past_meeting.items[0], person=kari)
+    assert "Write the minutes" in browser.get("site.desk").text

@@ -1,0 +1,50 @@
+"""What is put right on an agenda or in a resolution has no other effect, and is told."""
+
+from datetime import timedelta
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import FollowUp, Resolution
+from tests.factories.members import today
+
+
+@pytest.fixture
+def loan(browser, session, past_meeting, kari, per):
+    """A resolution that Per sees to."""
+    browser.sign_in(kari)
+    answers = {"outcome": "adopted", "owner_id": str(per.id)}
+    browser.fill("governance.resolve", answers, id=past_meeting.items[0].id)
+    return session.scalars(select(Resolution)).one()
+
+
+def test_what_a_later_meeting_replaced_is_not_offered_for_correction(
+    browser, make, past_meeting, loan
+):
+    assert "Correct the resolution" in browser.get("governance.meeting", id=past_meeting.id).text
+    make.Resolution(body=loan.body, supersedes_id=loan.id)
+    assert "the resolution" not in browser.get("governance.meeting", id=past_meeting.id).text
+
+
+def test_a_correction_does_not_give_a_finished_task_again(browser, session, loan, kari, per):
+    browser.sign_in(per)
+    browser.fill("governance.finish_follow_up", {"note": "Signed"}, id=loan.id)
+    browser.sign_in(kari)
+    answers = {"outcome": "adopted", "text": "The board borrows one million."}
+    browser.fill("governance.resolve", answers, id=loan.item_id, replaces=loan.id)
+    assert session.scalars(select(FollowUp.state)).all() == ["done"]
+
+
+def test_the_owner_hears_of_another_day(browser, loan, per, mails):
+    mails()
+    for _twice in range(2):
+        answers = {"due_on": str(today() + timedelta(days=3))}
+        browser.fill("governance.entrust_resolution", answers, id=loan.id)
+    assert [letter.recipient for letter in mails()] == [per.email]
+
+
+def test_everybody_hears_that_a_proposal_is_gone(browser, meeting, kari, per, mails):
+    browser.sign_in(kari)
+    answers = {"purpose": "discuss", "proposal": ""}
+    browser.fill("governance.edit_item", answers, id=meeting.items[0].id)
+    assert per.email in [letter.recipient for letter in mails()]
