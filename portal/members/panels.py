@@ -160,7 +160,7 @@ def own_application_line(
             why=Sentence(why, gaps),
             endpoint="members.joining",
             values={"id": task.id},
-            due=task.at if due else None,
+            due=end_of_day(task.at) if due and task.at else None,
             since=None if due else task.at,
             waits=waits,
         )

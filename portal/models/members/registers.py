@@ -22,7 +22,8 @@ class CompanyRecord(Row):
     `asked_at` is when it was asked last; without it, it is asked soon. `news_since` is since when
     it says something that staff have not looked at: another name, or that the company ended. A
     company that the register does not tell of has no name here. `accounts_due_at` and
-    `group_due_at` are when its annual accounts and its group are asked for next.
+    `group_due_at` are when its annual accounts and its group are asked for next. After an error
+    about it, the company itself is not asked about before `retry_at`.
     """
 
     __tablename__ = "company_record"
@@ -35,6 +36,7 @@ class CompanyRecord(Row):
 
     organisation_id: Mapped[UUID] = mapped_column(ForeignKey("organisation.id"), unique=True)
     asked_at: Mapped[datetime | None]
+    retry_at: Mapped[datetime | None]
     news_since: Mapped[datetime | None]
     name: Mapped[str] = mapped_column(default="")
     founded_on: Mapped[date | None]

@@ -80,11 +80,13 @@ def changes_of_older_aid(report: FunderReport, last: FunderReport) -> Sequence[t
         FunderReport.state == ReportState.HANDED_OVER,
         AidEntry.granted_on.between(FunderReport.from_on, FunderReport.to_on),
     )
+    is_new = ~told.where(FunderReport.made_at >= AidEntry.created_at)
     cents = func.sum(AidEntry.cents)
     statement = (
         select(Organisation.display_name, cents)
         .select_from(AidEntry)
-        .where(came_with_a_place(report.programme), told, AidEntry.created_at > last.made_at)
+        .where(came_with_a_place(report.programme), told, is_new)
+        .where(AidEntry.created_at > last.made_at)
         .where(*(~AidEntry.granted_on.between(each.from_on, each.to_on) for each in (report, last)))
         .group_by(Organisation.id)
         .having(cents != 0)

@@ -7,7 +7,7 @@ from datetime import date, datetime, timedelta
 from fractions import Fraction
 from uuid import UUID
 
-from sqlalchemy import Row, Select, SQLColumnExpression, and_, func, or_, select
+from sqlalchemy import Row, Select, SQLColumnExpression, and_, func, or_, select, true
 from sqlalchemy.orm import joinedload, selectinload
 from sqlalchemy.orm.interfaces import ORMOption
 
@@ -124,10 +124,13 @@ def loads(*, now: datetime, mentor: Mentor | None = None) -> Mapping[UUID, Load]
     }
 
 
-def commitments(mentor: Mentor | None = None) -> Mapping[UUID, Sequence[Commitment]]:
-    """Return what every mentor has agreed on, or one of them, by mentor."""
+def commitments(
+    mentor: Mentor | None = None, *, but: Mentoring | None = None
+) -> Mapping[UUID, Sequence[Commitment]]:
+    """Return what every mentor has agreed on, or one of them, perhaps but for one company."""
+    rows = select_active_mentorings(mentor).where(Mentoring.id != but.id if but else true())
     agreed: dict[UUID, list[Commitment]] = defaultdict(list)
-    for mentor_id, hours, began_on, ends_on in db.session.execute(select_active_mentorings(mentor)):
+    for mentor_id, hours, began_on, ends_on in db.session.execute(rows):
         monthly = monthly_hours(hours, first=began_on, last=ends_on)
         agreed[mentor_id].append(Commitment(monthly, ends_on))
     return agreed

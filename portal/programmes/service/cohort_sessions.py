@@ -191,7 +191,10 @@ def notify(session: CohortSession, words: Words, *, actor: Actor, now: datetime)
 
 @contextmanager
 def calendars_follow(cohort: Cohort, *, now: datetime) -> Iterator[None]:
-    """Send the sessions to come to whom the block brings in, and take them from whom it lets go."""
+    """Send the sessions to come to whom the block brings in, and take them from whom it lets go.
+
+    They are locked after the block, so a cohort's places are taken or given back within or before.
+    """
     sessions = [s for s in queries.coming_sessions(cohort, now=now, most=ALL) if s.starts_at > now]
     before = queries.readers(cohort, now=now) if sessions else ()
     yield
@@ -199,8 +202,9 @@ def calendars_follow(cohort: Cohort, *, now: datetime) -> Iterator[None]:
     if {*before} == {*after}:
         return
     for session in sessions:
+        lock(session)
         bump_version(session)  # a calendar ignores an entry that is no newer than the one it has
     db.session.flush()
     come, go = [p for p in after if p not in before], [p for p in before if p not in after]
-    for session in sessions:
+    for session in (each for each in sessions if not each.cancelled_at):
         mail.queue(*letters.letters(session, come, letters.PLANNED), *letters.releases(session, go))

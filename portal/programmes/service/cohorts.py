@@ -328,10 +328,11 @@ def take_out(
     mail.queue(*letters.taken_out(participation, people))
     about = About(organisation_id=participation.organisation_id, note=reason)
     audit.record(CohortAction.TAKEN_OUT, participation, actor=actor, now=now, about=about)
-    places.give_back(participation.cohort_id)
-    release_aid(participation)
-    for row in (*requests, *participation.milestones, participation):
-        db.session.delete(row)
+    with calendars_follow(participation.cohort, now=now):
+        places.give_back(participation.cohort_id)
+        release_aid(participation)
+        for row in (*requests, *participation.milestones, participation):
+            db.session.delete(row)
 
 
 def return_to_waiting_list(
@@ -374,13 +375,13 @@ def end_participation(
 ) -> None:
     """End a participation early, and release its place and its held aid."""
     lock(participation)
-    # The constraints hold only after all changes.
-    with calendars_follow(participation.cohort, now=now), db.session.no_autoflush:
-        step = PARTICIPATION.make(name, participation, actor=actor, now=now)
-        participation.left_on = rules.last_day(participation, today=today(now=now))
-        participation.reason = reason
-    db.session.flush()
-    places.give_back(participation.cohort_id)
+    with calendars_follow(participation.cohort, now=now):
+        with db.session.no_autoflush:  # constraints hold only after all changes
+            step = PARTICIPATION.make(name, participation, actor=actor, now=now)
+            participation.left_on = rules.last_day(participation, today=today(now=now))
+            participation.reason = reason
+        db.session.flush()
+        places.give_back(participation.cohort_id)
     release_aid(participation)
     about = audit_context(participation, actor=actor, note=reason)
     about = About(

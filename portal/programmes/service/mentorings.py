@@ -1,6 +1,6 @@
 """Which mentor follows which company: agreed by staff, within the hours that the mentor has."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import date, datetime
 from uuid import UUID
 
@@ -19,6 +19,7 @@ from portal.programmes.mails import mentors as letters
 from portal.programmes.queries import mentorings as queries
 from portal.programmes.queries import mentors as mentor_queries
 from portal.programmes.queries.mentor_people import people_of_mentoring
+from portal.programmes.queries.mentorings import minutes_spent
 from portal.programmes.rules import mentors as rules
 from portal.programmes.service import mentor_sessions
 from portal.programmes.service.locks import require_in_cohort
@@ -35,6 +36,10 @@ ONE_HOUR_FREE = N_(
 TOO_MUCH = N_(
     "%(mentor)s has %(hours)s hours free until %(day)s. Agree on fewer, or tick that you have"
     " talked about more."
+)
+AT_MOST = N_(
+    "With the time that %(mentor)s has until %(day)s, it can be at most %(hours)s in all. For more,"
+    " tick that you have talked about it."
 )
 OVER = Sentence(N_("This has ended already."))
 
@@ -88,6 +93,18 @@ def require_free_hours(mentor: Mentor, terms: Terms, *, first: date, last: date)
         raise Mistake("hours", Sentence(ONE_HOUR_FREE if fit == 1 else TOO_MUCH, values))
 
 
+def require_room_for_more(mentoring: Mentoring, terms: Terms, *, now: datetime) -> None:
+    """Refuse more hours in all than were held and are free from today, unless that is meant."""
+    mentor, last = mentoring.mentor, mentoring.participation.cohort.ends_on
+    others = mentor_queries.commitments(mentor, but=mentoring)[mentor.id]
+    spent = minutes_spent([mentoring])[mentoring.id]
+    held = (spent.used + spent.unconfirmed) // 60
+    most = held + rules.free_hours(mentor, others, first=today(now=now), last=last)
+    if terms.hours > most and not terms.beyond:
+        values = {"mentor": mentor.person.name, "hours": max(most, mentoring.hours), "day": last}
+        raise Mistake("hours", Sentence(AT_MOST, values))
+
+
 def why_not_editable(mentoring: Mentoring) -> Sentence | None:
     """Say that goal and hours stay as they are, once a mentoring has ended."""
     return OVER if mentoring.ended_on else None
@@ -104,9 +121,7 @@ def change(
     if reason := why_not_editable(mentoring):
         raise Refused(reason)
     if terms.hours > mentoring.hours:
-        last = mentoring.participation.cohort.ends_on
-        added = replace(terms, hours=terms.hours - mentoring.hours)
-        require_free_hours(mentoring.mentor, added, first=today(now=now), last=last)
+        require_room_for_more(mentoring, terms, now=now)
     mentoring.goal, mentoring.hours = terms.goal, terms.hours
     record(MentorAction.CHANGED, mentoring, actor=actor, now=now)
 

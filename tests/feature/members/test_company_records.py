@@ -193,7 +193,9 @@ def test_an_error_about_one_company_wipes_nothing(answers, company, ask_later):
     ask_later(0, told(LYD, "FJORDLYD AS", konkurs=True))
     answers.bodies[f"/enheter/{LYD}"] = told(LYD, "FJORDLYD AS", slettedato="2026-12-01")
     answers.statuses[f"/enheter/{LYD}"] = 500
-    assert ask_later(91).bankrupt
+    record = ask_later(91)
+    assert record.bankrupt
+    assert record.asked_at < clock.now() - timedelta(days=90)
     answers.statuses.clear()
     assert ask_later(6).deleted_on is None
     assert ask_later(2).deleted_on

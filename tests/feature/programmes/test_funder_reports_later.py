@@ -93,3 +93,15 @@ def test_aid_that_is_taken_back_from_an_older_report_is_told_once(
     assert f"{more} was given EUR 700 more in aid" in text
     assert f"{other} was given" not in text
     assert "older report" not in report_on("2026-04-01", "2026-06-30")
+
+
+def test_aid_that_an_older_report_has_is_no_change(app, browser, session, make, places):
+    programme = places[0].cohort.programme
+    autumn = made(app, browser, session, programme, from_on="2025-07-01")
+    about = {"about_type": "participation", "about_id": places[0].id, "created_at": clock.now()}
+    make.AidEntry(organisation=places[0].organisation, granted_on=date(2025, 3, 1), **about)
+    spring = made(app, browser, session, programme, to_on="2025-06-30")
+    for report in (spring, autumn):
+        browser.fill("programmes.funder_report", FINAL, id=report.id)
+    following = made(app, browser, session, programme, from_on="2026-01-01", to_on="2026-03-31")
+    assert following.content["older_aid"] == []

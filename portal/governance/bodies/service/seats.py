@@ -25,6 +25,7 @@ from portal.governance.bodies.service.successions import (
     ask_who_follows,
     dropped_successors,
     predecessors,
+    seat_at,
     stop_waiting,
     successor_of,
 )
@@ -178,9 +179,10 @@ def give_seat(
     if person.state is not PersonState.ACTIVE:
         raise Mistake("email", CLOSED)
     term = rules.term_between(terms.days, zone=language.zone(), now=now)
+    principal_id = seat_at(terms.deputy_of_id, term.starts_at)
     seat = BodySeat(
         body_id=body.id, person_id=person.id, organisation_id=terms.organisation_id,
-        role=terms.role, votes=terms.votes, deputy_of_id=terms.deputy_of_id,
+        role=terms.role, votes=terms.votes, deputy_of_id=principal_id,
         starts_at=term.starts_at, ends_at=term.ends_at, appointed_by_id=actor.id,
         rules_id=accepted and accepted.id, rules_accepted_at=now if accepted else None,
         created_at=now,
@@ -387,19 +389,19 @@ def carry_over(seat: BodySeat, following: BodySeat, *, now: datetime) -> None:
 
 
 def follow_principal(deputy: BodySeat, *, now: datetime) -> None:
-    """Let a new deputy go on to the successor of a seat that was handed on before they came."""
-    following = deputy.deputy_of and successor_of(deputy.deputy_of)
-    lasts = following and not is_past(deputy, now=following.starts_at)
-    if following and lasts and following.person_id != deputy.person_id:
-        stand_in_for(following, deputy, now=now)
+    """Let a new deputy go on to the successors of a seat that was handed on before they came."""
+    while following := deputy.deputy_of and successor_of(deputy.deputy_of):
+        if is_past(deputy, now=following.starts_at) or following.person_id == deputy.person_id:
+            return
+        deputy = stand_in_for(following, deputy, now=now)
 
 
-def stand_in_for(following: BodySeat, deputy: BodySeat, *, now: datetime) -> None:
-    """Replace the seat of a deputy when another has the seat for which they stand in."""
+def stand_in_for(following: BodySeat, deputy: BodySeat, *, now: datetime) -> BodySeat:
+    """Replace the seat of a deputy when another has the one for which they stand in; return it."""
     begins = following.starts_at
     if deputy.starts_at >= begins:
-        deputy.deputy_of_id = following.id
-        return
+        deputy.deputy_of_id, deputy.deputy_of = following.id, following
+        return deputy
     terms = {name: getattr(deputy, name) for name in KEPT_BY_DEPUTIES}
     deputy.ends_at, deputy.reason = begins, HANDED_ON
     db.session.flush()
@@ -407,6 +409,7 @@ def stand_in_for(following: BodySeat, deputy: BodySeat, *, now: datetime) -> Non
     db.session.add(new)
     db.session.flush()
     signals.send(signals.SEAT_GIVEN, new, now=now)
+    return new
 
 
 def belongs(person: Person, organisation_id: UUID | None, *, now: datetime) -> bool:

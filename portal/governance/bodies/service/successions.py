@@ -49,6 +49,12 @@ def successor_of(seat: BodySeat) -> BodySeat | None:
     return next((each for each in in_order if predecessors(each)[:1] == [seat]), None)
 
 
+def seat_at(id: UUID | None, moment: datetime) -> UUID | None:
+    """Return the seat that has taken the place of one at a moment, else that one."""
+    following = id and successor_of(db.session.get_one(BodySeat, id))
+    return seat_at(following.id, moment) if following and following.starts_at <= moment else id
+
+
 def likely_predecessors(seat: BodySeat) -> Sequence[BodySeat]:
     """Return a seat that was handed on when this one begins, where the audit names none."""
     of_deputy = BodySeat.deputy_of_id.is_not(None)

@@ -133,10 +133,13 @@ def release_deputies(meeting: BodyMeeting, invitees: Iterable[Person], *, now: d
 
 
 def release_outgoing(meeting: BodyMeeting, expected: Iterable[Person], *, now: datetime) -> None:
-    """Tell those who were `expected` that a meeting has moved beyond the end of their term."""
+    """Tell who was called or `expected` that a meeting has moved beyond the end of their term."""
+    if of_members(meeting):  # its people come without a seat, too
+        return
+    called = called_ids(meeting) | {person.id for person in expected}
     seated = set(queries.people_to_call(meeting, now=now))
     outgoing = seated.difference(queries.people_expected(meeting, now=now))
-    if people := [person for person in expected if person in outgoing]:
+    if people := [person for person in outgoing if person.id in called]:
         forget_calls(meeting, people)
         mail.queue(*mails.outgoing_letters(meeting, people, now=now))
 

@@ -5,7 +5,7 @@ from datetime import date, datetime
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.members.memberships.mails.applications import application_approved
-from portal.members.memberships.queries import terms
+from portal.members.memberships.queries import terms, tier_requests
 from portal.members.memberships.service import applications
 from portal.members.memberships.service.application_steps import applicant_recipients
 from portal.members.memberships.service.memberships import (
@@ -20,7 +20,11 @@ from portal.members.memberships.service.status_changes import (
     status_of,
 )
 from portal.members.memberships.service.tier_changes import announce_tier
-from portal.members.memberships.service.tier_requests import announce_grant, close_fulfilled
+from portal.members.memberships.service.tier_requests import (
+    announce_grant,
+    close_fulfilled,
+    is_given,
+)
 from portal.members.organisations.rules.memberships import covers
 from portal.models import (
     Actor,
@@ -57,7 +61,9 @@ def start_at_once(
         raise Refused(TWO)
     span = {"from_on": from_on, "to_on": to_on}
     membership = start_membership(organisation, tier, **span, actor=actor, now=now)
-    answer_application(membership, (from_on, to_on), actor=actor, now=now)
+    told = answer_application(membership, (from_on, to_on), actor=actor, now=now)
+    if len(membership.periods) > 1 and not told:
+        announce_return(membership, from_on, now=now)
     return membership
 
 
@@ -77,7 +83,9 @@ def answer_request(period: MembershipPeriod, *, actor: Actor, now: datetime) -> 
         return False
     granted = close_fulfilled(tier_ids, actor=actor, now=now)
     if covers(period, cluster.today(now=now)):
-        granted += close_fulfilled(tier_ids, takes=TierRequestTakes.AT_ONCE, actor=actor, now=now)
+        for late in close_fulfilled(tier_ids, takes=TierRequestTakes.AT_ONCE, actor=actor, now=now):
+            late.price_ore = None  # it was that of the period before
+            granted.append(late)
     for request in granted:
         note_return(membership, period.from_on, now=now)
         announce_grant(request, period.from_on, now=now)
@@ -111,7 +119,9 @@ def change_tier_at_once(
     """Give a membership another tier that takes no two, and tell its people."""
     require_one_approver(membership, tier, from_on)
     change_tier(membership, tier, from_on=from_on, actor=actor, now=now)
-    close_fulfilled({membership.id: tier.id}, takes=TierRequestTakes.AT_ONCE, actor=actor, now=now)
+    request = tier_requests.latest_request(membership)
+    if request and is_given(request, now=now):
+        close_fulfilled({membership.id: tier.id}, takes=request.takes, actor=actor, now=now)
     announce_tier(membership, tier, from_on, now=now)
 
 

@@ -203,9 +203,10 @@ def letters(
     ids = [row.organisation_id for row, _turn in turned]
     hear = exclusions.people_to_notify(ids, *is_asked(), now=now)
     months = terms.terms().reinstatement_months
+    today, grace = cluster.today(now=now), cluster.grace()
     with_request = tier_requests.memberships_that_ask([row.id for row, _turn in turned])
     for row, turn in turned:
-        lapses = memberships_rules.runs_until(row.periods, cluster.today(now=now)) + cluster.grace()
+        lapses = memberships_rules.lapses_on(row.periods, today=today, grace=grace)
         is_due = turn is Turn.RENEWAL_DUE
         until = day_before(lapses) if is_due else months_after(lapses, months)
         if turn is Turn.OVER and row.ends_on:

@@ -198,6 +198,14 @@ def begins_on(row: TierRequest, periods: Sequence[MembershipPeriod], *, now: dat
     return periods_rules.first_day(row.takes, periods, today=today, grace=grace)
 
 
+def is_given(row: TierRequest, *, now: datetime) -> bool:
+    """Tell whether the year that a request is about goes on in the kind that was asked for."""
+    periods = periods_of(row.membership)
+    meant = periods_rules.period_covering(periods, begins_on(row, periods, now=now))
+    year = [each for each in periods if meant and each.year_from_on == meant.year_from_on]
+    return bool(year) and year[-1].tier_id == row.tier_id
+
+
 def cannot_grant(row: TierRequest, period: MembershipPeriod | None) -> Sentence | None:
     """Say why there is nothing to agree to, given the period in which it would begin."""
     at_once = row.takes is TierRequestTakes.AT_ONCE

@@ -68,7 +68,7 @@ def dates(row: Membership, *, status: MembershipStatus | None) -> dict[str, obje
     """Return what a page tells of a membership; of one that lapsed, until when it may come back."""
     today = cluster.today(now=request_time())
     over = max((period.to_on for period in row.periods), default=today)
-    lapses = memberships.runs_until(row.periods, today) + cluster.grace()
+    lapses = memberships.lapses_on(row.periods, today=today, grace=cluster.grace())
     lapsed = status is MembershipStatus.LAPSED
     months = terms_queries.terms().reinstatement_months if lapsed else 0
     current = periods.period_on(row.periods, today) or next(iter(row.periods), None)

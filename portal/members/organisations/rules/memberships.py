@@ -89,9 +89,13 @@ def end_of(periods: Iterable[DayRange]) -> date:
     return max(period.to_on for period in periods)
 
 
-def runs_until(periods: Iterable[DayRange], today: date) -> date:
-    """Return the first day after the periods that have begun: a later one may leave a gap."""
-    return max((period.to_on for period in periods if period.from_on <= today), default=today)
+def lapses_on(periods: Iterable[DayRange], *, today: date, grace: timedelta) -> date:
+    """Return the day on which a membership lapses next, or did: periods to come may leave a gap."""
+    day = None
+    for period in sorted(periods, key=lambda each: each.from_on):
+        if day is None or period.from_on <= max(today, day):
+            day = period.to_on + grace
+    return day or today + grace
 
 
 def is_suspended(membership: Membership, *, today: date) -> bool:

@@ -40,6 +40,7 @@ def due_organisations(*, now: datetime) -> Sequence[Organisation]:
             Organisation.merged_into_id.is_(None),
             Organisation.legal_form != SOLE_PROPRIETOR,
             or_(CompanyRecord.asked_at.is_(None), CompanyRecord.asked_at < now - FRESH),
+            or_(CompanyRecord.retry_at.is_(None), CompanyRecord.retry_at <= now),
         )
         .order_by(Organisation.id)
     )
@@ -116,7 +117,7 @@ def news_in(record: CompanyRecord) -> tuple[object, ...]:
 def ask_later(organisation: Organisation, *, now: datetime) -> None:
     """Keep what is known of a company about which the register had an error, for some days."""
     record = lock_record(organisation, now=now)
-    record.asked_at = now - FRESH + AFTER_ERROR
+    record.retry_at = now + AFTER_ERROR
     db.session.add(record)
 
 

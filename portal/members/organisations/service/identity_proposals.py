@@ -151,8 +151,9 @@ def apply(organisation: Organisation, identity: Identity) -> None:
     """
     check(identity, organisation)
     if identity.number != organisation.number:
-        if db.session.scalar(select(CompanyRecord.id).filter_by(organisation_id=organisation.id)):
-            organisation.legal_form = organisation.industry_code = ""
+        organisation.legal_form = ""
+        if db.session.scalar(select(CompanyRecord.name).filter_by(organisation_id=organisation.id)):
+            organisation.industry_code = ""
         company_figures.remove_all(organisation.id)
     for name, value in asdict(identity).items():
         setattr(organisation, name, value)

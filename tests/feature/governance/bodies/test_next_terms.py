@@ -107,3 +107,14 @@ def test_a_term_that_ran_out_is_told_once(app, browser, session, at, staff, give
     browser.sign_in(staff)
     browser.press("governance.hand_on_seat", "Leave it empty", id=seat.id)
     assert sum("has ended" in text for text in written(session)) == 1
+
+
+def test_a_new_deputy_follows_each_successor_and_reads_the_first(browser, session, make, give):
+    seat = give("Liv", ends_on=day(10))
+    for name, last in (("Ola", 20), ("Eva", 30), ("Ida", 40)):
+        answers = {"email": make.Person(name=name).email, "ends_on": day(last)}
+        browser.fill("governance.hand_on_seat", answers, id=seats(session)[-1].id)
+    deputy = give("Dag", starts_on=day(11), ends_on=day(40), deputy_of_id=str(seat.id))
+    own = seats(session, person_id=deputy.person_id)
+    assert [each.deputy_of.person.name for each in own] == ["Ola", "Eva", "Ida"]
+    assert "You are the deputy of Ola." in written(session)[-1]

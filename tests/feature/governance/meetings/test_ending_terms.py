@@ -83,3 +83,14 @@ def test_the_office_writes_minutes_that_the_only_leader_cannot(browser, make, pa
     assert "Write the minutes" not in browser.get("site.desk").text
     make.Recusal(item=past_meeting.items[0], person=kari)
     assert "Write the minutes" in browser.get("site.desk").text
+
+
+def test_who_was_called_and_leaves_earlier_loses_a_meeting_that_moves(
+    browser, session, meeting, kari, per, mails
+):
+    meeting.state, meeting.called_at = BodyMeetingState.PLANNED, None
+    browser.sign_in(kari)
+    browser.fill("governance.call_meeting", id=meeting.id)
+    session.scalar(select(BodySeat).filter_by(person=per)).ends_at = days(5)
+    browser.fill("governance.edit_meeting", facts(days(15)), id=meeting.id)
+    assert sorted(methods(mails(), per)) == ["CANCEL", "REQUEST"]

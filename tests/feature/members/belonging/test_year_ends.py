@@ -189,3 +189,25 @@ def test_a_lapsed_member_hears_once_that_it_counts_again(
     as_staff("members.renew", {"from_on": from_on})
     run_job_on(announce_status_changes, "2027-03-11")
     assert ["counts again" in letter.subject for letter in letters(rep.email)] == [True]
+
+
+@pytest.mark.parametrize(("takes", "state"), [("next_period", "granted"), ("at_once", "asked")])
+def test_another_kind_next_year_answers_only_the_request_for_that(
+    gold, ask, run, as_staff, takes, state
+):
+    request = ask(gold, takes)
+    run()
+    as_staff("members.change_tier", {"tier": str(gold.id), "from_on": "2027-01-01"})
+    assert request.state == state
+
+
+def test_a_gap_within_the_days_of_grace_lets_nothing_lapse(go, as_staff, page):
+    as_staff("members.renew", {"from_on": "2027-01-15"})
+    go("2027-01-05")
+    assert "1 March 2027" not in page()
+
+
+def test_a_lapsed_member_that_is_started_again_hears_of_it(go, silver, as_staff, mails):
+    go("2027-03-10")
+    as_staff("members.start_membership", {"tier": str(silver.id), "from_on": "2027-03-05"})
+    assert "counts again" in mails()

@@ -59,6 +59,7 @@ def test_an_answer_is_late_when_its_day_is_over(
     time_machine.move_to(f"2027-03-{now}:00+01:00", tick=False)
     browser.sign_in(founder)
     assert ("it is late" in text_of(browser.get("members.joining", id=submission.id))) is late
+    assert ("Overdue since" in text_of(browser.get("site.desk"))) is late
     browser.sign_in(staff)
     assert ("Nordlys" in text_of(browser.get("members.joining_queue", show="late"))) is late
     assert ("Overdue since" in text_of(browser.get("site.desk"))) is late

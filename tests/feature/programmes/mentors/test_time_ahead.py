@@ -44,11 +44,15 @@ def test_a_company_that_comes_late_gets_the_sessions(
 ):
     answers = {"organisation": company.display_name, "reason": "Late."}
     browser.fill("programmes.admit", answers, id=cohort.id)
-    assert session.scalars(select(Participation)).one().responsible_id is None
+    place = session.scalars(select(Participation)).one()
+    assert place.responsible_id is None
     assert entries(session, founder) == [("REQUEST", 2)]
     make.CalendarFeed(person=founder, token_hash=tokens.digest("key"))
     session.commit()
     assert "SUMMARY:Pitch" in browser.client.get("/events/feeds/key.ics").text
+    mistake = {"reason": "Another was meant.", "by_mistake": "y"}
+    browser.fill("programmes.end_participation", mistake, id=place.id)
+    assert entries(session, founder)[1:] == [("CANCEL", 3)]
 
 
 def test_sessions_go_to_whoever_becomes_responsible(
@@ -63,10 +67,14 @@ def test_sessions_go_to_whoever_becomes_responsible(
 def test_months_that_are_over_are_not_free(browser, make, team, cohort, place, mentor):
     cohort.starts_on, cohort.ends_on = days(-175).date(), days(5).date()
     row = make.Mentoring(mentor=mentor, participation=place, began_on=cohort.starts_on, hours=12)
+    held = {"state": SessionState.HELD, "minutes": 120}
+    for ago in range(1, 6):
+        make.MentorSession(mentor=mentor, participation=place, starts_at=days(-ago), **held)
     browser.sign_in(team)
     page = browser.fill("mentors.change_terms", {"hours": "17"}, id=row.id, expect=422)
-    assert "has 4 hours free" in page.select_one("#hours-error").text
+    assert "at most 16 in all" in page.select_one("#hours-error").text
     browser.fill("mentors.change_terms", {"hours": "16"}, id=row.id)
+    browser.fill("mentors.change_terms", {"hours": "17"}, id=row.id, expect=422)
 
 
 def test_days_away_are_not_free(browser, team, place, mentor):
