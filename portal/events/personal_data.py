@@ -1,8 +1,9 @@
 """What this room keeps about people."""
 
-from sqlalchemy import func
+from sqlalchemy import ColumnElement, func, select
 
 from portal.core.wording import N_
+from portal.events.queries.delegates import PASSED_ON
 from portal.models import (
     CalendarFeed,
     Delegate,
@@ -30,9 +31,16 @@ EVENT_TITLE = func.coalesce(func.nullif(Event.title_en, ""), Event.title_nb)
 OF_COMPANY = N_("The registration is the organisation’s. The note goes.")
 
 
-def theirs(whose: DataSubject) -> object:
-    """Return the condition for somebody's places at events, also of those nobody claimed yet."""
-    return (Delegate.person_id == whose.id) | Delegate.email.in_(whose.addresses)
+def theirs(whose: DataSubject) -> ColumnElement[bool]:
+    """Return the condition for somebody's places at events, also of those nobody claimed yet.
+
+    One that they gave up names them, by an address of then, until a colleague gets it.
+    """
+    given_up = select(FormerDelegate.delegate_id).where(
+        FormerDelegate.person_id == whose.id, ~PASSED_ON
+    )
+    is_vacant = Delegate.person_id.is_(None) & Delegate.id.in_(given_up)
+    return (Delegate.person_id == whose.id) | Delegate.email.in_(whose.addresses) | is_vacant
 
 
 HOLDINGS = (
@@ -41,7 +49,7 @@ HOLDINGS = (
         label=N_("Places at events"),
         model=Delegate,
         keys=(Delegate.person_id,),
-        belongs_to=theirs,  # type: ignore[arg-type]  # of two comparisons
+        belongs_to=theirs,
         exported=(
             EVENT_TITLE.label("event"), Event.starts_at,
             Delegate.organisation_name.label("organisation"), Delegate.name, Delegate.email,
@@ -60,7 +68,7 @@ HOLDINGS = (
         key="event_names_replaced",
         label=N_("Their name where a colleague took their place"),
         model=Delegate,
-        belongs_to=lambda whose: Delegate.replaced_name == whose.name,
+        belongs_to=lambda whose: Delegate.replaced_name.in_([whose.name] if whose.name else []),
         on_erasure=Erasure.NAMELESS,
         reason=N_("It was for colleagues, and is needed no more."),
         cleared={"replaced_name": ""},

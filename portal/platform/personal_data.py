@@ -178,7 +178,8 @@ def contains_whole(text: SQLColumnExpression[str | None], identifier: str) -> Co
     A name may have the s of the genitive. The regular expression is slow, so LIKE is asked first.
     """
     escaped = re.escape(identifier)
-    whole = rf"(?<!{LETTER}[._-]){escaped}" if "@" in identifier else f"{escaped}s?"
+    address, name = rf"(?<!{LETTER}[._-]){escaped}(?!\.{LETTER})", f"(?<!{LETTER}-){escaped}s?"
+    whole = address if "@" in identifier else name
     pattern = f"(?i){WORD_START}{whole}{WORD_END}"
     return text.icontains(identifier, autoescape=True) & text.regexp_match(pattern)
 

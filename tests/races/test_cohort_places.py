@@ -202,3 +202,15 @@ def test_nobody_accepts_into_a_cohort_that_ends_at_the_same_moment(
     assert (joined, state) in {(1, CohortState.RUNNING), (0, CohortState.COMPLETED)}
     with app.app_context():
         assert not miscounts()
+
+
+def test_companies_that_name_their_responsible_at_once_both_succeed(race, make, call):
+    for day in range(10, 16):
+        make.CohortSession(cohort=call.cohort, starts_at=make.days(day))
+    visits = []
+    for _company in range(3):
+        place = make.Participation(cohort=call.cohort, organisation=make.Organisation())
+        boss = make.colleague(place.organisation, "administrator")
+        answers = {"responsible_id": str(make.colleague(place.organisation, "member").id)}
+        visits.append((boss.id, "programmes.name_responsible", answers, place.id))
+    assert race(visits, as_they_come) == ["done"] * 3

@@ -19,7 +19,7 @@ PROOF = N_("The cluster shows by it how it is run, and for how long.")
 def under_name(subject: DataSubject) -> ColumnElement[bool]:
     """Return what finds the posts that were entered under somebody's name, without an account."""
     same = func.lower(OfficePost.name) == func.lower(subject.name)
-    return OfficePost.person_id.is_(None) & same
+    return OfficePost.person_id.is_(None) & same & (OfficePost.name != "")
 
 
 def own_trainings(subject: DataSubject) -> ColumnElement[bool]:

@@ -16,6 +16,7 @@ from portal.models import (
     Actor,
     Delegate,
     EmailAddress,
+    Event,
     Field,
     Person,
     PersonState,
@@ -87,12 +88,14 @@ def end_grants(duplicate: Person, *, actor: Actor, now: datetime) -> None:
 
 
 def end_access(duplicate: Person, *, now: datetime) -> None:
-    """End the duplicate's sessions, and detach its other addresses and places at events."""
+    """End the duplicate's sessions, and detach its other addresses and its places to come."""
     end_sessions(duplicate.id, now=now, reason=MERGE_REASON)
     others = delete(EmailAddress).where(EmailAddress.person_id == duplicate.id)
     db.session.execute(others.where(EmailAddress.is_primary.is_(False)))
     places = update(Delegate).where(
-        Delegate.person_id == duplicate.id, Delegate.state.in_(ACTIVE_STATES)
+        Delegate.person_id == duplicate.id,
+        Delegate.state.in_(ACTIVE_STATES),
+        Delegate.event.has(Event.ends_at > now),
     )
     db.session.execute(places.values(person_id=None, version=Delegate.version + 1))
 

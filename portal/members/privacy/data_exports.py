@@ -43,7 +43,11 @@ ABOUT = (
     Sentence(N_("This is everything that we hold about you.")),
     Sentence(N_("Each file has one kind of data: as JSON for programs, as CSV for a spreadsheet.")),
     Sentence(N_("Passwords, codes and keys are not in it: we keep only what checks them.")),
-)
+    Sentence(
+        N_("Nor are notes that our staff wrote of talks: they are found by name alone, and could be"
+           " about somebody else. Ask us for them.")
+    ),
+)  # fmt: skip
 TOO_LARGE = Sentence(
     N_("These files are too large to enclose. Fetch them where you uploaded them:")
 )

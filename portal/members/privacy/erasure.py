@@ -5,6 +5,7 @@ audit, names are emptied in the lines that `AuditRedaction` lists.
 """
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 from uuid import UUID
 
@@ -23,6 +24,7 @@ from portal.members.privacy.service import check_anew, close, record
 from portal.members.privacy.workflow import PERSON
 from portal.models import (
     Actor,
+    Affiliation,
     AuditEvent,
     AuditRedaction,
     EmailAddress,
@@ -101,11 +103,17 @@ def categories_kept(row: PrivacyRequest) -> list[personal_data.DataCategory]:
 
 
 def wipe(
-    person: Person, *, goodbye: mail.Letter | None = None, actor: Actor, now: datetime
+    person: Person,
+    *,
+    goodbye: mail.Letter | None = None,
+    by_name: bool = True,
+    actor: Actor,
+    now: datetime,
 ) -> None:
     """Remove all that identifies somebody, also in accounts that became a part of theirs.
 
-    `goodbye` is the last letter, where it is not the usual one. The caller checks rights.
+    `goodbye` is the last letter, where it is not the usual one. Unless `by_name`, texts that have
+    only their name stay. The caller checks rights.
     """
     goodbye = goodbye or mails.farewell(person)
     for place in requests.live_affiliations(person.id):
@@ -114,7 +122,7 @@ def wipe(
     end_sessions(person.id, now=now, reason="erased")
     withdraw_requests(person, actor=actor, now=now)
     for account in (person, *requests.merged_accounts(person.id)):
-        wipe_account(account, actor=actor, now=now)
+        wipe_account(account, by_name=by_name, actor=actor, now=now)
     db.session.expire_all()
     mail.queue(goodbye)
 
@@ -126,9 +134,10 @@ def withdraw_requests(person: Person, *, actor: Actor, now: datetime) -> None:
         record(PrivacyAction.WITHDRAWN, row, actor=actor, now=now)
 
 
-def wipe_account(person: Person, *, actor: Actor, now: datetime) -> None:
+def wipe_account(person: Person, *, by_name: bool = True, actor: Actor, now: datetime) -> None:
     """Delete or empty the rows of one account."""
     whose = requests.data_subject(person)
+    whose = whose if by_name else replace(whose, name="")
     data_exports.forget_all(person.id)
     anonymise_person(person, actor=actor, now=now)
     empty_audit(whose, now=now)
@@ -160,6 +169,8 @@ def empty_audit(whose: DataSubject, *, now: datetime) -> None:
     speaks = personal_data.mentioned_in(AuditEvent.note)(whose)
     theirs = AuditEvent.actor_id == whose.id
     about = (AuditEvent.subject_type == "person") & (AuditEvent.subject_id == whose.id)
+    roles = select(Affiliation.id).where(Affiliation.person_id == whose.id)  # by the name of then
+    about |= (AuditEvent.subject_type == "affiliation") & AuditEvent.subject_id.in_(roles)
     noted = select(AuditRedaction.seq).where(AuditRedaction.seq == AuditEvent.seq)
     lines = select(AuditEvent.seq, literal(whose.id, Uuid()), literal(now, Moment())).where(
         or_(theirs, about, speaks), ~noted.exists()

@@ -18,6 +18,7 @@ from portal.models import (
     Delegate,
     InitiativePerson,
     Mentor,
+    OfficePost,
     Person,
     PersonState,
     PrivacyRequest,
@@ -51,7 +52,7 @@ def belongs_nowhere(*, now: datetime) -> Sequence[ColumnElement[bool]]:
 
     took_part = [
         exists().where(part.person_id == Person.id, part.created_at > since)
-        for part in (Delegate, Reviewer, InitiativePerson, AssessmentExpert)
+        for part in (Delegate, Reviewer, AssessmentExpert)
     ]
     awaits_answer = exists().where(PrivacyRequest.person_id == Person.id, requests.UNDER_WAY)
     still_mentors = or_(Mentor.ended_on.is_(None), Mentor.ended_on > since.date())
@@ -65,8 +66,21 @@ def belongs_nowhere(*, now: datetime) -> Sequence[ColumnElement[bool]]:
         ~is_recent(StaffGrant),
         ~is_recent(BodySeat),
         ~or_(*took_part),
+        ~or_(*holds_something(since)),
         ~was_mentor,
         ~awaits_answer,
+    )
+
+
+def holds_something(since: datetime) -> Sequence[ColumnElement[bool]]:
+    """Return the ways to have had a role in an initiative, a post or a place by address lately."""
+    in_role = or_(InitiativePerson.ended_at.is_(None), InitiativePerson.ended_at > since)
+    in_post = or_(OfficePost.to_on.is_(None), OfficePost.to_on > since.date())
+    is_booked = (Delegate.email == Person.email, Delegate.person_id.is_(None))
+    return (
+        exists().where(InitiativePerson.person_id == Person.id, in_role),
+        exists().where(OfficePost.person_id == Person.id, in_post),
+        exists().where(*is_booked, Delegate.created_at > since),
     )
 
 
@@ -101,5 +115,14 @@ def anonymise_people(keys: Sequence[UUID], *, now: datetime) -> None:
         person = db.session.get_one(Person, key, with_for_update=True)
         if not db.session.scalar(select_unanswered(now=now).where(Person.id == key)):
             continue  # they came back after the list was read
-        erasure.wipe(person, goodbye=mails.inactivity_farewell(person), actor=PORTAL, now=now)
+        goodbye, by_name = mails.inactivity_farewell(person), not has_namesake(person)
+        erasure.wipe(person, goodbye=goodbye, by_name=by_name, actor=PORTAL, now=now)
         audit.record(PrivacyAction.DORMANT_CLEARED, person, actor=PORTAL, now=now)
+
+
+def has_namesake(person: Person) -> bool:
+    """Tell whether another account has this name: texts may be about that one, and nobody looks."""
+    others = select(Person.id).where(
+        Person.name_key == person.name_key, Person.id != person.id, Person.merged_into_id.is_(None)
+    )
+    return db.session.scalar(others.limit(1)) is not None

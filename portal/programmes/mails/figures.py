@@ -57,7 +57,7 @@ def call_letter(request: FigureRequest, cohort: Cohort, person: Person) -> Lette
     """Ask somebody on the team to call a company that answers no letter."""
     subject = N_("Call %(company)s about its figures")
     texts = (
-        N_("%(company)s has not told its figures of %(day)s, also after the last reminder."),
+        N_("%(company)s has not told its figures of %(day)s."),
         N_("Call them, and enter what you learn. That a company is closed, sold or cannot be"
            " reached is an answer, too."),
     )  # fmt: skip

@@ -382,6 +382,7 @@ def requests_to_remind(*, now: datetime) -> Sequence[UUID]:
         FigureRequest.due_on <= today + times.REMINDED_BEFORE,
         FigureRequest.due_on > today - times.SILENT_AFTER,
         ~is_reminded,
+        ~is_past(),
     )
     in_order = statement.order_by(FigureRequest.due_on, FigureRequest.id).limit(AT_ONCE)
     return db.session.scalars(in_order).all()

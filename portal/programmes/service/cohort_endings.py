@@ -49,7 +49,7 @@ from portal.programmes.queries.figure_requests import CALL as CALL_REMINDER
 from portal.programmes.queries.offers import lock_open_offer
 from portal.programmes.queries.reviews import reviewers_who_owe
 from portal.programmes.rules import cohort_endings as rules
-from portal.programmes.rules.figure_times import SILENT_AFTER
+from portal.programmes.rules.figure_times import SILENT_AFTER, is_same_time
 from portal.programmes.service import (
     cohort_sessions,
     cohorts,
@@ -314,7 +314,9 @@ def reinstate_participation(
     with db.session.no_autoflush:  # constraints hold only after all changes
         step = PARTICIPATION.undo(move, participation, before, actor=actor)
         left_on, participation.left_on = participation.left_on, None
-        if left_on and left_on < participation.cohort.ends_on:  # else its last day stays the same
+        ends_on = participation.cohort.ends_on
+        was_the_end = stayed and ends_on < today(now=now) and is_same_time(left_on, ends_on)
+        if left_on and left_on < ends_on and not was_the_end:  # else its last day is about the same
             figure_requests.count_as_during(participation, actor=actor, now=now)
         participation.reason = why_it_joined(participation)
         participation.save_reason(None)

@@ -44,6 +44,7 @@ from portal.programmes.queries.start_requirements import start_items
 from portal.programmes.rules import cohorts as rules
 from portal.programmes.service import mentorings, milestones, support
 from portal.programmes.service.cohort_sessions import calendars_follow
+from portal.programmes.service.figure_requests import count_as_end
 from portal.programmes.service.start_requirements import require_start
 from portal.programmes.workflow import APPLICATION, PARTICIPATION
 
@@ -214,7 +215,8 @@ def move(
     `reason` is why it ended, where somebody said so.
     """
     lock(participation)
-    with db.session.no_autoflush:  # constraints hold only after all changes
+    # The constraints hold only after all changes.
+    with calendars_follow(participation.cohort, now=now), db.session.no_autoflush:
         step = PARTICIPATION.make(name, participation, actor=actor, now=now)
         if name == "begin":
             require_start(participation)
@@ -227,6 +229,7 @@ def move(
     if name == "resume":
         milestones.give_time_after_pause(participation, actor=actor, now=now)
     if participation.left_on is not None:
+        count_as_end(participation.left_on, Participation.id == participation.id)
         release_aid(participation)
         mentorings.end_all_of_company(participation, actor=actor, now=now)
     if name == "graduate":
@@ -382,6 +385,7 @@ def end_participation(
             participation.reason = reason
         db.session.flush()
         places.give_back(participation.cohort_id)
+    count_as_end(participation.left_on, Participation.id == participation.id)
     release_aid(participation)
     about = audit_context(participation, actor=actor, note=reason)
     about = About(

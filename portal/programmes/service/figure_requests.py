@@ -5,7 +5,7 @@ from datetime import date, datetime
 from functools import partial
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Bilingual, Sentence
@@ -40,6 +40,7 @@ from portal.programmes.audit_actions import FigureAction
 from portal.programmes.mails import figures as letters
 from portal.programmes.queries import figure_requests as queries
 from portal.programmes.queries import register_lookups
+from portal.programmes.queries.portfolio_scope import is_withdrawn
 from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.queries.register_figures import record_to_use, register_figures
 from portal.programmes.rules import figure_times as times
@@ -349,18 +350,30 @@ def count_as_during(participation: Participation, *, actor: Actor, now: datetime
         request.moment, request.months = FigureMoment.DURING, months
 
 
-def count_as_end(cohort: Cohort) -> None:
-    """Relabel the requests about a cohort's new last day as `END`: a day has one request."""
-    present = select(Participation.id).where(
-        Participation.cohort_id == cohort.id, Participation.left_on.is_(None)
-    )
+def count_as_end(last_day: date, *whose: ColumnElement[bool]) -> None:
+    """Relabel each company's newest request since its last day as `END`: no earlier one is made."""
     requests = select(FigureRequest).where(
-        FigureRequest.participation_id.in_(present),
+        FigureRequest.participation_id.in_(select(Participation.id).where(*whose)),
         FigureRequest.moment == FigureMoment.DURING,
-        FigureRequest.as_of == cohort.ends_on,
+        FigureRequest.as_of >= last_day,
+        ~is_withdrawn(),
+        ~queries.is_past(),
     )
     for request in db.session.scalars(requests.order_by(FigureRequest.id).with_for_update()):
         request.moment, request.months = FigureMoment.END, 0
+
+
+def withdraw_early_starts(cohort: Cohort, *, actor: Actor, now: datetime) -> None:
+    """Take back what is still asked about a start that lies before a cohort's new first day."""
+    of_cohort = select(Participation.id).where(Participation.cohort_id == cohort.id)
+    requests = select(FigureRequest).where(
+        FigureRequest.participation_id.in_(of_cohort),
+        FigureRequest.moment == FigureMoment.START,
+        FigureRequest.state == FigureRequestState.OPEN,
+        FigureRequest.as_of < cohort.starts_on,
+    )
+    for request in db.session.scalars(requests.order_by(FigureRequest.id).with_for_update()).all():
+        withdraw(request, actor=actor, now=now)
 
 
 def record(

@@ -17,6 +17,7 @@ from portal.models import (
     Agreement,
     Cohort,
     CohortState,
+    Participation,
     Person,
     Programme,
     ProgrammeKind,
@@ -150,22 +151,32 @@ def edit_cohort(
     if reason := why_not_editable(cohort):
         raise Refused(reason)
     require_order(terms)
-    is_shortened = terms.ends_on < cohort.ends_on
-    if is_shortened:
+    if terms.ends_on < cohort.ends_on:
         require_no_session_after(cohort, terms.ends_on)
     if terms.capacity != cohort.capacity:
         resize(cohort, terms.capacity)
         bump_version(cohort)
-    if terms.ends_on > cohort.ends_on:
-        for participation in cohort_queries.companies_asked_for_final_figures(cohort):
-            figure_requests.count_as_during(participation, actor=actor, now=now)
     has_new_manager = terms.manager_id != cohort.manager_id
+    days_before = cohort.starts_on, cohort.ends_on
     assign(cohort, terms)
-    if is_shortened:
-        figure_requests.count_as_end(cohort)
+    move_figure_requests(cohort, *days_before, actor=actor, now=now)
     audit.record(ProgrammeAction.COHORT_EDITED, cohort, actor=actor, now=now)
     if has_new_manager:
         notify_manager(cohort, actor=actor)
+
+
+def move_figure_requests(
+    cohort: Cohort, first_before: date, last_before: date, *, actor: Actor, now: datetime
+) -> None:
+    """Let what was asked about the start and the end of a cohort follow its new days."""
+    if cohort.state is CohortState.PLANNED and cohort.starts_on > first_before:
+        figure_requests.withdraw_early_starts(cohort, actor=actor, now=now)
+    if cohort.ends_on > last_before:
+        for participation in cohort_queries.companies_asked_for_final_figures(cohort):
+            figure_requests.count_as_during(participation, actor=actor, now=now)
+    elif cohort.ends_on < last_before:
+        present = (Participation.cohort_id == cohort.id, Participation.left_on.is_(None))
+        figure_requests.count_as_end(cohort.ends_on, *present)
 
 
 def notify_manager(cohort: Cohort, *, actor: Actor) -> None:

@@ -57,8 +57,9 @@ def add_requirement(
         return here
     listed = queries.requirements(programme.id)
     require_sense(words, [each.rule for each in listed])
+    last = max((each.position for each in listed), default=0)
     requirement = StartRequirement(
-        id=key, programme_id=programme.id, position=len(listed) + 1, **asdict(words)
+        id=key, programme_id=programme.id, position=last + 1, **asdict(words)
     )
     db.session.add(requirement)
     audit.record(ProgrammeAction.START_CHANGED, programme, actor=actor, now=now)

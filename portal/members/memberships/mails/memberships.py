@@ -279,6 +279,8 @@ def status_changed(
     Who `has_asked` to go on is not told to ask.
     """
     subject, meaning = STATUS_CHANGES[turn]
+    if turn is MembershipTurn.LAPSED and until is None:
+        meaning = N_("The membership has lapsed. Whoever joins again gets a new number.")
     then = ASKED if has_asked else TELL_US if turn is MembershipTurn.RENEWAL_DUE else None
     words = {"organisation": organisation.display_name, "until": until}
     return Letter(

@@ -84,6 +84,7 @@ def decide(exclusion: Exclusion, *, actor: Actor, now: datetime) -> bool:
     lock_membership(membership, now=now)
     from_on = max(exclusion.from_on, cluster.today(now=now))
     from_on = min(from_on, membership.ends_on or date.max)  # it lengthens no membership
+    exclusion.from_on = from_on
     end_membership(
         membership,
         from_on,

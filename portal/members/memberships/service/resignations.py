@@ -52,7 +52,7 @@ def resign(membership: Membership, why: str, *, actor: Actor, now: datetime) -> 
 def withdraw_notice(membership: Membership, *, actor: Actor, now: datetime) -> None:
     """Take back that a member leaves: the membership goes on as it was, with its number.
 
-    Staff take back also what they entered themselves, and after the last day.
+    Staff take back also what they entered themselves or an exclusion, and after the last day.
     """
     if not policy.resigns(actor, membership):
         raise NotAllowed
@@ -72,8 +72,8 @@ def withdraw_notice(membership: Membership, *, actor: Actor, now: datetime) -> N
 
 
 def knows_of_end(membership: Membership) -> bool:
-    """Tell whether the people of a member were told that it leaves: by notice, or on the day."""
-    if membership.notice_given_on is not None:
+    """Tell whether the people of a member were told that it leaves: before, or on the day."""
+    if membership.notice_given_on is not None or membership.end_reason is EndReason.EXCLUDED:
         return True
     ends_on = membership.ends_on
     changes = status_changes.notified_changes([membership.id], ends_on) if ends_on else ()
@@ -83,7 +83,7 @@ def knows_of_end(membership: Membership) -> bool:
 def may_stay(membership: Membership, *, actor: Actor, now: datetime) -> bool:
     """Tell whether somebody who speaks for a member may take back that it leaves."""
     under_notice = membership.notice_given_on is not None and not is_over(membership, now=now)
-    ends = membership.end_reason in BY_HAND
+    ends = membership.end_reason in (*BY_HAND, EndReason.EXCLUDED)
     return ends and (under_notice or policy.changes_membership(actor, membership))
 
 

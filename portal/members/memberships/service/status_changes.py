@@ -211,8 +211,13 @@ def letters(
         until = day_before(lapses) if is_due else months_after(lapses, months)
         if turn is Turn.OVER and row.ends_on:
             until = day_before(row.ends_on)
+        is_too_late = turn is Turn.LAPSED and until < today  # as after a long suspension
         has_asked = row.id in with_request and turn in (Turn.RENEWAL_DUE, Turn.LAPSED)
         for person in hear.get(row.organisation_id, ()):
             yield memberships_mails.status_changed(
-                turn, row.organisation, until, has_asked=has_asked, to=person
+                turn,
+                row.organisation,
+                None if is_too_late else until,
+                has_asked=has_asked,
+                to=person,
             )

@@ -29,8 +29,8 @@ class Seats:
 def seats(organisation_id: UUID, *, now: datetime) -> Seats | None:
     """Return the places that an organisation's membership has, and how many people belong.
 
-    None where it is no member: then nobody counts them. A membership that is suspended counts too:
-    its people do not grow in number meanwhile.
+    None where it is no member: then nobody counts them. A membership that is suspended counts too,
+    and one that begins later: its people do not grow in number meanwhile.
     """
     today, grace_since = counting_days(now=now)
     tier = db.session.scalar(
@@ -40,10 +40,11 @@ def seats(organisation_id: UUID, *, now: datetime) -> Seats | None:
         .where(
             Membership.organisation_id == organisation_id,
             or_(Membership.ends_on.is_(None), Membership.ends_on > today),
-            MembershipPeriod.from_on <= today,
             MembershipPeriod.to_on > grace_since,
-            is_latest(today),
+            is_latest(today) | (MembershipPeriod.from_on > today),
         )
+        .order_by(MembershipPeriod.from_on)
+        .limit(1)
     )
     if tier is None:
         return None

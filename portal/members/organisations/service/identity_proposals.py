@@ -38,8 +38,8 @@ from portal.platform.audit import About
 
 NOTHING = Sentence(N_("This is what we have already. Change what should be different."))
 TAKEN = Sentence(
-    N_("Another organisation with this number is here already. If it is yours too, say so in the"
-       " message: the cluster’s staff can bring the two together.")
+    N_("Another organisation with this number is here already. If it is yours too, write to"
+       " the cluster’s staff: they can bring the two together.")
 )  # fmt: skip
 
 
@@ -101,6 +101,16 @@ def propose_names(
     identity = Identity(**(vars(identity_of(before or organisation)) | changed))
     message = before.message if before else ""
     replace_proposal(organisation, identity, message=message, actor=actor, now=now)
+
+
+def follow_rename(organisation: Organisation, names: Mapping[str, str]) -> None:
+    """Put names that are about to change into the open proposal, where it left them as they are."""
+    changed = {key: name for key, name in names.items() if name != getattr(organisation, key)}
+    if changed and (id := open_proposal_id(organisation)):
+        row = db.session.get_one(OrganisationProposal, id)
+        for key, name in changed.items():
+            if getattr(row, key) == getattr(organisation, key):
+                setattr(row, key, name)
 
 
 def replace_proposal(

@@ -121,7 +121,8 @@ def resend(row: Invitation, *, key: UUID | None = None, actor: Actor, now: datet
         raise NotAllowed
     if is_repeat(key, row.id, now=now):
         return ""
-    row.invited_by = db.session.get_one(Person, actor.id)
+    if row.invited_by_id != actor.id:  # the letter would give another's words as theirs
+        row.invited_by, row.message = db.session.get_one(Person, actor.id), ""
     return send_anew(row, actor=actor, now=now)
 
 

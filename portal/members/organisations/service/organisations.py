@@ -206,6 +206,8 @@ def edit_organisation(
     if proposes_names(row, facts, actor=actor):
         names = {name: values.pop(name) for name in NAMES}
         identity_proposals.propose_names(row, names, actor=actor, now=now)
+    else:
+        identity_proposals.follow_rename(row, {name: values[name] for name in NAMES})
     for name, value in values.items():
         setattr(row, name, value)
     row.tags = list(tags)

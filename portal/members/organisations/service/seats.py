@@ -15,7 +15,7 @@ FULL = N_(
 )
 FULL_ONE = N_(
     "No place is free: “%(tier)s” is a membership for one person. The organisation’s"
-    " administrator can ask for another kind of membership."
+    " administrator can ask for another kind of membership, or ask us to change the person."
 )
 TOO_MANY_FOR_ONE = N_(
     "“%(tier)s” is a membership for one person, and %(people)s belong to the organisation. Let"

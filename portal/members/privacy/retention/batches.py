@@ -8,11 +8,24 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any, Protocol
 
-from sqlalchemy import ColumnElement, Select, delete, func, or_, select, update
+from sqlalchemy import (
+    ColumnElement,
+    Executable,
+    Select,
+    delete,
+    func,
+    insert,
+    literal,
+    or_,
+    select,
+    update,
+)
 from sqlalchemy.orm import InstrumentedAttribute
 
 from portal.core.wording import N_
 from portal.extensions import db
+from portal.models import AuditEvent, AuditRedaction
+from portal.models.base import Moment
 
 #: So much is cleared at once; others who write wait no longer than for this.
 BATCH = 500
@@ -124,3 +137,18 @@ def clear_batch(rule: Rule, *, now: datetime) -> int:
     if keys:
         rule.clear(keys, now=now)
     return len(keys)
+
+
+def write(statement: Executable) -> None:
+    """Run a bulk statement without synchronising the session."""
+    db.session.execute(statement, execution_options={"synchronize_session": False})
+
+
+def empty_audit_notes(about: ColumnElement[bool], *, now: datetime) -> None:
+    """Empty reasons in the timelines, and note in which lines: as when their writer is erased."""
+    noted = (about, AuditEvent.actor_id.is_not(None), AuditEvent.note != "")
+    known = select(AuditRedaction.seq).where(AuditRedaction.seq == AuditEvent.seq)
+    lines = select(AuditEvent.seq, AuditEvent.actor_id, literal(now, Moment()))
+    new = lines.where(*noted, ~known.exists())
+    write(insert(AuditRedaction).from_select(["seq", "person_id", "at"], new))
+    write(update(AuditEvent).where(*noted).values(note=""))

@@ -4,11 +4,13 @@ from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import Executable, Select, delete, or_, select, update
+from sqlalchemy import Select, delete, or_, select, update
 
 from portal.extensions import db
+from portal.members.privacy.retention.batches import empty_audit_notes, write
 from portal.models import (
     GUESTS_KEPT,
+    AuditEvent,
     Delegate,
     Event,
     NameWord,
@@ -45,6 +47,8 @@ def forget_guests(keys: Sequence[UUID], *, now: datetime) -> None:
     )  # fmt: skip
     cleared = dict.fromkeys(emptied, "")
     write(unnamed.values(email=erased_address_of(Delegate.id), **cleared))
+    is_place = AuditEvent.subject_type == Delegate.__tablename__
+    empty_audit_notes(is_place & AuditEvent.subject_id.in_(keys), now=now)
     write(delete(NameWord).where(NameWord.subject_id.in_(keys)))
     theirs = select(Delegate.registration_id).where(Delegate.id.in_(keys))
     write(update(Registration).where(Registration.id.in_(theirs)).values(note=""))
@@ -66,8 +70,3 @@ def forget_letters(addresses: Sequence[str]) -> None:
         or_(OutgoingMail.sent_at.is_not(None), OutgoingMail.refused_at.is_not(None)),
     )
     write(gone)
-
-
-def write(statement: Executable) -> None:
-    """Run a bulk statement without synchronising the session."""
-    db.session.execute(statement, execution_options={"synchronize_session": False})

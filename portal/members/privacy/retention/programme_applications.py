@@ -11,8 +11,6 @@ from sqlalchemy import (
     and_,
     delete,
     false,
-    insert,
-    literal,
     or_,
     select,
     update,
@@ -21,7 +19,7 @@ from sqlalchemy.orm import joinedload
 
 from portal.core.dates import months_after
 from portal.extensions import db
-from portal.members.privacy.retention.guests import write
+from portal.members.privacy.retention.batches import empty_audit_notes, write
 from portal.models import (
     Answer,
     Application,
@@ -29,7 +27,6 @@ from portal.models import (
     ApplicationMessage,
     ApplicationRevision,
     AuditEvent,
-    AuditRedaction,
     Call,
     ConflictOfInterest,
     DeadlineExtension,
@@ -45,7 +42,6 @@ from portal.models import (
     StoredFile,
     SubmittedReview,
 )
-from portal.models.base import Moment
 from portal.platform import files, mail
 
 #: Who owns the files of an application, and of a correction that was not sent.
@@ -140,13 +136,3 @@ def empty_texts(keys: Sequence[UUID]) -> None:
     reviews = select(Review.id).where(Review.application_id.in_(keys))
     write(update(ReviewScore).where(ReviewScore.review_id.in_(reviews)).values(comment=""))
     write(update(SubmittedReview).where(SubmittedReview.review_id.in_(reviews)).values(scores={}))
-
-
-def empty_audit_notes(about: ColumnElement[bool], *, now: datetime) -> None:
-    """Empty reasons in the timelines, and note in which lines: as when their writer is erased."""
-    noted = (about, AuditEvent.actor_id.is_not(None), AuditEvent.note != "")
-    known = select(AuditRedaction.seq).where(AuditRedaction.seq == AuditEvent.seq)
-    lines = select(AuditEvent.seq, AuditEvent.actor_id, literal(now, Moment()))
-    new = lines.where(*noted, ~known.exists())
-    write(insert(AuditRedaction).from_select(["seq", "person_id", "at"], new))
-    write(update(AuditEvent).where(*noted).values(note=""))

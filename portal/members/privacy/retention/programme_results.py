@@ -9,7 +9,7 @@ from uuid import UUID
 from sqlalchemy import String, cast, delete, select
 
 from portal.extensions import db
-from portal.members.privacy.retention.guests import write
+from portal.members.privacy.retention.batches import write
 from portal.models import (
     Cohort,
     FigureRequest,

@@ -15,6 +15,7 @@ from portal.members.privacy.retention.batches import (
     Rule,
     due_selector,
     empty,
+    empty_audit_notes,
     expiring_rows,
     older_than,
     remove,
@@ -26,7 +27,6 @@ from portal.members.privacy.retention.guests import (
 )
 from portal.members.privacy.retention.programme_applications import (
     clear_applications,
-    empty_audit_notes,
     select_ended,
 )
 from portal.members.privacy.retention.programme_results import (

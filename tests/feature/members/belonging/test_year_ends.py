@@ -211,3 +211,21 @@ def test_a_lapsed_member_that_is_started_again_hears_of_it(go, silver, as_staff,
     go("2027-03-10")
     as_staff("members.start_membership", {"tier": str(silver.id), "from_on": "2027-03-05"})
     assert "counts again" in mails()
+
+
+def test_an_exclusion_is_taken_back_by_staff_alone(browser, make, go, row, rep, as_staff, mails):
+    make.MembershipTerms(two_exclude=False)
+    as_staff("members.exclude", {"reason": "Debts."})
+    go("2026-10-20")
+    browser.sign_in(rep)
+    browser.send("members.withdraw_notice", slug=row.organisation.slug, expect=409)
+    browser.sign_in(make.staff("membership"))
+    browser.press("members.membership", "Take back that it ends", slug=row.organisation.slug)
+    assert row.ends_on is None
+    assert "stays a member" in mails()
+
+
+def test_a_lapse_after_a_long_suspension_names_no_day_that_is_over(row, rep, run_job_on, mails):
+    row.suspended_from, row.suspended_to = date(2026, 11, 1), date(2029, 6, 1)
+    run_job_on(announce_status_changes, "2029-06-01")
+    assert "Whoever joins again gets a new number." in mails()

@@ -7,6 +7,7 @@ from sqlalchemy import select, update
 
 from portal.models import (
     ApplicationState,
+    CohortState,
     FigureMoment,
     FigureRequest,
     FigureRequestState,
@@ -150,7 +151,7 @@ def test_what_a_company_owed_before_it_was_taken_back_is_on_its_desk_still(
 def complete(browser, cohort, place, team):
     """Complete the cohort, and say what becomes of the figures that its company owes."""
 
-    def with_figures(choice):
+    def with_figures(choice="asked"):
         browser.sign_in(team)
         answers = {f"company_{place.id.hex}": "graduates", f"figures_{place.id.hex}": choice}
         answers |= {"excuse": "It is over."}
@@ -214,3 +215,62 @@ def test_an_applicant_who_agrees_again_is_asked_again(
     browser.send("programmes.agree_to_figures", id=application.id)
     run_jobs()
     assert request.state is state
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("reopened_on", [(8, 28), (11, 10)])
+def test_the_end_stays_the_end_when_a_cohort_is_completed_anew(
+    session, figure_request, later, run_jobs, tell, complete, reopen, reopened_on
+):
+    later(2026, 8, 28)
+    complete()
+    run_jobs()
+    tell("5")
+    later(2026, *reopened_on)
+    reopen()
+    complete()
+    run_jobs()
+    assert [(each.moment, each.as_of) for each in requests(session)[1:]] == [
+        (M.END, date(2026, 8, 28))
+    ]
+
+
+@pytest.mark.parametrize("last_day", [None, "2026-05-29"])
+def test_a_quarter_on_or_after_the_last_day_is_the_end(
+    session, figure_request, later, run_jobs, end_on, complete, last_day
+):
+    later(2026, 6, 2)
+    run_jobs()
+    end_on(last_day) if last_day else complete()
+    run_jobs()
+    assert [each.moment for each in requests(session)] == [M.START, M.END]
+
+
+def test_a_request_that_a_later_one_replaced_is_not_reminded_of(
+    session, figure_request, later, run_jobs, tell, complete
+):
+    tell("2")
+    later(2026, 6, 2)
+    run_jobs()
+    later(2026, 6, 5)
+    complete()
+    for day in (5, 16, 19, 23, 26):
+        later(2026, 6, day)
+        run_jobs()
+    assert sum("still miss" in subject for _to, subject in mails(session)) == 2
+
+
+def test_a_postponed_cohort_is_asked_about_its_new_start(
+    browser, session, team, cohort, figure_request, later, run_jobs
+):
+    cohort.state = CohortState.PLANNED
+    later(2026, 3, 3)
+    browser.sign_in(team)
+    new_days = {"starts_on": "2026-09-01", "ends_on": "2027-03-01"}
+    browser.fill("programmes.edit_cohort", new_days, id=cohort.id)
+    later(2026, 9, 1)
+    run_jobs()
+    assert [(each.moment, each.state) for each in requests(session)] == [
+        (M.START, S.WAIVED),
+        (M.START, S.OPEN),
+    ]

@@ -1,0 +1,95 @@
+"""An erasure reaches what was written under an earlier name or address, and nobody else."""
+
+from datetime import timedelta
+
+import pytest
+from sqlalchemy import select
+
+from portal.core import clock
+from portal.members.privacy.retention import batches
+from portal.members.privacy.retention.rules import BY_KEY
+from portal.models import Affiliation, AuditEvent, FormerDelegate, MergeRecord, OfficePost
+from portal.platform.database import transaction
+from tests.factories.base import days
+from tests.support.erasure import erase
+
+pytestmark = pytest.mark.both_databases
+
+
+@pytest.fixture
+def clear_unused(app, session, at):
+    def run():
+        for rule in ("dormant", "dormant_unanswered"):
+            session.commit()
+            with app.test_request_context(), transaction():
+                batches.clear_batch(BY_KEY[rule], now=clock.now())
+            at(clock.now() + timedelta(days=61))
+        session.rollback()
+
+    return run
+
+
+@pytest.mark.parametrize("has_namesake", [False, True])
+def test_an_unused_account_takes_nothing_of_a_namesake(session, make, clear_unused, has_namesake):
+    unused = make.Person(name="Kari Hansen", created_at=days(-1000))
+    if has_namesake:
+        make.colleague(make.Organisation(), name="Kari Hansen")
+    note = make.ContactNote(text="Kari Hansen needs two million.")
+    post = OfficePost(name="Kari Hansen", title="Adviser", percent=40, from_on=days(-9).date())
+    session.add(post)
+    clear_unused()
+    assert unused.pseudonymised_at
+    assert bool(note.text) is bool(post.name) is has_namesake
+
+
+def test_who_has_a_role_a_post_or_a_place_is_not_unused(session, make, clear_unused):
+    expert, adviser, guest, idle = (make.Person(created_at=days(-1000)) for _ in range(4))
+    make.InitiativePerson(person=expert, created_at=days(-800))
+    session.add(OfficePost(person=adviser, title="Adviser", percent=40, from_on=days(-900).date()))
+    guest.verified_at = None
+    make.guest(make.ticket(make.Event(), 1), email=guest.email)
+    clear_unused()
+    assert [each for each in (expert, adviser, guest, idle) if each.pseudonymised_at] == [idle]
+
+
+def test_a_longer_name_or_address_is_another(app, session, make):
+    person = make.Person(name="Erik Berg", email="berg@x.example")
+    texts = ("Jan-Erik Berg", "berg@x.example.org", "Ask berg@x.example.", "- Erik Berg")
+    notes = [make.ContactNote(text=text) for text in texts]
+    erase(app, session, person)
+    assert [note.text for note in notes] == [*texts[:2], "", ""]
+
+
+def test_a_former_name_leaves_the_timeline(app, browser, session, make):
+    firm = make.Organisation()
+    person = make.colleague(firm, "member", name="Kari Zanzibari")
+    browser.sign_in(make.colleague(firm, "administrator"))
+    role = session.scalar(select(Affiliation).filter_by(person=person))
+    browser.fill("members.end_affiliation", slug=firm.slug, id=role.id)
+    named = select(AuditEvent.seq).where(AuditEvent.note.contains("Zanzibari"))
+    assert session.scalar(named)
+    person.name = "Kari Married"
+    erase(app, session, person)
+    assert session.scalar(named) is None
+
+
+def test_a_place_that_was_given_up_under_an_old_address_loses_the_name(app, session, make):
+    person = make.Person(name="Mina Berg")
+    place = make.delegate(make.ticket(make.Event(), 9), name="Mina Berg", email="mina@old.example")
+    session.flush()
+    left = {"left_at": clock.now(), "sequence": 1}
+    session.add(FormerDelegate(delegate_id=place.id, person_id=person.id, **left))
+    erase(app, session, person)
+    assert place.name == "Former member"
+
+
+def test_past_places_of_a_merged_account_lose_the_name(app, browser, session, make):
+    kept, lost = make.Person(name="Mina Berg"), make.Person(name="Mina Berg")
+    ticket = make.ticket(make.Event(past=True), 9)
+    place = make.delegate(ticket, person=lost, name=lost.name, email=lost.email)
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.merge_person", {"called": kept.email, "reason": "Twice."}, id=lost.id)
+    browser.sign_in(make.staff("membership"))
+    browser.send("members.approve_merge", id=session.scalar(select(MergeRecord.id)))
+    erase(app, session, kept)
+    assert place.name == "Former member"
