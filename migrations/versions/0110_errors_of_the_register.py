@@ -1,4 +1,4 @@
-"""A company's record keeps until when the register is left alone after an error about it."""
+"""A company's record keeps when the register is asked again, after a change or an error."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -37,9 +37,9 @@ def claim_places(person: Person, *, now: datetime) -> None:
     proven = select(EmailAddress.address).where(
         EmailAddress.person_id == person.id, EmailAddress.verified_at.is_not(None)
     )
-    theirs = update(Delegate).where(
-        Delegate.email.in_(proven), Delegate.person_id.is_(None), ~gave_up
-    )
+    merged = select(Person.id).where(Person.merged_into_id == person.id)
+    is_free = Delegate.person_id.is_(None) | Delegate.person_id.in_(merged)
+    theirs = update(Delegate).where(Delegate.email.in_(proven), is_free, ~gave_up)
     db.session.execute(theirs.values(person_id=person.id, version=Delegate.version + 1))
 
 

@@ -16,7 +16,9 @@ from portal.models import (
     AssessmentExpert,
     BodySeat,
     Delegate,
+    Initiative,
     InitiativePerson,
+    InitiativeState,
     Mentor,
     OfficePost,
     Person,
@@ -74,7 +76,9 @@ def belongs_nowhere(*, now: datetime) -> Sequence[ColumnElement[bool]]:
 
 def holds_something(since: datetime) -> Sequence[ColumnElement[bool]]:
     """Return the ways to have had a role in an initiative, a post or a place by address lately."""
-    in_role = or_(InitiativePerson.ended_at.is_(None), InitiativePerson.ended_at > since)
+    running = select(Initiative.id).where(Initiative.state != InitiativeState.ENDED)
+    goes_on = InitiativePerson.ended_at.is_(None) & InitiativePerson.initiative_id.in_(running)
+    in_role = or_(goes_on, InitiativePerson.ended_at > since, InitiativePerson.created_at > since)
     in_post = or_(OfficePost.to_on.is_(None), OfficePost.to_on > since.date())
     is_booked = (Delegate.email == Person.email, Delegate.person_id.is_(None))
     return (
@@ -121,8 +125,9 @@ def anonymise_people(keys: Sequence[UUID], *, now: datetime) -> None:
 
 
 def has_namesake(person: Person) -> bool:
-    """Tell whether another account has this name: texts may be about that one, and nobody looks."""
+    """Tell whether another account has their name: texts may be about that one."""
+    names = [each.name_key for each in (person, *requests.merged_accounts(person.id))]
     others = select(Person.id).where(
-        Person.name_key == person.name_key, Person.id != person.id, Person.merged_into_id.is_(None)
+        Person.name_key.in_(names), Person.id != person.id, Person.merged_into_id.is_(None)
     )
     return db.session.scalar(others.limit(1)) is not None

@@ -22,8 +22,8 @@ class CompanyRecord(Row):
     `asked_at` is when it was asked last; without it, it is asked soon. `news_since` is since when
     it says something that staff have not looked at: another name, or that the company ended. A
     company that the register does not tell of has no name here. `accounts_due_at` and
-    `group_due_at` are when its annual accounts and its group are asked for next. After an error
-    about it, the company itself is not asked about before `retry_at`.
+    `group_due_at` are when its annual accounts and its group are asked for next. After news of a
+    change, or an error, the company itself is asked about at `retry_at`.
     """
 
     __tablename__ = "company_record"

@@ -321,6 +321,7 @@ def take_out(
     if not policy.guides(actor, participation):
         raise NotAllowed
     lock(participation)
+    queries.lock_cohort(participation.cohort_id)  # before its requests, as whoever edits it
     asked = select(FigureRequest).where(FigureRequest.participation_id == participation.id)
     requests = db.session.scalars(asked.order_by(FigureRequest.id).with_for_update()).all()
     if not queries.is_untouched(participation):

@@ -5,7 +5,8 @@ from datetime import date, datetime
 from functools import partial
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, select
+from sqlalchemy import ColumnElement, exists, select
+from sqlalchemy.orm import aliased
 
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Bilingual, Sentence
@@ -364,8 +365,17 @@ def count_as_end(last_day: date, *whose: ColumnElement[bool]) -> None:
 
 
 def withdraw_early_starts(cohort: Cohort, *, actor: Actor, now: datetime) -> None:
-    """Take back what is still asked about a start that lies before a cohort's new first day."""
-    of_cohort = select(Participation.id).where(Participation.cohort_id == cohort.id)
+    """Take back what is still asked about a start that lies before a cohort's new first day.
+
+    Not where the new day is too long ago to be asked about, or a later time was.
+    """
+    if cohort.starts_on <= today(now=now) - times.STILL_ASKED:
+        return
+    later = aliased(FigureRequest)
+    was_asked = exists().where(
+        later.participation_id == Participation.id, later.as_of >= cohort.starts_on
+    )
+    of_cohort = select(Participation.id).where(Participation.cohort_id == cohort.id, ~was_asked)
     requests = select(FigureRequest).where(
         FigureRequest.participation_id.in_(of_cohort),
         FigureRequest.moment == FigureMoment.START,

@@ -224,3 +224,12 @@ def test_of_a_sole_proprietor_only_that_is_kept(answers, company, ask_later):
     answers.requests.clear()
     ask_later(91)
     assert LYD not in str(answers.requests)
+
+
+def test_news_of_a_change_keeps_the_day_of_the_last_answer(answers, company, ask_later):
+    asked_at = ask_later(0, told(LYD, "FJORDLYD AS")).asked_at
+    changes = {"oppdaterteEnheter": [{"organisasjonsnummer": LYD, "oppdateringsid": 1}]}
+    answers.bodies["/oppdateringer/enheter"] = {"_embedded": changes}
+    answers.statuses[f"/enheter/{LYD}"] = 500
+    assert ask_later(1).asked_at == asked_at
+    assert ask_later(1, told(LYD, "FJORDLYD AS", konkurs=True)).bankrupt

@@ -6,9 +6,21 @@ import pytest
 from sqlalchemy import select
 
 from portal.core import clock
+from portal.events.service.place_owners import claim_places
+from portal.extensions import db
 from portal.members.privacy.retention import batches
 from portal.members.privacy.retention.rules import BY_KEY
-from portal.models import Affiliation, AuditEvent, FormerDelegate, MergeRecord, OfficePost
+from portal.models import (
+    Affiliation,
+    AuditEvent,
+    EmailAddress,
+    FormerDelegate,
+    Initiative,
+    InitiativeState,
+    MergeRecord,
+    OfficePost,
+    Person,
+)
 from portal.platform.database import transaction
 from tests.factories.base import days
 from tests.support.erasure import erase
@@ -46,6 +58,8 @@ def test_who_has_a_role_a_post_or_a_place_is_not_unused(session, make, clear_unu
     expert, adviser, guest, idle = (make.Person(created_at=days(-1000)) for _ in range(4))
     make.InitiativePerson(person=expert, created_at=days(-800))
     session.add(OfficePost(person=adviser, title="Adviser", percent=40, from_on=days(-900).date()))
+    ended = make.InitiativePerson(person=idle, created_at=days(-800)).initiative_id
+    session.get(Initiative, ended).state = InitiativeState.ENDED
     guest.verified_at = None
     make.guest(make.ticket(make.Event(), 1), email=guest.email)
     clear_unused()
@@ -83,7 +97,9 @@ def test_a_place_that_was_given_up_under_an_old_address_loses_the_name(app, sess
     assert place.name == "Former member"
 
 
-def test_past_places_of_a_merged_account_lose_the_name(app, browser, session, make):
+@pytest.fixture
+def merged(browser, session, make):
+    """Return the account that was kept, and a past place of the other."""
     kept, lost = make.Person(name="Mina Berg"), make.Person(name="Mina Berg")
     ticket = make.ticket(make.Event(past=True), 9)
     place = make.delegate(ticket, person=lost, name=lost.name, email=lost.email)
@@ -91,5 +107,31 @@ def test_past_places_of_a_merged_account_lose_the_name(app, browser, session, ma
     browser.fill("members.merge_person", {"called": kept.email, "reason": "Twice."}, id=lost.id)
     browser.sign_in(make.staff("membership"))
     browser.send("members.approve_merge", id=session.scalar(select(MergeRecord.id)))
+    return kept, place
+
+
+def test_past_places_of_a_merged_account_are_found_by_its_address(app, session, merged):
+    kept, place = merged
+    proven = {"domain": "example.org", "is_primary": False, "verified_at": clock.now()}
+    session.add(EmailAddress(person_id=kept.id, address=place.email, **proven))
+    id = kept.id
+    session.commit()
+    with app.test_request_context(), transaction():
+        claim_places(db.session.get_one(Person, id), now=clock.now())
+    assert place.person_id == id
+
+
+def test_past_places_of_a_merged_account_lose_the_name(app, session, merged):
+    kept, place = merged
     erase(app, session, kept)
     assert place.name == "Former member"
+
+
+def test_nor_does_an_account_that_was_merged_into_an_unused_one(make, clear_unused):
+    unused = make.Person(name="Kari Berg", created_at=days(-1000))
+    make.Person(name="Kari Hansen", state="closed", merged_into_id=unused.id)
+    make.colleague(make.Organisation(), name="Kari Hansen")
+    note = make.ContactNote(text="Kari Hansen needs two million.")
+    clear_unused()
+    assert unused.pseudonymised_at
+    assert note.text

@@ -32,6 +32,7 @@ FRESH = timedelta(days=90)
 
 def due_organisations(*, now: datetime) -> Sequence[Organisation]:
     """Return organisations of which the register was not asked yet, or something changed there."""
+    is_old = or_(CompanyRecord.asked_at.is_(None), CompanyRecord.asked_at < now - FRESH)
     rows = (
         select(Organisation)
         .outerjoin(CompanyRecord, CompanyRecord.organisation_id == Organisation.id)
@@ -39,8 +40,7 @@ def due_organisations(*, now: datetime) -> Sequence[Organisation]:
             Organisation.number_kind == NumberKind.NORWEGIAN,
             Organisation.merged_into_id.is_(None),
             Organisation.legal_form != SOLE_PROPRIETOR,
-            or_(CompanyRecord.asked_at.is_(None), CompanyRecord.asked_at < now - FRESH),
-            or_(CompanyRecord.retry_at.is_(None), CompanyRecord.retry_at <= now),
+            or_(CompanyRecord.retry_at <= now, CompanyRecord.retry_at.is_(None) & is_old),
         )
         .order_by(Organisation.id)
     )
@@ -73,7 +73,7 @@ def note_changes(numbers: Collection[str], *, now: datetime) -> None:
         Organisation.number_kind == NumberKind.NORWEGIAN, Organisation.number.in_(numbers)
     )
     stale = update(CompanyRecord).where(CompanyRecord.organisation_id.in_(changed))
-    db.session.execute(stale.values(asked_at=None, accounts_due_at=now, group_due_at=now))
+    db.session.execute(stale.values(retry_at=now, accounts_due_at=now, group_due_at=now))
 
 
 def store_record(
@@ -94,7 +94,7 @@ def store_record(
         organisation.industry_code = source.industry_code
     for name in COPIED_FIELDS:
         setattr(record, name, getattr(source, name))
-    record.asked_at = now
+    record.asked_at, record.retry_at = now, None
     differs = bool(record.name) and organisation_key(record.name) != organisation.legal_key
     if news_in(record) != before and (differs or record.ended):
         record.news_since = now

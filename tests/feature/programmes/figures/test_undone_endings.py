@@ -274,3 +274,13 @@ def test_a_postponed_cohort_is_asked_about_its_new_start(
         (M.START, S.WAIVED),
         (M.START, S.OPEN),
     ]
+
+
+def test_a_start_stays_asked_where_the_new_day_is_long_ago(
+    browser, team, cohort, figure_request, later
+):
+    cohort.state = CohortState.PLANNED
+    later(2026, 5, 20)
+    browser.sign_in(team)
+    browser.fill("programmes.edit_cohort", {"starts_on": "2026-03-09"}, id=cohort.id)
+    assert figure_request.state is S.OPEN
