@@ -220,7 +220,7 @@ def test_an_exclusion_is_taken_back_by_staff_alone(browser, make, go, row, rep, 
     browser.sign_in(rep)
     browser.send("members.withdraw_notice", slug=row.organisation.slug, expect=409)
     browser.sign_in(make.staff("membership"))
-    browser.press("members.membership", "Take back that it ends", slug=row.organisation.slug)
+    browser.press("members.membership", "Take the exclusion back", slug=row.organisation.slug)
     assert row.ends_on is None
     assert "stays a member" in mails()
 
