@@ -54,7 +54,7 @@ def book_without_lock(everybody: Barrier) -> None:
 
 def agree_without_lock(everybody: Barrier) -> None:
     """Count a mentor's hours in one transaction, and promise some in another."""
-    count = mentorings.mentor_queries.monthly_load
+    count = mentorings.mentor_queries.commitments
 
     def look(mentor, **but):
         agreed = count(mentor, **but)
@@ -63,7 +63,7 @@ def agree_without_lock(everybody: Barrier) -> None:
         begin(writing=True)
         return agreed
 
-    mentorings.mentor_queries.monthly_load = look
+    mentorings.mentor_queries.commitments = look
     mentorings.lock = lambda _row: None
 
 

@@ -166,7 +166,7 @@ def edit(
 def renumber(parts: Iterable[Part], *, placing: Part | None = None) -> None:
     """Number aims or actions from 1 in their order, with one of them at the place it names."""
     in_order = [part for part in parts if part is not placing]
-    if placing:
+    if placing and placing.position <= len(in_order):  # the last keeps the number that was typed
         in_order.insert(placing.position - 1, placing)
     for place, part in enumerate(in_order, start=1):
         part.position = place
