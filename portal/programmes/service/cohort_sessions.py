@@ -20,7 +20,6 @@ from portal.programmes.audit_actions import CohortAction
 from portal.programmes.mails import cohort_sessions as letters
 from portal.programmes.mails.cohort_sessions import Words
 from portal.programmes.queries import cohort_sessions as queries
-from portal.programmes.queries.cohort_companies import chosen_companies, people_to_notify
 from portal.programmes.queries.cohort_sessions import ALL
 from portal.programmes.queries.cohorts import lock_cohort
 
@@ -69,7 +68,7 @@ def plan(
     db.session.add(session)
     record(CohortAction.SESSION_PLANNED, session, actor=actor, now=now)
     if session.starts_at > now:
-        notify(session, letters.PLANNED, actor=actor, now=now)
+        notify(session, letters.PLANNED, now=now)
     return session
 
 
@@ -100,7 +99,7 @@ def edit(
     session.changed_at = now
     record(CohortAction.SESSION_CHANGED, session, actor=actor, now=now)
     if asdict(words) | {"text": ""} != before | {"text": ""}:
-        notify(session, letters.CHANGED, actor=actor, now=now)
+        notify(session, letters.CHANGED, now=now)
 
 
 def cancel(session: CohortSession, *, actor: Actor, now: datetime) -> None:
@@ -111,14 +110,14 @@ def cancel(session: CohortSession, *, actor: Actor, now: datetime) -> None:
     session.cancelled_at = session.changed_at = now
     record(CohortAction.SESSION_CANCELLED, session, actor=actor, now=now)
     if session.starts_at > now:
-        notify(session, letters.CANCELLED, actor=actor, now=now)
+        notify(session, letters.CANCELLED, now=now)
 
 
 def bring_back(session: CohortSession, *, actor: Actor, now: datetime) -> None:
     """Let a session take place after all, because its cohort is back; tell every company."""
     session.cancelled_at, session.changed_at = None, now
     record(CohortAction.SESSION_PLANNED, session, actor=actor, now=now)
-    notify(session, letters.PLANNED, actor=actor, now=now)
+    notify(session, letters.PLANNED, now=now)
 
 
 def save_attendance(
@@ -181,12 +180,9 @@ def record(action: CohortAction, session: CohortSession, *, actor: Actor, now: d
     audit.record(action, session.cohort, actor=actor, now=now, about=about)
 
 
-def notify(session: CohortSession, words: Words, *, actor: Actor, now: datetime) -> None:
+def notify(session: CohortSession, words: Words, *, now: datetime) -> None:
     """Write to the companies of the cohort, to everybody once."""
-    companies = chosen_companies(session.cohort, actor=actor)
-    by_company = people_to_notify(companies, now=now).values()
-    people = {person.id: person for several in by_company for person in several}
-    mail.queue(*letters.letters(session, people.values(), words))
+    mail.queue(*letters.letters(session, queries.readers(session.cohort, now=now), words))
 
 
 @contextmanager

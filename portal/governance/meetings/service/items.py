@@ -151,8 +151,8 @@ def edit(
     """Change an item, and perhaps add a paper. What was resolved about it freezes it."""
     lock_item(item, actor=actor)
     require_version(item, version, theirs={name: getattr(item, name) for name in asdict(words)})
-    decided = item.purpose is AgendaPurpose.DECIDE
-    decides = words.purpose is AgendaPurpose.DECIDE and not decided
+    was_to_decide = item.purpose is AgendaPurpose.DECIDE
+    decides = words.purpose is AgendaPurpose.DECIDE and not was_to_decide
     reworded = words.proposal != item.proposal or paper is not None
     if decides:
         require_time(item.meeting, now=now)
@@ -164,7 +164,7 @@ def edit(
     audit.record(MeetingAction.ITEM_EDITED, item, actor=actor, now=now)
     if decides:
         announce_item(item, now=now)
-    elif reworded and decided:
+    elif reworded and was_to_decide:
         announce_item(item, "edited", now=now)
 
 

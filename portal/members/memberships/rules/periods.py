@@ -100,11 +100,17 @@ def cannot_request(
     takes: TierRequestTakes, tier_id: UUID, periods: Sequence[MembershipPeriod], *, today: date
 ) -> Sentence | None:
     """Say why there is nothing to ask for."""
+    first = first_day(takes, periods, today=today)
+    return cannot_change(takes, tier_id, period_covering(periods, first))
+
+
+def cannot_change(
+    takes: TierRequestTakes, tier_id: UUID, period: MembershipPeriod | None
+) -> Sentence | None:
+    """Say why a kind cannot be given, by the period in which it would begin."""
     if takes is TierRequestTakes.AT_ONCE:
-        now = period_covering(periods, today)
-        return NO_PERIOD if now is None else SAME_TIER if now.tier_id == tier_id else None
-    following = period_covering(periods, changes_on(periods, today=today))
-    return RENEWED if following is not None and following.tier_id == tier_id else None
+        return NO_PERIOD if period is None else SAME_TIER if period.tier_id == tier_id else None
+    return RENEWED if period is not None and period.tier_id == tier_id else None
 
 
 def quantity_left(quantity: int, used: int) -> int:

@@ -15,8 +15,8 @@ from portal.members.memberships.rules import applications as applications_rules
 from portal.members.memberships.service.application_steps import (
     applicant_recipients,
     audit_context,
+    deciders,
     lock_application,
-    second_approvers,
 )
 from portal.members.memberships.service.applications import open_application, require_no_membership
 from portal.members.memberships.service.memberships import start_membership
@@ -221,7 +221,9 @@ def approve_first(row: MembershipApplication, *, actor: Actor, now: datetime) ->
         row.promised_at = now + timedelta(days=promised_days)
     row.deferred_until = None
     row.first_approved_by_id, row.first_approved_at = actor.id, now
-    mail.queue(*applications_mails.to_confirm(row, actor.name, second_approvers(row, now=now)))
+    mail.queue(
+        *applications_mails.to_confirm(row, actor.name, deciders(row, but=actor.id, now=now))
+    )
     about = audit_context(row, step=step, internal=True)
     audit.record(MembershipApplicationAction.FIRST_APPROVED, row, actor=actor, now=now, about=about)
 

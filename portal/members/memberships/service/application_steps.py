@@ -1,16 +1,19 @@
 """What all actions on an application share: the lock, recipients, the audit context."""
 
 from datetime import datetime
+from uuid import UUID
 
 from sqlalchemy import select
 
 from portal.core.workflow import Step
 from portal.extensions import db
 from portal.members.accounts.service.staff_roles import people_who_work_on
+from portal.members.memberships.rules.applications import is_late
 from portal.members.organisations.service import affiliations
-from portal.models import MembershipApplication, Person, StaffRole
+from portal.models import MembershipApplication, Person, ResultRow, StaffRole
 from portal.models.members.people import is_notified
 from portal.platform.audit import About
+from portal.platform.cluster import end_of_day
 
 
 def lock_application(row: MembershipApplication) -> None:
@@ -42,19 +45,11 @@ def staff_recipients(row: MembershipApplication, *, now: datetime) -> list[Perso
     return [person for person in able if person.id == row.handler_id] or people
 
 
-def deciders(row: MembershipApplication, *, now: datetime) -> list[Person]:
-    """Return who looks after members and may decide; where none of them may, administrators."""
-    return impartial_staff(row, StaffRole.MEMBERSHIP, now=now) or impartial_staff(
-        row, StaffRole.ADMINISTRATOR, now=now
-    )
-
-
-def second_approvers(row: MembershipApplication, *, now: datetime) -> list[Person]:
-    """Return who is asked for the second approval: administrators, if nobody else is left."""
+def deciders(row: MembershipApplication, *, but: UUID | None = None, now: datetime) -> list[Person]:
+    """Return who looks after members and may decide; where none of them is left, administrators."""
     for role in (StaffRole.MEMBERSHIP, StaffRole.ADMINISTRATOR):
-        staff = impartial_staff(row, role, now=now)
-        if others := [person for person in staff if person.id != row.first_approved_by_id]:
-            return others
+        if people := [each for each in impartial_staff(row, role, now=now) if each.id != but]:
+            return people
     return []
 
 
@@ -75,3 +70,8 @@ def audit_context(
         internal=internal,
         details={"title": row.reference or ""},
     )
+
+
+def is_overdue(row: MembershipApplication | ResultRow, *, now: datetime) -> bool:
+    """Tell whether our answer is late: what was promised is a day, so all of it counts."""
+    return is_late(row.promised_at and end_of_day(row.promised_at), row.state, now=now)

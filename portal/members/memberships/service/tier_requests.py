@@ -206,16 +206,6 @@ def is_given(row: TierRequest, *, now: datetime) -> bool:
     return bool(year) and year[-1].tier_id == row.tier_id
 
 
-def cannot_grant(row: TierRequest, period: MembershipPeriod | None) -> Sentence | None:
-    """Say why there is nothing to agree to, given the period in which it would begin."""
-    at_once = row.takes is TierRequestTakes.AT_ONCE
-    if period is None:
-        return RENEW_FIRST if at_once else None
-    if period.tier_id != row.tier_id:
-        return None
-    return periods_rules.SAME_TIER if at_once else periods_rules.RENEWED
-
-
 def apply_request(row: TierRequest, from_on: date | None, *, actor: Actor, now: datetime) -> date:
     """Change the kind, or renew the membership; return the first day of it."""
     membership, today = row.membership, cluster.today(now=now)
@@ -224,8 +214,9 @@ def apply_request(row: TierRequest, from_on: date | None, *, actor: Actor, now: 
         raise Refused(NOTICE)
     periods = periods_of(membership)
     first = begins_on(row, periods, now=now)
-    if wrong := cannot_grant(row, periods_rules.period_covering(periods, first)):
-        raise Refused(wrong)
+    period = periods_rules.period_covering(periods, first)
+    if wrong := periods_rules.cannot_change(row.takes, row.tier_id, period):
+        raise Refused(wrong if period else RENEW_FIRST)
     if row.takes is TierRequestTakes.AT_ONCE:
         first = from_on or today
         if first < today:

@@ -4,10 +4,10 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from portal.core.wording import N_, Sentence
-from portal.members.memberships.rules.applications import is_late
+from portal.members.memberships.service.application_steps import is_overdue
 from portal.models import JoiningState as S
-from portal.models import MembershipApplication, ResultRow
-from portal.platform.cluster import end_of_day, today
+from portal.models import MembershipApplication
+from portal.platform.cluster import today
 from portal.platform.language import translate
 
 NEXT = {
@@ -37,11 +37,6 @@ class Stage:
     label: str
     state: str
     href: str = ""
-
-
-def is_overdue(row: MembershipApplication | ResultRow, *, now: datetime) -> bool:
-    """Tell whether our answer is late: what was promised is a day, so all of it counts."""
-    return is_late(row.promised_at and end_of_day(row.promised_at), row.state, now=now)
 
 
 def describe_next_step(row: MembershipApplication, *, now: datetime) -> Sentence:

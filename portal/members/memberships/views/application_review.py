@@ -21,7 +21,7 @@ from portal.members.memberships.queries import applications as applications_quer
 from portal.members.memberships.queries.application_queue import ApplicationFilter
 from portal.members.memberships.rules.applications import first_period
 from portal.members.memberships.service import application_review
-from portal.members.memberships.views.application_progress import is_overdue
+from portal.members.memberships.service.application_steps import is_overdue
 from portal.members.memberships.workflow import JOINING
 from portal.models import JoiningState, MembershipApplication, ResultRow
 from portal.platform import audit
