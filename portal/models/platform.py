@@ -224,8 +224,8 @@ class MailFault(Word):
     REFUSAL = (
         "refusal",
         N_(
-            "The mail server refuses what the portal sends, whoever it is for. Ask those who run it"
-            " to take e-mail from the cluster’s sender address."
+            "The mail server refused the last that the portal sent. Unless its answer blames the"
+            " recipient, ask those who run it to take e-mail from the cluster’s sender address."
         ),
         "bad",
     )

@@ -252,7 +252,10 @@ def retry_all(*, now: datetime) -> int:
 
 
 def hasten(name: str, *, now: datetime, most: int | None = None) -> None:
-    """Let jobs of a name that wait for their next try be tried now, the longest waiting first."""
+    """Let jobs of a name that wait for their next try be tried now.
+
+    The least tried come first: one that always fails must not stand for all the others.
+    """
     waits = select(Job.id).where(
         Job.name == name,
         Job.done_at.is_(None),
@@ -261,7 +264,7 @@ def hasten(name: str, *, now: datetime, most: int | None = None) -> None:
         Job.run_at > now,
         Job.tries > 0,
     )
-    chosen = waits.order_by(Job.wanted_at, Job.id).limit(most)
+    chosen = waits.order_by(Job.tries, Job.wanted_at, Job.id).limit(most)
     db.session.execute(update(Job).where(Job.id.in_(chosen)).values(run_at=now))
 
 

@@ -21,6 +21,7 @@ class MailServer(ThreadingTCPServer):
     """`says` holds other answers by step, `waits` the seconds before them, `heard` what was read.
 
     Each letter whose text arrived whole is in `read`, whatever the answer; `steps` counts.
+    Addresses that hold one of the words in `unrouteable` are refused.
     """
 
     daemon_threads = allow_reuse_address = True
@@ -29,6 +30,7 @@ class MailServer(ThreadingTCPServer):
         super().__init__(("127.0.0.1", port), Conversation)
         self.says: dict[str, str | None] = {}
         self.waits: dict[str, float] = {}
+        self.unrouteable: tuple[str, ...] = ()
         self.read: list[EmailMessage] = []
         self.steps: Counter[str] = Counter()
         self.at_once = self.most_at_once = 0
@@ -57,6 +59,11 @@ class Conversation(StreamRequestHandler):
             going = self.answer("greeting")
             while going and (line := self.rfile.readline()):
                 step = line[:4].decode().strip().upper()
+                if step == "RCPT" and any(
+                    word in line.decode() for word in self.server.unrouteable
+                ):
+                    self.wfile.write(b"550 Unrouteable address\r\n")
+                    continue
                 going = self.answer(step) and step != "QUIT"
                 if going and step == "DATA" and not self.server.says.get("DATA"):
                     self.server.read.append(self.letter())

@@ -159,7 +159,7 @@ def test_a_server_that_refuses_us_is_left_alone_and_marks_nobody(
     browser.sign_in(admin)
     desk = browser.get("site.desk").main.text
     assert "E-mail does not leave the portal" in desk
-    assert "Ask those who run it to take e-mail from the cluster’s sender address" in desk
+    assert "ask those who run it to take e-mail from the cluster’s sender address" in desk
     assert says in browser.get("site.failed_jobs").main.text
     del postbox.says[step]
     postbox.read.clear()
@@ -315,3 +315,14 @@ def test_it_is_tried_in_an_outage_too(postbox, post, work, session):
     work(NOON + timedelta(seconds=1), NOON + timedelta(seconds=1))
     assert postbox.subjects[0] == "link"
     assert sorted(postbox.subjects[1:]) == ["kari", "ola"]
+
+
+def test_letters_that_are_always_refused_hold_up_no_other(postbox, post, work, at):
+    postbox.unrouteable = ("gone",)
+    post("gone1", "gone2", "gone3")
+    work(NOON, NOON + timedelta(hours=1))
+    later = NOON + timedelta(minutes=61)
+    at(later)
+    post("kari")
+    work(later, later + timedelta(minutes=4), every=timedelta(minutes=1))
+    assert postbox.subjects == ["kari"]
