@@ -8,11 +8,13 @@ from uuid import UUID
 
 from sqlalchemy import (
     CheckConstraint,
+    ColumnElement,
     Connection,
     ForeignKey,
     Index,
     Select,
     event,
+    exists,
     insert,
     inspect,
     select,
@@ -146,3 +148,12 @@ class AddressClaim(Row):
     def visible_to(cls, actor: Actor) -> Select[AddressClaim]:
         """Select what this person claims."""
         return select(cls).where(cls.person_id == actor.id)
+
+
+def is_reachable() -> ColumnElement[bool]:
+    """Return what is true of people whose letters are not known to come back."""
+    return ~exists().where(
+        EmailAddress.person_id == Person.id,
+        EmailAddress.is_primary.is_(True),
+        EmailAddress.delivery == Delivery.UNREACHABLE,
+    )

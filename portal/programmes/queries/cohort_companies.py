@@ -27,6 +27,7 @@ from portal.models import (
     Programme,
     ResultRow,
 )
+from portal.models.members.addresses import is_reachable
 from portal.models.members.people import is_notified
 from portal.platform.auth.roles import in_force
 from portal.platform.cluster import today
@@ -348,7 +349,7 @@ def people_to_notify(
         .join(Person, Person.id == Affiliation.person_id)
         .where(Participation.id.in_(ids), Affiliation.starts_at <= now)
         .where(or_(Affiliation.ends_at.is_(None), Affiliation.ends_at > now))
-        .where(or_(responsible, Affiliation.role.in_(BINDING)), *is_notified())
+        .where(or_(responsible, Affiliation.role.in_(BINDING)), *is_notified(), is_reachable())
         .order_by(Person.name_key, Person.id)
     )
     people: dict[UUID, dict[bool, list[Person]]] = {id: {True: [], False: []} for id in ids}

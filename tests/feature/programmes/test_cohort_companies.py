@@ -6,10 +6,12 @@ import pytest
 from openpyxl import load_workbook
 from sqlalchemy import select
 
+from portal.core import clock
 from portal.models import (
     CohortState,
     CompanyFate,
     ContactNote,
+    EmailAddress,
     FigureMoment,
     Milestone,
     MilestoneState,
@@ -17,6 +19,7 @@ from portal.models import (
     ParticipationState,
     SessionState,
 )
+from portal.models.members.addresses import Delivery
 from tests.factories.base import days
 from tests.feature.programmes.records import mails
 from tests.support.statements import recorded_statements
@@ -195,6 +198,19 @@ def test_a_letter_reaches_everybody_once_in_their_language(
     assert (
         "Nobody can be written to at: Nil." in browser.get("programmes.cohort", id=cohort.id).text
     )
+
+
+def test_an_address_whose_letters_come_back_is_not_counted_as_written_to(browser, session, make):
+    place = make.Participation(organisation__display_name="Nil")
+    person = make.colleague(place.organisation, "administrator")
+    session.flush()
+    address = session.scalars(select(EmailAddress).filter_by(person_id=person.id)).one()
+    address.delivery, address.unreachable_since = Delivery.UNREACHABLE, clock.now()
+    browser.sign_in(make.staff("programmes"))
+    answers = {"companies": [str(place.id)], "subject": "Demo day", "text": "Come."}
+    browser.send("programmes.write_to_companies", answers, id=place.cohort_id)
+    page = browser.get("programmes.cohort", id=place.cohort_id)
+    assert "Nobody can be written to at: Nil." in page.text
 
 
 def test_ticked_companies_are_asked_about_first_and_they_alone_are_written_to(

@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from sqlalchemy import ColumnElement, exists, select
+from sqlalchemy import ColumnElement, select
 
 from portal.extensions import db
 from portal.members.organisations.mails import successions
@@ -11,7 +11,6 @@ from portal.models import (
     Actor,
     Affiliation,
     AffiliationRole,
-    EmailAddress,
     Organisation,
     Person,
     PersonState,
@@ -19,7 +18,7 @@ from portal.models import (
     SuccessionCause,
     SuccessionState,
 )
-from portal.models.members.addresses import Delivery
+from portal.models.members.addresses import is_reachable
 from portal.models.members.people import is_notified
 from portal.platform import mail
 
@@ -68,11 +67,6 @@ def open_succession(row: Affiliation) -> Succession | None:
 
 def reachable_administrators(row: Affiliation) -> list[Person]:
     """Return who else administers the organisation and can be reached."""
-    comes_back = exists().where(
-        EmailAddress.person_id == Person.id,
-        EmailAddress.is_primary.is_(True),
-        EmailAddress.delivery == Delivery.UNREACHABLE,
-    )
     statement = (
         select(Person)
         .join(Affiliation, Affiliation.person_id == Person.id)
@@ -82,7 +76,7 @@ def reachable_administrators(row: Affiliation) -> list[Person]:
             Affiliation.ends_at.is_(None),
             Person.id != row.person_id,
             *is_notified(),
-            ~comes_back,
+            is_reachable(),
         )
         .order_by(Person.id)
     )
