@@ -14,6 +14,7 @@ from io import BytesIO
 from pathlib import Path
 from threading import Lock
 from typing import TYPE_CHECKING
+from unicodedata import normalize
 from uuid import UUID
 
 from uuid_utils.compat import uuid7
@@ -37,6 +38,8 @@ LARGEST_FILE = 20 * 1024 * 1024
 #: Telephones take pictures of 48 million.
 MOST_PIXELS = 50_000_000
 LONGEST_SIDE = 1600
+#: A picture that stands for a document is not made narrower than this, as far as WebP allows.
+READABLE_WIDTH, LONGEST_WEBP = 800, 16_383
 #: How wide a picture is kept for lists and small screens, beside the whole one.
 SMALL_WIDTH = 640
 #: A picture may need some hundred megabytes while it is read, so a process reads one at a time.
@@ -52,6 +55,10 @@ DOCUMENTS = {
 }
 #: What the archive of a document holds, in whatever order its program wrote it.
 PARTS = (b"word/document", b"xl/workbook", b"ppt/presentation")
+#: Office does not open these under the ending of the document that they resemble.
+OTHER_OFFICE = frozenset(
+    ".docm .dotm .dotx .potm .potx .ppsm .ppsx .pptm .xlsb .xlsm .xltm .xltx".split()  # noqa: SIM905
+)
 #: Readers look for the beginning of a PDF a little way into the file.
 PDF = re.compile(rb"[^<]{0,1019}%PDF-")
 PICTURES = {"image/png": "PNG", "image/jpeg": "JPEG", "image/webp": "WEBP"} | {
@@ -79,6 +86,10 @@ OLD = Sentence(
     N_("This is an old Office document, or one with a password. Save it as a PDF, or as a newer"
        " document without a password, and choose that.")
 )  # fmt: skip
+SPECIAL = N_(
+    "We cannot take a %(ending)s file. Save it as a PDF, or as .docx, .xlsx or .pptx, and choose"
+    " that."
+)
 EMPTY = Sentence(N_("This file is empty. Choose another."))
 
 
@@ -98,13 +109,14 @@ class Upload:
 def check_upload(content: bytes, name: str) -> Upload:
     """Take a document or picture as an upload. Raises Refused with the reason."""
     check_size(content, LARGEST_FILE)
-    media_type = media_type_of(content)
+    media_type, ending = media_type_of(content), Path(name).suffix.lower()
     if media_type in PICTURES:
-        return picture(content, name)
+        return picture(content, name, readable=True)
+    if ending in OTHER_OFFICE:
+        raise Refused(Sentence(SPECIAL, {"ending": ending}))
     if content.startswith(OLE):
         raise Refused(OLD)
     if media_type not in DOCUMENTS:
-        ending = Path(name).suffix.lower()
         misnamed = ending in DOCUMENTS.values() and b"\x00" not in content[:1024]
         raise Refused(Sentence(MISNAMED, {"ending": ending}) if misnamed else UNKNOWN)
     return Upload(
@@ -112,7 +124,7 @@ def check_upload(content: bytes, name: str) -> Upload:
     )
 
 
-def picture(content: bytes, name: str) -> Upload:
+def picture(content: bytes, name: str, *, readable: bool = False) -> Upload:
     """Take a picture: read it, turn it upright, shrink it, and write it anew as WebP."""
     from PIL import Image, ImageOps, UnidentifiedImageError  # noqa: PLC0415 - heavy
 
@@ -128,7 +140,8 @@ def picture(content: bytes, name: str) -> Upload:
             if opened.width * opened.height > MOST_PIXELS:
                 raise Refused(TOO_MANY_PIXELS)
             whole = opened if opened.mode in SMOOTH else smooth(opened)
-            whole.thumbnail((LONGEST_SIDE, LONGEST_SIDE))  # first, so that all else is cheap
+            side = readable_length(*whole.size) if readable else LONGEST_SIDE
+            whole.thumbnail((side, side))  # first, so that all else is cheap
             image = in_colours_of_the_web(ImageOps.exif_transpose(whole)).convert("RGBA")
     except (UnidentifiedImageError, OSError, SyntaxError, ValueError) as error:
         raise Refused(NOT_A_PICTURE) from error
@@ -140,6 +153,12 @@ def picture(content: bytes, name: str) -> Upload:
         height=image.height,
         small=small_rendition(image),
     )
+
+
+def readable_length(width: int, height: int) -> int:
+    """Return how long a picture of text may stay, such as the screenshot of a whole page."""
+    length = READABLE_WIDTH * max(width, height) // min(width, height)
+    return min(max(length, LONGEST_SIDE), LONGEST_WEBP)
 
 
 def register_heif_opener() -> None:
@@ -199,10 +218,10 @@ def media_type_of(content: bytes) -> str:
     """Return the media type that the content has, whatever its name says."""
     import filetype  # noqa: PLC0415 - only where files arrive
 
+    if content.startswith(b"PK\x03\x04"):  # first: an archive may begin with a PDF that it holds
+        return office_type_of(content)
     if PDF.match(content):
         return "application/pdf"
-    if content.startswith(b"PK\x03\x04"):
-        return office_type_of(content)
     file_type = filetype.guess(content)
     return str(file_type.mime) if file_type else ""
 
@@ -218,6 +237,7 @@ def office_type_of(content: bytes) -> str:
 
 def safe_name(name: str, ending: str) -> str:
     """Keep what is harmless of a file's name, with the ending that its content deserves."""
+    name = normalize("NFC", name)  # a Mac may send “å” as two characters
     stem = Path(name.replace("\\", "/")).name.rpartition(".")[0] or "file"
     harmless = "".join(c if c.isalnum() or c in " -_." else "_" for c in stem).strip(" ._")
     return (harmless or "file")[:80] + ending

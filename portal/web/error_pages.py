@@ -92,7 +92,8 @@ BY_STATUS = {
     404: NOTHING,
     405: Sentence(N_("This cannot be done in that way. Open the page and use its buttons.")),
     413: Sentence(
-        N_("What you sent is too large. Choose a file of at most %(most)s megabytes."), {"most": 20}
+        N_("What you sent is too large. Choose a file of at most %(most)s megabytes, and save large"
+           " files one at a time."), {"most": 20}
     ),
     414: Sentence(N_("This address is too long. Open the page afresh, and choose less.")),
     500: BROKEN,

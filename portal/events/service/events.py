@@ -408,8 +408,10 @@ def put_picture(event: Event, picture: Picture | None, *, actor: Actor) -> None:
     """Give an event its picture, with words for it or as decoration. None changes nothing."""
     if picture is None:
         return
-    if picture.taken_away:
-        event.picture_id = None
+    if (picture.taken_away or picture.upload) and (former := event.picture_file):
+        event.picture_file = None
+        db.session.flush()
+        files.discard(former)
     if picture.upload:
         stored = files.keep(
             picture.upload, owner_type=PICTURE_OWNER, owner_id=event.id, actor=actor

@@ -109,3 +109,13 @@ def test_machines_are_told_of_the_picture(browser, fair):
     page = browser.get("events.event", slug=fair.slug)
     data = json.loads(page.select_one("script[type='application/ld+json']").string)
     assert data["image"] == [shared(page)["og:image"]]
+
+
+@pytest.mark.parametrize("replaces", [True, False])
+def test_a_former_picture_is_not_served_any_more(browser, session, fair, replaces):
+    former = fair.picture_id
+    answers = {"picture": photograph()} if replaces else {"unpictured": "y"}
+    browser.fill("events.edit_event", answers, slug=fair.slug)
+    browser.get("files.show", id=former, expect=404)
+    session.refresh(fair)
+    assert (fair.picture_id is not None) == replaces

@@ -177,6 +177,16 @@ def picture():
     return BytesIO(content.getvalue()), "logo.png"
 
 
+def test_a_logo_is_replaced_and_taken_away_with_its_file(browser, session, make, make_listed):
+    organisation = make_listed()
+    browser.sign_in(make.colleague(organisation))
+    for _logo in range(2):
+        browser.fill("members.edit_organisation", {"logo": picture()}, slug=organisation.slug)
+    assert session.scalars(select(StoredFile.id)).all() == [organisation.logo_id]
+    browser.fill("members.edit_organisation", {"removes_logo": "y"}, slug=organisation.slug)
+    assert (organisation.logo_id, session.scalar(select(StoredFile))) == (None, None)
+
+
 def test_an_administrator_changes_the_page(browser, session, make, make_listed):
     organisation = make_listed(shows_size=False, display_name="Nordlys", slug="nordlys")
     make.Tag(key="robots")

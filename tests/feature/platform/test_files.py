@@ -82,6 +82,30 @@ def test_a_document_that_readers_open_is_taken(app, content, ending):
     assert files.check_upload(content, "plan").name == f"file{ending}"
 
 
+def test_an_archive_of_pdfs_is_not_taken_for_one(app):
+    buffer = BytesIO()
+    with ZipFile(buffer, "w") as archive:
+        archive.writestr("plan.pdf", PDF)
+    with pytest.raises(Refused) as refusal:
+        files.check_upload(buffer.getvalue(), "papers.zip")
+    assert refusal.value.reason == files.UNKNOWN
+
+
+def test_a_workbook_with_macros_is_not_renamed_to_one_without(app):
+    with pytest.raises(Refused) as refusal:
+        files.check_upload(a_document("xl/workbook.xml", "xl/vbaProject.bin"), "Budget.XLSM")
+    assert refusal.value.reason.values == {"ending": ".xlsm"}
+
+
+@pytest.mark.parametrize(
+    ("size", "kept"),
+    [((1000, 6000), (800, 4800)), ((2000, 1500), (1600, 1200)), ((10, 20_000), (8, 16_383))],
+)
+def test_a_long_picture_that_stands_for_a_document_stays_readable(app, size, kept):
+    upload = files.check_upload(a_picture(size=size), "page.png")
+    assert (upload.width, upload.height) == kept
+
+
 def test_sixteen_bits_of_grey_stay_grey(app):
     buffer = BytesIO()
     Image.new("I;16", (4, 4), 257 * 100).save(buffer, "PNG")
@@ -199,6 +223,7 @@ def test_what_is_no_harmless_picture_is_refused_with_a_sentence(app, content, sa
         ("C:\\Users\\me\\plan.docx", "plan.pdf"),
         ('a"b\r\nc.pdf', "a_b__c.pdf"),
         ("søknad nr. 2.PDF", "søknad nr. 2.pdf"),
+        ("A\u030arsrapport.pdf", "Årsrapport.pdf"),
         (".pdf", "file.pdf"),
         ("x" * 300 + ".pdf", "x" * 80 + ".pdf"),
     ],

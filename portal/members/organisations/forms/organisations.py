@@ -162,6 +162,7 @@ IDENTITY = ("display_name", "legal_name")
 class OrganisationForm(Edited, FactsFields, Form):
     """What an organisation tells, and what of it everybody may see."""
 
+    removes_logo = BooleanField(_("Take the present logo away"))
     listed = BooleanField(
         _("Show us in the public list of members"),
         description=_("Members are shown from the day they are confirmed."),

@@ -182,7 +182,16 @@ def free_slug(name: str) -> str:
 
 def save_logo(row: Organisation, logo: Upload, *, actor: Actor) -> None:
     """Give an organisation its logo."""
+    remove_logo(row)
     row.logo = files.keep(logo, owner_type="organisation", owner_id=row.id, actor=actor)
+
+
+def remove_logo(row: Organisation) -> None:
+    """Take the logo of an organisation away, with its file."""
+    if former := row.logo:
+        row.logo = None
+        db.session.flush()
+        files.discard(former)
 
 
 def edit_organisation(
@@ -192,6 +201,7 @@ def edit_organisation(
     shown: Shown,
     tags: Sequence[Tag],
     logo: Upload | None = None,
+    removes_logo: bool = False,
     version: int | None,
     actor: Actor,
     now: datetime,
@@ -214,6 +224,8 @@ def edit_organisation(
     bump_version(row)
     if logo:
         save_logo(row, logo, actor=actor)
+    elif removes_logo:
+        remove_logo(row)
     behalf = None if actor.belongs_to(row.id) else row.id
     about = About(organisation_id=row.id, on_behalf_of_id=behalf)
     audit.record(MemberAction.ORGANISATION_EDITED, row, actor=actor, now=now, about=about)

@@ -211,6 +211,7 @@ def save(organisation: Organisation, form: OrganisationForm) -> None:
         shown=form.visibility(),
         tags=form.chosen_tags(),
         logo=form.logo.upload,
+        removes_logo=bool(form.removes_logo.data),
         version=form.edited_version.data,
         actor=current_actor(),
         now=request_time(),
