@@ -63,6 +63,13 @@ DELIVERED = LetterWords(
     paragraphs=(N_("%(company)s got “%(what)s”. One tap tells us how it was."),),
     button=N_("Say how it was"),
 )
+CORRECTED = LetterWords(
+    subject=N_("A correction about “%(what)s”"),
+    paragraphs=(
+        N_("We noted a wrong number. %(company)s got “%(what)s”, %(delivered)s in all, and the"
+           " price follows that."),
+    ),
+)  # fmt: skip
 ASKED = LetterWords(
     subject=N_("%(company)s asks for “%(what)s”"),
     paragraphs=(ANSWER_BY,),
@@ -116,12 +123,11 @@ def to_company(
     return [letter(request, words, person, text=text, why=WHY_ASKED) for person in people]
 
 
-def how_much(request: HelpRequest) -> Sentence | int | None:
-    """Return what was agreed: time in hours, and places and pieces by their number."""
+def how_much(request: HelpRequest, number: int | None) -> Sentence | int | None:
+    """Return so many in words: time in hours, and places and pieces by their number."""
     if request.item.unit is not HelpUnit.HOURS:
-        return request.agreed
-    words = N_("one hour") if request.agreed == 1 else N_("%(number)s hours")
-    return Sentence(words, {"number": request.agreed})
+        return number
+    return Sentence(N_("one hour") if number == 1 else N_("%(number)s hours"), {"number": number})
 
 
 def letter(
@@ -130,8 +136,8 @@ def letter(
     """Put a letter about a request together."""
     values: dict[str, object] = {
         "what": Bilingual.of(request.item, "name"), "company": request.organisation.display_name,
-        "agreed": how_much(request), "quantity": request.quantity, "day": request.due_on,
-        "text": text,
+        "agreed": how_much(request, request.agreed), "quantity": request.quantity,
+        "delivered": how_much(request, request.delivered), "day": request.due_on, "text": text,
     }  # fmt: skip
     paragraphs = (*words.paragraphs, *((THEY_WRITE,) if text else ()))
     return Letter(

@@ -110,7 +110,10 @@ class EditContractForm(Edited, Form):
     partner_id = SelectField(_("With whom?"), coerce=as_id)
     title, starts_on, ends_on = ContractForm.title, ContractForm.starts_on, ContractForm.ends_on
     new_file = UploadField(_("A newer file"), description=_("It takes the place of the old one."))
-    may_end = BooleanField(_("It may end. Nobody has to be reminded of it."))
+    may_end = BooleanField(
+        _("It may end. Nobody has to be reminded of it."),
+        description=_("A later last day takes an earlier tick away."),
+    )
 
     @classmethod
     def about(cls, *subjects: InitiativeContract) -> Self:

@@ -290,6 +290,12 @@ def people_who_lead(initiative: Initiative, *, now: datetime) -> Sequence[Person
     return db.session.scalars(query.limit(50)).all() or programme_team(now=now)
 
 
+def people_who_work_on(request: HelpRequest, *, now: datetime) -> Sequence[Person]:
+    """Return who answers a request, and the company's contact about it if that is somebody else."""
+    people, contact = people_who_answer(request, now=now), contact_about(request, now=now)
+    return people if contact is None or contact in people else [*people, contact]
+
+
 def people_who_asked(request: HelpRequest, *, now: datetime) -> Sequence[Person]:
     """Return who hears of an answer: whoever asked, or those who bind the company they left."""
     whoever = Affiliation.person_id == (request.asked_by.merged_into_id or request.asked_by_id)

@@ -5,6 +5,8 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
+from sqlalchemy import update
+
 from portal.core.errors import Mistake, NotAllowed
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
@@ -16,6 +18,8 @@ from portal.models import (
     CatalogueItem,
     HelpAudience,
     HelpKind,
+    HelpRequest,
+    HelpState,
     HelpUnit,
     Initiative,
     MembershipTier,
@@ -78,9 +82,21 @@ def edit_item(
     require_version(item, version, theirs=saved_answers(item))
     if terms.unit is not item.unit and is_asked_for(item):
         raise Mistake("unit", UNIT_STAYS)
+    is_worth_more = (terms.worth_ore or 0) > (item.worth_ore or 0)
     write(item, terms)
     bump_version(item)
+    if is_worth_more:
+        void_declarations(item)
     audit.record(InitiativeAction.ITEM_EDITED, item, actor=actor, now=now)
+
+
+def void_declarations(item: CatalogueItem) -> None:
+    """Let those who wait for an answer take the aid first: it is more than they read of."""
+    waiting = update(HelpRequest).where(
+        HelpRequest.item_id == item.id,
+        HelpRequest.state.in_((HelpState.ASKED, HelpState.QUESTIONED)),
+    )
+    db.session.execute(waiting.values(declared=False))
 
 
 def saved_answers(item: CatalogueItem) -> dict[str, object]:

@@ -1,7 +1,7 @@
 """How an initiative is kept: what it says, its partners, contracts and people, what it did."""
 
 from collections.abc import Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from datetime import date, datetime
 from uuid import UUID
 
@@ -197,8 +197,8 @@ def add_partner(
         InitiativePartner.role == role,
         InitiativePartner.left_on.is_(None),
     )
-    new = ours.id if ours else organisation_key(name)
-    if any(new == (row[0] or organisation_key(row[1])) for row in db.session.execute(query)):
+    new = (ours.id, organisation_key(ours.display_name)) if ours else (organisation_key(name),)
+    if any((row[0] or organisation_key(row[1])) in new for row in db.session.execute(query)):
         raise Mistake("name", PARTNER_ALREADY)
     row = InitiativePartner(
         initiative=initiative, organisation=ours, name="" if ours else name, role=role
@@ -275,6 +275,8 @@ def edit_contract(
     fields = ("partner_id", "title", "starts_on", "ends_on")
     theirs = {name: getattr(contract, name) for name in fields} | {"may_end": contract.accepted}
     require_version(contract, version, theirs=theirs)
+    if contract.accepted and terms.ends_on > contract.ends_on:  # that was said of the former end
+        terms = replace(terms, accepted=False)
     write_contract(contract, terms, actor=actor)
     about = audit.About(note=terms.title, internal=True)
     audit.record(

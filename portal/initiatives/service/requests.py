@@ -163,7 +163,7 @@ def take(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
     request.declared = request.declared or request.aid_ore > 0
     aid.grant(request, actor=actor, now=now)
     record(HelpAction.TAKEN, request, step, actor=actor, now=now)
-    people = queries.people_who_answer(request, now=now)
+    people = queries.people_who_work_on(request, now=now)
     mail.queue(*letters.to_team(request, letters.TAKEN, people))
 
 
@@ -199,14 +199,15 @@ def call_off(request: HelpRequest, reason: str, *, actor: Actor, now: datetime) 
     """Call off a request that was promised or questioned, and say why."""
     step = close(request, "call_off", reason=reason, actor=actor, now=now)
     record(HelpAction.CALLED_OFF, request, step, actor=actor, now=now)
-    notify_company(request, letters.CALLED_OFF, text=reason, now=now)
+    was_offer = request.agreed is not None and rules.needs_signature(request, request.agreed)
+    notify_company(request, letters.CALLED_OFF, text=reason, binding=was_offer, now=now)
 
 
 def withdraw(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
     """Withdraw a request for the company."""
+    people = queries.people_who_work_on(request, now=now)
     step = close(request, "withdraw", reason="", actor=actor, now=now)
     record(HelpAction.WITHDRAWN, request, step, actor=actor, now=now)
-    people = queries.people_who_answer(request, now=now)
     mail.queue(*letters.to_team(request, letters.WITHDRAWN, people))
 
 
@@ -265,6 +266,8 @@ def correct(
         aid.take_back(request, -more, actor=actor, now=now)
     count_as_benefit(request, quantity, delivered_on, corrects=last, actor=actor, now=now)
     record(HelpAction.CORRECTED, request, actor=actor, now=now)
+    if more and request.price_ore:
+        notify_company(request, letters.CORRECTED, now=now)
 
 
 def still_deliver(
@@ -318,7 +321,7 @@ def count_as_benefit(
     now: datetime,
 ) -> None:
     """Signal a delivery, so that it counts as a benefit of the membership."""
-    if day and (request.item.benefit_key or not quantity):  # it may have been one when noted
+    if day and (request.item.benefit_key or corrects):  # it may have been one when noted
         name = aid.name_for(request)
         delivery = GivenHelp(
             organisation_id=request.organisation_id, benefit_key=request.item.benefit_key,

@@ -73,6 +73,7 @@ def render_request(help_request: HelpRequest, form: Form) -> tuple[str, int]:
         messages=queries.messages(help_request),
         moves={move.name for move in HELP.open_to(help_request, actor=actor)},
         ours=ours,
+        is_offered=rules.is_offered(help_request.item),
         no_member=service.missing_membership(help_request, now=now) if offered else None,
         may_correct=not ours and queries.can_be_corrected(help_request, now=now),
         by_nobody=ours and queries.is_answered_by_nobody(help_request, now=now),

@@ -1,0 +1,119 @@
+"""Offers, requests and contracts that change after somebody relied on them."""
+
+from datetime import timedelta
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import AidEntry, BenefitUse, HelpState, OutgoingMail, VatCode
+from tests.feature.initiatives.request_steps import NOW, answer, ask, only
+
+pytestmark = pytest.mark.usefixtures("that_day")
+
+
+def letters_to(session, person):
+    own = select(OutgoingMail).filter_by(recipient=person.email)
+    return session.scalars(own.order_by(OutgoingMail.id)).all()
+
+
+@pytest.fixture
+def priced(item):
+    item.price_ore, item.vat_code = 500_00, VatCode.STANDARD
+    return item
+
+
+@pytest.mark.usefixtures("aid")
+@pytest.mark.parametrize(("worth", "state"), [("5000", "offered"), ("900", "agreed")])
+def test_more_aid_than_the_company_read_of_is_taken_first(
+    browser, make, session, member, item, expert, worth, state
+):
+    ask(browser, make, member, item)
+    browser.sign_in(expert.person, now=NOW)
+    browser.fill("initiatives.edit_item", {"worth_ore": worth}, id=item.id)
+    answer(browser, only(session), expert.person)
+    assert only(session).state is HelpState(state)
+    assert (session.scalar(select(AidEntry)) is None) == (state == "offered")
+
+
+def test_a_correction_frees_a_benefit_that_the_offer_counts_as_no_more(
+    browser, make, session, member, item, expert, at
+):
+    make.Benefit(tier=member[1], key="expert", quantity=20)
+    item.benefit_key = "expert"
+    ask(browser, make, member, item)
+    request = only(session)
+    answer(browser, request, expert.person)
+    browser.fill("initiatives.deliver", id=request.id)
+    browser.fill("initiatives.edit_item", {"benefit_key": ""}, id=item.id)
+    at(NOW + timedelta(minutes=1))
+    browser.fill("initiatives.correct", {"quantity": "4", "was_all": "y"}, id=request.id)
+    assert sum(session.scalars(select(BenefitUse.quantity))) == 0
+
+
+def test_a_company_that_pays_hears_of_another_number(
+    browser, make, session, member, priced, expert, at
+):
+    ask(browser, make, member, priced)
+    request = only(session)
+    answer(browser, request, expert.person)
+    browser.fill("initiatives.deliver", {"quantity": "3", "was_all": "y"}, id=request.id)
+    at(NOW + timedelta(minutes=1))
+    browser.fill("initiatives.correct", {"quantity": "10"}, id=request.id)
+    last = letters_to(session, request.asked_by)[-1]
+    assert "10 hours in all, and the price follows that" in " ".join(last.text.split())
+
+
+def test_who_was_to_take_an_offer_hears_that_it_is_called_off(
+    browser, make, session, member, priced, expert
+):
+    signer = make.colleague(member[0], "administrator")
+    ask(browser, make, member, priced, role="member")
+    answer(browser, only(session), expert.person)
+    browser.fill("initiatives.call_off", {"reason": "Ill."}, id=only(session).id)
+    assert letters_to(session, signer)[-1].subject.endswith("comes to nothing")
+
+
+@pytest.mark.usefixtures("expert")
+def test_staff_who_said_yes_for_an_initiative_hear_of_a_withdrawal(
+    browser, make, session, member, item
+):
+    staff = make.staff("programmes")
+    ask(browser, make, member, item)
+    request = only(session)
+    answer(browser, request, staff)
+    browser.sign_in(request.asked_by, now=NOW)
+    browser.send("initiatives.withdraw", id=request.id)
+    assert [each.subject[-7:] for each in letters_to(session, staff)] == ["no more"]
+
+
+@pytest.mark.parametrize("is_open", [True, False])
+def test_only_what_is_still_offered_is_asked_for_again(
+    browser, make, session, member, item, expert, is_open
+):
+    ask(browser, make, member, item)
+    request = only(session)
+    answer(browser, request, expert.person, answer="no", text="Not now.")
+    item.is_open = is_open
+    browser.sign_in(request.asked_by, now=NOW)
+    page = browser.get("initiatives.help_request", id=request.id)
+    assert ("Ask for it again" in page.text) == is_open
+
+
+def test_a_prolonged_contract_is_reminded_of_again(browser, make, expert):
+    partner = make.InitiativePartner(initiative=expert.initiative)
+    contract = make.InitiativeContract(partner=partner, accepted=True)
+    browser.sign_in(expert.person, now=NOW)
+    browser.fill("initiatives.edit_contract", {"title": "Rooms"}, id=contract.id)
+    assert contract.accepted
+    later = contract.ends_on + timedelta(days=365)
+    browser.fill("initiatives.edit_contract", {"ends_on": str(later)}, id=contract.id)
+    assert not contract.accepted
+
+
+def test_a_partner_by_name_is_not_added_again_once_it_is_registered(browser, make, expert):
+    browser.sign_in(expert.person, now=NOW)
+    slug = expert.initiative.slug
+    browser.fill("initiatives.add_partner", {"name": "Lysverk"}, slug=slug)
+    make.Organisation(display_name="Lysverk")
+    page = browser.fill("initiatives.add_partner", {"name": "Lysverk"}, slug=slug, expect=422)
+    assert "already" in page.select_one("#name-error").text
