@@ -8,7 +8,7 @@ from portal.extensions import db
 from portal.governance.meetings import rules
 from portal.governance.meetings.queries import approval
 from portal.governance.meetings.queries import written_procedures as procedure_queries
-from portal.governance.meetings.queries.meetings import called_with_deputies
+from portal.governance.meetings.queries.meetings import called_by_seats
 from portal.governance.meetings.service import letters, meetings, minutes, written_procedures
 from portal.models import BodyMeeting, BodyMeetingState, BodySeat
 from portal.platform import jobs
@@ -50,15 +50,16 @@ def call_newcomer(seat: str) -> None:
 
 @jobs.job("body_meetings.update_deputies", every=timedelta(minutes=10))
 def update_deputies() -> None:
-    """Call and release deputies as seats end and are filled; most end by their dates alone."""
+    """Release who left, and call or release deputies; most seats end by their dates alone."""
     now = clock.now()
     with transaction(writing=False):
-        due = called_with_deputies(now=now)
+        due = called_by_seats(now=now)
 
     def update(id: UUID) -> None:
         meeting = db.session.get_one(BodyMeeting, id)
         lock(meeting)
         if meeting.state is BodyMeetingState.CALLED:
+            letters.release_former_holders(meeting, now=now)
             letters.update_deputies(meeting, now=now)
 
     jobs.for_each(due, update)

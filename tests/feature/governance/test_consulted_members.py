@@ -23,3 +23,12 @@ def test_members_stay_asked_once_it_has_opened(browser, make):
     answers = {"asks_members": []}
     page = browser.fill("governance.edit_consultation", answers, id=consultation.id, expect=422)
     assert "the members stay asked" in page.text
+
+
+def test_a_body_stays_asked_once_it_has_opened(browser, make):
+    consultation = make.Consultation(opens_on=today(), bodies=[make.Body()])
+    browser.sign_in(make.staff("membership"))
+    page = browser.fill(
+        "governance.edit_consultation", {"bodies": []}, id=consultation.id, expect=422
+    )
+    assert "stay asked" in page.select_one("#bodies-error").text

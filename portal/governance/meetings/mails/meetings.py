@@ -7,7 +7,7 @@ from uuid import UUID
 
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.governance.meetings.calendars import meeting_entry
-from portal.models import AgendaItem, BodyMeeting, Person
+from portal.models import AgendaItem, AgendaPurpose, BodyMeeting, Person
 from portal.platform import language, mail, newcomers
 from portal.platform.calendar import CalendarEntry
 from portal.platform.mail import Letter
@@ -61,6 +61,8 @@ def item_edited_letters(
     """Tell people who were called that a proposal or its papers changed: not who stepped out."""
     subject = N_("Changed on the agenda: %(body)s meets on %(when)s")
     text = N_("The proposal or the papers of “%(item)s” have changed.")
+    if item.purpose is not AgendaPurpose.DECIDE:
+        text = N_("“%(item)s” is not up for a decision any more.")
     new = Sentence(text, {"item": item.title})
     inside = [person for person in people if person.id not in out]
     return letters(meeting, inside, subject, first=(MEETS,), last=(READ,), agenda=(new,), now=now)
@@ -110,6 +112,15 @@ def release_letters(
     """Tell deputies who were called that they are not needed any more."""
     subject = N_("You need not stand in: %(body)s on %(when)s")
     first = N_("You were called to “%(title)s” as a deputy. Nobody is away for whom you stand in.")
+    return out_of_calendar(letters(meeting, people, subject, first=(first,), last=(OUT,), now=now))
+
+
+def former_holder_letters(
+    meeting: BodyMeeting, people: Iterable[Person], *, now: datetime
+) -> Sequence[Letter]:
+    """Tell people who have left a body since the call that they are not expected."""
+    subject = N_("Changed: %(body)s meets on %(when)s")
+    first = N_("Your seat has ended, so you are not called to “%(title)s” any more.")
     return out_of_calendar(letters(meeting, people, subject, first=(first,), last=(OUT,), now=now))
 
 

@@ -150,14 +150,11 @@ def unminuted_meetings(seat: BodySeat) -> Sequence[BodyMeeting]:
     return db.session.scalars(query.order_by(BodyMeeting.starts_at, BodyMeeting.id)).all()
 
 
-def called_with_deputies(*, now: datetime) -> Sequence[UUID]:
-    """Return the called meetings to come of bodies with deputies. The assembly calls everybody."""
-    with_deputies = select(BodySeat.body_id).where(
-        BodySeat.deputy_of_id.is_not(None), *seat_counts(now=now)
-    )
+def called_by_seats(*, now: datetime) -> Sequence[UUID]:
+    """Return the called meetings to come, but for the assembly's: that calls everybody."""
     query = select(BodyMeeting.id).join(BodyMeeting.body)
     to_come = (BodyMeeting.state == BodyMeetingState.CALLED, BodyMeeting.starts_at > now)
-    query = query.where(*to_come, Body.kind != BodyKind.ASSEMBLY, Body.id.in_(with_deputies))
+    query = query.where(*to_come, Body.kind != BodyKind.ASSEMBLY)
     return db.session.scalars(query.order_by(BodyMeeting.id)).all()
 
 

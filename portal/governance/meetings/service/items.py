@@ -153,7 +153,7 @@ def edit(
     require_version(item, version, theirs={name: getattr(item, name) for name in asdict(words)})
     was_to_decide = item.purpose is AgendaPurpose.DECIDE
     decides = words.purpose is AgendaPurpose.DECIDE and not was_to_decide
-    reworded = words.proposal != item.proposal or paper is not None
+    changed = (words.proposal, words.purpose) != (item.proposal, item.purpose) or paper is not None
     if decides:
         require_time(item.meeting, now=now)
     for name, value in asdict(words).items():
@@ -164,7 +164,7 @@ def edit(
     audit.record(MeetingAction.ITEM_EDITED, item, actor=actor, now=now)
     if decides:
         announce_item(item, now=now)
-    elif reworded and was_to_decide:
+    elif changed and was_to_decide:
         announce_item(item, "edited", now=now)
 
 
@@ -203,10 +203,15 @@ def move_up(item: AgendaItem, *, position: int | None = None, actor: Actor, now:
         audit.record(MeetingAction.ITEM_MOVED, item, actor=actor, now=now)
 
 
+def was_called_to(item: AgendaItem) -> bool:
+    """Tell whether people had an item on their agenda before the meeting began."""
+    return item.meeting.called_at is not None and item.created_at < item.meeting.starts_at
+
+
 def remove(item: AgendaItem, *, actor: Actor, now: datetime) -> None:
-    """Take an item off an agenda that nobody got yet, with its papers."""
+    """Take an item that nobody was called to off the agenda, with its papers."""
     lock_item(item, actor=actor)
-    if item.meeting.called_at:
+    if was_called_to(item):
         raise Refused(ALREADY_CALLED)
     recusals = queries.recusals_of(item)
     if recusals and latest_minutes(item.meeting):  # they hide its part of the minutes

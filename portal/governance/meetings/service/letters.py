@@ -5,7 +5,7 @@ from datetime import datetime
 from functools import partial
 from uuid import UUID
 
-from sqlalchemy import Select, delete, select
+from sqlalchemy import Select, delete, or_, select
 
 from portal.core.errors import present
 from portal.extensions import db
@@ -27,6 +27,7 @@ from portal.models import (
     Presence,
     Reminder,
 )
+from portal.models.members.people import is_notified
 from portal.platform import jobs, mail
 from portal.platform.mail import Letter
 from portal.platform.versions import bump_version
@@ -142,6 +143,19 @@ def release_outgoing(meeting: BodyMeeting, expected: Iterable[Person], *, now: d
     if people := [person for person in outgoing if person.id in called]:
         forget_calls(meeting, people)
         mail.queue(*mails.outgoing_letters(meeting, people, now=now))
+
+
+def release_former_holders(meeting: BodyMeeting, *, now: datetime) -> None:
+    """Take a meeting out of the calendars of those who have left the body since the call."""
+    called = select(Reminder.subject_id).where(Reminder.rule == call_rule(meeting))
+    seated = select(BodySeat.person_id).where(
+        BodySeat.body_id == meeting.body_id, or_(BodySeat.ends_at.is_(None), BodySeat.ends_at > now)
+    )
+    former = select(Person).where(Person.id.in_(called), Person.id.not_in(seated), *is_notified())
+    if meeting.starts_at > now and (people := db.session.scalars(former).all()):
+        renew_entry(meeting, now=now)
+        forget_calls(meeting, people)
+        mail.queue(*mails.former_holder_letters(meeting, people, now=now))
 
 
 def update_deputies(meeting: BodyMeeting, *, now: datetime) -> None:

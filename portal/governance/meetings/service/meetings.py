@@ -19,6 +19,7 @@ from portal.governance.meetings.service.letters import call as call_people
 from portal.governance.meetings.service.letters import (
     forget_former_holders,
     release_deputies,
+    release_former_holders,
     release_outgoing,
     write_to_people,
 )
@@ -143,6 +144,7 @@ def edit(
     audit.record(MeetingAction.EDITED, meeting, actor=actor, now=now)
     if not meeting.called_at:
         return
+    release_former_holders(meeting, now=now)
     if moved:
         forget_answers(meeting)
         release_outgoing(meeting, invitees, now=now)
@@ -262,6 +264,7 @@ def cancel(meeting: BodyMeeting, *, reason: str, actor: Actor, now: datetime) ->
     meeting.cancel_reason, meeting.changed_at = reason, now
     audit.record(MeetingAction.CANCELLED, meeting, actor=actor, now=now)
     if meeting.called_at:
+        release_former_holders(meeting, now=now)
         write_to_people(meeting, "cancelled", now=now)
 
 

@@ -38,7 +38,8 @@ def edit_item(item: AgendaItem, form: EditItemForm) -> ResponseReturnValue:
         papers = queries.papers_of([item.id]).get(item.id, ())
         can_drop = item.meeting.called_at and item.meeting.starts_at > request_time()
         page = "governance/meetings/edit_item.html"
-        return form.page(page, item=item, papers=papers, can_drop=can_drop)
+        stays = service.was_called_to(item)
+        return form.page(page, item=item, papers=papers, can_drop=can_drop, stays=stays)
     version, paper, actor = form.edited_version.data, form.paper.upload, current_actor()
     service.edit(item, form.words(), version=version, paper=paper, actor=actor, now=request_time())
     flash(_("Saved."), "good")

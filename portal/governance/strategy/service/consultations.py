@@ -38,6 +38,7 @@ UNANSWERED = Sentence(
     N_("Some thoughts wait for an answer. Say what became of each of them before you publish.")
 )
 STAY_ASKED = Sentence(N_("It has opened, so the members stay asked."))
+BODIES_STAY_ASKED = Sentence(N_("It has opened, so the bodies that were ticked stay asked."))
 TOLD_ALREADY = Sentence(N_("What became of it is published, and its givers were told."))
 ASKED_ELSEWHERE = Sentence(
     N_("Another consultation of that year asks already how satisfied members are.")
@@ -130,9 +131,8 @@ def edit_consultation(
     terms = with_assembly(terms, bodies)
     if consultation.state is ConsultationState.PUBLISHED:
         require_possible_days(consultation, terms, now=now)
-        narrows = consultation.asks_members and not terms.asks_members
-        if narrows and rules.has_opened(consultation, now=now):
-            raise Mistake("asks_members", STAY_ASKED)
+        if rules.has_opened(consultation, now=now):
+            require_still_asked(consultation, terms, bodies)
     require_free_year(consultation, terms.closes_on.year)
     if terms.closes_on != consultation.closes_on:  # it may take answers again
         consultation.asked_count = consultation.answered_count = None
@@ -140,6 +140,16 @@ def edit_consultation(
     consultation.bodies = [*bodies]
     bump_version(consultation)
     audit.record(ConsultationAuditAction.EDITED, consultation, actor=actor, now=now)
+
+
+def require_still_asked(
+    consultation: Consultation, terms: ConsultationTerms, bodies: Collection[Body]
+) -> None:
+    """Refuse to leave out members or a body that were asked already."""
+    if consultation.asks_members and not terms.asks_members:
+        raise Mistake("asks_members", STAY_ASKED)
+    if any(body not in bodies and not body.dissolved_on for body in consultation.bodies):
+        raise Mistake("bodies", BODIES_STAY_ASKED)
 
 
 def require_possible_days(

@@ -26,15 +26,15 @@ def deputy(browser, meeting, seat, elect, kari, mails):
 
 
 @pytest.fixture
-def sweep(app, session, mails):
-    """Run the job, and return the letters that it wrote."""
+def sweep(app, session, mails, per):
+    """Run the job, and return the letters that it wrote: to Per, or to the others."""
 
-    def run():
+    def run(*, to_per=False):
         session.commit()
         mails()
         with app.app_context():
             jobs.update_deputies()
-        return mails()
+        return [each for each in mails() if (each.recipient == per.email) == to_per]
 
     return run
 
@@ -93,3 +93,25 @@ def test_a_deputy_who_was_blocked_meanwhile_gets_no_letter(at, seat, deputy, swe
     sweep()
     deputy.state = PersonState.BLOCKED
     assert sweep() == []
+
+
+@pytest.mark.usefixtures("deputy")
+def test_who_leaves_after_the_call_has_it_taken_out_of_their_calendar_once(browser, per, sweep):
+    browser.sign_in(per)
+    browser.press("governance.body", "Leave", slug="styret")
+    [letter] = sweep(to_per=True)
+    assert "Your seat has ended" in letter.text
+    assert "METHOD:CANCEL" in letter.calendar
+    assert sweep(to_per=True) == []
+
+
+@pytest.mark.usefixtures("deputy")
+def test_who_left_just_before_a_cancellation_reads_no_reason(browser, meeting, per, kari, mails):
+    browser.sign_in(per)
+    browser.press("governance.body", "Leave", slug="styret")
+    mails()
+    browser.sign_in(kari)
+    browser.fill("governance.cancel_meeting", {"reason": "The loan is off."}, id=meeting.id)
+    [letter] = [each for each in mails() if each.recipient == per.email]
+    assert "METHOD:CANCEL" in letter.calendar
+    assert "loan is off" not in letter.text + letter.calendar

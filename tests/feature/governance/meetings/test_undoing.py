@@ -113,3 +113,21 @@ def test_a_double_click_moves_an_item_up_by_one(browser, make, meeting, kari):
     for _click in range(2):
         browser.open("POST", action, data=filled_in(form), expect=302)
     assert third.position == 2
+
+
+def test_an_item_added_after_the_start_is_taken_off_again(browser, past_meeting, kari):
+    [called] = past_meeting.items
+    called.created_at = past_meeting.called_at
+    browser.sign_in(kari)
+    words = {"title": "Wrong meeting", "purpose": "discuss"}
+    browser.fill("governance.add_item", words, id=past_meeting.id)
+    browser.send("governance.remove_item", id=called.id, expect=409)
+    browser.press("governance.edit_item", "Take it off the agenda", id=past_meeting.items[-1].id)
+    assert past_meeting.items == [called]
+
+
+def test_people_hear_that_an_item_is_not_decided_any_more(browser, meeting, kari, per, mails):
+    browser.sign_in(kari)
+    browser.fill("governance.edit_item", {"purpose": "discuss"}, id=meeting.items[0].id)
+    [letter] = [each for each in mails() if each.recipient == per.email]
+    assert "is not up for a decision any more" in " ".join(letter.text.split())
