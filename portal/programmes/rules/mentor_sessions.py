@@ -16,6 +16,10 @@ WEEK = timedelta(days=7)
 BEGUN = Sentence(N_("This time has begun already. Say what became of it instead."))
 NOT_YET = Sentence(N_("Say what became of it once it has begun."))
 BOTH_CONFIRMED = Sentence(N_("Both sides have confirmed this already."))
+STAYS = Sentence(
+    N_("This time stays: it was booked beforehand, the company has answered, or milestones came"
+       " of it.")
+)  # fmt: skip
 AGREED = Sentence(N_("The two do not say different things of this time, or it is settled already."))
 
 
@@ -60,6 +64,12 @@ def overlaps(starts_at: datetime, minutes: int, *, taken: Iterable[MentorSession
 def already_begun(session: MentorSession, *, now: datetime) -> Sentence | None:
     """Say that a time has begun, if it has, unless it was written down only afterwards."""
     return BEGUN if session.created_at < session.starts_at <= now else None
+
+
+def relied_on(session: MentorSession, *, now: datetime) -> Sentence | None:
+    """Say that a reported time stays, unless the mentor alone wrote it down afterwards."""
+    is_relied_on = session.company_said or session.planned_at or already_begun(session, now=now)
+    return STAYS if is_relied_on else None
 
 
 def not_reported(session: MentorSession, *, now: datetime) -> Sentence | None:

@@ -252,7 +252,8 @@ def cancel(
     """
     lock(session.mentor)
     lock(session)
-    MENTOR_SESSION.make("cancel", session, actor=actor, now=now)
+    MENTOR_SESSION.make(cancelling_move(session), session, actor=actor, now=now)
+    session.absent = session.mentor_said = session.mentor_confirmed_at = None
     session.reason, session.changed_at = reason, now
     if reopen and not session.mentor.is_away(local_day(session.starts_at)):
         when = Appointment(
@@ -262,6 +263,11 @@ def cancel(
     record(MentorAction.CANCELLED, session, actor=actor, now=now)
     if session.starts_at > now:
         mail.queue(*letters.cancellation_notice(session, people_of_session(session, now=now)))
+
+
+def cancelling_move(session: MentorSession) -> str:
+    """Name the move that ends a time: one that was reported on is taken back."""
+    return "take_back" if session.state in (SessionState.HELD, SessionState.MISSED) else "cancel"
 
 
 def remove(session: MentorSession, *, actor: Actor, now: datetime) -> None:

@@ -138,7 +138,8 @@ def move(session: MentorSession, form: MoveSessionForm) -> ResponseReturnValue:
 def cancel(session: MentorSession, form: CancelSessionForm) -> ResponseReturnValue:
     """Cancel a time that is booked."""
     if not form.accepted:
-        closed = MENTOR_SESSION.why_closed("cancel", session, actor=current_actor())
+        ending = service.cancelling_move(session)
+        closed = MENTOR_SESSION.why_closed(ending, session, actor=current_actor())
         return form.page("programmes/mentors/cancel.html", session=session, closed=closed)
     actor, reason, reopen = current_actor(), form.reason.data or "", form.reopens(session)
     service.cancel(session, reason=reason, reopen=reopen, actor=actor, now=request_time())

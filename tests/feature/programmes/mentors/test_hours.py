@@ -275,6 +275,36 @@ def test_a_time_that_was_written_down_for_the_wrong_company_is_taken_back(
     assert session.scalars(select(OutgoingMail)).all() == []
 
 
+@pytest.fixture
+def reported(browser, session, mentoring, ola):
+    """A time that the mentor wrote down afterwards, as held."""
+    browser.sign_in(ola)
+    typed = f"{days(-2).astimezone(OSLO):%Y-%m-%dT%H:%M}"
+    browser.fill("mentors.plan_session", {"starts_at": typed}, id=mentoring.id)
+    [made] = sessions(session)
+    browser.fill("mentors.report", {"outcome": "held"}, id=made.id)
+    return made
+
+
+def test_a_time_that_the_mentor_alone_reported_is_taken_back(browser, reported, mentoring):
+    assert browser.get("mentors.session", id=reported.id).main.find("a", string="Take back")
+    browser.fill("mentors.cancel", id=reported.id)
+    assert (reported.state, reported.mentor_confirmed_at) == (SessionState.CANCELLED, None)
+    typed = f"{reported.starts_at.astimezone(OSLO):%Y-%m-%dT%H:%M}"
+    browser.fill("mentors.plan_session", {"starts_at": typed}, id=mentoring.id)
+
+
+def test_the_company_takes_back_nothing_and_its_answer_holds_a_time(
+    browser, reported, founder, ola
+):
+    browser.sign_in(founder)
+    browser.send("mentors.cancel", id=reported.id, expect=403)
+    browser.press("mentors.session", "Yes, we met", id=reported.id)
+    browser.sign_in(ola)
+    browser.send("mentors.cancel", id=reported.id, expect=409)
+    assert reported.state is SessionState.HELD
+
+
 def test_nobody_else_touches_a_time(browser, make, booked, cohort):
     rival = make.Participation(cohort=cohort, state=ParticipationState.ACTIVE)
     browser.sign_in(make.colleague(rival.organisation, "administrator"))
