@@ -85,6 +85,8 @@ class MemberAction(AuditAction):
     AGREEMENT_NOTED = "membership.agreement_noted", N_("Noted the signed agreement")
     INVOICES_CHANGED = "membership.invoices_changed", N_("Changed where invoices go")
     MEMBERSHIP_SUSPENDED = "membership.suspended", N_("Suspended the membership")
+    SUSPENSION_TAKEN_BACK = "membership.suspension_taken_back", N_("Took the suspension back")
+    EXCLUSION_TAKEN_BACK = "membership.exclusion_taken_back", N_("Took the exclusion back")
     SUSPENSION_LIFTED = "membership.suspension_lifted", N_("Lifted the suspension")
     ENQUIRED = "enquiry.sent", N_("Asked to become a member")
     ENQUIRY_TAKEN = "enquiry.taken", N_("Took the enquiry")

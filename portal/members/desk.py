@@ -122,9 +122,9 @@ def own_tasks(actor: Actor, *, now: datetime) -> Iterator[TaskQuery]:
         yield pending_applications.select_own(actor.represented_ids)
     if actor.verified:
         yield invitations(actor.id, now=now)
+        yield own_join_requests(actor.id)
         if not actor.standings and not actor.is_staff_of_any:
             yield domain_tasks.select_offers(actor.id)
-            yield own_join_requests(actor.id)
             if not actor.seats:
                 yield without_organisation(actor.id, now=now)
 
@@ -135,7 +135,10 @@ def first_of(part: TaskQuery) -> TaskQuery:
 
 
 def select_unconfirmed(person_id: UUID) -> TaskQuery:
-    """Select the organisations that nobody confirmed, the oldest first: not one's own."""
+    """Select the organisations that nobody confirmed, not one's own.
+
+    The newest come first: one that is never confirmed must not keep them off the desk.
+    """
     own = select(Affiliation.organisation_id).where(
         Affiliation.person_id == person_id, Affiliation.ends_at.is_(None)
     )
@@ -152,7 +155,7 @@ def select_unconfirmed(person_id: UUID) -> TaskQuery:
             Organisation.merged_into_id.is_(None),
             Organisation.id.not_in(own),
         )
-        .order_by(Organisation.created_at)
+        .order_by(Organisation.created_at.desc())
     )
 
 

@@ -119,6 +119,7 @@ GET  members.note_agreement           - oo xxx o x.xx. x
 POST members.note_agreement           - oo xxx o x>xx> x
 POST members.suspend                  - oo xxx o x>xx> x
 POST members.lift_suspension          - oo xxx o x>xx> x
+POST members.take_back_suspension     - oo xxx o x>xx> x
 """
 
 OWN = {"slug": "{own}"}
@@ -238,4 +239,5 @@ WAYS = {
     "members.note_agreement": To(values=OWN, body={"agreement_on": "2026-01-05"}),
     "members.suspend": To(values=OWN, body={"from_on": "2040-01-01", "to_on": ""}),
     "members.lift_suspension": To(values={"slug": "{resting}"}),
+    "members.take_back_suspension": To(values={"slug": "{resting}"}),
 }

@@ -17,6 +17,7 @@ from portal.models import (
     Service,
     StoredFile,
 )
+from tests.factories.base import days
 from tests.feature.members.conftest import FACTS, NUMBER
 from tests.support.browser import filled_in
 from tests.support.statements import recorded_statements
@@ -381,3 +382,17 @@ def test_a_box_that_is_sent_twice_is_ticked_once(browser, session, make, founder
     browser.fill("members.edit_organisation", twice, slug="nordlys-robotics")
     organisation = session.scalar(select(Organisation))
     assert (len(organisation.tags), organisation.offered) == (1, (service,))
+
+
+def test_organisations_that_nobody_confirms_keep_no_new_one_off_the_desk(browser, make):
+    make.Organisation.create_batch(10, confirmed_at=None, created_at=days(-300))
+    make.Organisation(display_name="Nordlys", confirmed_at=None)
+    browser.sign_in(make.staff("membership"))
+    assert "Confirm Nordlys" in browser.get("site.desk").text
+
+
+def test_who_belongs_somewhere_sees_their_request_to_join_another(browser, make):
+    person = make.colleague(make.Organisation())
+    make.JoinRequest(person=person, organisation=make.Organisation(display_name="Nordlys"))
+    browser.sign_in(person)
+    assert "Nordlys" in browser.get("site.desk").text

@@ -184,20 +184,25 @@ def left_at_once(
 
 #: Said whether it was notice, or staff had entered the end.
 GOES_ON = N_("%(who)s took back that %(organisation)s leaves. The membership goes on.")
+IF_RENEWED = N_(
+    "%(who)s took back that %(organisation)s leaves. Its last period is over, so it counts again"
+    " once it is renewed."
+)
 
 
 def notice_withdrawn(
-    membership: Membership, *, who: Actor, to: Person, why: Sentence = WHY
+    membership: Membership, *, who: Actor, to: Person, why: Sentence = WHY, has_lapsed: bool = False
 ) -> Letter:
-    """Tell that a member stays after all."""
+    """Tell that a member stays after all, or can stay if it renews."""
     words = {"organisation": membership.organisation.display_name, "who": who.name}
+    stays, may_stay = (
+        N_("%(organisation)s stays a member"),
+        N_("%(organisation)s can stay a member"),
+    )
     return Letter(
         **mail.to(to),
-        subject=Sentence(N_("%(organisation)s stays a member"), words),
-        paragraphs=(
-            hello(to),
-            Sentence(GOES_ON, words),
-        ),
+        subject=Sentence(may_stay if has_lapsed else stays, words),
+        paragraphs=(hello(to), Sentence(IF_RENEWED if has_lapsed else GOES_ON, words)),
         button=(OPEN_IT, page_of(membership.organisation)),
         why=why,
     )

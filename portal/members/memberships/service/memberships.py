@@ -354,6 +354,17 @@ def lift_suspension(membership: Membership, *, actor: Actor, now: datetime) -> N
     record(MemberAction.SUSPENSION_LIFTED, membership, actor=actor, now=now)
 
 
+def take_back_suspension(membership: Membership, *, actor: Actor, now: datetime) -> None:
+    """Take back a suspension that was entered by mistake: the membership counted on its days."""
+    require_membership_staff(actor=actor)
+    lock_membership(membership, now=now)
+    if not memberships.has_suspension_to_take_back(membership, today=cluster.today(now=now)):
+        raise Refused(NOT_SUSPENDED)
+    days = {"from_on": str(membership.suspended_from), "to_on": str(membership.suspended_to or "")}
+    membership.suspended_from = membership.suspended_to = None
+    record(MemberAction.SUSPENSION_TAKEN_BACK, membership, details=days, actor=actor, now=now)
+
+
 def lock_membership(membership: Membership, *, now: datetime) -> None:
     """Lock a membership until the transaction ends; refuse when it is over."""
     row = select(Membership.id).where(Membership.id == membership.id)

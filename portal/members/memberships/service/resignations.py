@@ -20,9 +20,10 @@ from portal.members.memberships.service.memberships import (
     periods_of,
     record,
 )
+from portal.members.memberships.service.status_changes import status_of
 from portal.members.organisations.queries import organisations
 from portal.members.organisations.rules import memberships
-from portal.models import Actor, EndReason, Membership, MembershipTurn, Person
+from portal.models import Actor, EndReason, Membership, MembershipStatus, MembershipTurn, Person
 from portal.platform import cluster, mail
 from portal.platform.mail import Letter
 
@@ -63,12 +64,19 @@ def withdraw_notice(membership: Membership, *, actor: Actor, now: datetime) -> N
         raise Refused(OVER if over else NO_NOTICE)
     if over and organisations.membership_of(membership.organisation_id, actor=actor) != membership:
         raise Refused(MEMBER_ALREADY)
-    was_told = knows_of_end(membership)
+    was_told, was_excluded = knows_of_end(membership), membership.end_reason is EndReason.EXCLUDED
     membership.notice_given_on, membership.end_note = None, ""
     membership.ends_on = membership.end_reason = None
-    record(MemberAction.NOTICE_WITHDRAWN, membership, note="", actor=actor, now=now)
+    action = MemberAction.EXCLUSION_TAKEN_BACK if was_excluded else MemberAction.NOTICE_WITHDRAWN
+    record(action, membership, actor=actor, now=now)
     if was_told:
-        notify(membership, partial(mails.notice_withdrawn, membership, who=actor), now=now)
+        write = partial(mails.notice_withdrawn, has_lapsed=has_lapsed(membership, now=now))
+        notify(membership, partial(write, membership, who=actor), now=now)
+
+
+def has_lapsed(membership: Membership, *, now: datetime) -> bool:
+    """Tell whether the last period of a membership and its days of grace are over."""
+    return status_of(membership, now=now) is MembershipStatus.LAPSED
 
 
 def knows_of_end(membership: Membership) -> bool:

@@ -171,3 +171,12 @@ def lift_suspension(membership: Membership, form: Form) -> ResponseReturnValue:
     memberships.lift_suspension(membership, actor=current_actor(), now=request_time())
     flash(_("The suspension is lifted."))
     return redirect_to_membership(membership.organisation.slug)
+
+
+@bp.post("/organisations/<slug>/membership/suspension/take-back")
+@allows(memberships_policy.changes_membership, on=tiers_queries.membership, form=Form)
+def take_back_suspension(membership: Membership, form: Form) -> ResponseReturnValue:
+    """Take back a suspension that was entered by mistake."""
+    memberships.take_back_suspension(membership, actor=current_actor(), now=request_time())
+    flash(_("The suspension is taken back."))
+    return redirect_to_membership(membership.organisation.slug)

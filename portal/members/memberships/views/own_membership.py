@@ -70,7 +70,6 @@ def dates(row: Membership, *, status: MembershipStatus | None) -> dict[str, obje
     over = max((period.to_on for period in row.periods), default=today)
     lapses = memberships.lapses_on(row.periods, today=today, grace=cluster.grace())
     lapsed = status is MembershipStatus.LAPSED
-    months = terms_queries.terms().reinstatement_months if lapsed else 0
     current = periods.period_on(row.periods, today) or next(iter(row.periods), None)
     return {
         "today": today,
@@ -80,8 +79,9 @@ def dates(row: Membership, *, status: MembershipStatus | None) -> dict[str, obje
         "since": min((period.from_on for period in row.periods), default=None),
         "begins_on": periods.next_start(row.periods, today),
         "lapses_on": lapses,
+        "was_suspended_lately": memberships.has_suspension_to_take_back(row, today=today),
         "entered": memberships.period_to_take_back(row.periods, now=request_time()),
-        "back_until": months_after(lapses, months),
+        "back_until": lapsed and months_after(lapses, terms_queries.terms().reinstatement_months),
         "promised": () if lapsed else benefits_on(row, today),
         "used": benefits.ledger(row, request.args.get("mark")),
         "exclusion": exclusions.waiting_exclusion(row, actor=current_actor()),
@@ -138,7 +138,10 @@ def resign(membership: Membership, form: ResignForm) -> ResponseReturnValue:
 def withdraw_notice(membership: Membership, form: Form) -> ResponseReturnValue:
     """Take back that a member leaves."""
     resignations.withdraw_notice(membership, actor=current_actor(), now=request_time())
-    flash(_("It is taken back. The membership goes on."))
+    if resignations.has_lapsed(membership, now=request_time()):
+        flash(_("It is taken back. The membership counts again once it is renewed."))
+    else:
+        flash(_("It is taken back. The membership goes on."))
     return redirect_to_membership(membership)
 
 

@@ -127,6 +127,12 @@ def period_to_take_back(
     return last if now - last.created_at < CORRECTED_WITHIN else None
 
 
+def has_suspension_to_take_back(membership: Membership, *, today: date) -> bool:
+    """Tell whether a suspension has begun, and lasts or ended so lately that it can be undone."""
+    first, after = membership.suspended_from, membership.suspended_to or today
+    return first is not None and first < today < after + CORRECTED_WITHIN
+
+
 def wrong_suspension(membership: Membership, from_on: date, to_on: date | None) -> Sentence | None:
     """Say why a suspension cannot be as asked."""
     before, after = membership.suspended_from, membership.suspended_to

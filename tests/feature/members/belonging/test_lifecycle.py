@@ -232,6 +232,29 @@ def test_who_lapsed_comes_back_with_the_number_in_time_and_with_a_new_one_later(
     assert session.scalars(numbers).all() == [1]
 
 
+@pytest.mark.parametrize(
+    ("to_on", "status"), [(None, 302), (date(2026, 5, 11), 302), (date(2026, 5, 10), 409)]
+)
+def test_a_suspension_by_mistake_is_taken_back_until_a_month_after(
+    browser, make, member, to_on, status
+):
+    row = member(YEAR, suspended_from=date(2026, 2, 1), suspended_to=to_on)
+    where = {"slug": row.organisation.slug}
+    browser.sign_in(make.staff("membership"))
+    is_offered = "Take the suspension back" in browser.get("members.membership", **where).text
+    browser.send("members.take_back_suspension", expect=status, **where)
+    assert is_offered == (row.suspended_from is None) == (status == 302)
+
+
+def test_a_suspended_member_reads_of_its_notice_too(browser, make, member):
+    row = member(YEAR, suspended_from=date(2026, 5, 1))
+    browser.sign_in(make.colleague(row.organisation))
+    browser.fill("members.resign", {"why": "Moving.", "sure": "y"}, slug=row.organisation.slug)
+    page = browser.get("members.membership", slug=row.organisation.slug).text
+    assert "The membership is suspended" in page
+    assert "Notice was given. The last day" in page
+
+
 def test_suspensions_of_the_past_stay_known(browser, session, make, member):
     row = member(YEAR, suspended_from=date(2026, 2, 1), suspended_to=date(2026, 3, 1))
     where = {"slug": row.organisation.slug}

@@ -229,3 +229,19 @@ def test_a_lapse_after_a_long_suspension_names_no_day_that_is_over(row, rep, run
     row.suspended_from, row.suspended_to = date(2026, 11, 1), date(2029, 6, 1)
     run_job_on(announce_status_changes, "2029-06-01")
     assert "Whoever joins again gets a new number." in mails()
+
+
+def test_an_exclusion_taken_back_after_the_period_asks_for_a_renewal(
+    browser, make, go, row, rep, as_staff, mails
+):
+    make.MembershipTerms(two_exclude=False)
+    as_staff("members.exclude", {"reason": "Debts."})
+    go("2027-04-20")
+    browser.sign_in(make.staff("membership"))
+    slug = row.organisation.slug
+    browser.press("members.membership", "Take the exclusion back", slug=slug)
+    page = browser.get("members.membership", slug=slug).text
+    for text in (page, mails()):
+        assert "counts again once it is renewed" in " ".join(text.split())
+        assert "The membership goes on" not in text
+    assert "Took the exclusion back" in browser.get("members.organisation", slug=slug).text
