@@ -78,7 +78,6 @@ def add_history_row(
         before=before,
         after=delegate.state.value,
         actor_id=None if actor is PORTAL else actor.id,
-        reason=delegate.closed_reason,
         offer_expires_at=offer_expires_at,
     )
     db.session.add(row)

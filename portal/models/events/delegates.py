@@ -253,7 +253,8 @@ class DelegateHistory(Base):
     """Every step of a delegate, in the order in which it was written. Never changed.
 
     `move` names the deed; a new name or another ticket changes no state and has its row too. What
-    an offer's end was, and which ticket was meant, is kept as it was then. It holds no names.
+    an offer's end was, and which ticket was meant, is kept as it was then. It holds no names, and
+    so no new `reason`: what people write is in the audit, where it can be erased.
     """
 
     __tablename__ = "delegate_history"
