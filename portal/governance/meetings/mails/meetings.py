@@ -61,11 +61,12 @@ def item_edited_letters(
     """Tell people who were called that a proposal or its papers changed: not who stepped out."""
     subject = N_("Changed on the agenda: %(body)s meets on %(when)s")
     text = N_("The proposal or the papers of “%(item)s” have changed.")
+    last = [READ]
     if item.purpose is not AgendaPurpose.DECIDE:
-        text = N_("“%(item)s” is not up for a decision any more.")
+        text, last = N_("“%(item)s” is not up for a decision any more."), []
     new = Sentence(text, {"item": item.title})
     inside = [person for person in people if person.id not in out]
-    return letters(meeting, inside, subject, first=(MEETS,), last=(READ,), agenda=(new,), now=now)
+    return letters(meeting, inside, subject, first=(MEETS,), last=last, agenda=(new,), now=now)
 
 
 def item_dropped_letters(
@@ -115,22 +116,15 @@ def release_letters(
     return out_of_calendar(letters(meeting, people, subject, first=(first,), last=(OUT,), now=now))
 
 
-def former_holder_letters(
-    meeting: BodyMeeting, people: Iterable[Person], *, now: datetime
-) -> Sequence[Letter]:
-    """Tell people who have left a body since the call that they are not expected."""
-    subject = N_("Changed: %(body)s meets on %(when)s")
-    first = N_("Your seat has ended, so you are not called to “%(title)s” any more.")
-    return out_of_calendar(letters(meeting, people, subject, first=(first,), last=(OUT,), now=now))
-
-
 def outgoing_letters(
     meeting: BodyMeeting, people: Iterable[Person], *, now: datetime
 ) -> Sequence[Letter]:
-    """Tell people that a meeting has moved to a time when their term is over."""
+    """Tell people that their term is over by the time of a meeting; they may not open it."""
     subject = N_("Changed: %(body)s meets on %(when)s")
     first = N_("Your term is over by then, so you are not called to “%(title)s” any more.")
-    return out_of_calendar(letters(meeting, people, subject, first=(first,), last=(OUT,), now=now))
+    why = Sentence(N_("You get this because you were called to this meeting."))
+    notices = letters(meeting, people, subject, first=(first,), last=(OUT,), now=now)
+    return out_of_calendar(replace(each, button=None, why=why) for each in notices)
 
 
 def out_of_calendar(notices: Iterable[Letter]) -> Sequence[Letter]:

@@ -146,16 +146,19 @@ def release_outgoing(meeting: BodyMeeting, expected: Iterable[Person], *, now: d
 
 
 def release_former_holders(meeting: BodyMeeting, *, now: datetime) -> None:
-    """Take a meeting out of the calendars of those who have left the body since the call."""
+    """Take a meeting out of the calendars of those who will have left the body by then."""
+    if of_members(meeting) or meeting.called_at is None or meeting.starts_at <= now:
+        return
     called = select(Reminder.subject_id).where(Reminder.rule == call_rule(meeting))
     seated = select(BodySeat.person_id).where(
-        BodySeat.body_id == meeting.body_id, or_(BodySeat.ends_at.is_(None), BodySeat.ends_at > now)
+        BodySeat.body_id == meeting.body_id,
+        or_(BodySeat.ends_at.is_(None), BodySeat.ends_at > meeting.starts_at),
     )
     former = select(Person).where(Person.id.in_(called), Person.id.not_in(seated), *is_notified())
-    if meeting.starts_at > now and (people := db.session.scalars(former).all()):
+    if people := db.session.scalars(former).all():
         renew_entry(meeting, now=now)
         forget_calls(meeting, people)
-        mail.queue(*mails.former_holder_letters(meeting, people, now=now))
+        mail.queue(*mails.outgoing_letters(meeting, people, now=now))
 
 
 def update_deputies(meeting: BodyMeeting, *, now: datetime) -> None:

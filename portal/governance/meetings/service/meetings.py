@@ -137,6 +137,7 @@ def edit(
     moved = facts.starts_at != before["starts_at"]
     if meeting.called_at and moved:
         meeting.short_notice = check_notice(meeting, facts.starts_at, reason, now=now)
+    release_former_holders(meeting, now=now)  # first: they read nothing of what is new
     invitees = queries.people_expected(meeting, now=now)
     for name, value in asdict(facts).items():
         setattr(meeting, name, value)
@@ -144,7 +145,6 @@ def edit(
     audit.record(MeetingAction.EDITED, meeting, actor=actor, now=now)
     if not meeting.called_at:
         return
-    release_former_holders(meeting, now=now)
     if moved:
         forget_answers(meeting)
         release_outgoing(meeting, invitees, now=now)

@@ -1,9 +1,10 @@
 """Deputies are called and released as seats end and are filled after a meeting was called."""
 
 import pytest
+from sqlalchemy import select
 
 from portal.governance.meetings import jobs
-from portal.models import BodyMeetingState, PersonState
+from portal.models import BodyKind, BodyMeetingState, BodySeat, PersonState
 from tests.factories.base import days
 from tests.feature.governance.meetings.conftest import seats
 from tests.feature.governance.meetings.test_undoing import sequence
@@ -100,7 +101,7 @@ def test_who_leaves_after_the_call_has_it_taken_out_of_their_calendar_once(brows
     browser.sign_in(per)
     browser.press("governance.body", "Leave", slug="styret")
     [letter] = sweep(to_per=True)
-    assert "Your seat has ended" in letter.text
+    assert "Your term is over" in letter.text
     assert "METHOD:CANCEL" in letter.calendar
     assert sweep(to_per=True) == []
 
@@ -115,3 +116,26 @@ def test_who_left_just_before_a_cancellation_reads_no_reason(browser, meeting, p
     [letter] = [each for each in mails() if each.recipient == per.email]
     assert "METHOD:CANCEL" in letter.calendar
     assert "loan is off" not in letter.text + letter.calendar
+
+
+@pytest.mark.usefixtures("deputy")
+def test_who_will_have_left_reads_no_new_link(browser, meeting, seat, per, kari, mails):
+    seat.ends_at = days(4)
+    browser.sign_in(kari)
+    browser.fill("governance.edit_meeting", {"link": "https://meet.example/new"}, id=meeting.id)
+    [letter] = [each for each in mails() if each.recipient == per.email]
+    assert "METHOD:CANCEL" in letter.calendar
+    assert "meet.example/new" not in letter.text + letter.calendar
+
+
+def test_a_former_officer_of_the_assembly_stays_called_as_a_member(browser, session, make, mails):
+    body = make.Body(slug="assembly", kind=BodyKind.ASSEMBLY)
+    meeting = make.BodyMeeting(body=body, starts_at=days(30))
+    officer = make.colleague(make.voting_member())
+    browser.sign_in(make.staff("membership"))
+    answers = {"name": officer.name, "email": officer.email, "role": "secretary"}
+    browser.fill("governance.appoint", answers, slug="assembly")
+    browser.send("governance.end_seat", id=session.scalars(select(BodySeat.id)).one())
+    mails()
+    browser.fill("governance.edit_meeting", {"place": "Room 9"}, id=meeting.id)
+    assert not [each for each in mails() if "METHOD:CANCEL" in each.calendar]
