@@ -254,6 +254,8 @@ def cancel(
     lock(session)
     MENTOR_SESSION.make(cancelling_move(session), session, actor=actor, now=now)
     session.absent = session.mentor_said = session.mentor_confirmed_at = None
+    if session.starts_at <= now:  # it may have been about another company
+        session.topic = session.notes = session.agreed = session.staff_notes = ""
     session.reason, session.changed_at = reason, now
     if reopen and not session.mentor.is_away(local_day(session.starts_at)):
         when = Appointment(

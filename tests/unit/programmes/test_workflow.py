@@ -266,6 +266,8 @@ LIVES = {
             ("free", "book"): ("member", "booked"),
             ("free", "remove"): ("team", "cancelled"),
             ("booked", "cancel"): ("member", "cancelled"),
+            ("held", "take_back"): ("team", "cancelled"),
+            ("missed", "take_back"): ("team", "cancelled"),
             ("booked", "hold"): ("member", "held"),
             ("held", "hold"): ("member", "held"),
             ("missed", "hold"): ("member", "held"),
@@ -305,6 +307,8 @@ def a_thing(state, **more):
         "mentor_confirmed_at": None,
         "company_confirmed_at": None,
         "is_disputed": False,
+        "company_said": None,
+        "planned_at": None,
     }
     if "call" in more:  # an application closes with its call, unless it was given more time
         more = {"closes_at": more["call"].closes_at} | more
@@ -429,6 +433,7 @@ def test_being_near_is_not_enough(life, state, move, who):
         ("MILESTONE", "planned", "miss", {"due_on": date(2026, 3, 3)}, "portal"),
         ("MENTOR_SESSION", "free", "book", {"starts_at": NOW}, "member"),
         ("MENTOR_SESSION", "booked", "cancel", {"starts_at": NOW}, "member"),
+        ("MENTOR_SESSION", "held", "take_back", BEGUN, "team"),
         ("MENTOR_SESSION", "booked", "hold", {}, "member"),
         ("MENTOR_SESSION", "held", "count", BEGUN, "team"),
         ("MENTOR_SESSION", "held", "miss",

@@ -282,7 +282,7 @@ def reported(browser, session, mentoring, ola):
     typed = f"{days(-2).astimezone(OSLO):%Y-%m-%dT%H:%M}"
     browser.fill("mentors.plan_session", {"starts_at": typed}, id=mentoring.id)
     [made] = sessions(session)
-    browser.fill("mentors.report", {"outcome": "held"}, id=made.id)
+    browser.fill("mentors.report", {"outcome": "held", "notes": "Cash is low."}, id=made.id)
     return made
 
 
@@ -290,6 +290,7 @@ def test_a_time_that_the_mentor_alone_reported_is_taken_back(browser, reported, 
     assert browser.get("mentors.session", id=reported.id).main.find("a", string="Take back")
     browser.fill("mentors.cancel", id=reported.id)
     assert (reported.state, reported.mentor_confirmed_at) == (SessionState.CANCELLED, None)
+    assert reported.notes == ""
     typed = f"{reported.starts_at.astimezone(OSLO):%Y-%m-%dT%H:%M}"
     browser.fill("mentors.plan_session", {"starts_at": typed}, id=mentoring.id)
 
