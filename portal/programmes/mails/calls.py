@@ -1,7 +1,7 @@
 """Letters about a call as a whole."""
 
 from collections.abc import Iterable, Sequence
-from datetime import datetime
+from datetime import date, datetime
 
 from portal.core.wording import N_, Bilingual, InZone
 from portal.models import Application, Person, Question
@@ -36,6 +36,21 @@ def deadline_moved(
     subject = N_("“%(call)s” closes later: on %(closes)s")
     return [
         letter(application, person, subject=subject, paragraphs=paragraphs, was=was)
+        for person in people
+    ]
+
+
+def decision_day_moved(
+    application: Application, people: Iterable[Person], *, before: date
+) -> Sequence[Letter]:
+    """Tell those who have sent an application that its answer comes later."""
+    paragraphs = (
+        N_("We promised %(applicant)s an answer by %(was)s, and need longer. We are sorry."),
+        N_("You hear from us by %(promised)s."),
+    )
+    subject = N_("The answer about “%(call)s” comes later")
+    return [
+        letter(application, person, subject=subject, paragraphs=paragraphs, was=before)
         for person in people
     ]
 

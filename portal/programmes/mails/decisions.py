@@ -102,7 +102,7 @@ def waiting_list_offer(offer: Offer, people: Iterable[Person]) -> Sequence[Lette
 def reminder(offer: Offer, people: Iterable[Person]) -> Sequence[Letter]:
     """Remind of an offer before it ends."""
     paragraphs = (
-        N_("%(applicant)s has not yet answered our offer of a place in “%(cohort)s”."),
+        N_("%(applicant)s has not yet signed for our offer of a place in “%(cohort)s”."),
         N_("The offer ends on %(answer_by)s. If you cannot take the place, please decline it, so"
            " that we can offer it to somebody else."),
     )  # fmt: skip
@@ -114,7 +114,7 @@ def expiry_notice(offer: Offer, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell the applicant that the offer has ended without an answer."""
     paragraphs = (
         N_("Our offer of a place in “%(cohort)s” ended on %(answer_by)s, and %(applicant)s had not"
-           " answered. The place goes to the next on the waiting list."),
+           " signed. The place goes to the next on the waiting list."),
         N_("If this was not what you wanted, ask %(contact)s soon."),
     )  # fmt: skip
     subject = N_("The offer of a place has ended: “%(call)s”")
@@ -235,10 +235,10 @@ def decline_notice(offer: Offer, people: Iterable[Person]) -> Sequence[Letter]:
 def not_answered(offer: Offer, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell whoever answers for a call that an offer has ended without an answer."""
     paragraphs = (
-        N_("%(applicant)s did not answer the offer in time. The place in “%(cohort)s” is free for"
+        N_("%(applicant)s did not sign in time. The place in “%(cohort)s” is free for"
            " the next."),
     )  # fmt: skip
-    words = (N_("No answer from %(applicant)s: a place is free"), paragraphs)
+    words = (N_("%(applicant)s has not signed: a place is free"), paragraphs)
     return to_team(offer, people, words)
 
 

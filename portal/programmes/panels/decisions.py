@@ -9,7 +9,7 @@ from babel.dates import format_date
 
 from portal.core.hooks import hook_into
 from portal.core.wording import N_, Bilingual, InZone, Sentence
-from portal.models import Actor, CallState, CohortState, ResultRow
+from portal.models import Actor, CohortState, ResultRow
 from portal.platform import language
 from portal.programmes import policy
 from portal.programmes.queries import desk as queries
@@ -75,7 +75,7 @@ def call_lines(row: ResultRow, *, now: datetime) -> Iterator[Line]:
         (row.to_approve, APPROVE, "programmes.approve_together", {}),
         (row.approved, PUBLISH, "programmes.publish_decisions", {}),
     ):
-        if number and row.state is CallState.PUBLISHED:
+        if number:
             to = (endpoint, {"id": row.id, **args})
             yield call_line(row, words, number, to=to, waits=closed)
     over = row.cohort_state in {CohortState.COMPLETED, CohortState.CANCELLED}
@@ -102,12 +102,15 @@ def call_line(
 ) -> Line:
     """Return a line about a call whose promised day comes nearer."""
     values = sentence_values(row) | {"number": many(number)}
+    promised = row.promised_on or row.decision_on
     return Line(
         title=Sentence(words[0]) if number == 1 else Sentence(words[1], values),
         why=Sentence(words[2], values),
         endpoint=to[0],
         values=to[1],
-        due=datetime.combine(row.decision_on, time(23, 59), ZoneInfo(row.zone)),
+        due=datetime.combine(
+            row.decision_on if words is CHECK else promised, time(23, 59), ZoneInfo(row.zone)
+        ),
         waits=waits,
     )
 

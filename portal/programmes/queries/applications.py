@@ -21,6 +21,7 @@ from portal.models import (
     ApplicationRevision,
     ApplicationState,
     Call,
+    CallStage,
     CallState,
     DeadlineExtension,
     Offer,
@@ -74,6 +75,14 @@ is_being_corrected = and_(
     .exists(),
 )
 correct_by = case((is_being_corrected, correction_ends)).label("correct_by")
+#: The day by which an applicant hears: of its stage, where that has one.
+promised_on = func.coalesce(
+    select(CallStage.answer_on)
+    .where(CallStage.id == Application.stage_id)
+    .correlate_except(CallStage)
+    .scalar_subquery(),
+    Call.decision_on,
+)
 #: Until when staff wait for a correction that they asked for, and that nobody has sent.
 asked_until = case(
     (and_(Application.state.in_(CORRECTED), sent_at < Reopening.created_at), Reopening.until)
@@ -85,7 +94,7 @@ def own_applications(actor: Actor, *, mark: str | None) -> PageOfRows:
     rows = with_open_offer(actor).with_only_columns(
         Application.id, Application.reference, Application.state, Application.submitted_at,
         applicant, Call.title_en, Call.title_nb, deadline, Call.zone,
-        Call.decision_on, Offer.expires_at, correct_by,
+        promised_on.label("decision_on"), Offer.expires_at, correct_by,
     )  # fmt: skip
     return page(rows, Order(Application.id, Application.id, descending=True), mark)
 
@@ -98,8 +107,8 @@ def select_live_applications(actor: Actor, *, now: datetime) -> AnySelect | None
     rows = with_open_offer(actor).with_only_columns(
         Application.id, Application.state.label("application_state"),
         Application.organisation_id, applicant, Application.submitted_at,
-        Call.title_en, Call.title_nb, deadline, Call.zone, Call.decision_on, Offer.expires_at,
-        correct_by, asked_until,
+        Call.title_en, Call.title_nb, deadline, Call.zone, promised_on.label("decision_on"),
+        Offer.expires_at, correct_by, asked_until,
     )  # fmt: skip
     statement = rows.where(Application.state.in_(unsettled)).order_by(Application.id.desc())
     return statement.limit(20)
@@ -168,6 +177,17 @@ def drafts_of(call: Call) -> Sequence[Application]:
     """Return all drafts of a call, without a permission check."""
     statement = select(Application).where(
         Application.call_id == call.id, Application.state == ApplicationState.DRAFT
+    )
+    return db.session.scalars(statement.order_by(Application.id)).all()
+
+
+def waiting_for_decision_day(call: Call) -> Sequence[Application]:
+    """Return the applications that were promised an answer by the call's day, not a stage's."""
+    waiting = (ApplicationState.SUBMITTED, ApplicationState.IN_REVIEW)
+    statement = select(Application).where(
+        Application.call_id == call.id,
+        Application.state.in_(waiting),
+        ~Application.stage.has(CallStage.answer_on.is_not(None)),
     )
     return db.session.scalars(statement.order_by(Application.id)).all()
 

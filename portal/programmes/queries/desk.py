@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from uuid import UUID
 
 from sqlalchemy import ScalarSelect, Select, and_, case, exists, func, or_, select
@@ -35,6 +35,7 @@ from portal.models import (
 from portal.models.programmes.conflicts import select_conflicted_applications
 from portal.platform import cluster
 from portal.platform.paging import select_count
+from portal.programmes.queries.applications import promised_on
 from portal.programmes.queries.offers import select_promised_places
 from portal.programmes.queries.programmes import select_programme_team
 
@@ -71,12 +72,12 @@ def calls_with_tasks(actor: Actor) -> Sequence[ResultRow]:
     statement = (
         Call.visible_to(actor)
         .join(Call.cohort)
-        .where(Call.state.in_([CallState.PUBLISHED, CallState.DECIDED]))
+        .where(Call.state.in_([CallState.PUBLISHED, CallState.DECIDED, CallState.ARCHIVED]))
         .where(exists().where(Application.call_id == Call.id, Application.state.in_(WITH_THE_TEAM)))
         .with_only_columns(
             Call.id, Call.title_en, Call.title_nb, Call.closes_at, Call.decision_on, Call.zone,
             Call.cohort_id, Call.state, Cohort.state.label("cohort_state"),
-            Cohort.ends_on,
+            Cohort.ends_on, first_promised_day().label("promised_on"),
             (Cohort.capacity - Cohort.held - promised).label("free"),
             count(applications_in(ApplicationState.SUBMITTED, actor=actor)).label("received"),
             count(undecided).label("undecided"),
@@ -88,6 +89,14 @@ def calls_with_tasks(actor: Actor) -> Sequence[ResultRow]:
         .limit(20)
     )  # fmt: skip
     return db.session.execute(statement).all()
+
+
+def first_promised_day() -> ScalarSelect[date | None]:
+    """Return the first day by which an application of a call that is assessed has its answer."""
+    days = select(func.min(promised_on)).where(
+        Application.call_id == Call.id, Application.state == ApplicationState.IN_REVIEW
+    )
+    return days.correlate(Call).scalar_subquery()
 
 
 def applications_in(state: ApplicationState, *, actor: Actor) -> Select[UUID]:

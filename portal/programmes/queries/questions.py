@@ -2,15 +2,18 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import joinedload, selectinload
 
+from portal.core import clock
 from portal.core.errors import Missing, present
 from portal.extensions import db
 from portal.models import Actor, Call, FormState, FormVersion, Question, QuestionKind, Section
 from portal.programmes.queries import calls
+from portal.programmes.rules.questions import call_closed
 
 
 @dataclass(frozen=True)
@@ -32,7 +35,7 @@ class CallPreview:
 def call_preview(id: UUID, *, actor: Actor) -> CallPreview:
     """Return a call with what it asks or will ask. Raises Missing otherwise."""
     call = calls.call(id, actor=actor)
-    return CallPreview(call, newest_form(call, actor=actor))
+    return CallPreview(call, shown_form(call, actor=actor, now=clock.now()))
 
 
 def new_question(id: UUID, kind: str, *, actor: Actor) -> NewQuestion:
@@ -56,6 +59,12 @@ def question(id: UUID, *, actor: Actor) -> Question:
     statement = select(Question).where(Question.id == id, Question.form_version_id.in_(seen))
     up = joinedload(Question.section).joinedload(Section.form).joinedload(FormVersion.call)
     return present(db.session.scalar(statement.options(up)))
+
+
+def shown_form(call: Call, *, actor: Actor, now: datetime) -> FormVersion | None:
+    """Return the newest questions of a call; once it has closed, those that were asked."""
+    asked = newest_form(call, actor=actor, published=True) if call_closed(call, now=now) else None
+    return asked or newest_form(call, actor=actor)
 
 
 def newest_form(call: Call, *, actor: Actor | None, published: bool = False) -> FormVersion | None:

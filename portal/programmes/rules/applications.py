@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 
 from portal.core.wording import N_, Bilingual, InZone, Sentence
-from portal.models import Application, Offer
+from portal.models import Application, Offer, Outcome
 from portal.models import ApplicationState as S
 from portal.platform import language
 
@@ -31,7 +31,7 @@ NEXT: dict[S, str] = {
     S.UNSUCCESSFUL: N_("You were not given a place this time. Below is what we want to tell you."),
     S.INELIGIBLE: N_("The application does not meet the terms of this call. Below is why."),
     S.DECLINED: N_("You declined the place that you were offered. There is nothing more to do."),
-    S.OFFER_LAPSED: N_("The offer was not answered in time, and the place went to somebody else."),
+    S.OFFER_LAPSED: N_("The offer was not signed in time, and the place went to somebody else."),
     S.WITHDRAWN: N_("This application is withdrawn. There is nothing more to do."),
     S.PLACED_OTHERWISE: N_(
         "You have a place in this cohort through another application. There is nothing more to do."
@@ -48,6 +48,8 @@ CLEARED = N_(
 )
 OVERDUE = N_("You were promised an answer by %(promised)s, and it is late. We are sorry. Ask"
              " %(contact)s how it stands.")  # fmt: skip
+ONCE_MORE = N_("Your application is being assessed once more, and you hear from us again.")
+LEFT = N_("You got a place, and your time in the cohort is over.")
 #: Whom to ask once the contact of a call has left the team.
 US = Sentence(N_("us"))
 
@@ -65,14 +67,34 @@ def describe_next_step(
         if offer is None:
             return Sentence(OFFERED_SOMETIME)
         return Sentence(OFFERED, {"answer_by": InZone(offer.expires_at, call.zone)})
-    promised = promised_on(application)
+    if state is S.ACCEPTED and has_left(application):
+        return Sentence(LEFT)
+    return describe_assessment(application, now=now, has_contact=has_contact)
+
+
+def describe_assessment(application: Application, *, now: datetime, has_contact: bool) -> Sentence:
+    """Say by when an application that was sent is answered, or what came of it."""
+    call, state, promised = application.call, application.state, promised_on(application)
     if state in {S.SUBMITTED, S.IN_REVIEW} and language.day_of(now, language.zone()) > promised:
+        if was_answered(application):
+            return Sentence(ONCE_MORE)
         contact = call.contact.name if has_contact else US
         return Sentence(OVERDUE, {"promised": promised, "contact": contact})
     gaps = {"promised": promised, "starts": call.cohort.starts_on}
     if state is S.IN_REVIEW and (stage := application.stage):
         return Sentence(IN_STAGE, {"stage": Bilingual.of(stage, "name"), "promised": promised})
     return Sentence(NEXT[state], gaps)
+
+
+def was_answered(application: Application) -> bool:
+    """Tell whether an application got its answer, also if it is assessed once more."""
+    decision = application.published_decision
+    return decision is not None and decision.outcome is not Outcome.ADVANCE
+
+
+def has_left(application: Application) -> bool:
+    """Tell whether the company has left the place that an application led to."""
+    return application.participation is not None and application.participation.left_on is not None
 
 
 def promised_on(application: Application) -> date:

@@ -85,3 +85,12 @@ def on_page(
         if question.key in applicable_keys or (condition and condition.question.key in visible):
             visible[question.key] = question
     return list(visible.values())
+
+
+def asked_of_others(before: Iterable[Question], after: Iterable[Question]) -> set[str]:
+    """Return the keys of the questions whose condition a new version drops or changes."""
+    old, new = (
+        {key: (each.question.key, each.code) for key, each in conditions(questions).items()}
+        for questions in (before, after)
+    )
+    return {key for key, condition in old.items() if new.get(key) != condition}

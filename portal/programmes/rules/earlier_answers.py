@@ -1,5 +1,6 @@
 """Which answer of an earlier application still answers a question, as it stands."""
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
@@ -32,11 +33,17 @@ def earlier_answer(
             value = each.answers.get(old.key)
             if (
                 value is not None
-                and (same_key or asks_the_same(old, question))
+                and ((same_key and has_same_numbers(old, question)) or asks_the_same(old, question))
                 and fits(question, old, value)
             ):
                 return value, each.sent_at
     return None
+
+
+def has_same_numbers(old: Question, new: Question) -> bool:
+    """Tell whether two questions name the same numbers: one about another year is another."""
+    before, after = ({*re.findall(r"\d+", f"{q.label_en} {q.label_nb}")} for q in (old, new))
+    return before == after
 
 
 def asks_the_same(old: Question, new: Question) -> bool:

@@ -151,6 +151,7 @@ def withdraw(application: Application, *, reason: str = "", actor: Actor, now: d
     step = APPLICATION.make("withdraw", application, actor=actor, now=now)
     application.waiting_rank = None
     application.closed_reason = reason
+    application.save_reason(None)
     end_dependents(application, actor=actor, now=now)
     about = About(organisation_id=application.organisation_id, step=step, note=reason)
     audit.record(ApplicationAction.WITHDRAWN, application, actor=actor, now=now, about=about)

@@ -1,7 +1,7 @@
 """Notices and reminders when a deadline changes."""
 
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import date, datetime
 from uuid import UUID
 
 from sqlalchemy import delete
@@ -24,6 +24,13 @@ def announce_deadline(call: Call, *, before: datetime, now: datetime) -> None:
         people = queries.applicants_to_notify(draft, now=now)
         mail.queue(*letters.deadline_moved(draft, people, before=before))
     reset_reminders(drafts, call.closes_at, now=now)
+
+
+def announce_decision_day(call: Call, *, before: date, now: datetime) -> None:
+    """Tell those who wait for an answer that it comes later than they were promised."""
+    for application in queries.waiting_for_decision_day(call) if call.decision_on > before else ():
+        people = queries.applicants_to_notify(application, now=now)
+        mail.queue(*letters.decision_day_moved(application, people, before=before))
 
 
 def lock_with_deadline(application: Application) -> None:

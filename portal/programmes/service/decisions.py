@@ -146,12 +146,17 @@ def take_in(
     step = APPLICATION.make("take_in", application, actor=actor, now=now)
     if reason := call_rules.checklist_open(complete=queries.checklist(application).complete):
         raise Refused(reason)
-    if first := next(iter(stages(application.call)), None):
-        enter_stage(application, first)
+    enter_first_stage(application)
     about = About(organisation_id=application.organisation_id, step=step)
     audit.record(ApplicationAction.TAKEN_IN, application, actor=actor, now=now, about=about)
     if correctable:
         corrections.announce_end(application, now=now)
+
+
+def enter_first_stage(application: Application) -> None:
+    """Put an application that is in no stage into the first, if the call has any."""
+    if application.stage_id is None and (first := next(iter(stages(application.call)), None)):
+        enter_stage(application, first)
 
 
 def prepare(
@@ -290,11 +295,17 @@ def publish_all(
 
 
 def in_waiting_order(decisions: Sequence[ApplicationDecision]) -> Sequence[ApplicationDecision]:
-    """Put those without a place on the waiting list first, by score, and the others by place."""
+    """Put those without a place on the waiting list first, by score, and the others by place.
+
+    Of two with the same place the better comes last, since it moves the other down.
+    """
     scores = scores_of(decisions)
-    return sorted(
-        decisions, key=lambda each: (each.waiting_rank or 0, -scores.get(each.application_id, -1))
-    )
+
+    def order(decision: ApplicationDecision) -> tuple[int, float]:
+        score = float(scores.get(decision.application_id, -1))
+        return (decision.waiting_rank, score) if decision.waiting_rank else (0, -score)
+
+    return sorted(decisions, key=order)
 
 
 def waits_for_aid(decision: ApplicationDecision, *, now: datetime) -> bool:
@@ -346,6 +357,8 @@ def assess_again(
     with db.session.no_autoflush:  # constraints hold only after all changes
         step = APPLICATION.make("assess_again", application, actor=actor, now=now)
         application.waiting_rank, application.closed_reason = None, ""
+    application.save_reason(None)
+    enter_first_stage(application)
     about = About(organisation_id=application.organisation_id, step=step, note=reason)
     audit.record(ApplicationAction.ASSESSED_AGAIN, application, actor=actor, now=now, about=about)
     why = Quotation(by_language.en, by_language.nb) if by_language else reason

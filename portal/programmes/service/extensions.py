@@ -21,7 +21,7 @@ from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.mails import extensions as letters
 from portal.programmes.queries import extensions as queries
-from portal.programmes.queries.applications import live_application
+from portal.programmes.queries.applications import applicants_to_notify, live_application
 from portal.programmes.queries.organisations import lock_organisation
 from portal.programmes.rules import extensions as rules
 from portal.programmes.service.deadlines import reset_reminders
@@ -63,9 +63,9 @@ def extend(
     extension.save_reason(by_language)
     application = application or queries.lapsed_application(call, organisation.id)
     record(call, extension, application, actor=actor, now=now)
-    mail.queue(
-        *letters.extension_notice(call, extension, people_who_bind(organisation.id, now=now))
-    )
+    people = applicants_to_notify(application, now=now) if application else ()
+    people = people or people_who_bind(organisation.id, now=now)
+    mail.queue(*letters.extension_notice(call, extension, people))
     return extension
 
 

@@ -30,6 +30,7 @@ from portal.programmes.queries import questions as queries
 from portal.programmes.queries.applications import applicants_to_notify, drafts_of
 from portal.programmes.rules import questions as rules
 from portal.programmes.rules.company_facts import facts_for
+from portal.programmes.rules.conditions import asked_of_others
 from portal.programmes.service import copies, positions
 from portal.programmes.workflow import FORM
 
@@ -239,7 +240,10 @@ def publish_form(call: Call, *, actor: Actor, now: datetime) -> None:
 
 def announce_questions(form: FormVersion, former: FormVersion | None, *, now: datetime) -> None:
     """Tell everybody with a draft what a new version asks of them that the former one did not."""
-    questions = rules.changed_questions(former.questions if former else (), form.questions)
+    before = former.questions if former else ()
+    changed = rules.changed_questions(before, form.questions)
+    widened = asked_of_others(before, form.questions)
+    questions = [each for each in form.questions if each in changed or each.key in widened]
     for draft in drafts_of(form.call) if questions else ():
         people = applicants_to_notify(draft, now=now)
         mail.queue(*letters.questions_changed(draft, people, questions=questions))

@@ -52,7 +52,7 @@ def accept_offer(offer: Offer, form: AcceptForm) -> ResponseReturnValue:
         name = form.name.data or ""
         joined = service.sign(offer, name=name, actor=current_actor(), now=request_time())
         if joined is None:
-            flash(_("You cannot sign today. The place stays yours, and the team writes to you."))
+            flash(_("You cannot sign today. The offer runs on, and the team writes to you."))
             return redirect(url_for(".offer", id=offer.application_id))
         flash(_("Welcome! The place is yours."))
         return redirect(url_for(".participation", id=joined.id))

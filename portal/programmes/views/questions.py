@@ -27,7 +27,7 @@ from portal.web.access import allows, current_actor, request_time
 def questions(call: Call, form: NewSectionForm) -> ResponseReturnValue:
     """Show what a call asks, page by page, and add a page."""
     actor, now = current_actor(), request_time()
-    form_version = queries.newest_form(call, actor=actor)
+    form_version = queries.shown_form(call, actor=actor, now=now)
     if form.accepted and form_version is not None:
         titles = {"title_en": form.title_en.data or "", "title_nb": form.title_nb.data or ""}
         service.add_section(form_version, **titles, key=form.key.data, actor=actor, now=now)

@@ -161,3 +161,12 @@ def test_a_table_is_filled_in_while_its_columns_mean_the_same(
     make.questions(new, "rows")
     question(session, new, "rows").options = [{"code": "no", "en": heading, "nb": ""}]
     assert bool(drafted(session, begin(browser, new, founder))) is filled
+
+
+def test_a_question_about_another_year_gets_no_earlier_answer(
+    browser, session, earlier, call, founder
+):
+    question(session, earlier.call, "short").label_en = "Turnover in 2025"
+    asked = question(session, call, "short")
+    asked.label_en, asked.label_nb = "Turnover in 2026", "Omsetning i 2026"
+    assert "short" not in drafted(session, begin(browser, call, founder))

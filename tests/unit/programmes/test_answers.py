@@ -333,5 +333,11 @@ def applied(state: str) -> SimpleNamespace:
     )
     state = ApplicationState.of(state)
     return SimpleNamespace(
-        state=state, call=call, closes_at=call.closes_at, stage=None, cleared_at=None
+        state=state,
+        call=call,
+        closes_at=call.closes_at,
+        stage=None,
+        cleared_at=None,
+        participation=None,
+        published_decision=None,
     )

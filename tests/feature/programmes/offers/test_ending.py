@@ -42,7 +42,7 @@ def test_an_offer_that_nobody_answered_ends_by_itself_once(
     assert session.scalars(select(AuditEvent.actor_id)).all() == [None]
     assert mails(session) == [
         (founder.email, "The offer of a place has ended: “Accelerator, spring”"),
-        (call.contact.email, "No answer from Nordlys Graphics: a place is free"),
+        (call.contact.email, "Nordlys Graphics has not signed: a place is free"),
     ]
 
 

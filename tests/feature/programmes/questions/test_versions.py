@@ -226,3 +226,38 @@ def test_a_copy_of_a_call_asks_what_was_published(browser, session, call, page_o
     browser.fill("programmes.make_call", answers, id=call.cohort_id)
     copied = session.scalars(drafted.where(FormVersion.call_id != call.id)).one()
     assert copied.label_en == "What about a?"
+
+
+def in_draft(session, key):
+    drafts = select(Question).join(FormVersion).where(FormVersion.state == "draft")
+    return session.scalars(drafts.where(Question.key == key)).one()
+
+
+def test_who_writes_hears_that_a_question_is_asked_of_everybody_now(
+    browser, session, make, team, company, founder
+):
+    call = make.Call(contact=team)
+    make.questions(call, "yesno", "short")
+    short = session.scalars(select(Question).filter_by(key="short")).one()
+    short.condition_key, short.condition_code = "yesno", "yes"
+    make.Application(call=call, organisation=company, lead_id=founder.id)
+    browser.sign_in(team)
+    browser.send("programmes.draft_form", id=call.id)
+    browser.send("programmes.remove_question", id=in_draft(session, "yesno").id)
+    browser.send("programmes.publish_form", id=call.id)
+    [letter] = session.scalars(select(OutgoingMail))
+    assert short.label_en in " ".join(letter.text.split())
+
+
+def test_a_closed_call_shows_what_it_asked_and_no_abandoned_version(
+    browser, session, make, team, at
+):
+    call = make.Call(contact=team)
+    make.questions(call, "yesno", "short")
+    browser.sign_in(team)
+    browser.send("programmes.draft_form", id=call.id)
+    browser.send("programmes.remove_question", id=in_draft(session, "yesno").id)
+    at(call.closes_at)
+    browser.sign_in(team)
+    for page in ("programmes.questions", "programmes.preview"):
+        assert "What about yesno" in browser.get(page, id=call.id).text
