@@ -161,6 +161,9 @@ def reopen_history(organisation: Organisation, *, actor: Actor, now: datetime) -
 
 
 def record(action: AidAction, link: ControlLink, *, actor: Actor, now: datetime) -> None:
-    """Record in the timeline of the controlled company what became of a link."""
-    about = About(organisation_id=link.child_id, note=link.basis)
+    """Record in the timeline of the controlled company what became of a link.
+
+    How staff know of it is left out: the company reads its timeline.
+    """
+    about = About(organisation_id=link.child.id)
     audit.record(action, link, actor=actor, now=now, about=about)
