@@ -28,14 +28,13 @@ def to_owner(follow_up: FollowUp, owner: Person, *, now: datetime) -> Letter:
     )
 
 
-def to_former_owner(resolution: Resolution, owner: Person, *, now: datetime) -> Letter:
-    """Tell somebody that they do not see to a resolution any more."""
+def to_former_owner(resolution: Resolution, owner: Person) -> Letter:
+    """Tell somebody that they do not see to a resolution any more, and perhaps may not read it."""
     values = {"number": resolution.number, "title": resolution.titles}
     text = N_("It is off your desk: somebody else sees to it, or nobody has to any more.")
     return Letter(
         **mail.to(owner),
         subject=Sentence(N_("You need not see to resolution %(number)s: %(title)s"), values),
         paragraphs=(Sentence(text),),
-        **newcomers.lead_to(owner, f"/resolutions/{resolution.id}", OPEN, now=now),
         why=Sentence(N_("You get this because you were named in resolution %(number)s."), values),
     )

@@ -283,7 +283,7 @@ def notify_former_owner(follow_up: FollowUp | None, *, actor: Actor, now: dateti
     if follow_up is None or follow_up.owner_id == actor.id:
         return
     if owner := reachable_owner(follow_up, now=now):
-        mail.queue(letters.to_former_owner(follow_up.resolution, owner, now=now))
+        mail.queue(letters.to_former_owner(follow_up.resolution, owner))
 
 
 def reachable_owner(follow_up: FollowUp, *, now: datetime) -> Person | None:

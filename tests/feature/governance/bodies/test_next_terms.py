@@ -118,3 +118,15 @@ def test_a_new_deputy_follows_each_successor_and_reads_the_first(browser, sessio
     own = seats(session, person_id=deputy.person_id)
     assert [each.deputy_of.person.name for each in own] == ["Ola", "Eva", "Ida"]
     assert "You are the deputy of Ola." in written(session)[-1]
+
+
+@pytest.mark.parametrize(("ahead", "path"), [(0, "/boards/closed"), (20, "/desk")])
+def test_the_letter_about_a_seat_leads_to_a_page_that_opens(browser, session, make, ahead, path):
+    make.Body(slug="closed", audience="body")
+    person = make.Person(last_signed_in_at=days(-3))
+    browser.sign_in(make.staff("membership"))
+    answers = {"email": person.email, "starts_on": str(today() + timedelta(days=ahead))}
+    browser.fill("governance.appoint", answers, slug="closed")
+    assert f"{path}\n" in session.scalars(select(OutgoingMail.text)).one()
+    browser.sign_in(person)
+    browser.open("GET", path)

@@ -94,3 +94,11 @@ def test_who_was_called_and_leaves_earlier_loses_a_meeting_that_moves(
     session.scalar(select(BodySeat).filter_by(person=per)).ends_at = days(5)
     browser.fill("governance.edit_meeting", facts(days(15)), id=meeting.id)
     assert sorted(methods(mails(), per)) == ["CANCEL", "REQUEST"]
+
+
+def test_who_has_left_gets_no_link_to_the_other_meetings(browser, make, board):
+    seat = make.BodySeat(body=board, ends_at=days(-1))
+    held = make.BodyMeeting(body=board, state=BodyMeetingState.HELD, starts_at=days(-3))
+    make.MeetingAttendance(meeting=held, seat=seat)
+    browser.sign_in(seat.person)
+    assert browser.get("governance.meeting", id=held.id).select(".above a") == []

@@ -163,3 +163,12 @@ def test_the_pool_says_what_each_is_good_at_and_how_much_time_they_give(browser,
     assert row.startswith("Ola Berg")
     assert "Export and market entry" in row
     assert "0 of 7 agreed" in row
+
+
+def test_a_former_mentor_is_led_back_to_the_desk(browser, mentoring, mentor, ola, team):
+    browser.sign_in(team)
+    browser.send("mentors.end", id=mentor.id)
+    browser.sign_in(ola)
+    assert (
+        browser.get("mentors.mentoring", id=mentoring.id).select_one(".above a")["href"] == "/desk"
+    )
