@@ -14,6 +14,8 @@ from portal.web.paragraphs import read_paragraphs
 
 HIDDEN = N_("You stepped out of this item. Its minutes are not for you.")
 
+STANDS = {BodyMeetingState.APPROVED: N_("Approved"), BodyMeetingState.HELD: N_("Being corrected")}
+
 
 def write_minutes(meeting: BodyMeeting, read: ReadableMinutes) -> bytes:
     """Write the minutes as one reader has them."""
@@ -26,14 +28,13 @@ def write_minutes(meeting: BodyMeeting, read: ReadableMinutes) -> bytes:
 def contents(meeting: BodyMeeting, read: ReadableMinutes) -> Mapping[str, object]:
     """Return what the document says."""
     profile = cluster.profile()
-    approved = meeting.state is BodyMeetingState.APPROVED
     number = read.minutes.number
     return {
         "sender": profile.name if profile else "",
         "when": language.moment(meeting.starts_at),
         "where": meeting.place or meeting.link,
         "called": describe_notice(meeting),
-        "stands": translate(N_("Approved") if approved else N_("Not approved yet")),
+        "stands": translate(STANDS.get(meeting.state, N_("Not approved yet"))),
         "number": translate(N_("Version %(number)s"), number=number) if number > 1 else "",
         "people": [
             {"heading": translate(presence.label), "names": ", ".join(names)}

@@ -28,6 +28,7 @@ from portal.models import (
 )
 from portal.platform.language import NAMES, current, translate, translate_sentence
 from portal.platform.paging import fetch_for_file
+from portal.web.exports import PhoneNumber
 
 #: Names stand in one column.
 LEFT_OUT = {"given_name", "middle_name", "family_name"}
@@ -51,6 +52,7 @@ def export_rows(*, actor: Actor, day: date = date.max) -> Iterator[list[object]]
     keys = rows.selected_columns.keys()
     for row in fetch_for_file(rows):
         values = dict(zip(keys, row, strict=True)) | {"language": NAMES.get(row.speaks or "", "")}
+        values["phone"] = row.phone and PhoneNumber(row.phone)
         values["tier"] = names.get(row.code or "", "")
         values["last_on"] = row.to_on and day_before(min(row.to_on, row.ends_on or date.max))
         values["left_on"] = row.ends_on and day_before(row.ends_on)

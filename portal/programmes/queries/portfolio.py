@@ -35,6 +35,7 @@ from portal.programmes.queries.portfolio_scope import (
     is_of_participant,
     is_withdrawn,
     valid_hundredths,
+    valid_or_null,
 )
 from portal.programmes.rules.portfolio import (
     Change,
@@ -207,20 +208,27 @@ def all_requests(scope: Scope, *, actor: Actor) -> Sequence[ResultRow]:
 
 
 class Value(NamedTuple):
-    """The current value of a figure in a request, and its source."""
+    """The current value of a figure in a request, its source, and the value unless it is void."""
 
     hundredths: int | None
     source: FigureSource
+    valid: int | None
 
 
 def all_values(scope: Scope) -> Mapping[tuple[UUID, str], Value]:
     """Return the current values of all requests, by request and key of the figure."""
     statement = (
-        select(FigureRequest.id, Figure.key, FigureValue.hundredths, FigureValue.source)
+        select(
+            FigureRequest.id,
+            Figure.key,
+            FigureValue.hundredths,
+            FigureValue.source,
+            valid_or_null(FigureRequest),
+        )
         .join(FigureRequest.values)
         .join(FigureValue.figure)
         .where(is_in_scope(scope))
         .order_by(FigureValue.number)
     )
     rows = db.session.execute(statement)
-    return {(id, key): Value(hundredths, source) for id, key, hundredths, source in rows}
+    return {(id, key): Value(value, source, valid) for id, key, value, source, valid in rows}

@@ -111,8 +111,13 @@ def current_value(
 
 
 def valid_hundredths(request: type[FigureRequest]) -> ScalarSelect[int | None]:
-    """Select that value, or NULL where staff asked back or a register speaks of a sold company."""
+    """Select that value, or NULL where it is void."""
+    return current_value(valid_or_null(request), request)
+
+
+def valid_or_null(request: type[FigureRequest]) -> ColumnElement[int | None]:
+    """Return a value, or NULL where staff asked back or a register speaks of a sold company."""
     is_sold = and_(request.fate == CompanyFate.SOLD, FigureValue.source == FigureSource.REGISTER)
     never_answered = and_(request.state == FigureRequestState.WAIVED, request.question != "")
     is_void = or_(request.state == FigureRequestState.RETURNED, never_answered, is_sold)
-    return current_value(case((is_void, None), else_=FigureValue.hundredths), request)
+    return case((is_void, None), else_=FigureValue.hundredths)

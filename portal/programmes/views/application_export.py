@@ -134,6 +134,8 @@ def yes_or_no(met: bool | None) -> str:
 
 def answer_cell(row: ResultRow, versions: Mapping[UUID, Question], *, base: str) -> object:
     """Return one answer as people read it in a spreadsheet."""
+    if not row.answers:  # never sent, or deleted since
+        return None
     question = versions.get(row.form_version_id)
     if question is None or question.key not in row.answers:
         return NOT_ASKED

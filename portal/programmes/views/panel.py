@@ -7,7 +7,7 @@ from flask import render_template, request
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
-from portal.models import CallStage, Review, StageResult
+from portal.models import Application, CallStage, Review, StageResult
 from portal.platform.language import localized_text
 from portal.programmes import policy
 from portal.programmes.queries import panel as queries
@@ -40,7 +40,19 @@ def export_scores(stage: CallStage) -> ResponseReturnValue:
     results = scores.results_of(stage)
     kind = str((request.view_args or {})["kind"])
     name = _("scores")
-    return download(kind, f"{name}-{stage.call.slug}", rows_of(stage, reviews, results))
+    unreviewed = scores.scored_without_review(stage, actor=current_actor())
+    rows = [*rows_of(stage, reviews, results), *rows_without_review(stage, unreviewed, results)]
+    return download(kind, f"{name}-{stage.call.slug}", rows)
+
+
+def rows_without_review(
+    stage: CallStage, applications: Sequence[Application], results: Mapping[UUID, StageResult]
+) -> Iterator[Sequence[object]]:
+    """Write a row for each application that has an agreed score alone."""
+    of_review = [None] * (5 + 2 * len(stage.criteria))
+    for each in applications:
+        result = results[each.id]
+        yield [each.reference, each.applicant_name, *of_review, result.score, result.agreed_reason]
 
 
 def rows_of(

@@ -1,6 +1,6 @@
 """The figures of a whole cohort or programme: on a page, and as a file."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 from uuid import UUID
 
@@ -27,6 +27,7 @@ from portal.programmes.queries import portfolio as queries
 from portal.programmes.queries import programmes as programme_queries
 from portal.programmes.queries.portfolio_changes import count_company_states
 from portal.programmes.queries.portfolio_scope import Scope
+from portal.programmes.rules.portfolio import FigureAnswer, value_of
 from portal.programmes.service import figure_answers
 from portal.programmes.views.blueprint import bp
 from portal.web.access import allows, current_actor, request_time
@@ -127,19 +128,31 @@ def file_rows(
     yield [
         _("Company"), _("Organisation number"), _("Participation"), _("Asked"), _("As of"),
         _("Answer"), _("How the company is"), *headings, _("From public registers"),
+        _("Not counted in the sums"),
     ]  # fmt: skip
     for row in requests:
         answers = [values.get((row.id, figure.key)) for figure in figures]
-        registers = [
-            name
-            for name, value in zip(names, answers, strict=True)
-            if value and value.source is FigureSource.REGISTER
-        ]
         yield [
             row.display_name, row.number, group_of(row), name_time(row.moment, row.months),
             row.as_of, _(row.state.label), _(row.fate.label) if row.fate else "",
-            *(cell_of(value) for value in answers), ", ".join(registers),
+            *(cell_of(value) for value in answers),
+            *remarks(zip(names, figures, answers, strict=True), row.fate),
         ]  # fmt: skip
+
+
+def remarks(
+    answers: Iterable[tuple[str, Figure, queries.Value | None]], fate: CompanyFate | None
+) -> tuple[str, str]:
+    """Name the figures of a row that are from registers, and those that the sums leave out."""
+    given = [(name, figure, value) for name, figure, value in answers if value]
+    registers = [name for name, _figure, value in given if value.source is FigureSource.REGISTER]
+    void = [name for name, figure, value in given if not counts(value, figure, fate)]
+    return ", ".join(registers), ", ".join(void)
+
+
+def counts(value: queries.Value, figure: Figure, fate: CompanyFate | None) -> bool:
+    """Tell whether the sums of the pages hold a value as it stands in the file."""
+    return value_of(FigureAnswer(value.valid, fate), figure.total) == value.hundredths
 
 
 def figure_heading(figure: Figure, name: str = "") -> str:

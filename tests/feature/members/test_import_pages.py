@@ -123,15 +123,18 @@ def test_the_download_can_be_imported_again_and_changes_nothing(
         organisation, "representative", email="kari@ol.example", name="@Kari Ås",
         phone="+47 900 11 222", language="nb",
     )  # fmt: skip
-    make.colleague(organisation, "member", email="ola@ol.example", name="Ola")
+    make.colleague(
+        organisation, "member", email="ola@ol.example", name="Ola", phone="+447911123456"
+    )
     make.Organisation(
         display_name="Foreign", number="00445790", number_kind="foreign", country="GB"
     )
     make.Organisation(display_name="Nameless", confirmed_at=None)
     browser.language = language
-    _content, row = round_trip(browser, session, work, kind)
+    content, row = round_trip(browser, session, work, kind)
     wrong = session.scalars(select(ImportRow.findings).where(ImportRow.verdict == "wrong")).all()
     assert (row.tallies, wrong) == ({"same": 4}, [])
+    assert b"447911123456" not in content  # a spreadsheet would round it
     assert len(row.columns) == len(row.headings) == 21
 
 

@@ -52,14 +52,14 @@ def export_resolutions() -> ResponseReturnValue:
         _("Number"), _("Body"), _("Day"), _("Title"), _("Resolution"), _("Outcome"),
         _("Who sees to it"), _("To be done by"), _("Stands"), _("Replaced by"),
     ]  # fmt: skip
-    lines = [cells(row[0], row[1], name=row[2] if actor else None) for row in rows]
+    lines = [cells(row[0], row[1], name=row[2], is_public=actor is None) for row in rows]
     return exports.download(request.args.get("kind", "csv"), "resolutions", [headings, *lines])
 
 
 def cells(
-    row: Resolution, follow_up: FollowUp | None, *, name: str | None
+    row: Resolution, follow_up: FollowUp | None, *, name: str | None, is_public: bool
 ) -> list[str | date | None]:
-    """Put a resolution into the reader's language."""
+    """Put a resolution into the reader's language; the public reads no owner and no deadline."""
     return [
         row.number,
         localized_text(row.body, "name"),
@@ -67,8 +67,8 @@ def cells(
         localized_text(row.titles),
         localized_text(row.texts),
         _(row.outcome.label),
-        name,
-        follow_up.due_on if follow_up else None,
+        None if is_public else name,
+        follow_up.due_on if follow_up and not is_public else None,
         _(follow_up.state.label) if follow_up else "",
         row.replaced_by.number if row.replaced_by else "",
     ]

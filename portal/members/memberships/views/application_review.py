@@ -87,7 +87,7 @@ def cells(row: ResultRow) -> list[object]:
         _(row.size.label),
         _(row.state.label),
         row.submitted_at,
-        row.promised_at,
+        None if row.answer_by or row.deferred_until else row.promised_at,
         row.handler or "",
         "" if row.price_ore is None else row.price_ore / 100,
     ]

@@ -411,3 +411,11 @@ def test_sent_minutes_keep_who_was_to_see_to_it_by_when(
     )
     per.name = "Per Vik"
     assert "Per Dahl" not in str(read())
+
+
+def test_the_public_file_has_no_deadline(browser, make):
+    resolution = make.Resolution(audience="everybody")
+    make.FollowUp(resolution=resolution, due_on=date(2061, 3, 17))
+    browser.get("governance.export_resolutions", kind="csv")
+    assert resolution.number in browser.response.text
+    assert "2061" not in browser.response.text

@@ -117,3 +117,13 @@ def test_a_norwegian_file_has_a_norwegian_name(browser, team, call, sent):
     first, _second = read_csv(saved(browser, call, "csv"))
     assert "søknader-spring.csv" in browser.response.headers["Content-Disposition"]
     assert first["Hva med yesno?"] == "Ja"
+
+
+def test_a_draft_is_not_said_to_lack_the_questions(browser, make, team):
+    call = make.Call()
+    make.questions(call, "short")
+    make.Application(call=call, organisation__display_name="Ferja")
+    browser.sign_in(team)
+    browser.get("programmes.export_applications", id=call.id, kind="csv", state="draft")
+    assert len(browser.response.text.splitlines()) == 2
+    assert "NOT_ASKED" not in browser.response.text

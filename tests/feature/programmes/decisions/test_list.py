@@ -182,7 +182,7 @@ def test_the_list_can_be_saved_with_every_answer(browser, make, session, call, t
     assert aurora[7] == "Yes"
     assert "'@home" in aurora[8]
     assert "Norway, Rest of Europe" in text
-    assert brim[-4:] == ["NOT_ASKED"] * 4
+    assert brim[-4:] == [""] * 4
     assert "Asked no more" not in text
 
 

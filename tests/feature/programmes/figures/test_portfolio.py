@@ -13,6 +13,7 @@ from portal.models import (
     ApplicationState,
     CompanyFate,
     FigureMoment,
+    FigureRequest,
     FigureRequestState,
     FigureSource,
     FigureTotal,
@@ -23,6 +24,7 @@ from portal.models import (
 )
 from portal.programmes.queries.report_figures import figures
 from portal.programmes.queries.report_sections import Period
+from tests.support.spreadsheets import read_csv
 from tests.support.statements import recorded_statements
 
 M, S = FigureMoment, FigureRequestState
@@ -362,3 +364,16 @@ def test_a_figure_that_is_not_asked_any_more_counts_and_is_told_from_its_namesak
     assert [each.name["nb"] for each in section.numbers] == [
         "Ansatte (spurt om fram til 2.\u00a0mars 2026)", "Ansatte",
     ]  # fmt: skip
+
+
+def test_the_file_marks_what_the_sums_leave_out(browser, session, tell, team, cohort):
+    tell("Aa", 2, 5)
+    doubted = select(FigureRequest).filter_by(participation_id=tell("Bb", 4, 900).id, moment="end")
+    request = session.scalars(doubted).one()
+    request.question, request.state = "900?", FigureRequestState.RETURNED
+    browser.sign_in(team)
+    browser.get("programmes.export_cohort_figures", id=cohort.id, kind="csv")
+    marks = {
+        row["Employees"]: row["Not counted in the sums"] for row in read_csv(browser.response.data)
+    }
+    assert (marks[900], bool(marks[5])) == ("Employees", False)

@@ -5,6 +5,7 @@ import csv
 from sqlalchemy import select
 
 from portal.models import Application
+from tests.support.spreadsheets import read_csv
 
 
 def test_several_join_the_waiting_list_by_score(browser, session, team, colleague, read):
@@ -32,3 +33,14 @@ def test_the_file_has_the_score_that_was_agreed(browser, team, read):
     browser.get("programmes.export_scores", id=read.stage.id, kind="csv")
     _heading, *rows = csv.reader(browser.response.text.splitlines(), delimiter=";")
     assert [(float(row[-2]), row[-1]) for row in rows] == [(90, "Panel")] * 2
+
+
+def test_the_file_has_an_agreed_score_that_rests_on_no_review(browser, session, team, read):
+    read("Alfa", 75.0)
+    read("Beta")
+    beta = session.scalars(select(Application).filter_by(applicant_name="Beta")).one()
+    browser.sign_in(team)
+    browser.fill("programmes.agree_on_score", {"agreed": "90", "reason": "A talk."}, id=beta.id)
+    browser.get("programmes.export_scores", id=read.stage.id, kind="csv")
+    rows = read_csv(browser.response.data)
+    assert {row["Applicant"]: row["Score of the application"] for row in rows}["Beta"] == 90
