@@ -37,7 +37,7 @@ def make_step(
         actor=actor,
         now=now,
     )
-    place_aid.follow_step(delegate, step, reason=reason, actor=actor, now=now)
+    place_aid.follow_step(delegate, step, actor=actor, now=now)
     return step
 
 

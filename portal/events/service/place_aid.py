@@ -43,9 +43,7 @@ def waits_at(event_id: UUID) -> ColumnElement[bool]:
     return (Delegate.event_id == event_id) & (Delegate.state == DelegateState.WAITLISTED)
 
 
-def follow_step(
-    delegate: Delegate, step: Step, *, reason: str = "", actor: Actor, now: datetime
-) -> None:
+def follow_step(delegate: Delegate, step: Step, *, actor: Actor, now: datetime) -> None:
     """Grant the aid of a place with it, and take it back when the place is given up."""
     if step.before is DelegateState.OFFERED:
         ledger.release(delegate)
@@ -55,7 +53,7 @@ def follow_step(
     if has and not had:
         grant(delegate, actor=actor, now=now)
     if had and not has:
-        take_back(delegate, reason=reason, actor=actor, now=now)
+        take_back(delegate, actor=actor, now=now)
 
 
 def hold_place_aid(delegate: Delegate, *, now: datetime) -> None:
@@ -85,11 +83,14 @@ def grant(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
     ledger.grant(company, value, words, about=delegate, actor=actor, now=now)
 
 
-def take_back(delegate: Delegate, *, reason: str = "", actor: Actor, now: datetime) -> None:
-    """Take back what is left of the aid of a place that is not used."""
+def take_back(delegate: Delegate, *, actor: Actor, now: datetime) -> None:
+    """Take back what is left of the aid of a place that is not used.
+
+    Why somebody does not come stays out of the ledger, which colleagues read and nobody erases.
+    """
     if delegate.organisation is None or delegate.ticket.aid_ore is None:
         return
-    why = reason or in_both(GIVEN_BACK)
+    why = in_both(GIVEN_BACK)
     for entry in entries_about(delegate):
         ledger.lock_scheme(entry.scheme)  # staff may be taking back a part
         remaining = entry.cents - taken_back(entry) if entry.kind is AidKind.GRANTED else 0

@@ -118,3 +118,8 @@ def sees_to(actor: Actor, follow_up: FollowUp) -> bool:
 def drops(actor: Actor, follow_up: FollowUp) -> bool:
     """The portal when the resolution is replaced, and those who lead the body."""
     return portal_or_prepares(actor, follow_up.resolution)
+
+
+def is_inside(actor: Actor | None) -> bool:
+    """People of members, staff and whoever has a seat: they read who sees to a resolution."""
+    return actor is not None and (actor.is_of_member or actor.is_staff_of_any or bool(actor.seats))

@@ -52,7 +52,9 @@ def export_resolutions() -> ResponseReturnValue:
         _("Number"), _("Body"), _("Day"), _("Title"), _("Resolution"), _("Outcome"),
         _("Who sees to it"), _("To be done by"), _("Stands"), _("Replaced by"),
     ]  # fmt: skip
-    lines = [cells(row[0], row[1], name=row[2], is_public=actor is None) for row in rows]
+    lines = [
+        cells(row[0], row[1], name=row[2], is_public=not policy.is_inside(actor)) for row in rows
+    ]
     return exports.download(request.args.get("kind", "csv"), "resolutions", [headings, *lines])
 
 
@@ -90,6 +92,7 @@ def resolution(resolution: Resolution) -> ResponseReturnValue:
         made_in=queries.where_made(resolution, actor=actor),
         votes=queries.named_votes(resolution, actor=actor),
         follow_up=follow_up,
+        is_inside=bool(moves) or policy.is_inside(actor),
         moves={move.name for move in moves},
         entrusts=actor is not None
         and policy.prepares(actor, resolution)

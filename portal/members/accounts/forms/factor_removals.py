@@ -46,7 +46,7 @@ class CheckForm(BlankForm):
         InputRequired(_("Write how you made sure.")),
         most=500,
         description=_("For example: I called the number that we had before, and saw them on video."
-                      " Other administrators read this."),
+                      " All administrators read this."),
     )  # fmt: skip
 
 
@@ -57,7 +57,7 @@ class DeclineForm(CheckForm):
         _("Why?"),
         InputRequired(_("Write why.")),
         most=500,
-        description=_("Other administrators read this."),
+        description=_("All administrators read this."),
     )
 
 

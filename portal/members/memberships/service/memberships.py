@@ -232,7 +232,8 @@ def end_membership(
         require_version(membership, version, theirs=ended if membership.ends_on else {})
     membership.ends_on, membership.end_reason = ends_on, reason
     membership.end_note, membership.notice_given_on = note, None
-    record(MemberAction.MEMBERSHIP_ENDED, membership, note=note, actor=actor, now=now)
+    shown = "" if reason is EndReason.EXCLUDED else note  # all staff and colleagues read this line
+    record(MemberAction.MEMBERSHIP_ENDED, membership, note=shown, actor=actor, now=now)
 
 
 def change_tier(

@@ -419,3 +419,12 @@ def test_the_public_file_has_no_deadline(browser, make):
     browser.get("governance.export_resolutions", kind="csv")
     assert resolution.number in browser.response.text
     assert "2061" not in browser.response.text
+
+
+def test_an_account_alone_does_not_read_who_sees_to_a_resolution(browser, make):
+    resolution = make.Resolution(audience="everybody")
+    owner = make.FollowUp(resolution=resolution).owner
+    for reader, reads in ((make.Person(), False), (make.staff("events"), True), (owner, True)):
+        browser.sign_in(reader)
+        page = browser.get("governance.resolution", id=resolution.id)
+        assert (owner.name in page.main.text) == reads

@@ -245,3 +245,11 @@ def test_an_exclusion_taken_back_after_the_period_asks_for_a_renewal(
         assert "counts again once it is renewed" in " ".join(text.split())
         assert "The membership goes on" not in text
     assert "Took the exclusion back" in browser.get("members.organisation", slug=slug).text
+
+
+def test_other_staff_do_not_read_why_a_member_was_excluded(browser, make, row, as_staff):
+    make.MembershipTerms(two_exclude=False)
+    as_staff("members.exclude", {"reason": "Suspected fraud."})
+    assert "Suspected" in browser.get("members.organisation", slug=row.organisation.slug).text
+    browser.sign_in(make.staff("events"))
+    assert "Suspected" not in browser.get("members.organisation", slug=row.organisation.slug).text

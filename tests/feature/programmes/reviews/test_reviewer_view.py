@@ -147,3 +147,14 @@ def test_a_file_is_named_after_an_applicant_with_other_letters(browser, session,
     browser.sign_in(reader)
     browser.open("GET", browser.address("programmes.review_file", id=review.id, key="file"))
     assert "filename*=UTF-8''%C4%8Calbmi" in browser.response.headers["Content-Disposition"]
+
+
+def test_a_note_for_the_team_is_not_shown_with_the_scores_of_others(browser, read):
+    read.stage.shows_other_scores = True
+    own, other = read("Alfa", 50.0, 70.0)
+    own.independent_since = other.independent_since = days(-2)
+    other.note = "They are being sued."
+    browser.sign_in(own.reviewer.person)
+    page = browser.get("programmes.review", id=own.id).text
+    assert "What others gave" in page
+    assert other.note not in page
