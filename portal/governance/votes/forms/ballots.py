@@ -11,6 +11,7 @@ from wtforms.validators import DataRequired, InputRequired, NumberRange, StopVal
 
 from portal.governance.meetings.forms.replacement import ReplacementMixin
 from portal.governance.votes.queries import ballots as queries
+from portal.governance.votes.queries.ballots import was_announced
 from portal.governance.votes.service.ballots import BallotTerms
 from portal.models import Ballot, BallotKind, BallotMajority, Body, Resolution
 from portal.platform.language import localized_text
@@ -170,3 +171,11 @@ class CancelForm(BlankForm):
             MaxLength(1000),
         ],
     )
+
+    @classmethod
+    def about(cls, *subjects: Ballot, **_kwargs: object) -> Self:
+        """Ask for no reason where nobody will read one."""
+        form = cls()
+        if not was_announced(subjects[0]):
+            del form.reason
+        return form

@@ -163,7 +163,7 @@ def revise(ballot: Ballot, *, actor: Actor, now: datetime) -> None:
 def cancel(ballot: Ballot, reason: str, *, actor: Actor, now: datetime) -> None:
     """Cancel a vote. It stays with its reason, and nobody reads what was chosen.
 
-    Once it was announced, those who may vote get a letter.
+    Those who may vote get a letter. A draft that they never saw is thrown away instead.
     """
     lock(ballot)
     announced = queries.was_announced(ballot)
@@ -173,6 +173,8 @@ def cancel(ballot: Ballot, reason: str, *, actor: Actor, now: datetime) -> None:
     audit.record(BallotAction.CANCELLED, ballot, actor=actor, now=now, about=about)
     if announced:
         jobs.enqueue(ANNOUNCE_CANCELLATION, {"ballot": str(ballot.id)})
+    else:
+        db.session.delete(ballot)
 
 
 def note_times(ballot: Ballot, *, now: datetime) -> None:

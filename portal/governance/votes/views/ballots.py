@@ -144,13 +144,16 @@ def revise_ballot(ballot: Ballot, form: Form) -> ResponseReturnValue:
 @allows(policy.runs, on=queries.ballot, form=CancelForm)
 def cancel_ballot(ballot: Ballot, form: CancelForm) -> ResponseReturnValue:
     """Cancel a vote, and say why."""
+    announced = queries.was_announced(ballot)
     if not form.accepted:
-        announced = queries.was_announced(ballot)
         closed = BALLOT.why_closed("cancel", ballot, actor=current_actor())
         return form.page(
             "governance/votes/cancel.html", ballot=ballot, announced=announced, closed=closed
         )
-    reason = form.reason.data or ""
+    reason = (form.reason.data or "") if "reason" in form else ""
     service.cancel(ballot, reason, actor=current_actor(), now=request_time())
+    if not announced:
+        flash(_("The draft is thrown away."))
+        return redirect(url_for(".ballots"))
     flash(_("The vote is cancelled. Members read why on its page."))
     return redirect_to_ballot(ballot)

@@ -186,11 +186,13 @@ def test_who_may_vote_is_told_once_why_a_vote_is_cancelled(
     assert all("A clause is wrong." in row.text for row in all_mails)
 
 
-def test_a_draft_is_cancelled_quietly(browser, session, make):
+@pytest.mark.both_databases
+def test_a_draft_that_members_never_saw_is_thrown_away_quietly(browser, session, make):
     ballot = make.ballot("draft")
     browser.sign_in(make.staff("membership"))
-    browser.fill("governance.cancel_ballot", {"reason": "Not needed."}, id=ballot.id)
+    browser.fill("governance.cancel_ballot", id=ballot.id)
     session.rollback()
+    assert session.scalar(select(Ballot.id)) is None
     assert session.scalar(select(Job.id).where(Job.name == "ballots.tell_cancelled")) is None
 
 
