@@ -64,7 +64,7 @@ def appointment_letter(seat: BodySeat, link: str, *, belongs: bool) -> Letter:
         subject=Sentence(N_("Your seat in “%(body)s”"), about),
         paragraphs=tuple(Sentence(text, about) for text in texts),
         button=(OPEN, link),
-        secret=not link.startswith(mail.link("/boards/")),
+        secret=not link.startswith((mail.link("/boards/"), mail.link("/desk"))),
         why=Sentence(SITS, about),
     )
 

@@ -124,7 +124,12 @@ def outgoing_letters(
     first = N_("Your term is over by then, so you are not called to “%(title)s” any more.")
     why = Sentence(N_("You get this because you were called to this meeting."))
     notices = letters(meeting, people, subject, first=(first,), last=(OUT,), now=now)
-    return out_of_calendar(replace(each, button=None, why=why) for each in notices)
+    return out_of_calendar(
+        replace(
+            each, button=None, why=why, entry=each.entry and replace(each.entry, place="", text="")
+        )
+        for each in notices
+    )
 
 
 def out_of_calendar(notices: Iterable[Letter]) -> Sequence[Letter]:

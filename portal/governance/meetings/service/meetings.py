@@ -1,5 +1,6 @@
 """Planning, calling, changing and cancelling meetings."""
 
+from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 from datetime import datetime
 from uuid import UUID
@@ -14,7 +15,7 @@ from portal.governance.bodies.service.bodies import require_undissolved
 from portal.governance.meetings import policy, rules
 from portal.governance.meetings.audit_actions import MeetingAction
 from portal.governance.meetings.queries import meetings as queries
-from portal.governance.meetings.queries.members import count_electorate
+from portal.governance.meetings.queries.members import count_electorate, of_members
 from portal.governance.meetings.service.letters import call as call_people
 from portal.governance.meetings.service.letters import (
     forget_former_holders,
@@ -33,6 +34,7 @@ from portal.models import (
     BodySeat,
     MeetingAttendance,
     MemberAttendance,
+    Person,
 )
 from portal.platform import audit, jobs
 from portal.platform.locks import lock
@@ -151,6 +153,14 @@ def edit(
     forget_former_holders(meeting, now=now)
     write_to_people(meeting, "changed", now=now)
     release_deputies(meeting, invitees, now=now)
+    if moved:
+        call_incoming(meeting, invitees, now=now)
+
+
+def call_incoming(meeting: BodyMeeting, invitees: Sequence[Person], *, now: datetime) -> None:
+    """Call those into whose term a meeting has moved."""
+    expected = () if of_members(meeting) else queries.people_expected(meeting, now=now)
+    call_people(meeting, [person for person in expected if person not in invitees], now=now)
 
 
 def correct_entry(

@@ -102,3 +102,18 @@ def test_who_has_left_gets_no_link_to_the_other_meetings(browser, make, board):
     make.MeetingAttendance(meeting=held, seat=seat)
     browser.sign_in(seat.person)
     assert browser.get("governance.meeting", id=held.id).select(".above a") == []
+
+
+def test_a_meeting_that_moves_into_a_term_is_called_and_leaves_without_its_link(
+    browser, meeting, kari, elect, mails
+):
+    liv = elect("Liv Moe", ends_at=days(9)).person
+    browser.sign_in(kari)
+    late = {"reason": "Soon."}
+    browser.fill("governance.edit_meeting", facts(days(8)) | late, id=meeting.id)
+    assert any(meeting.items[0].title in each.text for each in mails() if each.person_id == liv.id)
+    link = {"link": "https://meet.example/new"}
+    browser.fill("governance.edit_meeting", facts(days(15)) | link, id=meeting.id)
+    [letter] = [each for each in mails() if each.person_id == liv.id]
+    assert methods([letter], liv) == ["CANCEL"]
+    assert "meet.example" not in letter.calendar
