@@ -40,6 +40,7 @@ from portal.platform.exchange_rates import KRONER
 from portal.platform.language import translate_sentence
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.exports import download
+from portal.web.flashes import flash_written_to
 from portal.web.forms.form import Form
 
 RATE_LACKS = Sentence(N_("The portal does not know this rate. Write what one euro cost that day."))
@@ -111,7 +112,7 @@ def grant(organisation: Organisation, form: GrantForm) -> ResponseReturnValue:
         raise
     except Refused as refusal:
         raise Mistake("amount", refusal.reason) from None
-    flash(_("The aid is granted, and the company is told."))
+    flash_written_to(organisation.id, _("The aid is granted, and the company is told."))
     return back_to(organisation)
 
 
@@ -191,7 +192,11 @@ def enter_list(form: EarlierListForm) -> ResponseReturnValue:
 def confirm_history(organisation: Organisation, form: Form) -> ResponseReturnValue:
     """Say that all earlier aid of an organisation is entered."""
     undertakings.confirm_history(organisation, actor=current_actor(), now=request_time())
-    flash(_("Noted. The company can be granted aid from now on."))
+    together = queries.counted_with(organisation.id, on=today(now=request_time()))
+    if queries.without_history(together):
+        flash(_("Noted. Aid waits until this is so for all that count as one with the company."))
+    else:
+        flash(_("Noted. The company can be granted aid from now on."))
     return back_to(organisation)
 
 

@@ -68,6 +68,14 @@ def taken_in(
     ]
 
 
+def closed_early(application: Application, people: Iterable[Person]) -> Sequence[Letter]:
+    """Tell an applicant that the time for a correction is over sooner than was said."""
+    subject = N_("Your application to “%(call)s” cannot be corrected any more")
+    text = N_("We have ended the time for the correction that we asked %(applicant)s for. What you"
+              " sent last counts.")  # fmt: skip
+    return [letter(application, person, subject=subject, paragraphs=(text,)) for person in people]
+
+
 def correction_request(
     application: Application, reopening: Reopening, *, people: Iterable[Person]
 ) -> Sequence[Letter]:

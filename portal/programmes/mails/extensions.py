@@ -24,7 +24,7 @@ TAKEN_BACK = (
 )  # fmt: skip
 CLOSED = N_("The call closed on %(closes)s, for you as for everybody else.")
 QUESTIONS = N_("If you have questions about it, ask %(contact)s: %(email)s.")
-WHY = N_("You get this because you represent %(applicant)s.")
+WHY = N_("You get this because you belong to %(applicant)s.")
 
 
 def extension_notice(

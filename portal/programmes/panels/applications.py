@@ -28,6 +28,7 @@ WHY = {
     S.WAITLISTED: N_("For %(applicant)s. On the waiting list; we write when it is your turn."),
 }
 LATE = N_("For %(applicant)s. You were promised an answer by %(promised)s, and it is late.")
+ONCE_MORE = N_("For %(applicant)s. Being assessed once more; you hear from us again.")
 OFFER_WHY = N_("For %(applicant)s. Answer by %(answer_by)s, or the place goes to the next.")
 NOT_YOURS = N_("For %(applicant)s. A representative answers by %(answer_by)s.")
 
@@ -50,11 +51,13 @@ def application_line(row: ResultRow, *, actor: Actor, now: datetime) -> Line | N
     draft, values = state is S.DRAFT, sentence_values(row)
     if draft and now >= row.closes_at:
         return None
+    again = state is S.IN_REVIEW and row.was_answered
     late = state in {S.SUBMITTED, S.IN_REVIEW} and decision_deadline(row) < now
+    overdue = ONCE_MORE if again else LATE
     due = None if late or state is S.WAITLISTED else decision_deadline(row)
     return Line(
         title=Sentence(FINISH if draft else WAITING, values),
-        why=Sentence(LATE if late else WHY[state], values),
+        why=Sentence(overdue if late else WHY[state], values),
         endpoint="programmes.application",
         values={"id": row.id},
         due=row.closes_at if draft else due,

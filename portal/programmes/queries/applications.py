@@ -1,7 +1,7 @@
 """What is looked up of applications: by applicants, by staff, and by the portal when time is up."""
 
 from collections.abc import Collection, Sequence
-from datetime import datetime
+from datetime import date, datetime
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Select, and_, case, func, or_, select
@@ -27,6 +27,7 @@ from portal.models import (
     Offer,
     OfferState,
     Organisation,
+    Outcome,
     Person,
     Programme,
     Reminder,
@@ -83,6 +84,10 @@ promised_on = func.coalesce(
     .scalar_subquery(),
     Call.decision_on,
 )
+#: It got its answer, also if it is assessed once more: no day is promised for that.
+was_answered = Application.decisions.any(
+    ApplicationDecision.published_at.is_not(None) & (ApplicationDecision.outcome != Outcome.ADVANCE)
+)
 #: Until when staff wait for a correction that they asked for, and that nobody has sent.
 asked_until = case(
     (and_(Application.state.in_(CORRECTED), sent_at < Reopening.created_at), Reopening.until)
@@ -95,6 +100,7 @@ def own_applications(actor: Actor, *, mark: str | None) -> PageOfRows:
         Application.id, Application.reference, Application.state, Application.submitted_at,
         applicant, Call.title_en, Call.title_nb, deadline, Call.zone,
         promised_on.label("decision_on"), Offer.expires_at, correct_by,
+        was_answered.label("was_answered"),
     )  # fmt: skip
     return page(rows, Order(Application.id, Application.id, descending=True), mark)
 
@@ -108,7 +114,7 @@ def select_live_applications(actor: Actor, *, now: datetime) -> AnySelect | None
         Application.id, Application.state.label("application_state"),
         Application.organisation_id, applicant, Application.submitted_at,
         Call.title_en, Call.title_nb, deadline, Call.zone, promised_on.label("decision_on"),
-        Offer.expires_at, correct_by, asked_until,
+        Offer.expires_at, correct_by, asked_until, was_answered.label("was_answered"),
     )  # fmt: skip
     statement = rows.where(Application.state.in_(unsettled)).order_by(Application.id.desc())
     return statement.limit(20)
@@ -181,15 +187,16 @@ def drafts_of(call: Call) -> Sequence[Application]:
     return db.session.scalars(statement.order_by(Application.id)).all()
 
 
-def waiting_for_decision_day(call: Call) -> Sequence[Application]:
-    """Return the applications that were promised an answer by the call's day, not a stage's."""
+def promised_days(call: Call) -> dict[Application, date]:
+    """Return the applications of a call that wait for an answer, with their promised days."""
     waiting = (ApplicationState.SUBMITTED, ApplicationState.IN_REVIEW)
-    statement = select(Application).where(
-        Application.call_id == call.id,
-        Application.state.in_(waiting),
-        ~Application.stage.has(CallStage.answer_on.is_not(None)),
+    statement = (
+        select(Application, promised_on)
+        .join(Application.call)
+        .where(Application.call_id == call.id, Application.state.in_(waiting), ~was_answered)
     )
-    return db.session.scalars(statement.order_by(Application.id)).all()
+    rows = db.session.execute(statement.order_by(Application.id))
+    return {application: day for application, day in rows if day}
 
 
 def applicants_to_notify(

@@ -118,11 +118,11 @@ def edit_call(call: Call, terms: CallTerms, *, version: int, actor: Actor, now: 
         raise Mistake("opens_at", reason)
     if reason := rules.deadline_moved(call, terms.closes_at, now=now):
         raise Mistake("closes_at", reason)
-    before, promised = call.closes_at, call.decision_on
-    for name, value in asdict(terms).items():
-        setattr(call, name, value)
+    before = call.closes_at
+    with deadlines.announcing_later_answers(call, now=now):
+        for name, value in asdict(terms).items():
+            setattr(call, name, value)
     deadlines.announce_deadline(call, before=before, now=now)
-    deadlines.announce_decision_day(call, before=promised, now=now)
     about = About(details={"closes_at": terms.closes_at.isoformat()})
     audit.record(ProgrammeAction.CALL_EDITED, call, actor=actor, now=now, about=about)
 

@@ -1,7 +1,8 @@
 """Notices and reminders when a deadline changes."""
 
-from collections.abc import Sequence
-from datetime import date, datetime
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import delete
@@ -26,11 +27,15 @@ def announce_deadline(call: Call, *, before: datetime, now: datetime) -> None:
     reset_reminders(drafts, call.closes_at, now=now)
 
 
-def announce_decision_day(call: Call, *, before: date, now: datetime) -> None:
-    """Tell those who wait for an answer that it comes later than they were promised."""
-    for application in queries.waiting_for_decision_day(call) if call.decision_on > before else ():
-        people = queries.applicants_to_notify(application, now=now)
-        mail.queue(*letters.decision_day_moved(application, people, before=before))
+@contextmanager
+def announcing_later_answers(call: Call, *, now: datetime) -> Iterator[None]:
+    """Write to those whose promised day the block moves to a later one."""
+    before = queries.promised_days(call)
+    yield
+    for application, day in before.items():
+        if application_rules.promised_on(application) > day:
+            people = queries.applicants_to_notify(application, now=now)
+            mail.queue(*letters.decision_day_moved(application, people, before=day))
 
 
 def lock_with_deadline(application: Application) -> None:

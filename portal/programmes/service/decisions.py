@@ -286,8 +286,9 @@ def publish_all(
     cohort = lock_cohort(approved.call.cohort_id)
     if reason := rules.too_few_places(approved.offers, cohort.capacity - cohort.held):
         raise Refused(reason)
-    published = 0
-    for decision in in_waiting_order(approved.decisions):
+    published, in_order = 0, in_waiting_order(approved.decisions)
+    separate_ties(in_order)
+    for decision in in_order:
         if not waits_for_aid(decision, now=now):
             apply_decision(decision, actor=actor, now=now)
             published += 1
@@ -295,17 +296,19 @@ def publish_all(
 
 
 def in_waiting_order(decisions: Sequence[ApplicationDecision]) -> Sequence[ApplicationDecision]:
-    """Put those without a place on the waiting list first, by score, and the others by place.
-
-    Of two with the same place the better comes last, since it moves the other down.
-    """
+    """Put those without a place on the waiting list first, by score, and the others by place."""
     scores = scores_of(decisions)
+    return sorted(
+        decisions, key=lambda each: (each.waiting_rank or 0, -scores.get(each.application_id, -1))
+    )
 
-    def order(decision: ApplicationDecision) -> tuple[int, float]:
-        score = float(scores.get(decision.application_id, -1))
-        return (decision.waiting_rank, score) if decision.waiting_rank else (0, -score)
 
-    return sorted(decisions, key=order)
+def separate_ties(in_order: Sequence[ApplicationDecision]) -> None:
+    """Give the next place on the waiting list to the second of two that ask for the same."""
+    last = 0
+    for decision in in_order:
+        if decision.waiting_rank:
+            last = decision.waiting_rank = max(decision.waiting_rank, last + 1)
 
 
 def waits_for_aid(decision: ApplicationDecision, *, now: datetime) -> bool:

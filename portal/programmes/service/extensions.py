@@ -1,6 +1,8 @@
 """More time for one organisation, also after the deadline."""
 
+from collections.abc import Sequence
 from datetime import datetime
+from uuid import UUID
 
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Bilingual, Sentence
@@ -12,6 +14,7 @@ from portal.models import (
     Call,
     DeadlineExtension,
     Organisation,
+    Person,
 )
 from portal.platform import audit, mail
 from portal.platform.audit import About
@@ -63,8 +66,7 @@ def extend(
     extension.save_reason(by_language)
     application = application or queries.lapsed_application(call, organisation.id)
     record(call, extension, application, actor=actor, now=now)
-    people = applicants_to_notify(application, now=now) if application else ()
-    people = people or people_who_bind(organisation.id, now=now)
+    people = readers(organisation.id, application, now=now)
     mail.queue(*letters.extension_notice(call, extension, people))
     return extension
 
@@ -82,7 +84,7 @@ def take_back(extension: DeadlineExtension, *, actor: Actor, now: datetime) -> N
     sent = organisation_id in queries.sent_since(call)
     if refusal := rules.not_taken_back(extension, sent=sent, now=now):
         raise Refused(refusal)
-    people = people_who_bind(organisation_id, now=now)
+    people = readers(organisation_id, application, now=now)
     mail.queue(*letters.taken_back(extension, people, now=now))
     extension.until = min(extension.created_at, call.closes_at)
     if application is not None:
@@ -90,6 +92,15 @@ def take_back(extension: DeadlineExtension, *, actor: Actor, now: datetime) -> N
     about = About(organisation_id=organisation_id)
     subject = application or call
     audit.record(ApplicationAction.NOT_EXTENDED, subject, actor=actor, now=now, about=about)
+
+
+def readers(
+    organisation_id: UUID, application: Application | None, *, now: datetime
+) -> Sequence[Person]:
+    """Return who hears of more time: those who bind the organisation, and who leads its draft."""
+    if application is None:
+        return people_who_bind(organisation_id, now=now)
+    return applicants_to_notify(application, now=now)
 
 
 def record(

@@ -81,6 +81,7 @@ def close(application: Application, *, actor: Actor, now: datetime) -> None:
     reopening.until = now
     about = About(organisation_id=application.organisation_id)
     audit.record(ApplicationAction.CLOSED_AGAIN, application, actor=actor, now=now, about=about)
+    mail.queue(*letters.closed_early(application, applicants_to_notify(application, now=now)))
 
 
 def report(

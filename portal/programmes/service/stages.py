@@ -29,6 +29,7 @@ from portal.programmes.queries import stages as queries
 from portal.programmes.queries.reviews import REMINDERS, reviewers
 from portal.programmes.rules import stages as rules
 from portal.programmes.service import positions
+from portal.programmes.service.deadlines import announcing_later_answers
 
 TOO_MANY_FROM_TRADE = Sentence(N_("Write at most as many as there are reviews."))
 BLIND_STAYS = Sentence(N_("Reviews were handed in. Who reads blind goes on reading blind."))
@@ -83,8 +84,9 @@ def edit_stage(
         raise Mistake("blind", BLIND_STAYS)
     if plan.reviews_due_at != stage.reviews_due_at:
         remind_anew(stage, plan.reviews_due_at, now=now)
-    for name, value in asdict(plan).items():
-        setattr(stage, name, value)
+    with announcing_later_answers(stage.call, now=now):
+        for name, value in asdict(plan).items():
+            setattr(stage, name, value)
     record_stage(stage.call, stage, actor=actor, now=now)
 
 

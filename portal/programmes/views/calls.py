@@ -62,7 +62,8 @@ def address_of_next(call: Call, *, actor: Actor) -> str:
 def manage_call(call: Call) -> ResponseReturnValue:
     """Show staff how far a call is, what it still lacks and what can be done with it."""
     actor, now = current_actor(), request_time()
-    form, is_draft = question_queries.newest_form(call, actor=actor), call.state is CallState.DRAFT
+    form = question_queries.shown_form(call, actor=actor, now=now)
+    is_draft = call.state is CallState.DRAFT
     return render_template(
         "programmes/calls/call.html",
         call=call,
@@ -221,7 +222,7 @@ def cancel_call(call: Call, form: CancelCallForm) -> ResponseReturnValue:
         actor=current_actor(),
         now=request_time(),
     )
-    flash(_("The call is cancelled, and everybody who had begun is told."), "good")
+    flash(_("The call is cancelled, and all whose application was open are told."), "good")
     return redirect(url_for(".manage_call", id=call.id))
 
 

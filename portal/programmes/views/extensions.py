@@ -1,6 +1,6 @@
 """Pages on which staff give one organisation more time."""
 
-from flask import flash, redirect, url_for
+from flask import redirect, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
@@ -15,6 +15,7 @@ from portal.programmes.rules import extensions as rules
 from portal.programmes.service import extensions as service
 from portal.programmes.views.blueprint import bp
 from portal.web.access import allows, current_actor, request_time
+from portal.web.flashes import flash_written_to
 
 
 @bp.route("/manage/calls/<uuid:id>/extensions", methods=["GET", "POST"])
@@ -24,7 +25,7 @@ def extensions(call: Call, form: CallExtensionForm) -> ResponseReturnValue:
     if form.accepted:
         organisation, actor = organisation_of(form.found_id), current_actor()
         service.extend(call, organisation, **form.arguments(), actor=actor, now=request_time())
-        flash(_("They have more time, and we wrote to them."), "good")
+        flash_written_to(organisation.id, _("They have more time, and we wrote to them."))
         return redirect(url_for(".extensions", id=call.id))
     granted, sent, now = queries.extensions_of(call), queries.sent_since(call), request_time()
     refusals = {
@@ -45,7 +46,8 @@ def extensions(call: Call, form: CallExtensionForm) -> ResponseReturnValue:
 def take_extension_back(extension: DeadlineExtension) -> ResponseReturnValue:
     """Take back the time that was given to the wrong organisation."""
     service.take_back(extension, actor=current_actor(), now=request_time())
-    flash(_("They have as long as everybody else, and we wrote to them."), "good")
+    text = _("They have as long as everybody else, and we wrote to them.")
+    flash_written_to(extension.organisation_id, text)
     return redirect(url_for(".extensions", id=extension.call_id))
 
 
@@ -57,7 +59,7 @@ def extend(application: Application, form: ExtensionForm) -> ResponseReturnValue
     if form.accepted:
         organisation, actor = application.organisation, current_actor()
         service.extend(call, organisation, **form.arguments(), actor=actor, now=request_time())
-        flash(_("They have more time, and we wrote to them."), "good")
+        flash_written_to(organisation.id, _("They have more time, and we wrote to them."))
         return redirect(url_for(".assess", id=application.id))
     return form.page(
         "programmes/corrections/extend.html",

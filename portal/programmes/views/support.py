@@ -23,6 +23,7 @@ from portal.programmes.service import programmes as programme_service
 from portal.programmes.service import support as service
 from portal.programmes.views.blueprint import bp
 from portal.web.access import allows, current_actor, request_time
+from portal.web.flashes import flash_written_to
 
 
 @bp.route("/manage/cohorts/<uuid:id>/package", methods=["GET", "POST"])
@@ -106,5 +107,5 @@ def grant_more(use: PlaceUse, form: MoreHoursForm) -> ResponseReturnValue:
         return form.page("programmes/support/more.html", use=use)
     actor, now = current_actor(), request_time()
     service.grant_more(use, form.number.data, key=form.key.data, actor=actor, now=now)
-    flash(_("Granted, and the company is told."))
+    flash_written_to(use.participation.organisation_id, _("Granted, and the company is told."))
     return redirect(url_for(".participation", id=use.participation.id))

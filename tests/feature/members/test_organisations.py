@@ -13,6 +13,7 @@ from portal.models import (
     JoinRequest,
     NumberKind,
     Organisation,
+    OutgoingMail,
     RequestState,
     Service,
     StoredFile,
@@ -396,3 +397,13 @@ def test_who_belongs_somewhere_sees_their_request_to_join_another(browser, make)
     make.JoinRequest(person=person, organisation=make.Organisation(display_name="Nordlys"))
     browser.sign_in(person)
     assert "Nordlys" in browser.get("site.desk").text
+
+
+def test_who_asked_for_a_name_hears_that_staff_entered_another(browser, session, make):
+    firm = make.Organisation(slug="firm", number_kind="norwegian", number="974760673")
+    asker = make.colleague(firm)
+    for person, name in ((asker, "Nwe"), (make.staff("membership"), "New")):
+        browser.sign_in(person)
+        browser.fill("members.identity", {"display_name": name}, slug="firm")
+    text = session.scalars(select(OutgoingMail.text).filter_by(recipient=asker.email)).one()
+    assert "of New ourselves" in " ".join(text.split())

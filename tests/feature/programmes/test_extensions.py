@@ -10,6 +10,7 @@ from portal.models import (
     Application,
     ApplicationRevision,
     ApplicationState,
+    OutgoingMail,
     Section,
     StaffGrant,
     StoredFile,
@@ -357,3 +358,11 @@ def test_a_draft_that_has_not_lapsed_yet_says_that_the_call_is_closed(browser, l
     browser.sign_in(founder)
     page = browser.get("programmes.application", id=lapsed.id)
     assert "A draft cannot be sent any more." in page.select_one(".lead").text
+
+
+def test_an_applicant_hears_that_a_correction_is_closed_early(browser, session, reviewed, team):
+    browser.sign_in(team)
+    reopen(browser, reviewed)
+    browser.press("programmes.assess", "Close them now", id=reviewed.id)
+    subjects = session.scalars(select(OutgoingMail.subject).order_by(OutgoingMail.id)).all()
+    assert subjects[-1].endswith("cannot be corrected any more")

@@ -1,6 +1,7 @@
 """Letters about changes that an organisation proposed of its names and number."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 
 from portal.core.wording import N_, Sentence
 from portal.models import OrganisationProposal, Person
@@ -46,6 +47,14 @@ def change_accepted(row: OrganisationProposal, person: Person) -> Letter:
         ),
         why=ASKED if person.id == row.proposed_by_id else TASKS,
     )  # fmt: skip
+
+
+def changed_by_staff(row: OrganisationProposal, person: Person) -> Letter:
+    """Tell whoever asked that staff made a change of their own in its place."""
+    text = N_("We have entered name and number of %(organisation)s ourselves, in place of what you"
+              " asked for. If something is still wrong, ask again.")  # fmt: skip
+    hello, _accepted = (letter := change_accepted(row, person)).paragraphs
+    return replace(letter, paragraphs=(hello, Sentence(text, proposal_values(row))))
 
 
 def change_declined(row: OrganisationProposal, person: Person) -> Letter:

@@ -180,6 +180,10 @@ def change_identity(
     if identity == identity_of(organisation):
         raise Mistake("display_name", NOTHING)
     apply(organisation, identity)
+    if id := open_proposal_id(organisation):
+        row = db.session.get_one(OrganisationProposal, id)
+        readers = people_to_notify(row)
+        mail.queue(*(identity_proposals.changed_by_staff(row, person) for person in readers))
     replace(organisation, actor=actor, now=now)
     behalf = None if actor.belongs_to(organisation.id) else organisation.id
     about = About(organisation_id=organisation.id, on_behalf_of_id=behalf)

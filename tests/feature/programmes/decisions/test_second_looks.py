@@ -93,7 +93,8 @@ def test_an_answer_that_came_in_time_is_not_late_after_an_appeal(
     browser.sign_in(founder)
     page = words(browser.get("programmes.application", id=application.id))
     assert "assessed once more, and you hear from us again" in page
-    assert "it is late" not in page
+    pages = (browser.get("site.desk"), browser.get("programmes.applications"))
+    assert not any("is late" in text for text in (page, *map(words, pages)))
 
 
 @pytest.mark.both_databases
@@ -120,12 +121,15 @@ def test_a_company_that_left_its_place_is_not_told_that_it_has_one(
     assert not page.main.find("a", string="Withdraw")
 
 
-def test_of_two_for_one_place_on_the_list_the_better_gets_it(browser, make, call, team, colleague):
+@pytest.mark.parametrize("place", [1, 2])
+def test_of_two_for_one_place_on_the_list_the_better_gets_it(
+    browser, make, call, team, colleague, place
+):
     stage, applications = make.CallStage(call=call), []
     for score in (90, 50):
         row = make.Application(call=call, reviewed=True, stage=stage)
         make.StageResult(application_id=row.id, stage_id=stage.id, score=score, mean=score)
-        approved(make, row, team, colleague, outcome=Outcome.WAITLIST, waiting_rank=1)
+        approved(make, row, team, colleague, outcome=Outcome.WAITLIST, waiting_rank=place)
         applications.append(row)
     browser.sign_in(team)
     browser.fill("programmes.publish_decisions", id=call.id)
@@ -149,4 +153,21 @@ def test_whoever_leads_a_draft_hears_of_more_time(browser, session, make, call, 
     browser.sign_in(team)
     answers = {"until": f"{days(3):%Y-%m-%dT12:00}", "reason": "Ill."}
     browser.fill("programmes.extend", answers, id=draft.id)
-    assert lead.email in dict(mails(session))
+    browser.press("programmes.extensions", "Take back", id=call.id)
+    assert [to for to, _subject in mails(session)].count(lead.email) == 2
+
+
+def test_who_waits_in_a_stage_hears_that_its_day_moves(browser, session, make, call, sent, team):
+    stage = make.CallStage(call=call, answer_on=days(5).date())
+    sent(state=S.IN_REVIEW, stage=stage)
+    browser.sign_in(team)
+    browser.fill("programmes.edit_stage", {"answer_on": str(days(9).date())}, id=stage.id)
+    assert [subject[-11:] for _to, subject in mails(session)] == ["comes later"]
+
+
+def test_staff_read_that_nobody_got_the_letter_about_more_time(browser, make, call, team):
+    make.Organisation(display_name="Ferja")
+    browser.sign_in(team)
+    answers = {"organisation": "Ferja", "until": f"{days(3):%Y-%m-%dT12:00}", "reason": "Ill."}
+    browser.fill("programmes.extensions", answers, id=call.id)
+    assert "so tell it yourself" in browser.get("programmes.extensions", id=call.id).text
