@@ -84,9 +84,15 @@ promised_on = func.coalesce(
     .scalar_subquery(),
     Call.decision_on,
 )
-#: It got its answer, also if it is assessed once more: no day is promised for that.
-was_answered = Application.decisions.any(
-    ApplicationDecision.published_at.is_not(None) & (ApplicationDecision.outcome != Outcome.ADVANCE)
+#: It got its answer, also if it is assessed once more: then it is never late.
+was_answered = (
+    select(ApplicationDecision.outcome != Outcome.ADVANCE)
+    .where(ApplicationDecision.application_id == Application.id)
+    .where(ApplicationDecision.published_at.is_not(None))
+    .order_by(ApplicationDecision.published_at.desc())
+    .limit(1)
+    .correlate_except(ApplicationDecision)
+    .scalar_subquery()
 )
 #: Until when staff wait for a correction that they asked for, and that nobody has sent.
 asked_until = case(
@@ -193,7 +199,7 @@ def promised_days(call: Call) -> dict[Application, date]:
     statement = (
         select(Application, promised_on)
         .join(Application.call)
-        .where(Application.call_id == call.id, Application.state.in_(waiting), ~was_answered)
+        .where(Application.call_id == call.id, Application.state.in_(waiting))
     )
     rows = db.session.execute(statement.order_by(Application.id))
     return {application: day for application, day in rows if day}

@@ -92,6 +92,17 @@ def was_answered(application: Application) -> bool:
     return decision is not None and decision.outcome is not Outcome.ADVANCE
 
 
+def is_promise_kept(application: Application, promised: date, *, now: datetime) -> bool:
+    """Tell whether a promised day is over and was met, though the answer is looked at again."""
+    return language.day_of(now, language.zone()) > promised and was_answered(application)
+
+
+def open_promise(application: Application, *, now: datetime) -> date | None:
+    """Return the promised day, unless that promise was kept."""
+    promised = promised_on(application)
+    return None if is_promise_kept(application, promised, now=now) else promised
+
+
 def has_left(application: Application) -> bool:
     """Tell whether the company has left the place that an application led to."""
     return application.participation is not None and application.participation.left_on is not None

@@ -33,7 +33,8 @@ def announcing_later_answers(call: Call, *, now: datetime) -> Iterator[None]:
     before = queries.promised_days(call)
     yield
     for application, day in before.items():
-        if application_rules.promised_on(application) > day:
+        is_later = application_rules.promised_on(application) > day
+        if is_later and not application_rules.is_promise_kept(application, day, now=now):
             people = queries.applicants_to_notify(application, now=now)
             mail.queue(*letters.decision_day_moved(application, people, before=day))
 

@@ -13,6 +13,7 @@ from portal.models import (
     Actor,
     Application,
     ApplicationRevision,
+    ApplicationState,
     Person,
     Reopening,
     Review,
@@ -81,7 +82,8 @@ def close(application: Application, *, actor: Actor, now: datetime) -> None:
     reopening.until = now
     about = About(organisation_id=application.organisation_id)
     audit.record(ApplicationAction.CLOSED_AGAIN, application, actor=actor, now=now, about=about)
-    mail.queue(*letters.closed_early(application, applicants_to_notify(application, now=now)))
+    if application.state in (ApplicationState.SUBMITTED, ApplicationState.IN_REVIEW):
+        mail.queue(*letters.closed_early(application, applicants_to_notify(application, now=now)))
 
 
 def report(

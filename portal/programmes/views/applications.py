@@ -115,7 +115,7 @@ def application(application: Application) -> ResponseReturnValue:
         "programmes/applications/application.html",
         application=application,
         next=rules.describe_next_step(application, offer, now=now, has_contact=contact is not None),
-        promised=None if rules.was_answered(application) else rules.promised_on(application),
+        promised=rules.open_promise(application, now=now),
         contact=contact,
         waiting_position=waiting_position(application),
         comments=comments_for_applicant(application),

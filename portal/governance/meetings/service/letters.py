@@ -70,6 +70,16 @@ def write_to_people(meeting: BodyMeeting, news: str, *, now: datetime) -> None:
             mail.queue(*writer(meeting, news, now=now)(people))
 
 
+def announce_change(meeting: BodyMeeting, invitees: Sequence[Person], *, now: datetime) -> None:
+    """Tell those who were called of a change, and call those into whose term a meeting moved."""
+    if of_members(meeting):
+        write_later(meeting, "changed")
+        return
+    expected = queries.people_expected(meeting, now=now)
+    mail.queue(*mails.change_letters(meeting, [p for p in expected if p in invitees], now=now))
+    call(meeting, [person for person in expected if person not in invitees], now=now)
+
+
 def write_later(meeting: BodyMeeting, news: str) -> None:
     """Let the worker write to the people of the members' assembly."""
     db.session.flush()  # the job needs the version after this change

@@ -1,6 +1,5 @@
 """Planning, calling, changing and cancelling meetings."""
 
-from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 from datetime import datetime
 from uuid import UUID
@@ -15,15 +14,16 @@ from portal.governance.bodies.service.bodies import require_undissolved
 from portal.governance.meetings import policy, rules
 from portal.governance.meetings.audit_actions import MeetingAction
 from portal.governance.meetings.queries import meetings as queries
-from portal.governance.meetings.queries.members import count_electorate, of_members
-from portal.governance.meetings.service.letters import call as call_people
+from portal.governance.meetings.queries.members import count_electorate
 from portal.governance.meetings.service.letters import (
+    announce_change,
     forget_former_holders,
     release_deputies,
     release_former_holders,
     release_outgoing,
     write_to_people,
 )
+from portal.governance.meetings.service.letters import call as call_people
 from portal.governance.meetings.service.written_procedures import ask_newcomer
 from portal.governance.meetings.workflow import MEETING
 from portal.models import (
@@ -34,7 +34,6 @@ from portal.models import (
     BodySeat,
     MeetingAttendance,
     MemberAttendance,
-    Person,
 )
 from portal.platform import audit, jobs
 from portal.platform.locks import lock
@@ -151,16 +150,8 @@ def edit(
         forget_answers(meeting)
         release_outgoing(meeting, invitees, now=now)
     forget_former_holders(meeting, now=now)
-    write_to_people(meeting, "changed", now=now)
+    announce_change(meeting, invitees, now=now)
     release_deputies(meeting, invitees, now=now)
-    if moved:
-        call_incoming(meeting, invitees, now=now)
-
-
-def call_incoming(meeting: BodyMeeting, invitees: Sequence[Person], *, now: datetime) -> None:
-    """Call those into whose term a meeting has moved."""
-    expected = () if of_members(meeting) else queries.people_expected(meeting, now=now)
-    call_people(meeting, [person for person in expected if person not in invitees], now=now)
 
 
 def correct_entry(

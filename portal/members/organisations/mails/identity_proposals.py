@@ -1,7 +1,6 @@
 """Letters about changes that an organisation proposed of its names and number."""
 
 from collections.abc import Iterable
-from dataclasses import replace
 
 from portal.core.wording import N_, Sentence
 from portal.models import OrganisationProposal, Person
@@ -53,8 +52,14 @@ def changed_by_staff(row: OrganisationProposal, person: Person) -> Letter:
     """Tell whoever asked that staff made a change of their own in its place."""
     text = N_("We have entered name and number of %(organisation)s ourselves, in place of what you"
               " asked for. If something is still wrong, ask again.")  # fmt: skip
-    hello, _accepted = (letter := change_accepted(row, person)).paragraphs
-    return replace(letter, paragraphs=(hello, Sentence(text, proposal_values(row))))
+    words = proposal_values(row)
+    return Letter(
+        **mail.to(person),
+        subject=Sentence(N_("About the change that was asked for %(organisation)s"), words),
+        paragraphs=(Sentence(N_("Hello %(name)s,"), {"name": person.name}), Sentence(text, words)),
+        button=(Sentence(N_("See what you asked for")), page_of(row)),
+        why=ASKED if person.id == row.proposed_by_id else TASKS,
+    )
 
 
 def change_declined(row: OrganisationProposal, person: Person) -> Letter:

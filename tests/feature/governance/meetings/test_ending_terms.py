@@ -111,7 +111,8 @@ def test_a_meeting_that_moves_into_a_term_is_called_and_leaves_without_its_link(
     browser.sign_in(kari)
     late = {"reason": "Soon."}
     browser.fill("governance.edit_meeting", facts(days(8)) | late, id=meeting.id)
-    assert any(meeting.items[0].title in each.text for each in mails() if each.person_id == liv.id)
+    [invitation] = [each for each in mails() if each.person_id == liv.id]
+    assert meeting.items[0].title in invitation.text
     link = {"link": "https://meet.example/new"}
     browser.fill("governance.edit_meeting", facts(days(15)) | link, id=meeting.id)
     [letter] = [each for each in mails() if each.person_id == liv.id]

@@ -171,3 +171,23 @@ def test_staff_read_that_nobody_got_the_letter_about_more_time(browser, make, ca
     answers = {"organisation": "Ferja", "until": f"{days(3):%Y-%m-%dT12:00}", "reason": "Ill."}
     browser.fill("programmes.extensions", answers, id=call.id)
     assert "so tell it yourself" in browser.get("programmes.extensions", id=call.id).text
+
+
+@pytest.mark.both_databases
+def test_a_stage_reached_after_an_appeal_has_its_own_promise(
+    browser, session, make, call, sent, team, colleague, founder, at
+):
+    first = make.CallStage(call=call)
+    make.CallStage(call=call, position=2, answer_on=days(2).date())
+    application = sent(state=S.IN_REVIEW, stage=first)
+    browser.sign_in(team)
+    decision = approved(make, application, team, colleague, outcome=Outcome.UNSUCCESSFUL)
+    browser.send("programmes.publish_decision", id=decision.id)
+    browser.fill("programmes.assess_again", {"reason": "You complained."}, id=application.id)
+    at(days(1))
+    browser.sign_in(team)
+    decision = approved(make, application, team, colleague, outcome=Outcome.ADVANCE)
+    browser.send("programmes.publish_decision", id=decision.id)
+    at(days(5))
+    browser.sign_in(founder)
+    assert "Our answer is late" in browser.get("programmes.applications").text
