@@ -1,11 +1,13 @@
 """Letters about accounts and organisations that became one."""
 
 from collections.abc import Iterable
+from datetime import datetime
 
 from portal.core.wording import N_, Sentence
 from portal.models import Organisation, Person
 from portal.platform import mail
 from portal.platform.mail import Letter
+from portal.platform.newcomers import lead_to
 
 WHY = Sentence(N_("You get this e-mail because you have an account here."))
 BELONGED = Sentence(N_("You get this e-mail because you belonged to this organisation."))
@@ -21,7 +23,7 @@ TO_JOIN = N_(
 )
 
 
-def accounts_merged(survivor: Person, duplicate: Person) -> list[Letter]:
+def accounts_merged(survivor: Person, duplicate: Person, *, now: datetime) -> list[Letter]:
     """Tell the addresses of both accounts. Neither letter names the other address."""
     return [
         Letter(
@@ -33,7 +35,7 @@ def accounts_merged(survivor: Person, duplicate: Person) -> list[Letter]:
                 Sentence(N_("To use the address of the other account too, add it under “Your"
                             " account” and confirm it.")),
             ),
-            button=(Sentence(N_("Open your account")), mail.link("/account")),
+            **lead_to(survivor, "/account", Sentence(N_("Open your account")), now=now),
             why=WHY,
         ),
         Letter(
@@ -66,8 +68,8 @@ def organisations_merged(
             paragraphs=(
                 Sentence(N_("Hello %(name)s,"), {"name": person.name}),
                 Sentence(N_("We have brought the two together here, and your role for %(lost)s has"
-                            " ended. If you do not belong to %(kept)s yet, its administrators are"
-                            " asked to let you in."), words),
+                            " ended. If you do not belong to %(kept)s yet, we have asked in your"
+                            " name to join it."), words),
                 Sentence(N_("If this is not right, answer this e-mail.")),
             ),
             button=(Sentence(N_("Open your desk")), mail.link("/desk")),

@@ -53,7 +53,7 @@ def check(survivor: Person, duplicate: Person) -> None:
 
 def merge(survivor: Person, duplicate: Person, *, actor: Actor, now: datetime) -> None:
     """Merge the duplicate into the survivor. The caller checks rights."""
-    mail.queue(*mails.accounts_merged(survivor, duplicate))  # while each has its address
+    mail.queue(*mails.accounts_merged(survivor, duplicate, now=now))  # while each has its address
     roles.end_roles(survivor, duplicate, actor=actor, now=now)
     roles.lapse_requests(survivor, duplicate, actor=actor, now=now)
     end_grants(duplicate, actor=actor, now=now)

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from sqlalchemy import or_, select
 
-from portal.core.errors import Mistake, NotAllowed, Refused
+from portal.core.errors import Mistake, NotAllowed, Refused, present
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts.policy import administrator
@@ -16,7 +16,7 @@ from portal.members.merges.preview import T, preview_merge
 from portal.members.merges.queries import waiting_for
 from portal.members.merges.reference_rules import count_references
 from portal.members.merges.workflow import MERGE
-from portal.models import Actor, Affiliation, MergeRecord, Organisation, Person
+from portal.models import Actor, Affiliation, MergeRecord, MergeState, Organisation, Person
 from portal.models.members.merges import Mergeable
 from portal.platform import audit
 from portal.platform.approvals import still_counts
@@ -75,6 +75,21 @@ def check(survivor: Mergeable, duplicate: Mergeable) -> None:
     (people if isinstance(survivor, Person) else organisations).check(survivor, duplicate)
 
 
+def count_anew(row: MergeRecord, *, now: datetime) -> bool:
+    """Bring the preview of a proposal up to date if the two clash otherwise by now; tell if so."""
+    if row.state is not MergeState.PROPOSED:
+        return False
+    if row.kept_person and row.lost_person:
+        counted = preview_merge(row.kept_person, row.lost_person, now=now)
+    else:
+        survivor, duplicate = present(row.kept_organisation), present(row.lost_organisation)
+        counted = preview_merge(survivor, duplicate, now=now)
+    if counted["clashes"] == row.counted.get("clashes", []):
+        return False
+    row.counted = counted
+    return True
+
+
 def approve(row: MergeRecord, *, actor: Actor, now: datetime) -> bool:
     """Bring the two together, at once and all of it; return whether that is done.
 
@@ -96,6 +111,7 @@ def approve(row: MergeRecord, *, actor: Actor, now: datetime) -> bool:
     answer(row, "approve", MemberAction.MERGED, actor=actor, now=now)
     check(survivor, duplicate)
     before = {"kept": count_references(survivor), "lost": count_references(duplicate)}
+    row.counted = {**row.counted, "rows": before["lost"]}
     (people if row.of_people else organisations).merge(survivor, duplicate, actor=actor, now=now)
     after = {"kept": count_references(survivor), "lost": count_references(duplicate)}
     row.moved = {"before": before, "after": after}

@@ -81,6 +81,9 @@ def show_merge(row: MergeRecord, form: KeepApartForm) -> ResponseReturnValue:
 @allows(policy.approves, on=queries.merge, form=Form, fresh=True)
 def approve_merge(row: MergeRecord, form: Form) -> ResponseReturnValue:
     """Bring the two together."""
+    if service.count_anew(row, now=request_time()):
+        flash(_("The two have changed since this was proposed. Read it once more."), "warning")
+        return redirect(url_for(".merge", id=row.id))
     before = row.proposed_by
     done = service.approve(row, actor=current_actor(), now=request_time())
     flash(_("The two are one now.") if done else first_approval_message(before))

@@ -192,7 +192,8 @@ def finish_export(id: UUID, content: bytes) -> None:
             COPY.make("finish", row, actor=PORTAL, now=now)
             row.file_id, row.ready_at, row.expires_at = stored_file.id, now, now + RETENTION
         audit.record(PrivacyAction.COPY_MADE, row, actor=PORTAL, now=now)
-        mail.queue(mails.copy_ready(db.session.get_one(Person, row.person_id), row))
+        person = db.session.get_one(Person, row.person_id)
+        mail.queue(mails.copy_ready(person, row, now=clock.now()))
 
 
 def forget(row: PersonalExport, *, now: datetime) -> None:

@@ -2,11 +2,13 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import datetime
 
 from portal.core.wording import N_, Sentence
 from portal.models import Person, PersonalExport, PrivacyKind, PrivacyRequest
 from portal.platform import mail
 from portal.platform.mail import Letter
+from portal.platform.newcomers import lead_to
 from portal.platform.personal_data import DataCategory
 
 OWN = "/account/privacy"
@@ -28,7 +30,7 @@ COMPLAIN = Sentence(
 )  # fmt: skip
 
 
-def copy_ready(person: Person, copy: PersonalExport) -> Letter:
+def copy_ready(person: Person, copy: PersonalExport, *, now: datetime) -> Letter:
     """Say that a copy can be fetched."""
     return Letter(
         **mail.to(person),
@@ -39,7 +41,7 @@ def copy_ready(person: Person, copy: PersonalExport) -> Letter:
                 {"moment": copy.expires_at},
             ),
         ),
-        button=(Sentence(N_("Fetch the copy")), mail.link(OWN)),
+        **lead_to(person, OWN, Sentence(N_("Fetch the copy")), now=now),
         why=Sentence(N_("You get this because you asked for a copy of your data.")),
     )
 

@@ -409,3 +409,21 @@ def test_the_one_that_is_kept_is_chosen_from_those_that_look_the_same(
     browser.sign_in(staff["second"])
     browser.send("members.approve_merge", id=session.scalars(select(MergeRecord.id)).one())
     assert lost.merged_into_id == kept.id
+
+
+@pytest.mark.both_databases
+def test_what_came_to_clash_since_the_proposal_is_read_first(browser, session, make, staff):
+    kept, lost = make.voting_member(), make.Organisation(number=None, number_kind=NumberKind.NONE)
+    browser.sign_in(staff["first"])
+    answers = {"called": kept.slug, "reason": "The same.", "took_over": "y"}
+    browser.fill("members.merge_organisation", answers, slug=lost.slug)
+    make.MembershipPeriod(membership=make.Membership(organisation=lost))
+    id = session.scalar(select(MergeRecord.id))
+    browser.sign_in(staff["second"])
+    browser.send("members.approve_merge", id=id)
+    page = browser.get("members.merge", id=id).text
+    assert "Read it once more" in page
+    assert "nothing of the one stands in the way" not in page
+    assert lost.merged_into_id is None
+    browser.send("members.approve_merge", id=id)
+    assert lost.merged_into_id == kept.id

@@ -12,6 +12,7 @@ from portal.models import (
     LoginSession,
     MergeRecord,
     MergeState,
+    OutgoingMail,
     Person,
     PersonState,
     StaffGrant,
@@ -241,3 +242,14 @@ def test_who_never_signed_in_is_not_told_that_we_asked_to_join(make, merged, let
     merged(make.colleague(make.Organisation(), "member"), kept)
     (letter,) = letters(kept.email)
     assert "Sign in with this address, and ask to join" in " ".join(letter.text.split())
+
+
+def test_who_keeps_an_account_without_a_password_is_led_to_choose_one(browser, session, make):
+    kept = make.Person(verified_at=None, password_hash=None, last_signed_in_at=None)
+    browser.sign_in(make.staff("membership"))
+    answers = {"called": kept.email, "reason": "The same."}
+    browser.fill("members.merge_person", answers, id=make.Person().id)
+    browser.sign_in(make.staff("membership"))
+    browser.send("members.approve_merge", id=session.scalar(select(MergeRecord.id)))
+    letter = session.scalars(select(OutgoingMail).filter_by(recipient=kept.email)).one()
+    assert "/reset/" in letter.text

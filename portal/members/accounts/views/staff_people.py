@@ -106,7 +106,10 @@ def give_grant(person: Person, form: GrantForm) -> ResponseReturnValue:
     """Give somebody a role in the staff."""
     if form.accepted:
         staff_roles.give_grant(person, form.role.data, actor=current_actor(), now=request_time())
-        flash(_("The role is given, from this moment on."))
+        if person.verified_at:
+            flash(_("The role is given, from this moment on."))
+        else:
+            flash(_("The role is given. It counts once they have confirmed their address."))
         return redirect(url_for(".staff_person", id=person.id))
     return form.page("members/grant.html", person=person)
 
