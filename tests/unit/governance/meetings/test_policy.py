@@ -71,9 +71,15 @@ def test_the_office_is_staff_who_look_after_members():
     assert {who for who, actor in PEOPLE.items() if policy.office(actor)} == OFFICE
 
 
+def test_an_account_alone_is_not_inside():
+    outside = {who for who, actor in PEOPLE.items() if not policy.is_inside(actor)}
+    assert outside == {"owner", "portal"}
+    assert not policy.is_inside(None)
+
+
 def test_every_policy_is_written_out():
     names = {
         name for name, each in inspect.getmembers(policy, inspect.isfunction)
         if each.__module__ == policy.__name__
     }  # fmt: skip
-    assert names == set(TABLE) | {"office"}
+    assert names == set(TABLE) | {"office", "is_inside"}
