@@ -16,6 +16,7 @@ from portal.models import (
     ApplicationDecision,
     ApplicationState,
     Call,
+    CallStage,
     CallState,
     Cohort,
     CohortState,
@@ -35,7 +36,6 @@ from portal.models import (
 from portal.models.programmes.conflicts import select_conflicted_applications
 from portal.platform import cluster
 from portal.platform.paging import select_count
-from portal.programmes.queries.applications import promised_on
 from portal.programmes.queries.offers import select_promised_places
 from portal.programmes.queries.programmes import select_programme_team
 
@@ -77,7 +77,7 @@ def calls_with_tasks(actor: Actor) -> Sequence[ResultRow]:
         .with_only_columns(
             Call.id, Call.title_en, Call.title_nb, Call.closes_at, Call.decision_on, Call.zone,
             Call.cohort_id, Call.state, Cohort.state.label("cohort_state"),
-            Cohort.ends_on, first_promised_day().label("promised_on"),
+            Cohort.ends_on, earlier_day_of_stage().label("promised_on"),
             (Cohort.capacity - Cohort.held - promised).label("free"),
             count(applications_in(ApplicationState.SUBMITTED, actor=actor)).label("received"),
             count(undecided).label("undecided"),
@@ -91,10 +91,15 @@ def calls_with_tasks(actor: Actor) -> Sequence[ResultRow]:
     return db.session.execute(statement).all()
 
 
-def first_promised_day() -> ScalarSelect[date | None]:
-    """Return the first day by which an application of a call that is assessed has its answer."""
-    days = select(func.min(promised_on)).where(
-        Application.call_id == Call.id, Application.state == ApplicationState.IN_REVIEW
+def earlier_day_of_stage() -> ScalarSelect[date | None]:
+    """Return the first day before the call's own that a stage promised to somebody who waits."""
+    is_waited_for = exists().where(
+        Application.call_id == CallStage.call_id,
+        Application.state == ApplicationState.IN_REVIEW,
+        Application.stage_id == CallStage.id,
+    )
+    days = select(func.min(CallStage.answer_on)).where(
+        CallStage.call_id == Call.id, CallStage.answer_on < Call.decision_on, is_waited_for
     )
     return days.correlate(Call).scalar_subquery()
 
