@@ -1,11 +1,14 @@
 """Letters about seats, and the chair's letters to a body."""
 
+from datetime import datetime
+
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.governance.bodies import policy
 from portal.governance.bodies.rules import DAY
-from portal.models import Actor, Body, BodySeat, Person, SeatRequest
+from portal.models import Actor, Body, BodySeat, GovernanceAudience, Person, SeatRequest
 from portal.platform import language, mail
 from portal.platform.mail import Letter
+from portal.platform.newcomers import lead_to
 
 SITS = N_("You get this because you have a seat in “%(body)s”.")
 ASKED = N_("You get this because you asked for a seat in “%(body)s”.")
@@ -37,7 +40,15 @@ def has_rules_to_accept(seat: BodySeat) -> bool:
     return seat.body.rivals and seat.rules_id is None
 
 
-def appointment_letter(seat: BodySeat, link: str, *, belongs: bool) -> Letter:
+def first_page(seat: BodySeat, *, counts: bool) -> str:
+    """Return where somebody with a new seat goes: a closed body is hidden until the seat counts."""
+    if has_rules_to_accept(seat):
+        return f"/boards/seats/{seat.id}/rules"
+    is_public = seat.body.audience is GovernanceAudience.EVERYBODY
+    return f"/boards/{seat.body.slug}" if counts or is_public else "/desk"
+
+
+def appointment_letter(seat: BodySeat, *, belongs: bool, now: datetime) -> Letter:
     """Tell somebody that they have a seat, and what it waits for if it does not count yet."""
     day = language.day_of(seat.starts_at, language.zone())
     about = values(seat) | {"role": seat.role, "day": day}
@@ -59,12 +70,12 @@ def appointment_letter(seat: BodySeat, link: str, *, belongs: bool) -> Letter:
         *((whose,) if seat.organisation else ()),
         *((rules,) if has_rules_to_accept(seat) else ()),
     )
+    page = first_page(seat, counts=belongs and seat.starts_at <= now)
     return Letter(
         **mail.to(seat.person),
         subject=Sentence(N_("Your seat in “%(body)s”"), about),
         paragraphs=tuple(Sentence(text, about) for text in texts),
-        button=(OPEN, link),
-        secret=not link.startswith((mail.link("/boards/"), mail.link("/desk"))),
+        **lead_to(seat.person, page, OPEN, now=now),
         why=Sentence(SITS, about),
     )
 

@@ -76,7 +76,7 @@ def calls_with_tasks(actor: Actor) -> Sequence[ResultRow]:
         .where(exists().where(Application.call_id == Call.id, Application.state.in_(WITH_THE_TEAM)))
         .with_only_columns(
             Call.id, Call.title_en, Call.title_nb, Call.closes_at, Call.decision_on, Call.zone,
-            Call.cohort_id, Call.state, Cohort.state.label("cohort_state"),
+            Call.cohort_id, Cohort.state.label("cohort_state"),
             Cohort.ends_on, earlier_day_of_stage().label("promised_on"),
             (Cohort.capacity - Cohort.held - promised).label("free"),
             count(applications_in(ApplicationState.SUBMITTED, actor=actor)).label("received"),

@@ -13,7 +13,6 @@ from portal.models import (
     Actor,
     Application,
     ApplicationRevision,
-    ApplicationState,
     Person,
     Reopening,
     Review,
@@ -29,6 +28,7 @@ from portal.programmes.mails import corrections as letters
 from portal.programmes.queries.applications import applicants_to_notify, still_assesses
 from portal.programmes.queries.decisions import lock_pending_decision
 from portal.programmes.rules import reopenings as rules
+from portal.programmes.rules.answers import CORRECTED
 from portal.programmes.rules.applications import CORRECTION
 from portal.programmes.service.deadlines import forget_reminder
 
@@ -82,7 +82,7 @@ def close(application: Application, *, actor: Actor, now: datetime) -> None:
     reopening.until = now
     about = About(organisation_id=application.organisation_id)
     audit.record(ApplicationAction.CLOSED_AGAIN, application, actor=actor, now=now, about=about)
-    if application.state in (ApplicationState.SUBMITTED, ApplicationState.IN_REVIEW):
+    if application.state in CORRECTED:
         mail.queue(*letters.closed_early(application, applicants_to_notify(application, now=now)))
 
 

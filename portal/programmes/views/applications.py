@@ -109,8 +109,8 @@ def application(application: Application) -> ResponseReturnValue:
     """Tell where an application stands, what happens next, and when."""
     actor, now = current_actor(), request_time()
     offer, contact = application.open_offer, contact_of(application.call, now=now)
-    is_draft = application.state is ApplicationState.DRAFT
     assesses, mark = policy.assesses(actor, application), request.args.get("mark")
+    context = draft_context if application.state is ApplicationState.DRAFT else sent_context
     return render_template(
         "programmes/applications/application.html",
         application=application,
@@ -121,12 +121,18 @@ def application(application: Application) -> ResponseReturnValue:
         comments=comments_for_applicant(application),
         **next_steps(application),
         timeline=audit.timeline(application, mark, internal=assesses),
-        may_withdraw=APPLICATION.offers("withdraw", application, actor=actor),
+        may_withdraw=may_withdraw(application),
         may_bind=policy.binds(actor, application),
         may_assess=assesses,
-        **(draft_context(application) if is_draft else sent_context(application)),
+        **context(application),
         **conversation_context(application),
     )
+
+
+def may_withdraw(application: Application) -> bool:
+    """Tell whether to offer withdrawing: not once the place that it led to is left."""
+    is_offered = APPLICATION.offers("withdraw", application, actor=current_actor())
+    return is_offered and not rules.has_left(application)
 
 
 def next_steps(application: Application) -> dict[str, object]:

@@ -34,7 +34,6 @@ from portal.models import (
     Affiliation,
     Body,
     BodySeat,
-    GovernanceAudience,
     Organisation,
     PageRevision,
     Person,
@@ -217,14 +216,8 @@ def is_past(seat: BodySeat, *, now: datetime) -> bool:
 def announce(seat: BodySeat, *, now: datetime) -> None:
     """Write to somebody about their seat, unless it is long over."""
     if not is_past(seat, now=now):
-        page = f"/boards/seats/{seat.id}/rules" if mails.has_rules_to_accept(seat) else None
         belongs = why_not_there(seat.person, seat.organisation, now=now) is None
-        sees = (
-            belongs and seat.starts_at <= now
-        ) or seat.body.audience is GovernanceAudience.EVERYBODY
-        page = page or (f"/boards/{seat.body.slug}" if sees else "/desk")
-        link = newcomers.link_for(seat.person, page, now=now)
-        mail.queue(mails.appointment_letter(seat, link, belongs=belongs))
+        mail.queue(mails.appointment_letter(seat, belongs=belongs, now=now))
         signals.send(signals.SEAT_GIVEN, seat, now=now)
 
 

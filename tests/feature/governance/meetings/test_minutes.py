@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from portal.core import clock
+from portal.governance.meetings import documents
 from portal.models import (
     AgendaItem,
     BodyMeetingState,
@@ -389,3 +390,19 @@ def test_sent_minutes_stay_those_of_a_board_that_becomes_the_assembly(browser, m
     browser.sign_in(make.staff("membership"))
     browser.fill("governance.edit_body", {"kind": "assembly"}, slug="styret")
     assert not browser.get("governance.minutes", id=sent.id).find("dt", string="Members")
+
+
+def test_the_document_of_approved_minutes_says_that_they_are_being_corrected(
+    browser, monkeypatch, sent, people
+):
+    written, contents = [], documents.contents
+    monkeypatch.setattr(
+        documents, "contents", lambda *of: written.append(contents(*of)) or written[-1]
+    )
+    for person in people:
+        approve(browser, person, sent)
+    browser.get("governance.minutes_document", id=sent.id)
+    browser.sign_in(people[0])
+    browser.press("governance.minutes", "Correct the minutes", id=sent.id)
+    browser.get("governance.minutes_document", id=sent.id)
+    assert [each["stands"] for each in written] == ["Approved", "Being corrected"]
