@@ -4,7 +4,8 @@ from collections import defaultdict
 from collections.abc import Sequence
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import exists, select
+from sqlalchemy.orm import aliased
 
 from portal.extensions import db
 from portal.models import Application, ApplicationRevision, Call, Question
@@ -15,13 +16,18 @@ MOST = 10
 
 
 def sent_answers(application: Application) -> Sequence[SentAnswers]:
-    """Return what the applicant sent to other calls, the newest first."""
+    """Return what the applicant sent to other calls, the newest first, as it was last corrected."""
+    later = aliased(ApplicationRevision)
+    was_corrected = exists().where(
+        later.application_id == ApplicationRevision.application_id,
+        later.number > ApplicationRevision.number,
+    )
     statement = (
         select(ApplicationRevision, Call.programme_id)
         .join(Application, Application.id == ApplicationRevision.application_id)
         .join(Application.call)
         .where(Application.organisation_id == application.organisation_id)
-        .where(Application.id != application.id)
+        .where(Application.id != application.id, ~was_corrected)
         .order_by(ApplicationRevision.submitted_at.desc(), ApplicationRevision.id.desc())
     )
     rows = db.session.execute(statement.limit(MOST)).all()

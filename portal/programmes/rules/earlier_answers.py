@@ -8,6 +8,9 @@ from uuid import UUID
 
 from portal.models import Question, QuestionKind
 from portal.programmes.rules.answers import submission_error
+from portal.programmes.rules.questions import has_same_label
+
+SELF_EXPLAINING = (QuestionKind.LONG, QuestionKind.FILE, QuestionKind.ROWS)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -21,23 +24,42 @@ class SentAnswers:
 
 
 def earlier_answer(
-    question: Question, sent: Iterable[SentAnswers], *, programme_id: UUID
+    question: Question,
+    sent: Iterable[SentAnswers],
+    *,
+    programme_id: UUID,
+    among: Sequence[Question] = (),
 ) -> tuple[object, datetime] | None:
     """Return the newest answer that still fits, and when it was sent. `sent` has the newest first.
 
-    Within a programme questions are known by their keys, elsewhere by their words.
+    Within a programme questions are known by their keys, elsewhere by their words: unless two in
+    the earlier form, or `among` those of the new one, have the same.
     """
+    has_own_words = len(worded_like(question, among)) <= 1
     for each in sent:
-        for old in each.questions:
-            same_key = old.key == question.key and each.programme_id == programme_id
+        own = each.questions if each.programme_id == programme_id else ()
+        by_key = [old for old in own if old.key == question.key and is_still_asked(old, question)]
+        by_words = worded_like(question, each.questions) if has_own_words else []
+        for old in by_key + (by_words if len(by_words) == 1 else []):
             value = each.answers.get(old.key)
-            if (
-                value is not None
-                and ((same_key and has_same_numbers(old, question)) or asks_the_same(old, question))
-                and fits(question, old, value)
-            ):
+            if value is not None and fits(question, old, value):
                 return value, each.sent_at
     return None
+
+
+def worded_like(question: Question, others: Iterable[Question]) -> list[Question]:
+    """Return the questions that have the words of another."""
+    return [other for other in others if asks_the_same(other, question)]
+
+
+def is_still_asked(old: Question, new: Question) -> bool:
+    """Tell whether a question that may have been rewritten can have the answer that it had.
+
+    A long text, a file or a table shows by itself what it answers. A yes or a number does not.
+    """
+    if not has_same_numbers(old, new):
+        return False
+    return new.kind in SELF_EXPLAINING or has_same_label(old, new)
 
 
 def has_same_numbers(old: Question, new: Question) -> bool:

@@ -130,11 +130,16 @@ def changed_questions(before: Iterable[Question], after: Iterable[Question]) -> 
 
 def asks_something_else(before: Question, after: Question) -> bool:
     """Tell whether an answer to a question may not fit it any more."""
-    labels = ((before.label_en, after.label_en), (before.label_nb, after.label_nb))
-    if not any(is_respelled(*each) for each in labels):
+    if not has_same_label(before, after):
         return True
     codes, now = ({option["code"] for option in each.options} for each in (before, after))
     return codes != now or any(getattr(before, name) != getattr(after, name) for name in FITTED)
+
+
+def has_same_label(before: Question, after: Question) -> bool:
+    """Tell whether a question has the words that it had in one language, but for their spelling."""
+    labels = ((before.label_en, after.label_en), (before.label_nb, after.label_nb))
+    return any(is_respelled(*each) for each in labels)
 
 
 def is_respelled(before: str, after: str) -> bool:

@@ -35,8 +35,9 @@ def fill_in(application: Application) -> None:
     questions = [
         each for section in published_sections(application.call_id) for each in section.questions
     ]
+    programme_id = application.call.programme_id
     for question in questions:
-        earlier = earlier_answer(question, sent, programme_id=application.call.programme_id)
+        earlier = earlier_answer(question, sent, programme_id=programme_id, among=questions)
         if earlier is None or question.key in answered:
             continue
         value, sent_at = earlier

@@ -170,3 +170,46 @@ def test_a_question_about_another_year_gets_no_earlier_answer(
     asked = question(session, call, "short")
     asked.label_en, asked.label_nb = "Turnover in 2026", "Omsetning i 2026"
     assert "short" not in drafted(session, begin(browser, call, founder))
+
+
+def test_what_a_correction_took_out_is_not_filled_in(
+    browser, session, make, call, founder, earlier
+):
+    form_id = question(session, earlier.call, "short").form_version_id
+    make.ApplicationRevision(
+        application_id=earlier.id, form_version_id=form_id, submitted_by_id=founder.id, number=2,
+        answers={"short": None, "long": "Corrected."},
+    )  # fmt: skip
+    assert drafted(session, begin(browser, call, founder)) == {"long": "Corrected."}
+
+
+@pytest.mark.parametrize("same_programme", [True, False])
+def test_questions_with_the_same_words_are_not_mixed_up(
+    browser, session, make, company, founder, same_programme
+):
+    old = make.Call(closed=True)
+    sent(make, company, founder, old, SENT, short="Kari", long="Ola")
+    new = make.Call(cohort=old.cohort) if same_programme else make.Call()
+    make.questions(new, "short", "long")
+    for asked in [question(session, each, key) for each in (old, new) for key in ("short", "long")]:
+        asked.label_en, asked.label_nb, asked.kind = "Name", "Navn", QuestionKind.SHORT
+    filled = {"short": "Kari", "long": "Ola"} if same_programme else {}
+    assert drafted(session, begin(browser, new, founder)) == filled
+
+
+def test_a_rewritten_question_keeps_a_long_text_and_no_choice(
+    browser, session, make, call, company, founder
+):
+    latest = make.Call(cohort=call.cohort, closed=True)
+    sent(make, company, founder, latest, SENT, long="Our plan.", single="eu")
+    for key in ("short", "long", "single"):
+        asked = question(session, call, key)
+        asked.label_en, asked.label_nb = f"Something new and {key}?", ""
+    assert drafted(session, begin(browser, call, founder)) == {"long": "Our plan."}
+
+
+def test_whoever_sends_sees_what_is_from_an_earlier_application(browser, call, founder):
+    id = begin(browser, call, founder)
+    assert MARK in browser.get("programmes.send", id=id).text
+    browser.fill("programmes.section", id=id, position=1)
+    assert MARK not in browser.get("programmes.send", id=id).text
