@@ -35,6 +35,7 @@ from portal.models import (
     ReviewState,
     organisation_tag,
 )
+from portal.programmes.queries.reviews import is_owed
 from portal.programmes.rules.assignment import LEFT, Reader, ReviewsNeeded, less_given_from_trade
 
 #: Marks a tie that is already stored, as a conflict or a review.
@@ -95,11 +96,12 @@ def pool(stage: CallStage) -> Pool:
 
 def select_reviews(stage: CallStage) -> Select[UUID, UUID, UUID, bool, bool]:
     """Select the reviews of a stage, with whether each counts, and whether it was left unread."""
-    will_come = and_(Review.state == ReviewState.ASSIGNED, Person.state == PersonState.ACTIVE)
+    will_come = and_(is_owed(), Person.state == PersonState.ACTIVE)
     counts = or_(Review.state == ReviewState.SUBMITTED, will_come).label("counts")
     was_left = (Review.void_reason == LEFT).label("was_left")
     return (
         select(Review.id, Review.application_id, Review.reviewer_id, counts, was_left)
+        .join(Review.application)
         .join(Review.reviewer)
         .join(Reviewer.person)
         .where(Review.stage_id == stage.id)

@@ -121,7 +121,7 @@ def applicants_by_reviewer(stage: CallStage, *, actor: Actor) -> Mapping[UUID, S
     applicants: dict[UUID, list[str]] = defaultdict(list)
     statement = (
         Review.visible_to(actor)
-        .where(Review.stage_id == stage.id, Review.state != ReviewState.VOID)
+        .where(Review.stage_id == stage.id, or_(Review.state == ReviewState.SUBMITTED, is_owed()))
         .with_only_columns(Review.reviewer_id, Application.applicant_name)
         .order_by(Application.applicant_key)
     )

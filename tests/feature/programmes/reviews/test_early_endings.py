@@ -2,7 +2,7 @@
 
 from sqlalchemy import select
 
-from portal.models import ApplicationDecision, InterviewTime, ReviewState
+from portal.models import ApplicationDecision, InterviewTime, ReviewerState, ReviewState
 from tests.feature.programmes.records import mails
 from tests.feature.programmes.reviews.test_interviews import TIMES
 
@@ -51,3 +51,31 @@ def test_who_has_reviews_to_write_hears_that_the_cohort_ends_and_goes_on(
         "No more reviews are needed",
         "Applications for you to read",
     ]
+
+
+def withdraw(browser, make, application):
+    browser.sign_in(make.colleague(application.organisation, "administrator"))
+    browser.fill("programmes.withdraw", id=application.id)
+
+
+def test_a_withdrawn_application_frees_its_reviewer(browser, make, team, read):
+    [review] = read("Alfa", 50.0)
+    review.state, review.score, review.submitted_at = ReviewState.ASSIGNED, None, None
+    read.reviewers[0].capacity, read.stage.reviews_wanted = 1, 1
+    for other in read.reviewers[1:]:
+        other.state = ReviewerState.INVITED
+    read.update(review)
+    read("Beta")
+    withdraw(browser, make, review.application)
+    browser.sign_in(team)
+    assert "Alfa" not in browser.get("programmes.reviewers", id=read.stage.id).text
+    assert "too few reviewers" not in browser.get("programmes.share_out", id=read.stage.id).text
+
+
+def test_the_panel_does_not_talk_about_who_withdrew(browser, make, team, read):
+    read("Alfa", 90.0, 80.0)
+    withdraw(browser, make, read("Beta", 90.0, 20.0)[0].application)
+    browser.sign_in(team)
+    agenda = browser.get("programmes.panel_agenda", id=read.stage.id).text
+    assert "Alfa" in agenda
+    assert "Beta" not in agenda
