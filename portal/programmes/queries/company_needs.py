@@ -197,12 +197,16 @@ def silent_since(last: date, *, actor: Actor) -> ColumnElement[date]:
 
 
 def mentor_hours() -> Mapping[str, ColumnElement[int]]:
-    """Return the minutes with mentors that both sides confirmed, and the hours agreed on."""
-    going_on = Mentoring.participation_id == Participation.id, Mentoring.ended_on.is_(None)
-    agreed = select(func.sum(Mentoring.hours)).where(*going_on)
+    """Return the minutes with mentors that both sides confirmed, and the hours agreed on.
+
+    They are those with today's mentors; once a company has left, with all that it had.
+    """
+    counts = or_(Mentoring.ended_on.is_(None), Participation.left_on.is_not(None))
+    counted = Mentoring.participation_id == Participation.id, counts
+    agreed = select(func.sum(Mentoring.hours)).where(*counted)
     together = (
         select(Mentoring.id)
-        .where(*going_on, counts_for_mentoring())
+        .where(*counted, counts_for_mentoring())
         .correlate(Participation, MentorSession)
     )
     used = select(func.sum(MentorSession.minutes)).where(

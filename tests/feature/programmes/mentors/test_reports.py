@@ -202,3 +202,16 @@ def test_notes_are_changed_and_what_became_milestones_stays(browser, met, ola):
     assert not browser.get("mentors.report", id=met.id).select("#agreed")
     browser.fill("mentors.report", {"notes": "A good talk."}, id=met.id)
     assert (met.agreed, met.notes) == ("Call ten shops", "A good talk.")
+
+
+def test_the_cohort_s_file_keeps_the_hours_of_a_graduate(
+    browser, make, team, cohort, place, mentor, mentoring
+):
+    make.MentorSession(
+        mentor=mentor, participation=place, state=SessionState.HELD, starts_at=days(-5),
+        minutes=180, mentor_confirmed_at=days(-4), company_confirmed_at=days(-4),
+    )  # fmt: skip
+    browser.sign_in(team)
+    browser.send("programmes.move_participation", id=place.id, move="graduate")
+    browser.get("programmes.export_companies", id=cohort.id, kind="csv")
+    assert ";3;10" in browser.response.text
