@@ -27,9 +27,7 @@ from portal.models import (
     Event,
     EventState,
     MembershipTier,
-    Quota,
     Registration,
-    TicketType,
     UnconfirmedRegistration,
     initiative_event,
 )
@@ -57,19 +55,6 @@ NOT_PUBLISHED = Sentence(N_("This event is not published. Edit its time and plac
 BOTH_AUDIENCES = Sentence(N_("Choose one: anybody, or members of some kinds."))
 #: What people have been told once an event is published: only a move changes it.
 WHEN_AND_WHERE = ("starts_at", "ends_at", "zone", "place", "country")
-#: 52 weeks, so that a fair begins on the same weekday.
-LATER = timedelta(weeks=52)
-OF_AN_EVENT = (
-    "show", "title_en", "title_nb", "standfirst_en", "standfirst_nb", "text_en", "text_nb",
-    "place", "address", "country", "zone", "contact_id", "open_to_all", "needs_approval",
-    "max_per_organisation", "offer_hours",
-)  # fmt: skip
-MOMENTS = ("starts_at", "ends_at", "registration_opens_at", "registration_closes_at")
-OF_A_TICKET = (
-    "position", "name_en", "name_nb", "about_en", "about_nb", "price_ore", "currency", "vat_code",
-    "needs_purchase_reference", "max_per_organisation", "members_only", "on_sale", "aid_ore",
-    "aid_scheme_id",
-)  # fmt: skip
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -354,54 +339,15 @@ def discard_event(event: Event, *, actor: Actor, now: datetime) -> None:
     db.session.flush()
     for quota in event.quotas:
         db.session.delete(quota)
+    put_picture(event, Picture(taken_away=True), actor=actor)
     db.session.flush()
     db.session.delete(event)
-
-
-def duplicate_event(event: Event, *, key: UUID | None = None, actor: Actor, now: datetime) -> Event:
-    """Draft the same event a year later, with empty tickets and quotas, once for each key."""
-    require_staff(actor=actor)
-    if key and (existing := db.session.get(Event, key)):
-        return existing
-    copy = Event(
-        id=key or uuid7(), slug=address_for(event.title_en or event.title_nb), updated_at=now
-    )
-    for name in OF_AN_EVENT:
-        setattr(copy, name, getattr(event, name))
-    for name in MOMENTS:
-        setattr(copy, name, shift(getattr(event, name), LATER, zone=event.zone))
-    if event.offers_end_at:
-        copy.offers_end_at = shift(event.offers_end_at, LATER, zone=event.zone)
-    copy.tiers = list(event.tiers)
-    db.session.add(copy)
-    quotas = {quota.id: copy_quota(quota, copy) for quota in event.quotas}
-    for ticket in event.tickets:
-        another = TicketType(**{name: getattr(ticket, name) for name in OF_A_TICKET})
-        db.session.add(another)
-        another.event = copy
-        another.quotas = [quotas[quota.id] for quota in ticket.quotas]
-    about = About(details={"after": str(event.id)})
-    audit.record(EventAction.DUPLICATED, copy, actor=actor, now=now, about=about)
-    return copy
 
 
 def shift(moment: datetime, by: timedelta, *, zone: str) -> datetime:
     """Return the same hour so many days earlier or later, as the clock shows it there."""
     local = moment.astimezone(ZoneInfo(zone))
     return (local.replace(tzinfo=None) + by).replace(tzinfo=ZoneInfo(zone))
-
-
-def copy_quota(quota: Quota, event: Event) -> Quota:
-    """Return a quota of the same size, with nobody in it."""
-    copy = Quota(
-        event=event,
-        position=quota.position,
-        name_en=quota.name_en,
-        name_nb=quota.name_nb,
-        size=quota.size,
-    )
-    db.session.add(copy)
-    return copy
 
 
 def put_picture(event: Event, picture: Picture | None, *, actor: Actor) -> None:

@@ -19,6 +19,7 @@ from portal.events.queries import delegates
 from portal.events.queries import events as queries
 from portal.events.queries.eligibility import obstacles
 from portal.events.queries.tickets import Availability, tickets_of
+from portal.events.service import duplicates
 from portal.events.service import events as service
 from portal.events.service.tickets import add_first_places
 from portal.events.views.blueprint import bp
@@ -231,8 +232,10 @@ def cancel_event(event: Event, form: CancelForm) -> ResponseReturnValue:
 def duplicate_event(event: Event, form: DuplicateForm) -> ResponseReturnValue:
     """Draft the same event a year later, with its tickets and without its people."""
     key, actor = form.key.data, current_actor()
-    duplicate = service.duplicate_event(event, key=key, actor=actor, now=request_time())
+    duplicate = duplicates.duplicate_event(event, key=key, actor=actor, now=request_time())
     flash(_("A draft is made from it, a year later. Look at its dates first."), "good")
+    if event.picture_id:
+        flash(_("The picture is not taken over. Choose one for the new year."), "wait")
     return to_event(duplicate)
 
 

@@ -18,6 +18,7 @@ from portal.models import (
     AnySelect,
     Application,
     Call,
+    CallState,
     Cohort,
     CohortState,
     ConflictOfInterest,
@@ -87,7 +88,7 @@ def next_cohort(cohort: Cohort, *, actor: Actor) -> Row[UUID, UUID | None] | Non
     """Return the cohort that follows another one of its programme, with its call, if any."""
     statement = (
         Cohort.visible_to(actor)
-        .outerjoin(Call, Call.cohort_id == Cohort.id)
+        .outerjoin(Call, (Call.cohort_id == Cohort.id) & (Call.state != CallState.CANCELLED))
         .where(
             Cohort.programme_id == cohort.programme_id,
             Cohort.starts_on > cohort.starts_on,

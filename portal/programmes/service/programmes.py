@@ -2,12 +2,13 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from datetime import date, datetime
 from uuid import UUID
 
 from uuid_utils.compat import uuid7
 
+from portal.aid.queries.ledger import all_schemes
 from portal.core.errors import Clash, Mistake, Refused
 from portal.core.slugs import distinct, slug
 from portal.core.wording import N_, Sentence
@@ -270,7 +271,18 @@ def copy_agreement(source: Cohort, target: Cohort, *, actor: Actor, now: datetim
         return
     write_agreement(target, text_en=earlier.text_en, text_nb=earlier.text_nb, actor=actor, now=now)
     if earlier.support:
-        write_package(target, support_lines(earlier.support), actor=actor, now=now)
+        write_package(target, with_todays_law(earlier), actor=actor, now=now)
+
+
+def with_todays_law(agreement: Agreement) -> list[SupportLine]:
+    """Return what a place brings, with each legal basis as it is worded now."""
+    laws = {each.key: each for each in all_schemes()}
+    return [
+        replace(line, basis_en=law.basis_en, basis_nb=law.basis_nb)
+        if (law := laws.get(line.scheme))
+        else line
+        for line in support_lines(agreement.support)
+    ]
 
 
 def require_order(terms: CohortTerms) -> None:

@@ -11,6 +11,7 @@ from portal.core import clock
 from portal.core.errors import Clash, Mistake, NotAllowed, Refused
 from portal.events.service import delegates, messages, tickets
 from portal.events.service import events as service
+from portal.events.service.duplicates import duplicate_event
 from portal.events.service.events import EventTerms, Relocation
 from portal.events.service.tickets import QuotaTerms, TicketTerms
 from portal.models import AuditEvent, Event, Job, OutgoingMail, Quota, TicketType
@@ -226,7 +227,7 @@ def test_the_same_event_next_year_has_everything_but_people(
     shared = make.Quota(event=event, size=7)
     kind = make.TicketType(event=event, quotas=[shared], price_ore=500, vat_code="standard")
     actions.register(kind, "Ola Vik", by=coordinator, organisation=company)
-    copy = actions(service.duplicate_event, event, by=staff)
+    copy = actions(duplicate_event, event, by=staff)
     assert (copy.state.value, copy.title_nb) == ("draft", event.title_nb)
     assert copy.slug != event.slug
     zone = ZoneInfo(event.zone)

@@ -1,0 +1,34 @@
+"""Next year's call takes over what still holds."""
+
+from dataclasses import asdict
+from datetime import timedelta
+
+from portal.programmes.rules.support import SupportLine
+from tests.feature.programmes.calls.records import words
+
+
+def test_the_copied_agreement_names_the_law_as_it_is_worded_now(browser, make, team):
+    basis = make.AidScheme(basis_en="Regulation of 2027")
+    old = make.Call(closed=True)
+    make.questions(old)
+    hours = SupportLine(
+        kind="hours", quantity=20, worth=1000_00, price=0, scheme=basis.key,
+        basis_en="Regulation of 2013",
+    )  # fmt: skip
+    make.Agreement(cohort_id=old.cohort_id, support=[asdict(hours)])
+    cohort = make.Cohort(programme=old.programme)
+    browser.sign_in(team)
+    browser.fill("programmes.make_call", words(team.id, like=str(old.id)), id=cohort.id)
+    assert "Regulation of 2027" in browser.get("programmes.manage_cohort", id=cohort.id).text
+    assert "Regulation of 2013" in browser.get("programmes.manage_cohort", id=old.cohort_id).text
+
+
+def test_the_button_does_not_lead_to_a_call_that_was_cancelled(browser, make, team):
+    old, year = make.Call(closed=True), timedelta(days=365)
+    starts_on, ends_on = old.cohort.starts_on + year, old.cohort.ends_on + year
+    cohort = make.Cohort(programme=old.programme, starts_on=starts_on, ends_on=ends_on)
+    make.Call(cohort=cohort, state="cancelled")
+    live = make.Call(cohort=cohort)
+    browser.sign_in(team)
+    button = browser.get("programmes.manage_call", id=old.id).find("a", string="Next year’s call")
+    assert button["href"].endswith(str(live.id))
