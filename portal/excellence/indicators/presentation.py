@@ -9,7 +9,7 @@ from operator import attrgetter
 from typing import Any
 
 from portal.core.wording import N_, Bilingual
-from portal.excellence.indicators.rules import IndicatorStatus, indicator_status
+from portal.excellence.indicators.rules import IndicatorStatus, indicator_status, shows_something
 from portal.models import Indicator, IndicatorReading, IndicatorUnit
 from portal.platform import language
 from portal.platform.indicators import CALCULATIONS, DETAILS, HOW_MANY
@@ -42,6 +42,11 @@ class IndicatorLine:
         return indicator_status(
             self.indicator, self.value, lacks=self.lacks, documented=self.documented
         )
+
+    @property
+    def has_evidence(self) -> bool:
+        """Whether there is a value or a document to show, whatever the minimum is."""
+        return self.documented or shows_something(self.indicator, self.value)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -84,7 +89,8 @@ def write_value(value: int | None, unit: str | None, calculation: str = "") -> s
         return "–"
     if unit == IndicatorUnit.PRESENT:
         return language.translate(EXISTS if value else LACKS)
-    number = language.number(Decimal(round(Decimal(value) / 10)) / 10)
+    exact = Decimal(value) / 100  # a minimum of 1 is missed by 0.96
+    number = language.number(exact if exact < 10 else round(exact, 1))
     definition = CALCULATIONS.get(calculation)
     template = definition.value_words if definition else ""
     template = template or (WITH_UNIT.get(IndicatorUnit.of(unit), "") if unit else "")

@@ -29,6 +29,11 @@ def awaits_minimum(indicator: Indicator) -> bool:
     return bool(indicator.unread) and indicator.minimum is None
 
 
+def shows_something(indicator: Indicator, value: int | None) -> bool:
+    """Tell whether a value is evidence: zero is so only where little is wanted."""
+    return value is not None and bool(value or indicator.at_most)
+
+
 def indicator_status(
     indicator: Indicator, value: int | None, *, lacks: str | None = "", documented: bool = False
 ) -> IndicatorStatus:
@@ -40,7 +45,7 @@ def indicator_status(
         return IndicatorStatus.MISSED
     if awaits_minimum(indicator):
         return IndicatorStatus.UNREAD
-    if value is None or not (value or indicator.at_most):
+    if value is None or not shows_something(indicator, value):
         return IndicatorStatus.DOCUMENTED if documented else IndicatorStatus.LACKING
     if indicator.minimum is None and indicator.aim is not None:
         return IndicatorStatus.BELOW if value < indicator.aim or lacks else IndicatorStatus.REACHED

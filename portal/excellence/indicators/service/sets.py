@@ -105,6 +105,7 @@ def make_indicator(planned: PlannedIndicator, *, language: str) -> Indicator:
     indicator.unit, indicator.minimum, indicator.unread = row.unit, row.minimum, row.unread
     if before and planned.measured:
         indicator.calculation, indicator.aim = before.calculation, before.aim
+        indicator.at_most = before.at_most and row.minimum is not None
     return indicator
 
 

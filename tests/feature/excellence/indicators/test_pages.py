@@ -9,10 +9,12 @@ from sqlalchemy import select
 
 from portal.core import clock
 from portal.excellence.indicators import jobs
+from portal.excellence.indicators.presentation import write_value
 from portal.excellence.indicators.queries import indicators as queries
 from portal.models import (
     Indicator,
     IndicatorReading,
+    IndicatorUnit,
     OfficePost,
     Organisation,
     OrganisationKind,
@@ -194,3 +196,16 @@ def test_companies_start_ups_and_finance_are_one_side_and_49_per_cent_no_half_po
     member("Velforeningen", kind="association")
     work_out(app, session)
     assert "at least two of these" not in office.get("label.platforms").text
+
+
+def test_a_minimum_is_nothing_to_show(browser, make):
+    missed = make.Indicator(calculation="", unit=IndicatorUnit.NUMBER, minimum=15_00)
+    make.Indicator(indicator_set=missed.indicator_set, calculation="", unread="See the handbook")
+    browser.sign_in(make.staff("membership"))
+    assert "0 / 2" in browser.get("label.index").text
+
+
+def test_a_small_value_is_not_rounded_up_to_the_minimum_that_it_misses(app):
+    with app.test_request_context():
+        written = [write_value(value, IndicatorUnit.NUMBER) for value in (96, 100, 450, 12_34)]
+    assert written == ["0.96", "1", "4.5", "12.3"]

@@ -227,3 +227,13 @@ def test_lines_that_cannot_be_read_come_back_with_the_reason(founded, browser, m
     page = browser.fill("label.bring_set", words, expect=422)
     assert "1.1 is in this list twice." in page.select_one("#lines-error").text
     assert "1.1;Two" in page.select_one("#lines").text
+
+
+def test_a_limit_stays_one_in_the_next_sheet(browser, session, make, founded):
+    sheet = "Number;Indicator;Minimum\n1.1;Committed members;10 %\n"
+    browser.sign_in(make.staff("membership"))
+    read_set(browser, sheet)
+    limits = select(Indicator).where(Indicator.minimum == 10_00)
+    browser.fill("label.edit_indicator", {"at_most": "y"}, id=session.scalars(limits).one().id)
+    read_set(browser, sheet, name="2028")
+    assert [each.at_most for each in session.scalars(limits)] == [True, True]
