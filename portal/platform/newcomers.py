@@ -63,3 +63,11 @@ def lead_to(person: Person, page: str, label: Sentence, *, now: datetime) -> Let
     """Return the part of a letter that leads to a page of ours, also a newcomer."""
     link = link_for(person, page, now=now)
     return {"button": (label, link), "secret": link != mail.link(page)}
+
+
+def lead_in_passing(person: Person, page: str, label: Sentence, *, now: datetime) -> LetterButton:
+    """Lead to a page as `lead_to` does, but leave who was imported waiting for an invitation."""
+    invited_at = person.invited_at
+    button = lead_to(person, page, label, now=now)
+    person.invited_at = invited_at
+    return button

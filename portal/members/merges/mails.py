@@ -7,7 +7,7 @@ from portal.core.wording import N_, Sentence
 from portal.models import Organisation, Person
 from portal.platform import mail
 from portal.platform.mail import Letter
-from portal.platform.newcomers import lead_to
+from portal.platform.newcomers import lead_in_passing
 
 WHY = Sentence(N_("You get this e-mail because you have an account here."))
 BELONGED = Sentence(N_("You get this e-mail because you belonged to this organisation."))
@@ -35,7 +35,7 @@ def accounts_merged(survivor: Person, duplicate: Person, *, now: datetime) -> li
                 Sentence(N_("To use the address of the other account too, add it under “Your"
                             " account” and confirm it.")),
             ),
-            **lead_to(survivor, "/account", Sentence(N_("Open your account")), now=now),
+            **lead_in_passing(survivor, "/account", Sentence(N_("Open your account")), now=now),
             why=WHY,
         ),
         Letter(
@@ -57,7 +57,7 @@ def accounts_merged(survivor: Person, duplicate: Person, *, now: datetime) -> li
 
 
 def organisations_merged(
-    survivor: Organisation, duplicate: Organisation, people: Iterable[Person]
+    survivor: Organisation, duplicate: Organisation, people: Iterable[Person], *, now: datetime
 ) -> list[Letter]:
     """Tell the people of the one that goes what became of it, and of their roles."""
     words = {"kept": survivor.display_name, "lost": duplicate.display_name}
@@ -72,7 +72,7 @@ def organisations_merged(
                             " name to join it."), words),
                 Sentence(N_("If this is not right, answer this e-mail.")),
             ),
-            button=(Sentence(N_("Open your desk")), mail.link("/desk")),
+            **lead_in_passing(person, "/desk", Sentence(N_("Open your desk")), now=now),
             why=BELONGED,
         )
         for person in people

@@ -116,9 +116,8 @@ def reopens_aid_history(survivor: Organisation, duplicate: Organisation) -> bool
 
 def merge(survivor: Organisation, duplicate: Organisation, *, actor: Actor, now: datetime) -> None:
     """Merge the duplicate into the survivor. The caller checks rights."""
-    mail.queue(
-        *organisations_merged(survivor, duplicate, people_to_notify(duplicate.id, true(), now=now))
-    )
+    readers = people_to_notify(duplicate.id, true(), now=now)
+    mail.queue(*organisations_merged(survivor, duplicate, readers, now=now))
     roles.end_roles(survivor, duplicate, actor=actor, now=now)
     roles.lapse_requests(survivor, duplicate, actor=actor, now=now)
     revoke_invitations(duplicate, actor=actor, now=now)

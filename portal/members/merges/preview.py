@@ -10,7 +10,7 @@ from sqlalchemy import Select, func, select
 from portal.core.numbers import in_threes
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.extensions import db
-from portal.members.merges import loose_ends
+from portal.members.merges import interests, loose_ends
 from portal.members.merges.cohorts import select_ending_waits
 from portal.members.merges.organisations import (
     membership_ending,
@@ -56,9 +56,18 @@ def preview_merge(survivor: T, duplicate: T, *, now: datetime) -> dict[str, obje
     every: list[Clash] = list(clashes)
     every += [{"what": what, "number": count_rows(rows)} for what, rows in loose.items()]
     return {
-        "rows": count_references(duplicate),
+        "rows": count_moving(survivor, duplicate),
         "clashes": [clash for clash in every if clash.get("number") != 0],
     }
+
+
+def count_moving(
+    survivor: Person | Organisation, duplicate: Person | Organisation
+) -> dict[str, int]:
+    """Count the rows that point to the duplicate, but for those that stay with it."""
+    if isinstance(survivor, Person):
+        return count_references(duplicate, but=interests.rows_that_stay(survivor))
+    return count_references(duplicate, but=rows_that_stay(survivor))
 
 
 def count_rows(rows: Select[object]) -> int:

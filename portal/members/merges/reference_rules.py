@@ -212,11 +212,13 @@ def columns_to(row: Mergeable) -> list[Column[UUID]]:
     ]
 
 
-def count_references(row: Mergeable) -> dict[str, int]:
+def count_references(
+    row: Mergeable, *, but: Mapping[str, ColumnElement[bool]] | None = None
+) -> dict[str, int]:
     """Count the rows that point to one, by column. Columns without any are left out."""
     counts = [
         select(literal(str(column)).label("key"), func.count().label("number")).where(
-            column == row.id
+            column == row.id, ~(but or {}).get(column.table.name, false())
         )
         for column in columns_to(row)
     ]

@@ -12,7 +12,7 @@ from portal.members.accounts.policy import administrator
 from portal.members.accounts.queries.email_owners import has_staff_role
 from portal.members.audit_actions import MemberAction
 from portal.members.merges import organisations, people, policy
-from portal.members.merges.preview import T, preview_merge
+from portal.members.merges.preview import T, count_moving, preview_merge
 from portal.members.merges.queries import waiting_for
 from portal.members.merges.reference_rules import count_references
 from portal.members.merges.workflow import MERGE
@@ -111,7 +111,7 @@ def approve(row: MergeRecord, *, actor: Actor, now: datetime) -> bool:
     answer(row, "approve", MemberAction.MERGED, actor=actor, now=now)
     check(survivor, duplicate)
     before = {"kept": count_references(survivor), "lost": count_references(duplicate)}
-    row.counted = {**row.counted, "rows": before["lost"]}
+    row.counted = {**row.counted, "rows": count_moving(survivor, duplicate)}
     (people if row.of_people else organisations).merge(survivor, duplicate, actor=actor, now=now)
     after = {"kept": count_references(survivor), "lost": count_references(duplicate)}
     row.moved = {"before": before, "after": after}

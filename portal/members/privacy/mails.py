@@ -8,7 +8,7 @@ from portal.core.wording import N_, Sentence
 from portal.models import Person, PersonalExport, PrivacyKind, PrivacyRequest
 from portal.platform import mail
 from portal.platform.mail import Letter
-from portal.platform.newcomers import lead_to
+from portal.platform.newcomers import lead_in_passing
 from portal.platform.personal_data import DataCategory
 
 OWN = "/account/privacy"
@@ -41,12 +41,12 @@ def copy_ready(person: Person, copy: PersonalExport, *, now: datetime) -> Letter
                 {"moment": copy.expires_at},
             ),
         ),
-        **lead_to(person, OWN, Sentence(N_("Fetch the copy")), now=now),
+        **lead_in_passing(person, OWN, Sentence(N_("Fetch the copy")), now=now),
         why=Sentence(N_("You get this because you asked for a copy of your data.")),
     )
 
 
-def request_received(request: PrivacyRequest) -> Letter:
+def request_received(request: PrivacyRequest, *, now: datetime) -> Letter:
     """Say that a request came, and by when there will be an answer."""
     words = {"moment": request.due_at}
     return Letter(
@@ -57,12 +57,12 @@ def request_received(request: PrivacyRequest) -> Letter:
             Sentence(N_("We answer before %(moment)s."), words),
             Sentence(N_("If it was not you who asked, answer this letter at once.")),
         ),
-        button=(Sentence(N_("See your request")), mail.link(OWN)),
+        **lead_in_passing(request.person, OWN, Sentence(N_("See your request")), now=now),
         why=WHY,
     )
 
 
-def request_extended(request: PrivacyRequest) -> Letter:
+def request_extended(request: PrivacyRequest, *, now: datetime) -> Letter:
     """Say that the answer takes longer, and why."""
     words = {"moment": request.due_at, "reason": request.extension}
     return Letter(
@@ -73,7 +73,7 @@ def request_extended(request: PrivacyRequest) -> Letter:
             Sentence(N_("The reason: %(reason)s"), words),
             COMPLAIN,
         ),
-        button=(Sentence(N_("See your request")), mail.link(OWN)),
+        **lead_in_passing(request.person, OWN, Sentence(N_("See your request")), now=now),
         why=WHY,
     )
 
@@ -83,13 +83,13 @@ def quote_answer(answer: str) -> tuple[Sentence, ...]:
     return (Sentence(N_("%(answer)s"), {"answer": answer}),) if answer else ()
 
 
-def request_answered(request: PrivacyRequest) -> Letter:
+def request_answered(request: PrivacyRequest, *, now: datetime) -> Letter:
     """Say what became of a request."""
     return Letter(
         **mail.to(request.person),
         subject=Sentence(N_("The answer to your request")),
         paragraphs=(CLOSING[request.state.value], *quote_answer(request.answer), COMPLAIN),
-        button=(Sentence(N_("See your request")), mail.link(OWN)),
+        **lead_in_passing(request.person, OWN, Sentence(N_("See your request")), now=now),
         why=WHY,
     )
 

@@ -100,7 +100,7 @@ def create_request(
     )
     db.session.add(row)
     db.session.flush()
-    mail.queue(mails.request_received(row))
+    mail.queue(mails.request_received(row, now=now))
     record(PrivacyAction.ASKED, row, actor=actor, now=now)
     return row
 
@@ -164,7 +164,7 @@ def extend(row: PrivacyRequest, reason: str, *, actor: Actor, now: datetime) -> 
     row.extended_at, row.extension = now, reason
     months = rules.MONTHS + rules.MORE_MONTHS
     row.due_at = rules.due_at(row.received_at, zone(), months=months)
-    mail.queue(mails.request_extended(row))
+    mail.queue(mails.request_extended(row, now=now))
     record(PrivacyAction.EXTENDED, row, actor=actor, now=now)
 
 
@@ -196,7 +196,7 @@ def record_closed(
 ) -> None:
     """Write down how a request ended, and tell whoever asked."""
     record(action, row, actor=actor, now=now)
-    mail.queue(mails.request_answered(row))
+    mail.queue(mails.request_answered(row, now=now))
 
 
 def withdraw(row: PrivacyRequest, *, actor: Actor, now: datetime) -> None:

@@ -427,3 +427,11 @@ def test_what_came_to_clash_since_the_proposal_is_read_first(browser, session, m
     assert lost.merged_into_id is None
     browser.send("members.approve_merge", id=id)
     assert lost.merged_into_id == kept.id
+
+
+def test_what_stays_is_not_said_to_move(browser, make, merged):
+    kept, lost, call = make.Organisation(), make.Organisation(), make.Call()
+    for each in (kept, lost):
+        make.Application(call=call, organisation=each, sent=True)
+    page = browser.get("members.merge", id=merged(kept, lost).id)
+    assert "Applications to programmes Moves" not in " ".join(page.get_text(" ").split())

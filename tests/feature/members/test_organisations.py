@@ -399,11 +399,14 @@ def test_who_belongs_somewhere_sees_their_request_to_join_another(browser, make)
     assert "Nordlys" in browser.get("site.desk").text
 
 
-def test_who_asked_for_a_name_hears_that_staff_entered_another(browser, session, make):
+@pytest.mark.parametrize(
+    ("asked", "said"), [("Nwe", "of New ourselves"), ("New", "We have checked")]
+)
+def test_who_asked_for_a_name_hears_what_staff_entered(browser, session, make, asked, said):
     firm = make.Organisation(slug="firm", number_kind="norwegian", number="974760673")
     asker = make.colleague(firm)
-    for person, name in ((asker, "Nwe"), (make.staff("membership"), "New")):
+    for person, name in ((asker, asked), (make.staff("membership"), "New")):
         browser.sign_in(person)
         browser.fill("members.identity", {"display_name": name}, slug="firm")
     text = session.scalars(select(OutgoingMail.text).filter_by(recipient=asker.email)).one()
-    assert "of New ourselves" in " ".join(text.split())
+    assert said in " ".join(text.split())

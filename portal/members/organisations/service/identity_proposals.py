@@ -182,8 +182,10 @@ def change_identity(
     apply(organisation, identity)
     if id := open_proposal_id(organisation):
         row = db.session.get_one(OrganisationProposal, id)
-        readers = people_to_notify(row)
-        mail.queue(*(identity_proposals.changed_by_staff(row, person) for person in readers))
+        write = identity_proposals.changed_by_staff
+        if identity == identity_of(row):
+            write = identity_proposals.change_accepted
+        mail.queue(*(write(row, person) for person in people_to_notify(row)))
     replace(organisation, actor=actor, now=now)
     behalf = None if actor.belongs_to(organisation.id) else organisation.id
     about = About(organisation_id=organisation.id, on_behalf_of_id=behalf)
