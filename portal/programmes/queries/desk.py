@@ -77,7 +77,7 @@ def calls_with_tasks(actor: Actor) -> Sequence[ResultRow]:
         .with_only_columns(
             Call.id, Call.title_en, Call.title_nb, Call.closes_at, Call.decision_on, Call.zone,
             Call.cohort_id, Cohort.state.label("cohort_state"),
-            Cohort.ends_on, earlier_day_of_stage().label("promised_on"),
+            Cohort.ends_on, first_promised_day().label("promised_on"),
             (Cohort.capacity - Cohort.held - promised).label("free"),
             count(applications_in(ApplicationState.SUBMITTED, actor=actor)).label("received"),
             count(undecided).label("undecided"),
@@ -91,15 +91,15 @@ def calls_with_tasks(actor: Actor) -> Sequence[ResultRow]:
     return db.session.execute(statement).all()
 
 
-def earlier_day_of_stage() -> ScalarSelect[date | None]:
-    """Return the first day before the call's own that a stage promised to somebody who waits."""
+def first_promised_day() -> ScalarSelect[date]:
+    """Return the first day that was promised to somebody who waits in a stage."""
     is_waited_for = exists().where(
         Application.call_id == CallStage.call_id,
         Application.state == ApplicationState.IN_REVIEW,
         Application.stage_id == CallStage.id,
     )
-    days = select(func.min(CallStage.answer_on)).where(
-        CallStage.call_id == Call.id, CallStage.answer_on < Call.decision_on, is_waited_for
+    days = select(func.min(func.coalesce(CallStage.answer_on, Call.decision_on))).where(
+        CallStage.call_id == Call.id, is_waited_for
     )
     return days.correlate(Call).scalar_subquery()
 

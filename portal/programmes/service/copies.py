@@ -1,6 +1,6 @@
 """Copying from an earlier call, form version or application. The callers write the audit."""
 
-from sqlalchemy import update
+from sqlalchemy import select, update
 
 from portal.extensions import db
 from portal.models import (
@@ -72,6 +72,14 @@ def copy_answers(earlier: Application, application: Application) -> None:
     owned = StoredFile.owner_type.in_([table, answer_queries.CORRECTION])
     moved = update(StoredFile).where(owned, StoredFile.owner_id == earlier.id)
     db.session.execute(moved.values(owner_type=table, owner_id=application.id))
+
+
+def take_files_back(application: Application) -> None:
+    """Give an application the files that it was sent with, which `copy_answers` may have moved."""
+    if sent := answer_queries.newest_revision(application):
+        asked = select(Question).where(Question.form_version_id == sent.form_version_id)
+        for file in answer_queries.files_in(db.session.scalars(asked), sent.answers).values():
+            file.owner_id = application.id
 
 
 def copy_questions(source: FormVersion | None, target: FormVersion) -> None:

@@ -38,6 +38,7 @@ from portal.programmes.rules import decisions as rules
 from portal.programmes.rules.reopenings import being_corrected
 from portal.programmes.rules.stages import next_stage
 from portal.programmes.service import corrections, offers, support
+from portal.programmes.service.copies import take_files_back
 from portal.programmes.service.permissions import require
 from portal.programmes.service.results import enter_stage
 from portal.programmes.service.withdrawal import release_interview_time
@@ -362,6 +363,7 @@ def assess_again(
         application.waiting_rank, application.closed_reason = None, ""
     application.save_reason(None)
     enter_first_stage(application)
+    take_files_back(application)
     about = About(organisation_id=application.organisation_id, step=step, note=reason)
     audit.record(ApplicationAction.ASSESSED_AGAIN, application, actor=actor, now=now, about=about)
     why = Quotation(by_language.en, by_language.nb) if by_language else reason

@@ -70,6 +70,14 @@ def require_undecided(
         raise Mistake("applications", Sentence(NOT_OPEN, {"names": names}))
 
 
+def fill_for(application: Application, words: DecisionWords) -> DecisionWords:
+    """Fill in the placeholders of a decision that is written for one applicant alone."""
+    stage = application.stage
+    feedback = queries.feedback_of(stage, [application.id]) if stage else {}
+    reviews = feedback.get(application.id, "")
+    return fill_words(words, company=application.applicant_name, reviews=reviews)
+
+
 def fill_words(words: DecisionWords, *, company: str, reviews: str) -> DecisionWords:
     """Fill in the placeholders of a decision for one applicant, in each language."""
     texts = words.by_language

@@ -16,6 +16,7 @@ from portal.programmes.rules.reopenings import not_reopenable
 from portal.programmes.service import corrections as service
 from portal.programmes.service import reopenings
 from portal.programmes.views.blueprint import bp
+from portal.programmes.views.flashes import flash_applicant_told
 from portal.web.access import allows, current_actor, request_time, sees
 
 
@@ -64,7 +65,8 @@ def reopen(application: Application, form: ReopenForm) -> ResponseReturnValue:
             actor=current_actor(),
             now=request_time(),
         )
-        flash(_("These pages are open again, and we wrote to the applicant."), "good")
+        told = _("These pages are open again, and we wrote to the applicant.")
+        flash_applicant_told(application, told)
         return redirect(url_for(".assess", id=application.id))
     closed = not_reopenable(application, decided=False, now=request_time())
     return form.page("programmes/corrections/reopen.html", application=application, closed=closed)

@@ -28,10 +28,12 @@ from portal.programmes.queries.offers import waiting_position
 from portal.programmes.rules import decisions as rules
 from portal.programmes.rules.answers import not_answerable
 from portal.programmes.service import decisions as service
+from portal.programmes.service.many_decisions import fill_for
 from portal.programmes.service.support import unfit_offers, why_not_today
 from portal.programmes.views.applications import answers_context
 from portal.programmes.views.blueprint import bp
 from portal.programmes.views.call_applications import filter_of_list
+from portal.programmes.views.flashes import flash_applicant_told
 from portal.programmes.views.messages import conversation_context
 from portal.programmes.workflow import APPLICATION, DECISION
 from portal.web.access import allows, current_actor, request_time
@@ -109,7 +111,8 @@ def assess_again(application: Application, form: AssessAgainForm) -> ResponseRet
             actor=current_actor(),
             now=request_time(),
         )
-        flash(_("The application is in assessment again, and the applicant is told."))
+        told = _("The application is in assessment again, and the applicant is told.")
+        flash_applicant_told(application, told)
         return redirect_to_decision(application)
     may = APPLICATION.offers("assess_again", application, actor=current_actor())
     closed = rules.not_assessable_again(application, now=request_time())
@@ -122,12 +125,8 @@ def assess_again(application: Application, form: AssessAgainForm) -> ResponseRet
 def prepare_decision(application: Application, form: DecisionForm) -> ResponseReturnValue:
     """Prepare a decision, or reword it."""
     if form.accepted:
-        arguments = {
-            "version": form.edited_version.data,
-            "actor": current_actor(),
-            "now": request_time(),
-        }
-        service.prepare(application, form.words(), **arguments)
+        words, seen = fill_for(application, form.words()), form.edited_version.data
+        service.prepare(application, words, version=seen, actor=current_actor(), now=request_time())
         flash(_("The decision is prepared. Somebody else on the team has to approve it."))
         return redirect_to_decision(application)
     decision = application.pending_decision
@@ -179,7 +178,8 @@ def revoke_decision(decision: ApplicationDecision) -> ResponseReturnValue:
 def publish_decision(decision: ApplicationDecision) -> ResponseReturnValue:
     """Let one decision take effect."""
     service.publish(decision, actor=current_actor(), now=request_time())
-    flash(_("The decision is published, and the applicant is told."))
+    told = _("The decision is published, and the applicant is told.")
+    flash_applicant_told(decision.application, told)
     return redirect_to_decision(decision.application)
 
 

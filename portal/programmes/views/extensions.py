@@ -1,5 +1,7 @@
 """Pages on which staff give one organisation more time."""
 
+from uuid import UUID
+
 from flask import redirect, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
@@ -9,13 +11,14 @@ from portal.programmes import policy
 from portal.programmes.forms.extensions import CallExtensionForm, ExtensionForm
 from portal.programmes.queries import calls as call_queries
 from portal.programmes.queries import extensions as queries
-from portal.programmes.queries.applications import application_with_call
+from portal.programmes.queries.applications import application_with_call, live_application
 from portal.programmes.queries.organisations import organisation as organisation_of
 from portal.programmes.rules import extensions as rules
 from portal.programmes.service import extensions as service
 from portal.programmes.views.blueprint import bp
+from portal.programmes.views.flashes import flash_applicant_told
 from portal.web.access import allows, current_actor, request_time
-from portal.web.flashes import flash_written_to
+from portal.web.flashes import flash_read_by
 
 
 @bp.route("/manage/calls/<uuid:id>/extensions", methods=["GET", "POST"])
@@ -25,7 +28,7 @@ def extensions(call: Call, form: CallExtensionForm) -> ResponseReturnValue:
     if form.accepted:
         organisation, actor = organisation_of(form.found_id), current_actor()
         service.extend(call, organisation, **form.arguments(), actor=actor, now=request_time())
-        flash_written_to(organisation.id, _("They have more time, and we wrote to them."))
+        flash_told(call, organisation.id, _("They have more time, and we wrote to them."))
         return redirect(url_for(".extensions", id=call.id))
     granted, sent, now = queries.extensions_of(call), queries.sent_since(call), request_time()
     refusals = {
@@ -47,7 +50,7 @@ def take_extension_back(extension: DeadlineExtension) -> ResponseReturnValue:
     """Take back the time that was given to the wrong organisation."""
     service.take_back(extension, actor=current_actor(), now=request_time())
     text = _("They have as long as everybody else, and we wrote to them.")
-    flash_written_to(extension.organisation_id, text)
+    flash_told(extension.call, extension.organisation_id, text)
     return redirect(url_for(".extensions", id=extension.call_id))
 
 
@@ -59,10 +62,16 @@ def extend(application: Application, form: ExtensionForm) -> ResponseReturnValue
     if form.accepted:
         organisation, actor = application.organisation, current_actor()
         service.extend(call, organisation, **form.arguments(), actor=actor, now=request_time())
-        flash_written_to(organisation.id, _("They have more time, and we wrote to them."))
+        flash_applicant_told(application, _("They have more time, and we wrote to them."))
         return redirect(url_for(".assess", id=application.id))
     return form.page(
         "programmes/corrections/extend.html",
         application=application,
         closed=rules.not_extendable(call, None),
     )
+
+
+def flash_told(call: Call, organisation_id: UUID, text: str) -> None:
+    """Say that an organisation is told of its time, if anybody there reads such letters."""
+    application = live_application(call, organisation_id)
+    flash_read_by(service.readers(organisation_id, application, now=request_time()), text)

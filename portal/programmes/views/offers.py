@@ -22,6 +22,7 @@ from portal.programmes.rules.support import support_lines
 from portal.programmes.service import offers as service
 from portal.programmes.service.support import why_not_today
 from portal.programmes.views.blueprint import bp
+from portal.programmes.views.flashes import flash_applicant_told
 from portal.programmes.workflow import OFFER
 from portal.web.access import allows, current_actor, request_time, sees
 
@@ -88,7 +89,8 @@ def take_back_offer(offer: Offer, form: TakeBackForm) -> ResponseReturnValue:
             actor=current_actor(),
             now=request_time(),
         )
-        flash(_("The offer is taken back, and the applicant is told."))
+        told = _("The offer is taken back, and the applicant is told.")
+        flash_applicant_told(offer.application, told)
         return redirect(url_for(".assess", id=offer.application_id))
     may = not is_closed(offer, "revoke")
     return form.page("programmes/offers/take_back.html", offer=offer, may=may)
@@ -107,7 +109,7 @@ def promote(application: Application, form: PromoteForm) -> ResponseReturnValue:
     if form.accepted:
         reason = form.reason.data or ""
         service.promote(application, reason=reason, actor=current_actor(), now=request_time())
-        flash(_("The place is offered, and the applicant is told."))
+        flash_applicant_told(application, _("The place is offered, and the applicant is told."))
         return redirect(url_for(".cohort", id=application.call.cohort_id))
     cohort = application.call.cohort
     return form.page(
@@ -134,6 +136,8 @@ def release(application: Application, form: ReleaseForm) -> ResponseReturnValue:
             actor=current_actor(),
             now=request_time(),
         )
-        flash(_("The applicant is off the waiting list, and is told why."))
+        flash_applicant_told(
+            application, _("The applicant is off the waiting list, and is told why.")
+        )
         return redirect(url_for(".cohort", id=application.call.cohort_id))
     return form.page("programmes/offers/release.html", application=application)

@@ -124,3 +124,22 @@ def picture() -> bytes:
     content = BytesIO()
     Image.new("RGB", (20, 20), "teal").save(content, "PNG")
     return content.getvalue()
+
+
+def test_an_application_that_is_assessed_again_gets_its_files_back(
+    browser, session, make, company, founder, team
+):
+    call = make.Call()
+    make.questions(call, "short", "file")
+    first = make.Application(call=call, organisation=company)
+    browser.sign_in(founder)
+    send_file(browser, first, pdf(), "plan.pdf", answer_short="Subtitles")
+    browser.fill("programmes.send", {"confirm": "y"}, id=first.id)
+    browser.fill("programmes.withdraw", id=first.id)
+    browser.press("programmes.application", "Begin again", id=first.id)
+    second_id = session.scalar(select(StoredFile.owner_id))
+    assert second_id != first.id
+    browser.fill("programmes.withdraw", id=second_id)
+    browser.sign_in(team)
+    browser.fill("programmes.assess_again", {"reason": "Withdrawn by mistake."}, id=first.id)
+    assert session.scalar(select(StoredFile.owner_id)) == first.id

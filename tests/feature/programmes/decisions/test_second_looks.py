@@ -191,3 +191,14 @@ def test_a_stage_reached_after_an_appeal_has_its_own_promise(
     at(days(5))
     browser.sign_in(founder)
     assert "Our answer is late" in browser.get("programmes.applications").text
+
+
+def test_the_desk_goes_by_a_stage_s_day_that_is_later_than_the_call_s(
+    browser, make, call, sent, team, at
+):
+    sent(
+        state=ApplicationState.IN_REVIEW, stage=make.CallStage(call=call, answer_on=days(90).date())
+    )
+    at(days(60))
+    browser.sign_in(team)
+    assert "Nothing is overdue" in words(browser.get("site.desk"))

@@ -185,3 +185,11 @@ def test_what_a_former_colleague_prepared_is_taken_over_and_not_approved(
     page = browser.get("programmes.call_applications", id=read.stage.call_id)
     assert "1 decision counts as prepared by you now" in page.text
     assert "0 decisions are approved" not in page.text
+
+
+def test_a_decision_for_one_applicant_has_its_name_filled_in(browser, session, team, read):
+    application = read("Alfa", 90.0)[0].application
+    browser.sign_in(team)
+    words = {"outcome": "unsuccessful", "rationale": "Too early.", "feedback": "Dear [company]!"}
+    browser.fill("programmes.prepare_decision", words, id=application.id)
+    assert session.scalar(select(ApplicationDecision.feedback)) == "Dear Alfa!"

@@ -1,0 +1,29 @@
+"""After a deed, staff read whether its letter had a reader."""
+
+from portal.models import Outcome
+from tests.factories import days
+from tests.feature.programmes.records import approved
+
+YOURSELF = "so tell it yourself"
+
+
+def test_an_offer_to_a_company_without_people_is_not_called_told(browser, make, team, colleague):
+    application = make.Application(call=make.Call(closed=True), reviewed=True)
+    make.Agreement(cohort_id=application.call.cohort_id)
+    form = make.questions(application.call, "short")
+    make.ApplicationRevision(
+        application_id=application.id, form_version_id=form.id, submitted_by_id=team.id
+    )
+    decision = approved(make, application, team, colleague, outcome=Outcome.OFFER)
+    browser.sign_in(team)
+    browser.send("programmes.publish_decision", id=decision.id)
+    assert YOURSELF in browser.get("programmes.assess", id=application.id).text
+
+
+def test_who_leads_a_draft_is_a_reader(browser, make, team, company):
+    lead = make.colleague(company, "member")
+    draft = make.Application(call=make.Call(closed=True), organisation=company, lead_id=lead.id)
+    browser.sign_in(team)
+    more = {"until": f"{days(3):%Y-%m-%dT12:00}", "reason": "Ill."}
+    browser.fill("programmes.extend", more, id=draft.id)
+    assert "we wrote to them" in browser.get("programmes.assess", id=draft.id).text
