@@ -89,16 +89,15 @@ def page(
     place = read_mark(mark, order)
     backwards = place is not None and place.back
     descending = order.descending != backwards
-    if place is not None:
-        rows = rows.where(is_beyond(place, order, descending=descending))
+    rest = rows.where(is_beyond(place, order, descending=descending)) if place else rows
     sort = [column.desc() if descending else column for column in order.columns]
-    fetched = fetch(rows.order_by(None).order_by(*sort).limit(size + 1))
+    fetched = fetch(rest.order_by(None).order_by(*sort).limit(size + 1))
+    if place and not fetched:  # its rows were dealt with: the list is not empty for that
+        return page(rows, order, None, size=size)
     more, fetched = len(fetched) > size, fetched[:size]
     if backwards:
         fetched.reverse()
     has_next, has_previous = (True, more) if backwards else (more, place is not None)
-    if not fetched:
-        has_next = has_previous = False
     return PageOfRows(
         rows=fetched,
         next=make_mark(fetched[-1], order, back=False) if has_next else None,

@@ -367,7 +367,8 @@ def deal_with_ticked(event: Event, form: ChosenForm) -> ResponseReturnValue:
     for each in sorted(asking, key=lambda delegate: delegate.id):  # who asked first comes first
         service.approve(each, actor=actor, now=now)
     flash(approval_text(asking), "good" if asking else "wait")
-    return redirect(url_for(".delegates", slug=event.slug))
+    listed: dict[str, Any] = DelegateFilter.of(request.args).to_address()
+    return redirect(url_for(".delegates", slug=event.slug, **listed))
 
 
 def approval_text(approved: Sequence[Delegate]) -> str:

@@ -162,7 +162,7 @@ class OfferState(Word):
 
     OPEN = "open", N_("Waiting for an answer"), "wait"
     ACCEPTED = "accepted", N_("Accepted"), "good"
-    DECLINED = "declined", N_("Declined")
+    DECLINED = "declined", N_("Offer declined")
     LAPSED = "lapsed", N_("Expired")
     REVOKED = "revoked", N_("Taken back")
 

@@ -3,14 +3,15 @@
 What was sent is listed; drafts, and what was not sent in time, only when asked for by their state.
 """
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, and_, func, select
+from sqlalchemy import ColumnElement, Select, and_, func, or_, select
 from sqlalchemy.orm import aliased, joinedload, raiseload
 
-from portal.core.alphabet import LAST
+from portal.core.alphabet import LAST, name_key
 from portal.extensions import db
 from portal.models import (
     PENDING_DECISIONS,
@@ -37,6 +38,8 @@ UNSENT = (ApplicationState.DRAFT, ApplicationState.LAPSED)
 #: Counting stops here; longer lists show “more than”.
 COUNTED = 1000
 REFERENCE = "APP-"
+#: “APP-2026” and “2026-0012”, but not a company called “App-Fabrikken”.
+BEGUN_REFERENCE = re.compile(rf"({REFERENCE}|\d{{4}}-)[\d-]*")
 SORTS = {
     "sent": Application.submitted_at,
     "name": Application.applicant_key,
@@ -66,7 +69,7 @@ class ApplicationFilter:
     @property
     def by_reference(self) -> bool:
         """Whether a reference is looked for and not a name."""
-        return self.begins.upper().startswith(REFERENCE)
+        return BEGUN_REFERENCE.fullmatch(self.begins.upper()) is not None
 
     def with_indexed_sort(self) -> "ApplicationFilter":
         """Sort by what the index finds: a search by what was searched, the unsent by name."""
@@ -100,16 +103,21 @@ def select_applications(
     if filters.state not in UNSENT:
         statement = statement.where(Application.submitted_at.is_not(None))
     if filters.by_reference:
-        start = filters.begins.upper()
+        start = REFERENCE + filters.begins.upper().removeprefix(REFERENCE)
         statement = statement.where(
             Application.reference >= start, Application.reference < start + LAST
         )
     elif filters.begins:
-        key = Application.organisation_id
-        statement = statement.where(
-            are_called(filters.begins, key, found_in="organisation", is_of=is_of_organisations)
-        )
+        statement = statement.where(is_called(filters.begins))
     return statement
+
+
+def is_called(typed: str) -> ColumnElement[bool]:
+    """Return what is true of applicants of a name: today's, or the one that the list shows."""
+    key, start = Application.organisation_id, name_key(typed)
+    today = are_called(typed, key, found_in="organisation", is_of=is_of_organisations)
+    as_sent = and_(Application.applicant_key >= start, Application.applicant_key < start + LAST)
+    return or_(today, as_sent) if start else today
 
 
 def is_of_organisations(ids: Select[UUID]) -> ColumnElement[bool]:

@@ -126,7 +126,7 @@ def file_rows(
     names = [str(translate_sentence(queries.distinct_name(figure, figures))) for figure in figures]
     headings = map(figure_heading, figures, names)
     yield [
-        _("Company"), _("Organisation number"), _("Participation"), _("Asked"), _("As of"),
+        _("Company"), _("Organisation number"), _("Participation"), _("When asked"), _("As of"),
         _("Answer"), _("How the company is"), *headings, _("From public registers"),
         _("Not counted in the sums"),
     ]  # fmt: skip

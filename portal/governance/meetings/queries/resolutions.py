@@ -91,8 +91,8 @@ def select_resolutions(filters: ResolutionFilter, *, actor: Actor | None) -> Sel
     if filters.state:
         of = select(FollowUp.resolution_id).where(FollowUp.state == filters.state)
         rows = rows.where(Resolution.id.in_(of))
-    if filters.words:
-        matches = (column.icontains(filters.words, autoescape=True) for column in SEARCHED)
+    for word in filters.words.split():
+        matches = (column.icontains(word, autoescape=True) for column in SEARCHED)
         rows = rows.where(or_(*matches))
     return rows
 

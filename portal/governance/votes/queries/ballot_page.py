@@ -52,8 +52,10 @@ class BallotPage:
     voted_as: Mapping[str, str]
 
 
-def ballot_page(ballot: Ballot, *, actor: Actor, now: datetime) -> BallotPage:
-    """Read what the page of a vote shows."""
+def ballot_page(
+    ballot: Ballot, mark: str | None = None, *, actor: Actor, now: datetime
+) -> BallotPage:
+    """Read what the page of a vote shows. `mark` is where its history goes on."""
     phase, runs = rules.phase(ballot, now=now), policy.runs(actor, ballot)
     rights = electorate.own_rights(ballot, actor=actor)
     rights = sorted(rights, key=lambda right: not policy.votes(actor, right))
@@ -75,7 +77,7 @@ def ballot_page(ballot: Ballot, *, actor: Actor, now: datetime) -> BallotPage:
         moves=frozenset(moves | {"certify"} if certifies else moves),
         runs=runs,
         reads_voters=policy.reads_voters(actor, ballot),
-        history=audit.timeline(ballot, None, internal=True, most=10) if runs else None,
+        history=audit.timeline(ballot, mark, internal=True, most=10) if runs else None,
         counts=written_counts(ballot),
         fingerprint=rules.fingerprint(ballot),
         arriving=phase is BallotState.CLOSED and rules.closes_later(ballot, now=now) is not None,

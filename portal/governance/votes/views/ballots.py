@@ -71,7 +71,7 @@ def new_election(form: NewElectionForm) -> ResponseReturnValue:
 @sees(on=queries.ballot)
 def ballot(ballot: Ballot) -> ResponseReturnValue:
     """Show a vote: what it is about, how far it is, and what came of it."""
-    page = ballot_page(ballot, actor=current_actor(), now=request_time())
+    page = ballot_page(ballot, request.args.get("mark"), actor=current_actor(), now=request_time())
     return render_template("governance/votes/ballot.html", ballot=ballot, page=page)
 
 

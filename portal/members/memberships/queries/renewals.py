@@ -218,7 +218,9 @@ def select_lines(run: RenewalRun, show: str) -> AnySelect:
         .where(RenewalLine.run_id == run.id)
     )
     if show in {verdict.value for verdict in RenewalVerdict}:
-        rows = rows.where(RenewalLine.verdict == RenewalVerdict.of(show))
+        rows = rows.where(
+            RenewalLine.verdict == RenewalVerdict.of(show), RenewalLine.outcome.is_(None)
+        )
     elif show in {outcome.value for outcome in RenewalOutcome}:
         rows = rows.where(RenewalLine.outcome == RenewalOutcome.of(show))
     return rows

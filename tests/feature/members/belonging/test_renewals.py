@@ -22,7 +22,7 @@ from portal.models import (
     VatCode,
 )
 from portal.platform.database import transaction
-from tests.support.browser import filled_in
+from tests.support.browser import data_to_submit, filled_in
 
 WINDOW = {"last_from": "2026-12-01", "last_until": "2026-12-31", "tier": ""}
 YEAR = ("2026-01-01", "2027-01-01")
@@ -346,3 +346,16 @@ def test_a_run_for_one_kind_leaves_the_others_out(session, member, gold, begun):
     row = member(YEAR, tier=gold)
     begun(tier=str(gold.id))
     assert session.scalars(select(RenewalLine.membership_id)).all() == [row.id]
+
+
+def test_who_leaves_a_member_out_stays_on_the_page(browser, member, begun, work):
+    for number in range(1, 29):
+        member(YEAR, number=number)
+    run = begun()
+    first = browser.get("members.renewal_run", id=run.id, show="renew")
+    form = browser.open("GET", first.select_one("a[rel=next]")["href"]).select_one("tbody form")
+    browser.open("POST", form["action"], data=data_to_submit(form), expect=302)
+    assert len(browser.open("GET", browser.response.location).select("tbody tr")) == 2
+    browser.press("members.renewal_run", "Renew 27 members", id=run.id)
+    work()
+    assert not browser.get("members.renewal_run", id=run.id, show="renew").select("tbody tr")
