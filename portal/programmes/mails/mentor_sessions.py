@@ -30,6 +30,13 @@ def new_time_notice(session: MentorSession, people: Iterable[Person]) -> Sequenc
     return letters(session, people, (subject, (text, *details(session), IN_CALENDAR)))
 
 
+def new_place_notice(session: MentorSession, people: Iterable[Person]) -> Sequence[Letter]:
+    """Tell both sides that they meet elsewhere, at the time that they know."""
+    subject = N_("New place: %(mentor)s and %(company)s meet on %(when)s")
+    text = N_("%(mentor)s and %(company)s meet on %(when)s, for %(minutes)s minutes.")
+    return letters(session, people, (subject, (text, *details(session), IN_CALENDAR)))
+
+
 def cancellation_notice(session: MentorSession, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell both sides that a time is cancelled."""
     subject = N_("Cancelled: %(mentor)s and %(company)s on %(when)s")

@@ -217,8 +217,8 @@ def move(
     version: int | None,
     actor: Actor,
     now: datetime,
-) -> None:
-    """Move a booked time; both sides are told, and their calendars follow."""
+) -> bool:
+    """Move a booked time; both sides are told, and calendars follow. Tell if anything changed."""
     require(policy.hosts(actor, session))
     if when.starts_at <= now:
         raise Mistake("starts_at", PAST)
@@ -232,15 +232,19 @@ def move(
         raise Refused(GONE_BY)
     fields = ("starts_at", "minutes", "place")
     require_version(session, version, theirs={name: getattr(session, name) for name in fields})
+    changed = [name for name in fields if getattr(session, name) != getattr(when, name)]
+    if not changed:
+        return False
     with db.session.no_autoflush:  # do not flush the time before it is known to be free
-        session.starts_at, session.minutes, session.place = (
-            when.starts_at, when.minutes, when.place,
-        )  # fmt: skip
+        for name in changed:
+            setattr(session, name, getattr(when, name))
         session.changed_at = now
         require_free_both(session, participation.organisation_id)
     remove_overlapping_hours(session, actor=actor, now=now)
     record(MentorAction.MOVED, session, actor=actor, now=now)
-    mail.queue(*letters.new_time_notice(session, people_of_session(session, now=now)))
+    write = letters.new_place_notice if changed == ["place"] else letters.new_time_notice
+    mail.queue(*write(session, people_of_session(session, now=now)))
+    return True
 
 
 def cancel(

@@ -128,8 +128,8 @@ def move(session: MentorSession, form: MoveSessionForm) -> ResponseReturnValue:
         "actor": current_actor(),
         "now": request_time(),
     }
-    service.move(session, form.appointment(), **arguments)
-    flash(_("Moved. Both sides get an e-mail, and calendars follow."), "good")
+    if service.move(session, form.appointment(), **arguments):
+        flash(_("Moved. Both sides get an e-mail, and calendars follow."), "good")
     return redirect_to_session(session)
 
 

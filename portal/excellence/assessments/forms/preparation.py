@@ -16,9 +16,9 @@ from portal.excellence.assessments.service import copied_documents, preparation,
 from portal.excellence.assessments.service.copied_documents import CopiedDocument
 from portal.excellence.assessments.service.preparation import TaskWords
 from portal.excellence.indicators.service.readings import ValuesOfDay
-from portal.models import Assessment, AssessmentScore
+from portal.models import Assessment, AssessmentScore, AssessmentTask
 from portal.platform.auth.who import current_actor, request_time
-from portal.web.forms.choices import as_id
+from portal.web.forms.choices import as_id, keep_choice
 from portal.web.forms.fields import DayField, MaxLength, NewKey, Prose, Trimmed, WholeField
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.uploads import UploadField
@@ -127,8 +127,6 @@ class TaskFields(Form):
         super().__init__(*args, **more)
         people = {each.id: each.name for each in queries.colleagues(now=request_time())}
         self.owner_id.choices = [SelectChoice(id, name) for id, name in people.items()]
-        if not self.is_submitted() and self.owner_id.data not in people:
-            self.owner_id.data = current_actor().id
 
     def words(self) -> TaskWords:
         """Return what was asked of whom."""
@@ -143,12 +141,20 @@ class TaskForm(TaskFields):
 
     @classmethod
     def about(cls, *_subject: object) -> Self:
-        """Begin with two weeks."""
-        return cls(data={"due_on": rules.own_day(request_time()) + timedelta(days=14)})
+        """Begin with whoever writes it, and two weeks."""
+        due_on = rules.own_day(request_time()) + timedelta(days=14)
+        return cls(data={"owner_id": current_actor().id, "due_on": due_on})
 
 
 class ChangeTaskForm(Edited, TaskFields):
     """A task that there is already."""
+
+    @classmethod
+    def about(cls, task: AssessmentTask) -> Self:
+        """Fill in the task, also with an owner who has left."""
+        form: Self = super().about(task)
+        keep_choice(form.owner_id, task.owner_id, task.owner.name)
+        return form
 
 
 class DoneForm(Form):

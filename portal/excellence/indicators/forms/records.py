@@ -113,6 +113,7 @@ class EditDocumentForm(Edited, DocumentFields):
         names = ("title", "url", "owner_id", "due_on")
         form = cls(data={name: getattr(document, name) for name in names})
         form.document = document
+        keep_choice(form.owner_id, document.owner_id, document.owner.name)
         if form.edited_version.data is None:
             form.edited_version.data = document.version
         return form

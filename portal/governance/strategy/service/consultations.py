@@ -217,10 +217,15 @@ def edit_question(
 
 
 def option_lines(question: ConsultationQuestion) -> dict[str, str]:
-    """Return what can be chosen in each language, a line each, by field of the form."""
+    """Return what can be chosen in each language, a line each, by field of the form.
+
+    What only stands in for a language in which the question is not written is left out.
+    """
+    lines = {code: [option[code] for option in question.options] for code in ("en", "nb")}
+    stands_in = lines["en"] == lines["nb"]
     return {
-        f"options_{code}": "\n".join(option[code] for option in question.options)
-        for code in ("en", "nb")
+        f"options_{code}": "" if stands_in and not label else "\n".join(lines[code])
+        for code, label in (("en", question.label_en), ("nb", question.label_nb))
     }
 
 

@@ -410,3 +410,11 @@ def test_an_office_hour_is_cancelled_when_its_mentor_stops(
     assert [each.state for each in sessions(session)] == [SessionState.CANCELLED]
     [subject] = [subject for to, subject in mails(session) if to == founder.email]
     assert subject.startswith("Cancelled")
+
+
+def test_only_what_changes_is_called_new(browser, session, booked, ola):
+    browser.sign_in(ola)
+    browser.fill("mentors.move", id=booked.id)
+    browser.fill("mentors.move", {"place": "Room 3"}, id=booked.id)
+    subjects = session.scalars(select(OutgoingMail.subject))
+    assert [subject.partition(":")[0] for subject in subjects] == ["New place"] * 2
