@@ -4,6 +4,7 @@ from collections.abc import Container, Iterable, Mapping, Sequence
 from functools import cached_property
 from hashlib import sha256
 from typing import Any, ClassVar, Self
+from uuid import UUID
 
 from flask import request
 from flask_babel import gettext
@@ -16,7 +17,7 @@ from wtforms.validators import Optional
 
 from portal.core.errors import Clash, Mistake
 from portal.core.wording import Sentence
-from portal.models import Answer, Question, QuestionKind, StoredFile
+from portal.models import Answer, Question, QuestionKind, Section, StoredFile
 from portal.platform.files import Upload
 from portal.platform.language import translate_sentence
 from portal.programmes.forms.question_fields import field_for, write_number
@@ -24,11 +25,15 @@ from portal.programmes.queries.answers import (
     ApplicationQuestion,
     QuestionnaireSection,
     files_in,
+    retired_section,
 )
 from portal.programmes.rules import answer_values
 from portal.programmes.rules import answers as rules
 from portal.programmes.service.answers import AnswerInput
 from portal.web.forms.form import EditedVersion, Form
+
+#: The field that says which section a page was made from.
+SHOWN = "section_shown"
 
 
 def name_of(key: str) -> str:
@@ -106,6 +111,17 @@ def was_shown(question: Question) -> bool:
     return f"{name_of(question.key)}_version" in request.form
 
 
+def section_shown(current: QuestionnaireSection) -> Section:
+    """Return the section whose page was sent: new questions may have been published since.
+
+    Cells and ticks mean what they did on that page, and answers are kept by key and code.
+    """
+    id = request.form.get(SHOWN, type=UUID)
+    if id is None or id == current.section.id:
+        return current.section
+    return retired_section(current.application.call_id, id) or current.section
+
+
 class PageForm(AnswersForm):
     """Questions that stand on a page together; some are asked only with certain answers.
 
@@ -125,19 +141,23 @@ class PageForm(AnswersForm):
 class SectionForm(PageForm):
     """The questions of one section."""
 
+    section: ClassVar[Section]
+
     @classmethod
     def about(cls, current: QuestionnaireSection) -> Self:
         """Make the form for a section of an application, with the answers so far."""
-        visible = set(current.questions)
+        section, answers = section_shown(current), current.questionnaire.answers
+        visible, asked = set(current.questions), {q.key for q in current.questionnaire.questions}
         questions = [
-            each for each in current.section.questions if each in visible or was_shown(each)
+            each
+            for each in section.questions
+            if each in visible or (was_shown(each) and each.key in asked)
         ]
-        answers = current.questionnaire.answers
         uploads = any(question.kind is QuestionKind.FILE for question in questions)
         files = files_in(questions, current.questionnaire.values) if uploads else {}
-        fields = fields_of(questions, answers, files)
+        fields = fields_of(questions, answers, files) | {SHOWN: HiddenField(default=section.id)}
         whole = {"whole": current.questionnaire.questions, "saved": current.questionnaire.values}
-        parts = {"questions": questions, "files": files, **whole, **fields}
+        parts = {"section": section, "questions": questions, "files": files, **whole, **fields}
         form: Self = type(cls.__name__, (cls,), parts)(data=initial_values(questions, answers))
         return form
 

@@ -179,6 +179,13 @@ def sections_of_version(form_version_id: UUID) -> Sequence[Section]:
     return with_questions(select(Section).where(Section.form_version_id == form_version_id))
 
 
+def retired_section(call_id: UUID, id: UUID) -> Section | None:
+    """Return a section that a call asked before its questions got a new version."""
+    retired = (FormVersion.call_id == call_id, FormVersion.state == FormState.RETIRED)
+    sections = with_questions(select(Section).join(Section.form).where(Section.id == id, *retired))
+    return sections[0] if sections else None
+
+
 def with_questions(statement: Select[Section]) -> Sequence[Section]:
     """Return sections in order, with their questions."""
     whole = statement.options(joinedload(Section.questions), raiseload("*"))

@@ -34,12 +34,13 @@ from portal.models import (
     ReviewScore,
     ReviewState,
     RubricCriterion,
+    Section,
     StoredFile,
     SubmittedReview,
     Tag,
 )
 from portal.models.members.people import is_notified
-from portal.programmes.queries.answers import files_in, sections_of_version
+from portal.programmes.queries.answers import files_in, published_sections, sections_of_version
 from portal.programmes.rules.stages import PLANNED
 
 #: So many stand on a reviewer's desk; nobody reads more in one stage.
@@ -212,10 +213,7 @@ def own_review(id: UUID, *, actor: Actor) -> Review:
 
 def answers_shown(review: Review) -> Mapping[str, object]:
     """Return what a reviewer reads: section by section, without what is closed to blind ones."""
-    sections = [
-        (section, [each for each in section.questions if is_open(each, review)])
-        for section in sections_of_version(review.revision.form_version_id)
-    ]
+    sections = open_questions(review)
     visible = [question for _section, questions in sections for question in questions]
     return {
         "sections": [(section, questions) for section, questions in sections if questions],
@@ -224,21 +222,25 @@ def answers_shown(review: Review) -> Mapping[str, object]:
     }
 
 
-def is_open(question: Question, review: Review) -> bool:
-    """Tell whether a question was asked and a reviewer sees the answer."""
-    was_asked = question.key in review.revision.answers
-    return was_asked and (question.for_blind_reviewers or not review.stage.blind)
+def open_questions(review: Review) -> Sequence[tuple[Section, Sequence[Question]]]:
+    """Return the questions that were asked and whose answers a reviewer sees, by section.
+
+    What blind reviewers see is said by the newest version that is published, also of what was
+    sent before it.
+    """
+    sections = sections_of_version(review.revision.form_version_id)
+    keys = set(review.revision.answers)
+    if review.stage.blind:
+        oldest_first = [*sections, *published_sections(review.stage.call_id)]
+        ticks = {q.key: q.for_blind_reviewers for each in oldest_first for q in each.questions}
+        keys = {key for key in keys if ticks.get(key)}
+    return [(each, [q for q in each.questions if q.key in keys]) for each in sections]
 
 
 def file_of(id: UUID, key: str, *, actor: Actor) -> tuple[Review, Question, StoredFile]:
     """Return a file that somebody reads, and what it answers. Raises Missing otherwise."""
     review = own_review(id, actor=actor)
-    questions = [
-        question
-        for section in sections_of_version(review.revision.form_version_id)
-        for question in section.questions
-        if is_open(question, review) and question.key == key
-    ]
+    questions = [q for _section, shown in open_questions(review) for q in shown if q.key == key]
     stored = present(next(iter(files_in(questions, review.revision.answers).values()), None))
     return review, questions[0], stored
 

@@ -105,7 +105,7 @@ def options_with_codes(
     for place, option in enumerate(existing[: len(texts)]):
         same = any(map(is_respelled, (option["en"], option["nb"]), pairs[place]))
         shorter, longer = sorted((option[language], texts[place]), key=len)
-        same |= are_columns and bool(shorter) and longer.casefold().startswith(shorter.casefold())
+        same |= are_columns and bool(shorter) and shorter.casefold() in longer.casefold()
         if codes[place] is None and option[language] not in texts and same:
             codes[place] = option["code"]
     for place, code in enumerate(codes):

@@ -29,6 +29,7 @@ from portal.programmes.mails import calls as letters
 from portal.programmes.queries import questions as queries
 from portal.programmes.queries.applications import applicants_to_notify, drafts_of
 from portal.programmes.rules import questions as rules
+from portal.programmes.rules.answer_values import currency_of
 from portal.programmes.rules.company_facts import facts_for
 from portal.programmes.rules.conditions import asked_of_others
 from portal.programmes.service import copies, positions
@@ -176,8 +177,8 @@ def edit_question(
     require_version(question, version, theirs=field_values(question))
     require_draft(question.section.form)
     is_amount, unit = question.kind is QuestionKind.AMOUNT, unit_of(question.kind, words.unit)
-    if is_amount and unit != question.unit and queries.was_asked_before(question):
-        raise Mistake("currency", CURRENCY_STAYS)
+    if currency_of(question) and unit != question.unit and queries.was_asked_before(question):
+        raise Mistake("currency" if is_amount else "unit", CURRENCY_STAYS)
     reword(question, words)
     form, action = question.section.form, ProgrammeAction.QUESTION_EDITED
     record_change(form, action, part=Bilingual.of(words, "label"), actor=actor, now=now)

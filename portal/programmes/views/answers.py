@@ -67,7 +67,7 @@ def section(current: QuestionnaireSection, form: SectionForm) -> ResponseReturnV
     return form.page(
         "programmes/applications/section.html",
         questionnaire=current.questionnaire,
-        section=current.section,
+        section=form.section,
         number=current.number,
         **sidebar(current.questionnaire, number=current.number),
     )
