@@ -236,6 +236,11 @@ class EditActionForm(Edited, ActionForm):
         action = subjects[0]
         form: Self = super().about(action).offer()
         form.strategy = action.aim.strategy
+        if action.first_id:
+            form.measure_en.description = _(
+                "The figures of the version before go on here. To count something else, remove the"
+                " action and add a new one."
+            )
         keep_choice(form.owner_id, action.owner_id, action.owner.name)
         if action.body:
             keep_choice(form.body_id, action.body.id, localized_text(action.body, "name"))

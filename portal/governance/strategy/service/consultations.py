@@ -14,7 +14,7 @@ from portal.governance.strategy import rules
 from portal.governance.strategy.audit_actions import ConsultationAuditAction
 from portal.governance.strategy.queries import consultations as queries
 from portal.governance.strategy.service import responses
-from portal.governance.strategy.service.strategies import Texts, change
+from portal.governance.strategy.service.strategies import Texts, change, renumber
 from portal.governance.strategy.workflow import CONSULTATION
 from portal.models import (
     Actor,
@@ -194,6 +194,7 @@ def add_question(
     question = ConsultationQuestion(
         id=key or uuid7(), consultation_id=consultation.id, **asdict(terms)
     )
+    renumber(consultation.questions, placing=question)
     db.session.add(question)
     audit.record(ConsultationAuditAction.EDITED, consultation, actor=actor, now=now)
     return question
@@ -212,7 +213,10 @@ def edit_question(
     require_version(question, version, theirs=stored_values | option_lines(question))
     require_draft(question.consultation)
     require_one_satisfaction(question.consultation, terms, but=question)
+    in_order = list(question.consultation.questions)
     change(question, terms)
+    if question.position != stored_values["position"]:
+        renumber(in_order, placing=question)
     audit.record(ConsultationAuditAction.EDITED, question.consultation, actor=actor, now=now)
 
 
@@ -243,6 +247,7 @@ def remove_question(question: ConsultationQuestion, *, actor: Actor, now: dateti
     """Leave out a question of a draft."""
     consultation = question.consultation
     require_draft(consultation)
+    renumber([each for each in consultation.questions if each is not question])
     db.session.delete(question)
     audit.record(ConsultationAuditAction.EDITED, consultation, actor=actor, now=now)
 

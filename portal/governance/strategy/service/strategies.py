@@ -22,6 +22,7 @@ from portal.models import (
     Actor,
     Body,
     ConsultationAnswer,
+    ConsultationQuestion,
     GovernanceAudience,
     Person,
     Resolution,
@@ -54,6 +55,7 @@ NEVER_IN_FORCE = Sentence(
 )
 NOT_YET = Sentence(N_("This day has not come yet."))
 Part = StrategyAim | StrategyAction
+Numbered = Part | ConsultationQuestion
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -163,8 +165,8 @@ def edit(
     audit.record(StrategyAuditAction.EDITED, of, actor=actor, now=now)
 
 
-def renumber(parts: Iterable[Part], *, placing: Part | None = None) -> None:
-    """Number aims or actions from 1 in their order, with one of them at the place it names."""
+def renumber(parts: Iterable[Numbered], *, placing: Numbered | None = None) -> None:
+    """Number aims, actions or questions from 1 in their order, with one at the place it names."""
     in_order = [part for part in parts if part is not placing]
     if placing and placing.position <= len(in_order):  # the last keeps the number that was typed
         in_order.insert(placing.position - 1, placing)
