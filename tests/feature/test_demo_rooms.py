@@ -16,6 +16,7 @@ from portal.models import (
     ArticlePhase,
     ArticleRevision,
     Audience,
+    AuditEvent,
     AuthenticatorApp,
     Ballot,
     BenefitUse,
@@ -256,3 +257,11 @@ def test_every_indicator_that_is_worked_out_has_a_value(demo_app: Flask) -> None
     values = newest_readings(indicators)
     assert len(values) == 23
     assert {name for name, reading in values.items() if not reading.value} == set()
+
+
+def test_what_begins_something_for_a_company_is_in_its_timeline(demo_portal):
+    deeds = ("aid.granted", "aid.entered", "help.asked", "figures.asked", "joining.begun")
+    lines = select(AuditEvent.action, AuditEvent.organisation_id.is_not(None)).distinct()
+    with demo_portal.database.app.app_context():
+        found = db.session.execute(lines.where(AuditEvent.action.in_(deeds))).all()
+    assert sorted(found) == [(deed, True) for deed in sorted(deeds)]

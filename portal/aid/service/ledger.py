@@ -347,6 +347,7 @@ def write(
 
 def record(action: AidAction, entry: AidEntry, *, actor: Actor, now: datetime) -> None:
     """Record in the organisation's timeline what was written."""
+    db.session.flush()  # a new one has its organisation's id only then
     own_words = stored_text(entry, "reason")
     if isinstance(own_words, Bilingual):
         context: dict[str, Any] = {"details": audit.in_both("part", own_words)}

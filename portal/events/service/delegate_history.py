@@ -12,6 +12,12 @@ from portal.models import PORTAL, Actor, Delegate, DelegateHistory
 from portal.platform import audit
 from portal.platform.audit import About
 
+#: What staff decide themselves, and do on nobody's behalf.
+OF_THE_CLUSTER = (
+    DelegateAction.APPROVED, DelegateAction.REJECTED, DelegateAction.OFFERED,
+    DelegateAction.CANCELLED,
+)  # fmt: skip
+
 
 def make_step(
     delegate: Delegate,
@@ -94,7 +100,7 @@ def record_action(
 ) -> None:
     """Write what was done in the audit trail, also that of the delegate's organisation."""
     organisation_id = delegate.organisation_id
-    own = actor is PORTAL or actor.belongs_to(organisation_id)
+    own = actor is PORTAL or action in OF_THE_CLUSTER or actor.belongs_to(organisation_id)
     about = About(
         organisation_id=organisation_id,
         on_behalf_of_id=None if own else organisation_id,

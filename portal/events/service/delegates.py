@@ -175,7 +175,10 @@ def cancel_all(
     ordered = active.order_by(Delegate.id).execution_options(populate_existing=True)
     delegates = db.session.scalars(ordered).all()
     for delegate in delegates:
-        make_step(delegate, "cancel", reason=reason, by_language=by_language, actor=actor, now=now)
+        step = make_step(
+            delegate, "cancel", reason=reason, by_language=by_language, actor=actor, now=now
+        )
+        record_action(DelegateAction.CANCELLED, delegate, actor=actor, now=now, step=step)
     return len(delegates)
 
 

@@ -378,5 +378,6 @@ def record(
     now: datetime,
 ) -> None:
     """Record what became of a request, in the timeline of the company as well."""
+    db.session.flush()  # a new one has its organisation's id only then
     about = audit.About(organisation_id=request.organisation_id, step=step, note=request.reason)
     audit.record(action, request, actor=actor, now=now, about=about)

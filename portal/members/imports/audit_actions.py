@@ -12,5 +12,5 @@ class ImportAction(AuditAction):
     FIRST_CONFIRMED = "member_import.first_confirmed", N_("Confirmed a list, as the first of two")
     CONFIRMED = "member_import.confirmed", N_("Confirmed a list of members")
     FINISHED = "member_import.finished", N_("Imported a list of members")
-    PERSON_INVITED = "person.invited", N_("Was invited to choose a password")
+    PERSON_INVITED = "person.invited", N_("Invited a person to choose a password")
     DISCARDED = "member_import.discarded", N_("Threw a list of members away")

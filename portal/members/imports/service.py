@@ -320,6 +320,6 @@ def invite_batch(actor_id: UUID, *, now: datetime) -> bool:
         organisation, person.invited_at = queries.organisation_of(person), now
         token = issue_token(person, TokenPurpose.RESET, valid=INVITATION_VALID, now=now)
         mail.queue(mails.choose_password(person, organisation, token))
-        about = About(organisation_id=organisation.id)
+        about = About(organisation_id=organisation.id, note=person.name)
         audit.record(ImportAction.PERSON_INVITED, person, actor=actor, now=now, about=about)
     return bool(people)

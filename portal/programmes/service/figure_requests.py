@@ -104,7 +104,7 @@ def ask(
     if company_state:
         request.state, request.fate = FigureRequestState.WAIVED, company_state
     db.session.add(request)
-    record(FigureAction.ASKED, request, actor=PORTAL, now=now)
+    record(FigureAction.ASKED, request, internal=bool(company_state), actor=PORTAL, now=now)
     if not company_state:
         write_to_company(request, letters.request_letters, now=now)
     return request
@@ -397,6 +397,7 @@ def record(
     now: datetime,
 ) -> None:
     """Record an action in the timelines of the request and of the company."""
+    db.session.flush()  # a new one has its organisation's id only then
     about = About(
         organisation_id=request.organisation_id,
         details=audit.in_both("title", in_words(request.as_of)),

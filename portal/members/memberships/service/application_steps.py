@@ -63,6 +63,7 @@ def audit_context(
     row: MembershipApplication, *, step: Step | None = None, note: str = "", internal: bool = False
 ) -> About:
     """Return what timelines tell; the organisation's names the application by its reference."""
+    db.session.flush()  # a new one has its organisation's id only then
     return About(
         organisation_id=row.organisation_id,
         step=step,
