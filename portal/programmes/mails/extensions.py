@@ -23,6 +23,9 @@ TAKEN_BACK = (
     N_("You have as long as everybody else: until %(closes)s. What comes after that is not taken."),
 )  # fmt: skip
 CLOSED = N_("The call closed on %(closes)s, for you as for everybody else.")
+CANCELLED = N_(
+    "We gave %(applicant)s more time to apply to “%(call)s”, but have now cancelled the call."
+)
 QUESTIONS = N_("If you have questions about it, ask %(contact)s: %(email)s.")
 WHY = N_("You get this because you belong to %(applicant)s.")
 
@@ -59,6 +62,25 @@ def taken_back(
         Letter(
             **mail.to(person),
             subject=Sentence(NOT_SO, values),
+            paragraphs=tuple(Sentence(text, values) for text in paragraphs),
+            button=(Sentence(N_("Open the call")), mail.link(f"/programmes/calls/{call.slug}")),
+            why=Sentence(WHY, values),
+        )
+        for person in people
+    ]
+
+
+def call_cancelled(
+    extension: DeadlineExtension, people: Iterable[Person], *, reason: object
+) -> Sequence[Letter]:
+    """Tell an organisation that had more time, and had not begun, that the call is cancelled."""
+    call = extension.call
+    values = sentence_values(call, extension) | {"reason": reason}
+    paragraphs = (CANCELLED, N_("Why: %(reason)s"))
+    return [
+        Letter(
+            **mail.to(person),
+            subject=Sentence(N_("“%(call)s” has been cancelled"), values),
             paragraphs=tuple(Sentence(text, values) for text in paragraphs),
             button=(Sentence(N_("Open the call")), mail.link(f"/programmes/calls/{call.slug}")),
             why=Sentence(WHY, values),

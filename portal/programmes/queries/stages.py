@@ -9,16 +9,20 @@ from sqlalchemy.orm import joinedload
 from portal.core.errors import present
 from portal.extensions import db
 from portal.models import (
+    PENDING_DECISIONS,
     Actor,
     Application,
+    ApplicationDecision,
     ApplicationState,
     Call,
     CallStage,
+    Outcome,
     Review,
     ReviewState,
     RubricCriterion,
     StageResult,
 )
+from portal.programmes.rules.stages import next_stage
 
 
 def stages(call: Call) -> Sequence[CallStage]:
@@ -53,6 +57,18 @@ def has_applications(stage: CallStage) -> bool:
     """Tell whether an application reached a stage."""
     statement = select(StageResult.id).where(StageResult.stage_id == stage.id)
     return bool(db.session.scalar(select(statement.exists())))
+
+
+def is_advanced_to(stage: CallStage) -> bool:
+    """Tell whether a decision that is not published yet sends an application on to a stage."""
+    advancing = select(Application.stage_id).join(Application.decisions)
+    advancing = advancing.where(
+        Application.call_id == stage.call_id,
+        ApplicationDecision.state.in_(PENDING_DECISIONS),
+        ApplicationDecision.outcome == Outcome.ADVANCE,
+    )
+    ids, every = set(db.session.scalars(advancing)), stages(stage.call)
+    return any(next_stage(every, each) is stage for each in every if each.id in ids)
 
 
 def reached_stage_ids(call: Call) -> set[UUID]:

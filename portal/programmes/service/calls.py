@@ -9,7 +9,7 @@ from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, Refused
 from portal.core.slugs import distinct, slug
-from portal.core.wording import N_, Bilingual, InZone, Sentence
+from portal.core.wording import N_, Bilingual, InZone, Quotation, Sentence
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -39,6 +39,7 @@ from portal.programmes.rules import calls as rules
 from portal.programmes.rules import offers as offer_rules
 from portal.programmes.rules import questions as question_rules
 from portal.programmes.service import copies, deadlines, positions, programmes
+from portal.programmes.service.extensions import announce_cancellation
 from portal.programmes.service.withdrawal import end_open_application
 from portal.programmes.workflow import CALL, FORM
 
@@ -309,6 +310,8 @@ def cancel_call(
     mail.queue_to_notified(*map(review_letters.call_cancelled, reviewers))
     about = About(step=step, note=reason)
     audit.record(ProgrammeAction.CALL_CANCELLED, call, actor=actor, now=now, about=about)
+    why = Quotation(by_language.en, by_language.nb) if by_language else reason
+    announce_cancellation(call, why, now=now)
     for application in applications:
         application.save_reason(by_language)
         call_off(application, reason=reason, actor=actor, now=now)

@@ -5,7 +5,7 @@ from datetime import datetime
 from uuid import UUID
 
 from portal.core.errors import Mistake, NotAllowed, Refused
-from portal.core.wording import N_, Bilingual, Sentence
+from portal.core.wording import N_, Bilingual, Quotation, Sentence
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -92,6 +92,14 @@ def take_back(extension: DeadlineExtension, *, actor: Actor, now: datetime) -> N
     about = About(organisation_id=organisation_id)
     subject = application or call
     audit.record(ApplicationAction.NOT_EXTENDED, subject, actor=actor, now=now, about=about)
+
+
+def announce_cancellation(call: Call, why: Quotation | str, *, now: datetime) -> None:
+    """Tell those who still have more time and have not begun. Call it before applications end."""
+    for extension in queries.extensions_of(call):
+        if now < extension.until and not live_application(call, extension.organisation_id):
+            people = people_who_bind(extension.organisation_id, now=now)
+            mail.queue(*letters.call_cancelled(extension, people, reason=why))
 
 
 def readers(

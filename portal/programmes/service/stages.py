@@ -33,6 +33,9 @@ from portal.programmes.service.deadlines import announcing_later_answers
 
 TOO_MANY_FROM_TRADE = Sentence(N_("Write at most as many as there are reviews."))
 BLIND_STAYS = Sentence(N_("Reviews were handed in. Who reads blind goes on reading blind."))
+ADVANCED_TO = Sentence(
+    N_("A prepared decision sends an application on to this stage. Take the decision back first.")
+)
 STILL_ASKED = Sentence(N_("People are asked to read in this stage. Release them first."))
 
 
@@ -137,9 +140,11 @@ def require_planned(call: Call) -> None:
 
 
 def require_unreached(stage: CallStage) -> None:
-    """Require that no application reached a stage."""
+    """Require that no application reached a stage, or is about to."""
     if reason := rules.already_reached(applications=queries.has_applications(stage)):
         raise Refused(reason)
+    if queries.is_advanced_to(stage):
+        raise Refused(ADVANCED_TO)
 
 
 def record_stage(call: Call, stage: CallStage, *, actor: Actor, now: datetime) -> None:

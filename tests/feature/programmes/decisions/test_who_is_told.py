@@ -1,6 +1,8 @@
 """After a deed, staff read whether its letter had a reader."""
 
-from portal.models import Outcome
+from sqlalchemy import select
+
+from portal.models import DeadlineExtension, Outcome, OutgoingMail
 from tests.factories import days
 from tests.feature.programmes.records import approved
 
@@ -27,3 +29,16 @@ def test_who_leads_a_draft_is_a_reader(browser, make, team, company):
     more = {"until": f"{days(3):%Y-%m-%dT12:00}", "reason": "Ill."}
     browser.fill("programmes.extend", more, id=draft.id)
     assert "we wrote to them" in browser.get("programmes.assess", id=draft.id).text
+
+
+def test_who_has_more_time_and_has_not_begun_hears_that_the_call_is_cancelled(
+    browser, session, make, team, company, founder
+):
+    call = make.Call(closed=True)
+    more = {"until": days(3), "reason": "Ill.", "granted_by_id": team.id}
+    session.add(DeadlineExtension(call_id=call.id, organisation=company, **more))
+    browser.sign_in(team)
+    browser.fill("programmes.cancel_call", {"reason": "The funding fell away."}, id=call.id)
+    letter = session.scalars(select(OutgoingMail).filter_by(recipient=founder.email)).one()
+    assert "has been cancelled" in letter.subject
+    assert "The funding fell away." in letter.text

@@ -211,3 +211,13 @@ def test_no_stage_is_offered_while_a_call_is_assessed_without(browser, make, sig
     page = browser.get("programmes.stages", id=call.id)
     assert "being assessed without stages" in page.text
     assert "Plan a stage" not in page.text
+
+
+@pytest.mark.parametrize("deed", ["lower_stage", "remove_stage"])
+def test_a_stage_stays_while_a_prepared_decision_leads_into_it(browser, make, team, read, deed):
+    following, last = (make.CallStage(call=read.stage.call, position=n) for n in (2, 3))
+    make.ApplicationDecision(application=read("Alfa", 90.0)[0].application, outcome="advance")
+    browser.sign_in(team)
+    page = browser.send(f"programmes.{deed}", id=following.id, expect=409)
+    assert "Take the decision back first." in page.text
+    browser.send("programmes.remove_stage", id=last.id)
