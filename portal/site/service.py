@@ -19,6 +19,7 @@ from portal.models import (
     Person,
     StaffGrant,
     StaffRole,
+    StoredFile,
     TokenPurpose,
 )
 from portal.platform import audit, files, jobs, mail, signals, tokens
@@ -183,7 +184,10 @@ def save_logo(cluster: Cluster, logo: files.Upload | None, *, actor: Actor) -> N
     """Give the cluster a logo, if there is a new one."""
     if logo:
         file = files.keep(logo, owner_type="cluster", owner_id=cluster.id, actor=actor)
-        cluster.logo_id = file.id
+        former_id, cluster.logo_id = cluster.logo_id, file.id
+        if former_id:
+            db.session.flush()
+            files.discard(db.session.get_one(StoredFile, former_id))
 
 
 def edit_page(

@@ -21,6 +21,7 @@ from portal.models import (
     Person,
     StaffGrant,
     StaffRole,
+    StoredFile,
 )
 from portal.platform import passwords
 from tests.support.browser import Browser
@@ -237,8 +238,9 @@ def test_the_logo_is_drawn_anew_and_seen_by_everybody(browser, make, session):
     picture = BytesIO()
     Image.new("RGB", (40, 20), "#0b6b66").save(picture, "PNG")
     browser.sign_in(make.staff("administrator"))
-    answers = {"logo": (BytesIO(picture.getvalue()), "logo.png")}
-    browser.fill("site.edit_cluster", answers)
+    for name in ("former.png", "logo.png"):
+        browser.fill("site.edit_cluster", {"logo": (BytesIO(picture.getvalue()), name)})
+    assert len(session.scalars(select(StoredFile)).all()) == 1
     browser.sign_out()
     logo = browser.get("site.home").select_one("header img")["src"]
     assert browser.client.get(logo).content_type == "image/webp"
