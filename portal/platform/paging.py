@@ -84,7 +84,7 @@ def page(
     """Fetch one page of a list: one statement, one row more than shown, no OFFSET, no count.
 
     The statement selects one model, whose objects are returned, or columns, among them those of the
-    order.
+    order. Where no row is left beyond the mark, the first page is returned.
     """
     place = read_mark(mark, order)
     backwards = place is not None and place.back

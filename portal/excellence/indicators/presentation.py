@@ -89,8 +89,7 @@ def write_value(value: int | None, unit: str | None, calculation: str = "") -> s
         return "–"
     if unit == IndicatorUnit.PRESENT:
         return language.translate(EXISTS if value else LACKS)
-    exact = Decimal(value) / 100  # a minimum of 1 is missed by 0.96
-    number = language.number(exact if exact < 10 else round(exact, 1))
+    number = language.number(Decimal(value) / 100)  # not rounded: 79.96 misses a minimum of 80
     definition = CALCULATIONS.get(calculation)
     template = definition.value_words if definition else ""
     template = template or (WITH_UNIT.get(IndicatorUnit.of(unit), "") if unit else "")

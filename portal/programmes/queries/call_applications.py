@@ -154,8 +154,8 @@ def next_application(
     rows = select_applications(application.call, filters, actor=actor).where(outside)
     mark = make_mark(application, filters.order, back=False)
     columns = (Application.id, *SORTS.values())
-    following = page(rows.with_only_columns(*columns), filters.order, mark, size=1).rows
-    return following[0].id if following else None
+    following = page(rows.with_only_columns(*columns), filters.order, mark, size=1)
+    return following.rows[0].id if following.previous else None  # past the last, a list begins anew
 
 
 def is_pending_decision(actor: Actor) -> ColumnElement[bool]:

@@ -20,6 +20,9 @@ NOTHING_LEFT = Sentence(N_("Somebody decided about these meanwhile. Look at the 
 NO_REVIEWS = Sentence(
     N_("Reviewers wrote nothing for these applicants. Write yourself what they should know.")
 )
+NO_REVIEWS_OF_ONE = Sentence(
+    N_("Reviewers wrote nothing for this applicant. Write yourself what they should know.")
+)
 #: Said of applications that were withdrawn, or for which a decision is prepared already.
 NOT_OPEN = N_("Nothing was prepared now. These have a decision already, or are not assessed any"
               " more: %(names)s. Look at the others, and send again.")  # fmt: skip
@@ -42,8 +45,7 @@ def prepare_together(
     for application in applications:
         reviews = feedback.get(application.id, "")
         own = fill_words(words, company=application.applicant_name, reviews=reviews)
-        placeholders = {gap.casefold() for gap in rules.GAP.findall(words.feedback)}
-        lacking = not reviews and not placeholders.isdisjoint(rules.REVIEWS)
+        lacking = not reviews and quotes_reviews(words)
         if rules.without_feedback(words.outcome, "" if lacking else own.feedback):
             without.append(application)
             continue
@@ -75,7 +77,14 @@ def fill_for(application: Application, words: DecisionWords) -> DecisionWords:
     stage = application.stage
     feedback = queries.feedback_of(stage, [application.id]) if stage else {}
     reviews = feedback.get(application.id, "")
+    if not reviews and quotes_reviews(words):
+        raise Mistake("feedback", NO_REVIEWS_OF_ONE)
     return fill_words(words, company=application.applicant_name, reviews=reviews)
+
+
+def quotes_reviews(words: DecisionWords) -> bool:
+    """Tell whether a decision has the placeholder for what reviewers wrote."""
+    return any(gap.casefold() in rules.REVIEWS for gap in rules.GAP.findall(words.feedback))
 
 
 def fill_words(words: DecisionWords, *, company: str, reviews: str) -> DecisionWords:

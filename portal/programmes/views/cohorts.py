@@ -40,6 +40,7 @@ from portal.programmes.service import returns
 from portal.programmes.views.blueprint import bp
 from portal.programmes.workflow import PARTICIPATION
 from portal.web.access import allows, current_actor, request_time, sees
+from portal.web.flashes import flash_written_to
 from portal.web.forms.form import Form
 
 #: How a company stands that owes what there is to do at the start.
@@ -247,7 +248,8 @@ def end_participation(participation: Participation, form: EndForm) -> ResponseRe
         service.return_to_waiting_list(
             participation, reason=reason, by_language=texts, actor=actor, now=now
         )
-        flash(_("The company is on the waiting list again, and it is told. Its place is free."))
+        text = _("The company is on the waiting list again, and it is told. Its place is free.")
+        flash_written_to(participation.organisation_id, text)
     else:
         service.terminate(participation, reason=reason, by_language=texts, actor=actor, now=now)
         flash(_("The participation has ended. Its place is free."))

@@ -29,6 +29,8 @@ def with_picture(browser, event):
         ("IBC 2030", "IBC 2031", "ibc-2031"),
         ("IBC2030: towards 2040", "IBC2031: towards 2040", "ibc2031-towards-2040"),
         ("Season 2030/31", "Season 2030/31", "season-2030-31"),
+        ("Season 2029/2030", "Season 2029/2030", "season-2029-2030"),
+        ("NAB 2030-delegasjonen", "NAB 2031-delegasjonen", "nab-2031-delegasjonen"),
     ],
 )
 def test_the_year_is_counted_on(browser, session, make, title, following, address):

@@ -1,5 +1,7 @@
 """Letters that are no invitation lead a newcomer to a password, and leave them to be invited."""
 
+import re
+
 import pytest
 from sqlalchemy import select
 
@@ -53,3 +55,12 @@ def test_of_a_request_about_their_data(browser, session, newcomer, letters, work
     work()
     assert ["/reset/" in letter.text for letter in letters(newcomer.email)] == [True] * 3
     assert newcomer in session.scalars(select_uninvited()).all()
+
+
+def test_who_chooses_a_password_goes_straight_in(browser, newcomer, letters):
+    request = {"email": newcomer.email, "kind": "access", "received_on": str(days(-1).date())}
+    browser.fill("members.enter_privacy_request", request)
+    token = re.search(r"/reset/([^?\s]+)", letters(newcomer.email)[0].text)[1]
+    browser.sign_out()
+    browser.fill("members.reset", {"password": "winter ferry at dawn"}, token=token)
+    assert newcomer.last_signed_in_at

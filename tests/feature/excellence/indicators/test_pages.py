@@ -205,7 +205,7 @@ def test_a_minimum_is_nothing_to_show(browser, make):
     assert "0 / 2" in browser.get("label.index").text
 
 
-def test_a_small_value_is_not_rounded_up_to_the_minimum_that_it_misses(app):
+def test_a_value_is_not_rounded_up_to_the_minimum_that_it_misses(app):
     with app.test_request_context():
-        written = [write_value(value, IndicatorUnit.NUMBER) for value in (96, 100, 450, 12_34)]
-    assert written == ["0.96", "1", "4.5", "12.3"]
+        written = [write_value(value, IndicatorUnit.NUMBER) for value in (96, 100, 450, 79_96)]
+    assert written == ["0.96", "1", "4.5", "79.96"]

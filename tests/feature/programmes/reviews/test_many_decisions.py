@@ -193,3 +193,13 @@ def test_a_decision_for_one_applicant_has_its_name_filled_in(browser, session, t
     words = {"outcome": "unsuccessful", "rationale": "Too early.", "feedback": "Dear [company]!"}
     browser.fill("programmes.prepare_decision", words, id=application.id)
     assert session.scalar(select(ApplicationDecision.feedback)) == "Dear Alfa!"
+
+
+def test_a_no_to_one_applicant_does_not_quote_reviews_that_are_empty(browser, make, team):
+    browser.sign_in(team)
+    words, id = (
+        {"outcome": "unsuccessful", "feedback": "Why: [reviews]"},
+        make.Application(reviewed=True).id,
+    )
+    page = browser.fill("programmes.prepare_decision", words, id=id, expect=422)
+    assert "Reviewers wrote nothing for this applicant." in page.text
