@@ -59,7 +59,7 @@ def duplicate_event(event: Event, *, key: UUID | None = None, actor: Actor, now:
 def next_titles(event: Event) -> list[str]:
     """Return the titles with the event's year counted on: the copy's address is made of them."""
     year = event.starts_at.astimezone(ZoneInfo(event.zone)).year
-    own_year = re.compile(rf"(?<!\d)(?<!\d[/–-]){year}(?![/–-]?\d)")  # not in a span, as “2026/27”
+    own_year = re.compile(rf"(?<!\d)(?<!\d{{4}}[/–-]){year}(?![/–-]?\d)")  # not in a span of years
     return [own_year.sub(str(year + 1), title) for title in (event.title_en, event.title_nb)]
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 from datetime import date
 from functools import partial
+from hashlib import sha256
 from typing import Any, ClassVar, Self
 
 from flask import request
@@ -223,7 +224,8 @@ class ColumnsForm(Form):
             return cls
         choices = [SelectChoice("", _("Leave such rows out, and show them to me"))]
         choices += [SelectChoice(tier.code, localized_text(tier, "name")) for tier in ours]
-        names = {key: f"tier_{column}_{number}" for number, key in enumerate(words)}
+        # By the word and not by its place: a kind that is made meanwhile takes one away.
+        names = {key: f"tier_{column}_{sha256(key.encode()).hexdigest()[:8]}" for key in words}
         questions = {
             names[key]: SelectField(
                 gettext("Which kind of membership is “%(word)s”?", word=word),

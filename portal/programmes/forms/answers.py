@@ -112,14 +112,24 @@ def was_shown(question: Question) -> bool:
 
 
 def section_shown(current: QuestionnaireSection) -> Section:
-    """Return the section whose page was sent: new questions may have been published since.
-
-    Cells and ticks mean what they did on that page, and answers are kept by key and code.
-    """
+    """Return the section whose page was sent: new questions may have been published since."""
     id = request.form.get(SHOWN, type=UUID)
     if id is None or id == current.section.id:
         return current.section
     return retired_section(current.application.call_id, id) or current.section
+
+
+def questions_of(section: Section, current: QuestionnaireSection) -> list[Question]:
+    """Return the questions on a section's page as they are asked now.
+
+    A table stays as it was shown: its cells are sent by position.
+    """
+    asked, visible = {q.key: q for q in current.questionnaire.questions}, set(current.questions)
+    return [
+        each if each.kind is QuestionKind.ROWS else asked[each.key]
+        for each in section.questions
+        if each in visible or (was_shown(each) and each.key in asked)
+    ]
 
 
 class PageForm(AnswersForm):
@@ -147,12 +157,7 @@ class SectionForm(PageForm):
     def about(cls, current: QuestionnaireSection) -> Self:
         """Make the form for a section of an application, with the answers so far."""
         section, answers = section_shown(current), current.questionnaire.answers
-        visible, asked = set(current.questions), {q.key for q in current.questionnaire.questions}
-        questions = [
-            each
-            for each in section.questions
-            if each in visible or (was_shown(each) and each.key in asked)
-        ]
+        questions = questions_of(section, current)
         uploads = any(question.kind is QuestionKind.FILE for question in questions)
         files = files_in(questions, current.questionnaire.values) if uploads else {}
         fields = fields_of(questions, answers, files) | {SHOWN: HiddenField(default=section.id)}

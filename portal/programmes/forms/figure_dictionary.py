@@ -122,12 +122,13 @@ class PlanForm(Form):
         return [(each, [self[field_name(each, part)] for part in PARTS]) for each in entries]
 
     def plan(self) -> Mapping[UUID | None, FigurePlan]:
-        """Return when each figure is asked."""
+        """Return when each figure is asked, of those that stood on the page."""
         return {
             figure.id if figure else None: FigurePlan(
                 **{part: field.data for part, field in zip(PARTS, fields, strict=True)}
             )
             for figure, fields in self.rows
+            if self[field_name(figure, "rhythm")].raw_data
         }
 
 

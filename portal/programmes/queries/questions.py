@@ -104,18 +104,18 @@ def used_keys(call: Call) -> Sequence[str]:
     return db.session.scalars(statement).all()
 
 
-def was_asked_before(question: Question) -> bool:
-    """Tell whether an earlier version of its call's questions has a question."""
-    earlier = (
-        select(Question.id)
+def as_published(question: Question) -> Question | None:
+    """Return a question of a draft as applicants are asked it now, if they are."""
+    published = (
+        select(Question)
         .join(FormVersion)
         .where(
             FormVersion.call_id == question.section.form.call_id,
+            FormVersion.state == FormState.PUBLISHED,
             Question.key == question.key,
-            Question.id != question.id,
         )
     )
-    return db.session.scalar(earlier.limit(1)) is not None
+    return db.session.scalar(published)
 
 
 def last_form_number(call: Call) -> int:

@@ -231,9 +231,8 @@ def open_questions(review: Review) -> Sequence[tuple[Section, Sequence[Question]
     sections = sections_of_version(review.revision.form_version_id)
     keys = set(review.revision.answers)
     if review.stage.blind:
-        oldest_first = [*sections, *published_sections(review.stage.call_id)]
-        ticks = {q.key: q.for_blind_reviewers for each in oldest_first for q in each.questions}
-        keys = {key for key in keys if ticks.get(key)}
+        newest = published_sections(review.stage.call_id)
+        keys &= {q.key for each in newest for q in each.questions if q.for_blind_reviewers}
     return [(each, [q for q in each.questions if q.key in keys]) for each in sections]
 
 

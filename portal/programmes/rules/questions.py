@@ -104,8 +104,10 @@ def options_with_codes(
     pairs = list(zip_longest(english, norwegian, fillvalue=""))
     for place, option in enumerate(existing[: len(texts)]):
         same = any(map(is_respelled, (option["en"], option["nb"]), pairs[place]))
-        shorter, longer = sorted((option[language], texts[place]), key=len)
-        same |= are_columns and bool(shorter) and shorter.casefold() in longer.casefold()
+        shorter, longer = sorted((option[language].casefold(), texts[place].casefold()), key=len)
+        # “Company name” before “Contact name” is a new column, and not “Name” reworded.
+        grew = shorter in longer if len(texts) == len(existing) else longer.startswith(shorter)
+        same |= are_columns and bool(shorter) and grew
         if codes[place] is None and option[language] not in texts and same:
             codes[place] = option["code"]
     for place, code in enumerate(codes):

@@ -84,7 +84,9 @@ def fill_for(application: Application, words: DecisionWords) -> DecisionWords:
 
 def quotes_reviews(words: DecisionWords) -> bool:
     """Tell whether a decision has the placeholder for what reviewers wrote."""
-    return any(gap.casefold() in rules.REVIEWS for gap in rules.GAP.findall(words.feedback))
+    both = words.by_language
+    text = f"{both.en} {both.nb}" if both else words.feedback
+    return any(gap.casefold() in rules.REVIEWS for gap in rules.GAP.findall(text))
 
 
 def fill_words(words: DecisionWords, *, company: str, reviews: str) -> DecisionWords:

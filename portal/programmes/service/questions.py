@@ -176,10 +176,11 @@ def edit_question(
     """Reword a question. Its key and the kind of its answer stay as they are."""
     require_version(question, version, theirs=field_values(question))
     require_draft(question.section.form)
-    is_amount, unit = question.kind is QuestionKind.AMOUNT, unit_of(question.kind, words.unit)
-    if currency_of(question) and unit != question.unit and queries.was_asked_before(question):
-        raise Mistake("currency" if is_amount else "unit", CURRENCY_STAYS)
+    asked = queries.as_published(question)
     reword(question, words)
+    if asked and len({currency_of(asked), currency_of(question)} - {""}) > 1:
+        is_amount = question.kind is QuestionKind.AMOUNT
+        raise Mistake("currency" if is_amount else "unit", CURRENCY_STAYS)
     form, action = question.section.form, ProgrammeAction.QUESTION_EDITED
     record_change(form, action, part=Bilingual.of(words, "label"), actor=actor, now=now)
 

@@ -7,6 +7,7 @@ from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
+from portal.core.errors import present
 from portal.models import Actor, Cohort, Organisation, Participation, ParticipationState
 from portal.platform import audit
 from portal.programmes import policy
@@ -38,9 +39,9 @@ from portal.programmes.rules.register_figures import closure_figure
 from portal.programmes.service import cohorts as service
 from portal.programmes.service import returns
 from portal.programmes.views.blueprint import bp
+from portal.programmes.views.flashes import flash_applicant_told
 from portal.programmes.workflow import PARTICIPATION
 from portal.web.access import allows, current_actor, request_time, sees
-from portal.web.flashes import flash_written_to
 from portal.web.forms.form import Form
 
 #: How a company stands that owes what there is to do at the start.
@@ -245,11 +246,12 @@ def end_participation(participation: Participation, form: EndForm) -> ResponseRe
         flash_told(participation, text)
         return redirect(url_for(".cohort", id=participation.cohort_id))
     if form.waits_again and form.waits_again.data:
+        came_by = participation.application
         service.return_to_waiting_list(
             participation, reason=reason, by_language=texts, actor=actor, now=now
         )
         text = _("The company is on the waiting list again, and it is told. Its place is free.")
-        flash_written_to(participation.organisation_id, text)
+        flash_applicant_told(present(came_by), text)
     else:
         service.terminate(participation, reason=reason, by_language=texts, actor=actor, now=now)
         flash(_("The participation has ended. Its place is free."))

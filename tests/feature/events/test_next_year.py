@@ -30,6 +30,7 @@ def with_picture(browser, event):
         ("IBC2030: towards 2040", "IBC2031: towards 2040", "ibc2031-towards-2040"),
         ("Season 2030/31", "Season 2030/31", "season-2030-31"),
         ("Season 2029/2030", "Season 2029/2030", "season-2029-2030"),
+        ("Meeting 1/2030", "Meeting 1/2031", "meeting-1-2031"),
         ("NAB 2030-delegasjonen", "NAB 2031-delegasjonen", "nab-2031-delegasjonen"),
     ],
 )

@@ -19,3 +19,10 @@ def test_a_task_keeps_its_owner_when_its_title_is_mended(browser, make):
     browser.sign_in(make.staff("membership"))
     browser.fill("assessments.change_task", {"title": "Ask the auditor"}, id=task.id)
     assert (task.title, task.owner_id) == ("Ask the auditor", left.id)
+
+
+def test_a_task_that_is_done_is_not_given_again_to_who_left(browser, make):
+    task = make.AssessmentTask(owner=make.Person(), done_at=days(-1))
+    browser.sign_in(make.staff("membership"))
+    browser.fill("assessments.change_task", {"title": "Ask again"}, id=task.id, expect=422)
+    assert task.done_at

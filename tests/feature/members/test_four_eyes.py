@@ -25,6 +25,7 @@ from portal.models import (
 )
 from tests.factories.members import today
 from tests.feature.members.import_steps import checked, csv, newest
+from tests.support.browser import filled_in
 
 NOBODY = "Nina Left may not"
 MEMBER = csv(
@@ -294,3 +295,12 @@ def test_a_list_gives_a_member_such_a_kind_only_by_two(
     browser.sign_in(first)
     row = checked(browser, session, work, MEMBER, **DAYS)
     assert (row.tallies["changed"], row.kinds) == (1, [] if is_gold else ["gold"])
+
+
+def test_a_page_that_was_open_switches_nothing_off_that_it_did_not_show(browser, make):
+    gold = make.MembershipTier(code="gold", two_approve=True)
+    browser.sign_in(make.staff("administrator"))
+    page = filled_in(browser.get("members.decided_by_two").select_one("main form[method=post]"))
+    newer = make.MembershipTier(code="newer", two_approve=True)
+    browser.send("members.decided_by_two", page | {"kinds": []})
+    assert (gold.two_approve, newer.two_approve) == (False, True)

@@ -17,6 +17,7 @@ from portal.models import (
     PersonState,
 )
 from tests.feature.members.import_steps import checked, newest, upload, verdicts, written, xlsx
+from tests.support.browser import filled_in
 
 BY_HAND = """Medlemsliste Fjordklyngen;;;;;;;;
 Oppdatert 12.12.2026;;;;;;;;
@@ -267,7 +268,7 @@ def test_words_of_ones_own_for_kinds_of_membership_are_asked_about_once(
         "Which kind of membership is “bedrift”?",
         "Which kind of membership is “Gullklubb”?",
     ]
-    answers = {"tier_1_0": "basic", "from_on": "2026-01-01"}
+    answers = {field_for(page, "bedrift"): "basic", "from_on": "2026-01-01"}
     browser.fill("members.import_columns", answers, id=row.id)
     work()
     assert list(verdicts(session, newest(session)).values()) == ["new", "new", "new", "wrong"]
@@ -278,7 +279,26 @@ def test_another_column_for_kinds_of_membership_is_asked_about_once_it_is_chosen
     row = newest(session)
     answers = {"column_1": "tier", "from_on": "2026-01-01"}
     page = browser.fill("members.import_columns", answers, id=row.id, expect=422)
-    assert "Say which kind of membership it is" in page.select_one("#tier_1_0-error").text
+    assert (
+        "Say which kind of membership it is"
+        in page.select_one(f"#{field_for(page, 'Bedrift')}-error").text
+    )
+
+
+def field_for(page, word):
+    return next(each["for"] for each in page.select("label[for^=tier_]") if word in each.text)
+
+
+def test_an_answer_stays_with_its_word_when_a_kind_is_made_meanwhile(browser, session, make):
+    upload(browser, b"Navn;Medlemskap\nFjord;Bedrift\nBerg;Gullklubb\nElv;Student\n")
+    id = newest(session).id
+    page = browser.get("members.import_columns", id=id)
+    answers = {field_for(page, "Gullklubb"): "gold", "from_on": "2026-01-01"}
+    make.MembershipTier(code="bedrift", name_nb="Bedrift")
+    sent = filled_in(page.select_one("main form[method=post]")) | answers
+    browser.send("members.import_columns", sent, id=id)
+    chosen = {word: code for word, code in newest(session).defaults["tiers"].items() if code}
+    assert chosen == {"gullklubb": "gold"}
 
 
 def test_a_refused_row_names_its_company_and_every_fault(browser, session, work):

@@ -83,11 +83,26 @@ def test_a_column_keeps_its_cells_when_its_heading_gets_longer(browser, draft, p
     assert open_page(browser, draft)["answer_rows"][:2] == ["Kari", "CEO"]
 
 
+def test_a_new_column_does_not_take_the_cells_of_one_with_a_like_heading(browser, draft, publish):
+    browser.fill("programmes.section", {"answer_rows": ["Kari", "CEO"]}, id=draft.id, position=1)
+    publish("rows", {"options_en": "Company name\nName\nRole", "options_nb": ""})
+    assert open_page(browser, draft)["answer_rows"][:3] == ["", "Kari", "CEO"]
+
+
+def test_a_page_that_is_refused_asks_as_the_new_questions_do(browser, draft, publish):
+    page = open_page(browser, draft) | {"answer_number": "many"}
+    publish("short", {"label_en": "What do you sell?"})
+    again = browser.send("programmes.section", page, id=draft.id, position=1, expect=422)
+    assert "What do you sell?" in again.text
+
+
 def test_a_number_of_kroner_does_not_become_one_of_euros(session, form, staff):
     staff.send("programmes.draft_form", id=form.call_id)
     id = newest(session, "number").id
     page = staff.fill("programmes.edit_question", {"unit": "EUR"}, id=id, expect=422)
     assert "Applicants may have answered in this currency." in page.text
+    for unit in ("kr", "thousands", "NOK"):
+        staff.fill("programmes.edit_question", {"unit": unit}, id=id)
 
 
 @pytest.mark.parametrize("is_open", [True, False])

@@ -157,7 +157,7 @@ def change_task(
     before, was_done = task.owner, task.done_at is not None
     require_version(task, version, theirs={name: getattr(task, name) for name in asdict(words)})
     is_new = words.owner_id != before.id
-    if is_new:
+    if is_new or was_done:
         require_colleague(words, now=now)
     if words.due_on < rules.own_day(now) and words.due_on != task.due_on:
         raise Mistake("due_on", PAST)

@@ -29,6 +29,7 @@ from portal.governance.meetings.forms.written_procedures import VOTES
 from portal.governance.meetings.queries import resolutions as queries
 from portal.governance.meetings.queries.members import ItemVotes, votes_on
 from portal.governance.meetings.service.resolutions import (
+    VOTE,
     NamedVote,
     ResolutionWords,
     name_vote,
@@ -48,6 +49,11 @@ from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.fields import NewKey
 from portal.web.forms.form import BlankForm, Edited, Form
 from portal.web.forms.words import WordField, choices
+
+VOTE_GONE = _(
+    "Somebody whose vote you wrote down has no vote on this any more. Look at who was there, then"
+    " send it again."
+)
 
 
 class MinutesForm(Edited, Form):
@@ -160,6 +166,14 @@ class ResolutionForm(BlankForm):
     item: AgendaItem
     there: ItemVotes
     earlier: dict[UUID, Resolution] = {}
+
+    def read(self) -> None:
+        """Say when a vote that was written down would be left out: a resolution stays as it is."""
+        super().read()
+        sent = [name for name, value in request.form.items() if name.startswith(VOTE) and value]
+        if any(name not in self for name in sent):
+            self.form_errors.append(str(VOTE_GONE))
+            self.accepted = False
 
     def refuse(self, refusal: Mistake | Clash) -> None:
         """Show the error, and remember what was resolved in the meantime."""

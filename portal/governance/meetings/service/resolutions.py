@@ -67,6 +67,8 @@ NOT_OPEN = Sentence(
     N_("Nothing is to be done about this: it was not adopted, was replaced, or is done.")
 )
 TOO_EARLY = N_("The day of the decision is %(day)s. Choose that one or a later one.")
+#: How the form field for a seat's vote begins.
+VOTE = "vote_"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -154,7 +156,7 @@ def require_voters(seats: Sequence[BodySeat], votes: Sequence[NamedVote]) -> Non
 
 def name_vote(seat_id: UUID) -> str:
     """Return the name of the form field for a seat's vote."""
-    return f"vote_{seat_id.hex}"
+    return f"{VOTE}{seat_id.hex}"
 
 
 def numbers_about(item: AgendaItem) -> str:

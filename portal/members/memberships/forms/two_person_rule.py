@@ -1,9 +1,10 @@
 """The form about what two have to agree on."""
 
+from dataclasses import asdict
 from typing import Self
 
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, SelectMultipleField
+from wtforms import BooleanField, HiddenField, SelectMultipleField
 from wtforms.fields import SelectChoice
 from wtforms.widgets import CheckboxInput, ListWidget
 
@@ -27,27 +28,45 @@ class ByTwoForm(Form):
         widget=ListWidget(prefix_label=False),
         option_widget=CheckboxInput(),
     )
+    ticked_before = HiddenField()
+    stored: ByTwo
 
     @classmethod
     def about(cls, *_subjects: object) -> Self:
         """Show what holds now."""
         tiers = two_person_rule.tiers()
-        form = cls(
-            data={
-                "exclusions": two_person_rule.exclusions(),
-                "applications": two_person_rule.every_application(),
-                "kinds": [tier.code for tier in tiers if tier.two_approve],
-            }
+        stored = ByTwo(
+            exclusions=two_person_rule.exclusions(),
+            applications=two_person_rule.every_application(),
+            kinds=[tier.code for tier in tiers if tier.two_approve],
         )
+        form = cls(data=asdict(stored) | {"ticked_before": " ".join(sorted(ticks_of(stored)))})
+        form.stored = stored
         form.kinds.choices = [
             SelectChoice(tier.code, localized_text(tier, "name")) for tier in tiers
         ]
         return form
 
     def chosen_rule(self) -> ByTwo:
-        """Return the answers as the service takes them."""
-        return ByTwo(
+        """Return what holds now, with the ticks that were changed on the page.
+
+        A kind that was made since it was opened, and a colleague's tick, stay as they are.
+        """
+        sent = ByTwo(
             exclusions=self.exclusions.data,
             applications=self.applications.data,
-            kinds=frozenset(self.kinds.data or ()),
+            kinds=self.kinds.data or (),
         )
+        ticked, before = ticks_of(sent), set((self.ticked_before.data or "").split())
+        ticks = (ticks_of(self.stored) | (ticked - before)) - (before - ticked)
+        return ByTwo(
+            exclusions="exclusions" in ticks,
+            applications="applications" in ticks,
+            kinds={each.value for each in self.kinds.choices if f"kind:{each.value}" in ticks},
+        )
+
+
+def ticks_of(rule: ByTwo) -> set[str]:
+    """Name each box that a rule has ticked."""
+    switches = {name for name in ("exclusions", "applications") if getattr(rule, name)}
+    return switches | {f"kind:{code}" for code in rule.kinds}

@@ -3,11 +3,13 @@
 from datetime import date
 
 import pytest
+from sqlalchemy import select
 
 from portal.core import clock
-from portal.models import ApplicationState, CompanyFate, FigureMoment, FigureRequest
+from portal.models import ApplicationState, CompanyFate, FigureMoment, FigureRequest, PlannedFigure
 from tests.factories.base import days
 from tests.feature.programmes.figures.request_steps import newest_link, record
+from tests.support.browser import filled_in
 
 WORDS = {
     "en": (
@@ -142,3 +144,12 @@ def test_it_is_asked_by_itself(browser, session, team, cohort, place, run_jobs):
     assert "only asked how it is" in page.text
     page = browser.get("programmes.cohort_figures", id=cohort.id)
     assert counts(page, "Alive or sold")[0] == ("In business", "1")
+
+
+def test_a_figure_that_the_page_did_not_show_is_not_planned(browser, session, make, team):
+    programme = make.Programme()
+    browser.sign_in(team)
+    form = browser.get("programmes.plan_figures", id=programme.id).select_one("main form")
+    make.Figure()
+    browser.send("programmes.plan_figures", filled_in(form), id=programme.id)
+    assert session.scalars(select(PlannedFigure.figure_id)).all() == [None]
