@@ -22,6 +22,8 @@ from portal.models import (
     ConflictKind,
     ConflictOfInterest,
     ConflictState,
+    FormState,
+    FormVersion,
     Person,
     PersonState,
     Question,
@@ -40,7 +42,7 @@ from portal.models import (
     Tag,
 )
 from portal.models.members.people import is_notified
-from portal.programmes.queries.answers import files_in, published_sections, sections_of_version
+from portal.programmes.queries.answers import files_in, sections_of_version
 from portal.programmes.rules.stages import PLANNED
 
 #: So many stand on a reviewer's desk; nobody reads more in one stage.
@@ -223,17 +225,24 @@ def answers_shown(review: Review) -> Mapping[str, object]:
 
 
 def open_questions(review: Review) -> Sequence[tuple[Section, Sequence[Question]]]:
-    """Return the questions that were asked and whose answers a reviewer sees, by section.
-
-    What blind reviewers see is said by the newest version that is published, also of what was
-    sent before it.
-    """
+    """Return the questions that were asked and whose answers a reviewer sees, by section."""
     sections = sections_of_version(review.revision.form_version_id)
     keys = set(review.revision.answers)
     if review.stage.blind:
-        newest = published_sections(review.stage.call_id)
-        keys &= {q.key for each in newest for q in each.questions if q.for_blind_reviewers}
+        keys &= keys_open_to_blind(review.stage.call_id)
     return [(each, [q for q in each.questions if q.key in keys]) for each in sections]
+
+
+def keys_open_to_blind(call_id: UUID) -> set[str]:
+    """Return which answers blind reviewers see: as each question was last published."""
+    oldest_first = (
+        select(Question.key, Question.for_blind_reviewers)
+        .join(FormVersion)
+        .where(FormVersion.call_id == call_id, FormVersion.state != FormState.DRAFT)
+        .order_by(FormVersion.number)
+    )
+    ticks = {row.key: row.for_blind_reviewers for row in db.session.execute(oldest_first)}
+    return {key for key, is_open in ticks.items() if is_open}
 
 
 def file_of(id: UUID, key: str, *, actor: Actor) -> tuple[Review, Question, StoredFile]:

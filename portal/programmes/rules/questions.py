@@ -96,7 +96,8 @@ def options_with_codes(
     An option with the same text keeps its code wherever it stands; one at the same place does where
     it is the same in either language, but for its spelling. Any other is new: answers are kept by
     code, and nobody who chose one option has chosen the next. The texts are the English ones where
-    there are any. A column of a table also stays the same when its heading gets longer or shorter.
+    there are any. A column of a table also stays the same when its heading gets longer or shorter,
+    unless two new headings are like it.
     """
     texts, language = (english, "en") if english else (norwegian, "nb")
     by_text = {option[language]: option["code"] for option in existing if option[language]}
@@ -104,10 +105,8 @@ def options_with_codes(
     pairs = list(zip_longest(english, norwegian, fillvalue=""))
     for place, option in enumerate(existing[: len(texts)]):
         same = any(map(is_respelled, (option["en"], option["nb"]), pairs[place]))
-        shorter, longer = sorted((option[language].casefold(), texts[place].casefold()), key=len)
-        # “Company name” before “Contact name” is a new column, and not “Name” reworded.
-        grew = shorter in longer if len(texts) == len(existing) else longer.startswith(shorter)
-        same |= are_columns and bool(shorter) and grew
+        alike = [text for text in texts if text not in by_text and overlaps(option[language], text)]
+        same |= are_columns and alike == [texts[place]]
         if codes[place] is None and option[language] not in texts and same:
             codes[place] = option["code"]
     for place, code in enumerate(codes):
@@ -118,6 +117,12 @@ def options_with_codes(
         {"code": code or "", "en": en, "nb": nb}
         for code, (en, nb) in zip(codes, pairs, strict=True)
     ]
+
+
+def overlaps(one: str, other: str) -> bool:
+    """Tell whether one heading is a part of another, as “Name” is of “Full name”."""
+    shorter, longer = sorted((one.casefold(), other.casefold()), key=len)
+    return bool(shorter) and shorter in longer
 
 
 def changed_questions(before: Iterable[Question], after: Iterable[Question]) -> Sequence[Question]:

@@ -178,7 +178,7 @@ def edit_question(
     require_draft(question.section.form)
     asked = queries.as_published(question)
     reword(question, words)
-    if asked and len({currency_of(asked), currency_of(question)} - {""}) > 1:
+    if asked and currency_of(asked) not in ("", currency_of(question)):
         is_amount = question.kind is QuestionKind.AMOUNT
         raise Mistake("currency" if is_amount else "unit", CURRENCY_STAYS)
     form, action = question.section.form, ProgrammeAction.QUESTION_EDITED

@@ -79,14 +79,14 @@ def test_a_page_that_has_moved_is_saved_and_the_one_in_its_place_is_left_alone(
 
 def test_a_column_keeps_its_cells_when_its_heading_gets_longer(browser, draft, publish):
     browser.fill("programmes.section", {"answer_rows": ["Kari", "CEO"]}, id=draft.id, position=1)
-    publish("rows", {"options_en": "Full name\nRole", "options_nb": ""})
+    publish("rows", {"options_en": "Full name\nRole\nShare", "options_nb": ""})
     assert open_page(browser, draft)["answer_rows"][:2] == ["Kari", "CEO"]
 
 
 def test_a_new_column_does_not_take_the_cells_of_one_with_a_like_heading(browser, draft, publish):
     browser.fill("programmes.section", {"answer_rows": ["Kari", "CEO"]}, id=draft.id, position=1)
-    publish("rows", {"options_en": "Company name\nName\nRole", "options_nb": ""})
-    assert open_page(browser, draft)["answer_rows"][:3] == ["", "Kari", "CEO"]
+    publish("rows", {"options_en": "Company name\nContact name\nRole", "options_nb": ""})
+    assert open_page(browser, draft)["answer_rows"][:3] == ["", "", "CEO"]
 
 
 def test_a_page_that_is_refused_asks_as_the_new_questions_do(browser, draft, publish):
@@ -96,24 +96,27 @@ def test_a_page_that_is_refused_asks_as_the_new_questions_do(browser, draft, pub
     assert "What do you sell?" in again.text
 
 
-def test_a_number_of_kroner_does_not_become_one_of_euros(session, form, staff):
+def test_a_number_of_kroner_does_not_become_one_of_another_currency(session, form, staff):
     staff.send("programmes.draft_form", id=form.call_id)
     id = newest(session, "number").id
-    page = staff.fill("programmes.edit_question", {"unit": "EUR"}, id=id, expect=422)
+    page = staff.fill("programmes.edit_question", {"unit": "SEK"}, id=id, expect=422)
     assert "Applicants may have answered in this currency." in page.text
-    for unit in ("kr", "thousands", "NOK"):
+    for unit in ("kr", "NOK"):
         staff.fill("programmes.edit_question", {"unit": unit}, id=id)
 
 
 @pytest.mark.parametrize("is_open", [True, False])
-def test_blind_reviewers_read_what_the_newest_questions_open_to_them(
-    browser, session, make, form, draft, publish, is_open
+def test_blind_reviewers_read_what_was_last_opened_to_them(
+    browser, session, make, form, draft, staff, publish, is_open
 ):
     newest(session, "short").for_blind_reviewers = not is_open
     answers = {"answer_rows": ["Kari", "CEO"], "answer_short": "Zebrafisk", "answer_number": "1"}
     browser.fill("programmes.section", answers, id=draft.id, position=1)
     browser.fill("programmes.send", {"confirm": True}, id=draft.id)
     publish("short", {"for_blind_reviewers": "y" if is_open else ""})
+    staff.send("programmes.draft_form", id=form.call_id)
+    staff.send("programmes.remove_question", id=newest(session, "short").id)
+    staff.send("programmes.publish_form", id=form.call_id)
     stage = make.CallStage(call=form.call, blind=True)
     make.RubricCriterion(stage=stage)
     draft.state, draft.stage = ApplicationState.IN_REVIEW, stage

@@ -28,6 +28,7 @@ from portal.models import (
     WrittenProcedure,
 )
 from portal.platform.language import localized_text
+from portal.platform.names import MOST_WORDS
 from portal.platform.paging import Order, PageOfRows, fetch_for_file, page
 
 NEWEST_FIRST = Order(Resolution.decided_on, Resolution.id, descending=True)
@@ -91,7 +92,7 @@ def select_resolutions(filters: ResolutionFilter, *, actor: Actor | None) -> Sel
     if filters.state:
         of = select(FollowUp.resolution_id).where(FollowUp.state == filters.state)
         rows = rows.where(Resolution.id.in_(of))
-    for word in filters.words.split():
+    for word in filters.words.split()[:MOST_WORDS]:
         matches = (column.icontains(word, autoescape=True) for column in SEARCHED)
         rows = rows.where(or_(*matches))
     return rows

@@ -48,7 +48,7 @@ class ByTwoForm(Form):
         return form
 
     def chosen_rule(self) -> ByTwo:
-        """Return what holds now, with the ticks that were changed on the page.
+        """Return what is ticked on the page or holds now, but for ticks that were taken away.
 
         A kind that was made since it was opened, and a colleague's tick, stay as they are.
         """
@@ -58,7 +58,7 @@ class ByTwoForm(Form):
             kinds=self.kinds.data or (),
         )
         ticked, before = ticks_of(sent), set((self.ticked_before.data or "").split())
-        ticks = (ticks_of(self.stored) | (ticked - before)) - (before - ticked)
+        ticks = (ticks_of(self.stored) | ticked) - (before - ticked)
         return ByTwo(
             exclusions="exclusions" in ticks,
             applications="applications" in ticks,
