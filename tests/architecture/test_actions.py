@@ -17,6 +17,7 @@ from tests.support.databases import Database, temporary_database
 TRACES = ("audit_event", "throttle")
 #: Deeds that are told of in more than one line of the audit, and in how many.
 LINES = {
+    "events.cancel_event": 5,  # the event, and each of its four delegates
     "governance.adopt_strategy": 2,  # the version that is in force, and the one that it replaces
     "governance.close_procedure": 2,  # the proposal, and the resolution that it becomes
     "governance.take_back_adoption": 2,  # the version, and the one that is in force again
