@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, and_, func, or_, select
+from sqlalchemy import ColumnElement, Select, and_, func, select
 from sqlalchemy.orm import aliased, joinedload, raiseload
 
 from portal.core.alphabet import LAST, name_key
@@ -108,26 +108,26 @@ def select_applications(
             Application.reference >= start, Application.reference < start + LAST
         )
     elif filters.begins:
-        statement = statement.where(is_called(filters.begins))
+        statement = statement.where(is_called(call, filters.begins))
     return statement
 
 
-def is_called(typed: str) -> ColumnElement[bool]:
-    """Return what is true of applicants of a name: today's, or the one that the list shows."""
-    key, start = Application.organisation_id, name_key(typed)
-    today = are_called(typed, key, found_in="organisation", is_of=is_of_organisations)
-    as_sent = and_(Application.applicant_key >= start, Application.applicant_key < start + LAST)
-    return or_(today, as_sent) if start else today
-
-
-def is_of_organisations(ids: Select[UUID]) -> ColumnElement[bool]:
-    """Return what is true of the applications of some organisations.
+def is_called(call: Call, typed: str) -> ColumnElement[bool]:
+    """Return what is true of applicants of a name: today's, or the one that the list shows.
 
     The indexes by which a list is sorted hold the ids of applications, and not whose they are:
-    asked for that, each application to a call would be read.
+    asked for that, or for either of two things, each application to a call would be read.
     """
-    theirs = select(OfOrganisation.id).where(OfOrganisation.organisation_id.in_(ids))
-    return Application.id.in_(theirs)
+    start, key = name_key(typed), OfOrganisation.applicant_key
+    as_sent = select(OfOrganisation.id).where(
+        OfOrganisation.call_id == call.id, key >= start, key < start + LAST
+    )
+
+    def is_of(ids: Select[UUID]) -> ColumnElement[bool]:
+        theirs = select(OfOrganisation.id).where(OfOrganisation.organisation_id.in_(ids))
+        return Application.id.in_(theirs.union_all(as_sent))
+
+    return are_called(typed, Application.organisation_id, found_in="organisation", is_of=is_of)
 
 
 def applications(
