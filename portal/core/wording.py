@@ -57,6 +57,11 @@ class Quotation(Bilingual):
     """What somebody wrote, in one language or both; in the other one it says which it is."""
 
 
+def quote_reason(text: str, by_language: Bilingual | None) -> Quotation | str:
+    """Return a reason by language; the text alone where its language is not known."""
+    return Quotation(by_language.en, by_language.nb) if by_language else text
+
+
 @dataclass(frozen=True)
 class Money:
     """An amount in hundredths, for a gap in a sentence."""

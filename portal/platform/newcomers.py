@@ -65,7 +65,9 @@ def lead_to(person: Person, page: str, label: Sentence, *, now: datetime) -> Let
     return {"button": (label, link), "secret": link != mail.link(page)}
 
 
-def lead_in_passing(person: Person, page: str, label: Sentence, *, now: datetime) -> LetterButton:
+def lead_without_inviting(
+    person: Person, page: str, label: Sentence, *, now: datetime
+) -> LetterButton:
     """Lead to a page as `lead_to` does, but leave who was imported waiting for an invitation."""
     invited_at = person.invited_at
     button = lead_to(person, page, label, now=now)

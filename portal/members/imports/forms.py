@@ -3,7 +3,6 @@
 from collections.abc import Mapping, Sequence
 from datetime import date
 from functools import partial
-from hashlib import sha256
 from typing import Any, ClassVar, Self
 
 from flask import request
@@ -36,6 +35,7 @@ from portal.members.organisations.forms.people import EXPLAINED
 from portal.models import AffiliationRole, MemberImport, OrganisationKind, SizeClass
 from portal.platform.cluster import tiers
 from portal.platform.language import NAMES, localized_text, translate
+from portal.platform.versions import short_hash
 from portal.web.forms.fields import DayField, Label, NewKey, Trimmed, WholeField
 from portal.web.forms.form import Edited, Form
 from portal.web.forms.uploads import UploadField
@@ -225,7 +225,7 @@ class ColumnsForm(Form):
         choices = [SelectChoice("", _("Leave such rows out, and show them to me"))]
         choices += [SelectChoice(tier.code, localized_text(tier, "name")) for tier in ours]
         # By the word and not by its place: a kind that is made meanwhile takes one away.
-        names = {key: f"tier_{column}_{sha256(key.encode()).hexdigest()[:8]}" for key in words}
+        names = {key: f"tier_{column}_{short_hash(key)}" for key in words}
         questions = {
             names[key]: SelectField(
                 gettext("Which kind of membership is “%(word)s”?", word=word),

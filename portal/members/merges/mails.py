@@ -7,7 +7,7 @@ from portal.core.wording import N_, Sentence
 from portal.models import Organisation, Person
 from portal.platform import mail
 from portal.platform.mail import Letter
-from portal.platform.newcomers import lead_in_passing
+from portal.platform.newcomers import lead_without_inviting
 
 WHY = Sentence(N_("You get this e-mail because you have an account here."))
 BELONGED = Sentence(N_("You get this e-mail because you belonged to this organisation."))
@@ -35,7 +35,7 @@ def accounts_merged(survivor: Person, duplicate: Person, *, now: datetime) -> li
                 Sentence(N_("To use the address of the other account too, add it under “Your"
                             " account” and confirm it.")),
             ),
-            **lead_in_passing(survivor, "/account", Sentence(N_("Open your account")), now=now),
+            **lead_without_inviting(survivor, "/account", Sentence(N_("Open your account")), now=now),
             why=WHY,
         ),
         Letter(
@@ -72,7 +72,7 @@ def organisations_merged(
                             " name to join it."), words),
                 Sentence(N_("If this is not right, answer this e-mail.")),
             ),
-            **lead_in_passing(person, "/desk", Sentence(N_("Open your desk")), now=now),
+            **lead_without_inviting(person, "/desk", Sentence(N_("Open your desk")), now=now),
             why=BELONGED,
         )
         for person in people

@@ -8,7 +8,7 @@ from portal.core.wording import N_, Sentence
 from portal.models import Person, PersonalExport, PrivacyKind, PrivacyRequest
 from portal.platform import mail
 from portal.platform.mail import Letter
-from portal.platform.newcomers import lead_in_passing
+from portal.platform.newcomers import lead_without_inviting
 from portal.platform.personal_data import DataCategory
 
 OWN = "/account/privacy"
@@ -41,7 +41,7 @@ def copy_ready(person: Person, copy: PersonalExport, *, now: datetime) -> Letter
                 {"moment": copy.expires_at},
             ),
         ),
-        **lead_in_passing(person, OWN, Sentence(N_("Fetch the copy")), now=now),
+        **lead_without_inviting(person, OWN, Sentence(N_("Fetch the copy")), now=now),
         why=Sentence(N_("You get this because you asked for a copy of your data.")),
     )
 
@@ -57,7 +57,7 @@ def request_received(request: PrivacyRequest, *, now: datetime) -> Letter:
             Sentence(N_("We answer before %(moment)s."), words),
             Sentence(N_("If it was not you who asked, answer this letter at once.")),
         ),
-        **lead_in_passing(request.person, OWN, Sentence(N_("See your request")), now=now),
+        **lead_without_inviting(request.person, OWN, Sentence(N_("See your request")), now=now),
         why=WHY,
     )
 
@@ -73,7 +73,7 @@ def request_extended(request: PrivacyRequest, *, now: datetime) -> Letter:
             Sentence(N_("The reason: %(reason)s"), words),
             COMPLAIN,
         ),
-        **lead_in_passing(request.person, OWN, Sentence(N_("See your request")), now=now),
+        **lead_without_inviting(request.person, OWN, Sentence(N_("See your request")), now=now),
         why=WHY,
     )
 
@@ -89,7 +89,7 @@ def request_answered(request: PrivacyRequest, *, now: datetime) -> Letter:
         **mail.to(request.person),
         subject=Sentence(N_("The answer to your request")),
         paragraphs=(CLOSING[request.state.value], *quote_answer(request.answer), COMPLAIN),
-        **lead_in_passing(request.person, OWN, Sentence(N_("See your request")), now=now),
+        **lead_without_inviting(request.person, OWN, Sentence(N_("See your request")), now=now),
         why=WHY,
     )
 

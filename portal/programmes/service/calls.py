@@ -9,7 +9,7 @@ from uuid_utils.compat import uuid7
 
 from portal.core.errors import Mistake, Refused
 from portal.core.slugs import distinct, slug
-from portal.core.wording import N_, Bilingual, InZone, Quotation, Sentence
+from portal.core.wording import N_, Bilingual, InZone, Sentence, quote_reason
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -310,7 +310,7 @@ def cancel_call(
     mail.queue_to_notified(*map(review_letters.call_cancelled, reviewers))
     about = About(step=step, note=reason)
     audit.record(ProgrammeAction.CALL_CANCELLED, call, actor=actor, now=now, about=about)
-    why = Quotation(by_language.en, by_language.nb) if by_language else reason
+    why = quote_reason(reason, by_language)
     announce_cancellation(call, why, now=now)
     for application in applications:
         application.save_reason(by_language)

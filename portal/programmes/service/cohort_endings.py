@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from portal.aid.service.ledger import release as release_aid
 from portal.core.errors import Mistake, Refused
-from portal.core.wording import Bilingual, Quotation
+from portal.core.wording import Bilingual, Quotation, quote_reason
 from portal.extensions import db
 from portal.models import (
     PORTAL,
@@ -157,7 +157,7 @@ def end_participation(
                 participation, "finish", reason=reason, by_language=texts, actor=actor, now=now
             )
             people = cohorts.people_to_tell(participation, now=now)
-            why = Quotation(texts.en, texts.nb) if texts else reason
+            why = quote_reason(reason, texts)
             mail.queue(*letters.company_finished(participation, people, reason=why))
     elif participation.id in plan.leavers:
         cohorts.leave(participation, reason=reason, by_language=texts, actor=actor, now=now)
@@ -247,7 +247,7 @@ def reopen_cohort(
     step = COHORT.undo(move, cohort, ending and ending.before or "", actor=actor)
     about = About(step=step, note=reason)
     audit.record(ProgrammeAction.COHORT_REOPENED, cohort, actor=actor, now=now, about=about)
-    why = Quotation(by_language.en, by_language.nb) if by_language else reason
+    why = quote_reason(reason, by_language)
     reinstate_all(ended, reason=why, actor=actor, now=now)
     restore_mentorings_and_sessions(cohort, ending, actor=actor, now=now)
 

@@ -6,7 +6,7 @@ from datetime import datetime
 from uuid import UUID
 
 from portal.core.errors import Clash, Mistake, Refused
-from portal.core.wording import N_, Bilingual, Quotation, Sentence
+from portal.core.wording import N_, Bilingual, Quotation, Sentence, quote_reason
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -366,7 +366,7 @@ def assess_again(
     take_files_back(application)
     about = About(organisation_id=application.organisation_id, step=step, note=reason)
     audit.record(ApplicationAction.ASSESSED_AGAIN, application, actor=actor, now=now, about=about)
-    why = Quotation(by_language.en, by_language.nb) if by_language else reason
+    why = quote_reason(reason, by_language)
     people = applicants_to_notify(application, now=now)
     mail.queue(*letters.assessed_again(application, why, people))
 

@@ -3,7 +3,7 @@
 from datetime import datetime
 
 from portal.core.errors import NotAllowed, Refused, present
-from portal.core.wording import N_, Bilingual, Quotation, Sentence
+from portal.core.wording import N_, Bilingual, Quotation, Sentence, quote_reason
 from portal.extensions import db
 from portal.models import Actor, AuditEvent, Milestone, Participation
 from portal.platform.locks import lock
@@ -49,7 +49,7 @@ def readmit(
     if refusal := why_not_readmitted(participation):
         raise Refused(refusal)
     departure = present(queries.last_departure(participation))
-    why = Quotation(by_language.en, by_language.nb) if by_language else reason
+    why = quote_reason(reason, by_language)
     with calendars_follow(participation.cohort, now=now):
         reinstate_participation(participation, departure, reason=why, actor=actor, now=now)
     bring_back_parts(participation, departure, reason=why, actor=actor, now=now)

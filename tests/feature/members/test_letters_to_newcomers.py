@@ -54,6 +54,8 @@ def test_of_a_request_about_their_data(browser, session, newcomer, letters, work
         browser.fill("members.step_privacy_request", {"words": "Done."}, id=id, move=move)
     work()
     assert ["/reset/" in letter.text for letter in letters(newcomer.email)] == [True] * 3
+    [ready] = [each for each in letters(newcomer.email) if each.subject.endswith("is ready")]
+    assert "/reset/" in ready.text
     assert newcomer in session.scalars(select_uninvited()).all()
 
 

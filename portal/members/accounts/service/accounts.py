@@ -188,6 +188,12 @@ def issue_extra_token(
     return f"{row.id.hex}.{secret}"
 
 
+def is_newcomer(person: Person) -> bool:
+    """Tell whether somebody was invited or imported, and has never signed in."""
+    was_brought = person.invited_at is not None or person.password_hash is None
+    return was_brought and person.last_signed_in_at is None
+
+
 def link_to_first_password(person: Person, *, after: str, now: datetime) -> str:
     """Return the address at which somebody who was never here chooses a password and goes on.
 

@@ -184,8 +184,7 @@ def reset(person: Person, form: ResetForm) -> ResponseReturnValue:
     """Choose a new password with the link of a letter; who was never here goes straight in."""
     if not form.accepted:
         return form.page("members/reset.html", email=person.email)
-    is_newcomer = person.invited_at is not None or person.password_hash is None
-    first = is_newcomer and person.last_signed_in_at is None
+    first = accounts.is_newcomer(person)
     texts = form.accepts.revision_ids if form.accepts else None
     accounts.reset_password(person, form.password_hash, texts=texts, now=request_time())
     if first and not find_actor_if_known() and demo.may_sign_in(person.email):

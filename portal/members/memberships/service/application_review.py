@@ -3,7 +3,7 @@
 from datetime import date, datetime, timedelta
 
 from portal.core.errors import Mistake, NotAllowed, Refused
-from portal.core.wording import N_, Bilingual, Quotation, Sentence
+from portal.core.wording import N_, Bilingual, Sentence, quote_reason
 from portal.extensions import db
 from portal.members.audit_actions import MemberAction
 from portal.members.memberships import policy
@@ -128,7 +128,7 @@ def defer(
     step = JOINING.make("defer", row, actor=actor, now=now)
     void_first_approval(row)
     row.deferred_until = until
-    quotation = Quotation(by_language.en, by_language.nb) if by_language else reason
+    quotation = quote_reason(reason, by_language)
     mail.queue(
         *applications_mails.application_deferred(
             row, applicant_recipients(row), until=until, reason=quotation
