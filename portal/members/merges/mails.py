@@ -35,7 +35,9 @@ def accounts_merged(survivor: Person, duplicate: Person, *, now: datetime) -> li
                 Sentence(N_("To use the address of the other account too, add it under “Your"
                             " account” and confirm it.")),
             ),
-            **lead_without_inviting(survivor, "/account", Sentence(N_("Open your account")), now=now),
+            **lead_without_inviting(
+                survivor, "/account", Sentence(N_("Open your account")), now=now
+            ),
             why=WHY,
         ),
         Letter(
