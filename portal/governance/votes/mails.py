@@ -104,21 +104,21 @@ def cancellation_letters(ballot: Ballot, people: Iterable[Person]) -> list[Lette
     )
 
 
-def named_deputy(right: VotingRight, person: Person) -> Letter:
+def named_deputy(ballot: Ballot, organisation_name: str, person: Person) -> Letter:
     """Tell somebody that they may vote for an organisation this time."""
-    values = values_of(right.ballot, right.organisation_name)
+    values = values_of(ballot, organisation_name)
     when = N_("You can vote from %(opens)s until %(closes)s.")
-    if right.ballot.secret:
+    if ballot.secret:
         when = N_("The vote is secret and held in the meeting, on %(opens)s. Be there for them.")
     return letters(
-        right.ballot,
+        ballot,
         [person],
         subject=Sentence(N_("You may vote for %(organisation)s: “%(title)s”"), values),
         paragraphs=(
             Sentence(
                 N_("%(organisation)s names you its deputy in the vote on “%(title)s”."), values
             ),
-            *describe_replacement(right.ballot),
+            *describe_replacement(ballot),
             Sentence(when, values),
         ),
     )[0]

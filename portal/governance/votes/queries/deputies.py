@@ -5,6 +5,7 @@ from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Row, exists, or_, select
+from sqlalchemy.orm import joinedload
 
 from portal.extensions import db
 from portal.governance.votes.queries.electorate import select_entitled
@@ -30,6 +31,13 @@ def deputy(ballot_id: UUID, organisation_id: UUID) -> BallotDeputy | None:
             BallotDeputy.ballot_id == ballot_id, BallotDeputy.organisation_id == organisation_id
         )
     )
+
+
+def deputies_in(ballot: Ballot) -> Sequence[BallotDeputy]:
+    """Return all who were named for a vote."""
+    rows = select(BallotDeputy).where(BallotDeputy.ballot_id == ballot.id)
+    whole = rows.options(joinedload(BallotDeputy.organisation), joinedload(BallotDeputy.person))
+    return db.session.scalars(whole.order_by(BallotDeputy.id)).all()
 
 
 def has_voted() -> ColumnElement[bool]:

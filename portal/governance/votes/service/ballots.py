@@ -16,6 +16,7 @@ from portal.governance.meetings.service.resolutions import require_replaceable, 
 from portal.governance.votes import mails, policy
 from portal.governance.votes.audit_actions import BallotAction
 from portal.governance.votes.queries import ballots as queries
+from portal.governance.votes.queries.deputies import deputies_in
 from portal.governance.votes.queries.electorate import select_electorate
 from portal.governance.votes.queries.letters import candidates_to_write
 from portal.governance.votes.rules import ballots as rules
@@ -150,6 +151,9 @@ def schedule(ballot: Ballot, *, seen: str | None = None, actor: Actor, now: date
     step = BALLOT.make("schedule", ballot, actor=actor, now=now)
     audit.record(BallotAction.SCHEDULED, ballot, actor=actor, now=now, about=About(step=step))
     mail.queue(*(mails.stands(ballot, each, now=now) for each in candidates_to_write(ballot)))
+    for deputy in deputies_in(ballot) if ballot.secret else ():  # no letter comes when it opens
+        name = deputy.organisation.display_name
+        mail.queue_to_notified(mails.named_deputy(ballot, name, deputy.person))
     note_times(ballot, now=now)
 
 

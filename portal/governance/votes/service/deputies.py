@@ -54,7 +54,7 @@ def name_deputy(right: VotingRight, person: Person, *, actor: Actor, now: dateti
     deputy.person, deputy.named_by_id = person, actor.id
     db.session.add(deputy)
     record_for_organisation(BallotAction.DEPUTY_NAMED, right, actor=actor, now=now)
-    mail.queue(mails.named_deputy(right, person))
+    mail.queue(mails.named_deputy(right.ballot, right.organisation_name, person))
 
 
 def remove_deputy(right: VotingRight, *, actor: Actor, now: datetime) -> None:

@@ -5,6 +5,7 @@ from sqlalchemy import select
 
 from portal.governance.votes import jobs
 from portal.models import Affiliation, OutgoingMail
+from tests.factories import days
 
 
 @pytest.fixture
@@ -83,3 +84,18 @@ def test_a_deputy_from_elsewhere_stays_while_they_represent_a_member(browser, ma
     assert (browser.session.scalar(told) is None) is stays
     browser.sign_in(kim)
     browser.get("governance.cast_vote", id=ballot.id, slug="strime", expect=200 if stays else 404)
+
+
+def test_a_deputy_hears_the_new_day_of_a_secret_vote(browser, session, make, strime, cai):
+    ballot = make.ballot(secret=True, opens_at=days(10), closes_at=days(10.1))
+    browser.sign_in(make.colleague(strime))
+    browser.fill("governance.name_deputy", {"colleague": str(cai.id)}, id=ballot.id, slug="strime")
+    browser.sign_in(make.staff("membership"))
+    browser.press("governance.ballot", "Make it a draft again", id=ballot.id)
+    day = days(5)
+    times = {"opens_at": f"{day:%Y-%m-%d}T10:00", "closes_at": f"{day:%Y-%m-%d}T12:00"}
+    browser.fill("governance.edit_ballot", times, id=ballot.id)
+    browser.press("governance.ballot", "Announce the vote", id=ballot.id)
+    letters = select(OutgoingMail.text).filter_by(recipient=cai.email).order_by(OutgoingMail.id)
+    _first, second = session.scalars(letters)
+    assert f"{day.day} {day:%B}" in " ".join(second.split())
