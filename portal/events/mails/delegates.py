@@ -38,6 +38,10 @@ OF_OTHERS = {
             " the waiting list, in the order of today."),),
     ),
 }  # fmt: skip
+UNANSWERED = N_(
+    "You have not answered yet. The place is yours until %(until)s; after that, it goes to the"
+    " next."
+)
 
 
 def approval_letters(delegate: Delegate) -> list[Letter]:
@@ -88,8 +92,7 @@ def offer_ends(delegate: Delegate) -> list[Letter]:
     """Remind of an offer before it ends."""
     own = LetterTemplate(
         N_("Answer by %(until)s: your place at “%(event)s”"),
-        (N_("You have not answered yet. The place is yours until %(until)s; after that, it goes"
-            " to the next."),),
+        (UNANSWERED,),
     )  # fmt: skip
     other = LetterTemplate(
         N_("Answer by %(until)s: the place of %(name)s at “%(event)s”"),
@@ -279,17 +282,26 @@ def event_moved(delegate: Delegate) -> list[Letter]:
     if before.at == event.starts_at:
         moved = N_("“%(event)s” now begins on %(starts)s, ends on %(ends)s, and takes place in"
                    " %(place)s.")  # fmt: skip
-    stands = N_("Your registration stands. Calendars that follow the portal move by themselves.")
-    no_place = N_("Your registration stands, but you have no place yet. We write when you get one.")
-    waits = delegate.state in {DelegateState.WAITLISTED, DelegateState.REQUESTED}
     words = LetterTemplate(
         N_("“%(event)s” has moved"),
-        (moved, WHY, *((no_place,) if waits else (stands, OTHERWISE)), ASK),
+        (moved, WHY, *describe_standing(delegate), ASK),
         with_entry=delegate.state is DelegateState.CONFIRMED,
     )  # fmt: skip
     reason = event.quote_reason(event.move_reason)
     values = about(delegate, before=before, reason=reason, contact=name_contact(event))
     return to_holder(delegate, words, values=values)
+
+
+def describe_standing(delegate: Delegate) -> tuple[str, ...]:
+    """Say what somebody has at an event that moved: a place, an offer, or neither yet."""
+    if delegate.state is DelegateState.OFFERED:
+        return (UNANSWERED,)
+    if delegate.state in {DelegateState.WAITLISTED, DelegateState.REQUESTED}:
+        return (
+            N_("Your registration stands, but you have no place yet. We write when you get one."),
+        )
+    stands = N_("Your registration stands. Calendars that follow the portal move by themselves.")
+    return stands, OTHERWISE
 
 
 def event_cancelled(delegate: Delegate) -> list[Letter]:

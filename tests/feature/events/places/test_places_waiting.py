@@ -13,8 +13,9 @@ from portal.events.queries.waiting_list import ahead_of
 from portal.events.service import delegates, events, tickets, waiting_list
 from portal.events.service.events import Relocation
 from portal.extensions import db
-from portal.models import Delegate, Quota
+from portal.models import Delegate, OutgoingMail, Quota
 from portal.platform.database import transaction
+from tests.feature.events.places.test_places_events import work
 
 
 @pytest.fixture
@@ -247,3 +248,20 @@ def test_who_is_kept_back_keeps_those_back_who_wait_for_their_other_places(
     assert actions.states(*going) == [
         "confirmed", "confirmed", "waitlisted", "offered", "waitlisted", "waitlisted",
     ]  # fmt: skip
+
+
+def test_who_is_offered_a_place_reads_its_last_day_when_the_event_moves(
+    app, actions, full, event, coordinator, staff, session
+):
+    actions(delegates.withdraw, full[0], by=coordinator)
+    month = timedelta(days=30)
+    to = Relocation(
+        starts_at=event.starts_at + month, ends_at=event.ends_at + month, zone=event.zone,
+        place=event.place, country=event.country,
+    )  # fmt: skip
+    actions(events.move_event, event, to, reason="Strike", version=event.version, by=staff)
+    work(app, session)
+    letters = select(OutgoingMail.text).filter_by(recipient=full[1].email)
+    text = session.scalars(letters.order_by(OutgoingMail.id.desc())).first()
+    assert "Strike" in text
+    assert "You have not answered yet." in text
