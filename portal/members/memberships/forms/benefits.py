@@ -1,5 +1,6 @@
 """Forms about what a tier promises, and what was used of it."""
 
+from datetime import timedelta
 from typing import Self
 
 from flask_babel import lazy_gettext as _
@@ -20,6 +21,8 @@ from portal.web.forms.form import Form
 from portal.web.forms.words import WordField, choices
 
 WRITE_NUMBER = _("Write a number.")
+#: What a membership brought so long ago can still be noted, such as December’s in January.
+NOTED_WITHIN = timedelta(days=31)
 
 
 class BenefitForm(Form):
@@ -94,11 +97,14 @@ class UseForm(Form):
 
     @classmethod
     def about(cls, membership: Membership) -> Self:
-        """Offer what the member has a right to today, and today."""
+        """Offer what the member has a right to today or had lately, and today."""
         form, today = cls(), cluster.today(now=request_time())
         form.promised = benefits.promised_benefits(membership, today=today)
+        lately = benefits.promised_benefits(membership, today=today - NOTED_WITHIN)
+        keys = {each.key for each in form.promised}
+        offered = [*form.promised, *(each for each in lately if each.key not in keys)]
         form.benefit.choices = [
-            SelectChoice(str(each.id), localized_text(each, "label")) for each in form.promised
+            SelectChoice(str(each.id), localized_text(each, "label")) for each in offered
         ]
         if not form.is_submitted():
             form.used_on.data = today

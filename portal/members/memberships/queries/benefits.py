@@ -91,6 +91,7 @@ def promised_benefits(membership: Membership, *, today: date) -> Sequence[Result
     rows = (
         select(
             Benefit.id,
+            Benefit.key,
             Benefit.label_en,
             Benefit.label_nb,
             Benefit.quantity,

@@ -231,7 +231,8 @@ def require_right_to_benefit(
     if not benefits.counted_on(membership, use.used_on):
         raise Mistake("used_on", NO_MEMBER)
     period = periods.period_on(membership.periods, use.used_on)
-    if period is None or period.tier_id != benefit.tier_id:
+    was_withdrawn = benefit.withdrawn_on is not None and benefit.withdrawn_on <= use.used_on
+    if period is None or period.tier_id != benefit.tier_id or was_withdrawn:
         raise Mistake("benefit", NOT_PROMISED)
 
 

@@ -1,5 +1,7 @@
 """Benefits: what a tier promises, and what a member used of it, as staff keep both."""
 
+from uuid import UUID
+
 from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
@@ -61,8 +63,7 @@ def use_benefit(membership: Membership, form: UseForm) -> ResponseReturnValue:
         organisation = membership.organisation
         return form.page("members/memberships/use.html", organisation=organisation, used=used)
     actor, now = current_actor(), request_time()
-    promise = next(each for each in form.promised if str(each.id) == form.benefit.data)
-    benefit = benefits_queries.benefit(promise.id, actor=actor)
+    benefit = benefits_queries.benefit(UUID(form.benefit.data), actor=actor)
     use, key = form.use(), form.key.data
     benefits_service.use_benefit(membership, benefit, use, key=key, actor=actor, now=now)
     flash(_("Noted."))

@@ -135,3 +135,15 @@ def test_what_was_taken_back_has_no_button_for_it(browser, make, member, silver)
         browser.fill("members.use_benefit", **where)
     browser.press("members.use_benefit", "Take back", **where)
     assert len(browser.get("members.use_benefit", **where).select("table form")) == 1
+
+
+def test_what_the_kind_of_last_month_brought_is_still_noted(browser, session, make, gold):
+    membership, june = make.Membership(), date(2026, 6, 1)
+    make.MembershipPeriod(membership=membership, tier=gold, from_on=date(2025, 6, 1), to_on=june)
+    make.MembershipPeriod(membership=membership, from_on=june, to_on=date(2027, 6, 1))
+    stand, slug = make.Benefit(tier=gold, key="stand"), membership.organisation.slug
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.use_benefit", {"benefit": str(stand.id)}, slug=slug, expect=422)
+    in_may = {"benefit": str(stand.id), "used_on": "2026-05-18"}
+    browser.fill("members.use_benefit", in_may, slug=slug)
+    assert used(session, stand) == 1
