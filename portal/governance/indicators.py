@@ -1,6 +1,7 @@
 """What the label asks about bodies, the strategy, and how satisfied members are."""
 
 from collections.abc import Sequence
+from datetime import date
 
 from sqlalchemy import ColumnElement, Row, Select, case, func, or_, select
 
@@ -205,8 +206,13 @@ def written_strategy(at: AsOf) -> Reading:
 def actions(at: AsOf) -> Sequence[tuple[StrategyAction, StrategyReading | None]]:
     """Return the actions of the strategy in force, each with the last figure that was read."""
     strategy = in_force(at)
-    if strategy is None:
-        return []
+    return actions_of(strategy, at) if strategy else []
+
+
+def actions_of(
+    strategy: Strategy, at: AsOf
+) -> Sequence[tuple[StrategyAction, StrategyReading | None]]:
+    """Return the actions of a version, each with the last figure that was read."""
     plan_actions = db.session.scalars(
         select(StrategyAction)
         .join(StrategyAim, StrategyAim.id == StrategyAction.aim_id)
@@ -283,13 +289,26 @@ def monitored_targets(at: AsOf) -> Reading:
     )
 
 
+def due_targets(at: AsOf) -> Sequence[tuple[StrategyAction, StrategyReading | None]]:
+    """Return the targets whose day has come; while a strategy has none, those of earlier years."""
+    strategy = in_force(at)
+    if strategy is None:
+        return []
+    if due := [each for each in actions_of(strategy, at) if is_due(each[0], at.today)]:
+        return due
+    former = db.session.scalar(select_adopted(at).where(Strategy.first_year < strategy.first_year))
+    ended_on = date(strategy.first_year - 1, 12, 31)
+    return [each for each in actions_of(former, at) if is_due(each[0], ended_on)] if former else []
+
+
+def is_due(action: StrategyAction, day: date) -> bool:
+    """Tell whether an action has a target that was to be met by a day."""
+    return action.target is not None and action.due_on is not None and action.due_on <= day
+
+
 def targets_met(at: AsOf) -> Reading:
     """Work out how many targets were met whose day has come."""
-    due = [
-        (action, last)
-        for action, last in actions(at)
-        if action.target is not None and action.due_on and action.due_on <= at.today
-    ]
+    due = due_targets(at)
     met = [action for action, last in due if is_met(action, last)]
     return Reading(
         value=percent(len(met), len(due)),

@@ -151,3 +151,18 @@ def test_whoever_was_told_of_their_thought_gets_one_correction(office, session, 
     assert letter.recipient == "kari@fjord.example"
     assert letter.subject == "A correction about your thoughts: What should we do next?"
     assert "By mistake, we showed that draft as adopted." in letter.text
+
+
+def test_the_review_of_a_year_before_it_does_not_hold_a_version(office, former, wrong):
+    former.first_year, former.last_year = wrong.first_year - 4, wrong.first_year - 1
+    review = {"text_en": "Done.", "year": str(former.last_year)}
+    office.fill("governance.write_review", review, id=wrong.id)
+    office.fill("governance.take_back_adoption", REASON, id=wrong.id)
+    assert "Done." in office.get("governance.strategy").text
+
+
+@pytest.mark.parametrize(("day", "first"), [("2027-01-11", "2027"), ("2027-09-01", "2028")])
+def test_a_version_begun_early_in_a_year_is_for_that_year(browser, make, time_machine, day, first):
+    time_machine.move_to(f"{day}T09:00:00+01:00")
+    browser.sign_in(make.staff("membership"))
+    assert browser.get("governance.begin_strategy").select_one("#first_year")["value"] == first

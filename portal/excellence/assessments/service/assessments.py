@@ -96,7 +96,8 @@ def plan_visit(
     is_new = rules.visit_days(assessment) != (first, last)
     assessment.visit_starts_at = rules.midnight(first)
     assessment.visit_ends_at = rules.midnight(last + timedelta(days=1))
-    if rules.not_freezable(assessment, now=now):  # too early now, so the reminder is sent again
+    is_outdated = is_new and rules.is_old(assessment, now=now)
+    if is_outdated or rules.not_freezable(assessment, now=now):  # the reminder is sent again
         remind = Reminder.subject_id == assessment.id, Reminder.rule == FREEZE
         db.session.execute(delete(Reminder).where(*remind))
     audit.record(AssessmentAction.VISIT_PLANNED, assessment, actor=actor, now=now)

@@ -149,7 +149,10 @@ class QuestionForm(Form):
     required = BooleanField(_("Nobody sends their answer without this one"))
     satisfaction = BooleanField(
         _("This is how satisfied members are with the cluster this year"),
-        description=_("For a rating alone, once a year. The label’s indicators read it."),
+        description=_(
+            "For a rating alone, once a year. The consultation’s last day decides the year. The"
+            " label’s indicators read it."
+        ),
     )
     position = WholeField(
         _("Place in the list"),

@@ -15,6 +15,7 @@ from wtforms.validators import (
     ValidationError,
 )
 
+from portal.core.dates import months_after
 from portal.governance.bodies.queries.seats import people_in_charge
 from portal.governance.strategy import rules
 from portal.governance.strategy.forms.texts import (
@@ -26,6 +27,7 @@ from portal.governance.strategy.forms.texts import (
     TextsForm,
 )
 from portal.governance.strategy.queries import strategies as queries
+from portal.governance.strategy.rules import local_day
 from portal.governance.strategy.service.strategies import ActionTerms, AimTerms, StrategyTerms
 from portal.models import (
     Body,
@@ -69,12 +71,12 @@ class StrategyForm(TextsForm):
 
     @classmethod
     def about(cls, *subject: Strategy) -> Self:
-        """Begin with the next years."""
+        """Begin with this year until the summer, and then with the next."""
         form: Self = super().about(*subject)
         form.audience.choices = choices(READERS)
         if not subject and not form.is_submitted():
-            form.first_year.data = request_time().year + 1
-            form.last_year.data = request_time().year + YEARS
+            first = months_after(local_day(now=request_time()), 6).year
+            form.first_year.data, form.last_year.data = first, first + YEARS - 1
             if in_force := queries.strategy_in_force(actor=current_actor()):
                 form.audience.data = in_force.audience
         return form

@@ -71,6 +71,14 @@ def last_replaced() -> Strategy | None:
     return db.session.scalar(latest.limit(1))
 
 
+def version_of_year(year: int) -> Strategy | None:
+    """Return the last version that was in force for a year."""
+    query = select(Strategy).where(
+        Strategy.state.in_(ONCE_IN_FORCE), Strategy.first_year <= year, Strategy.last_year >= year
+    )
+    return db.session.scalar(query.order_by(Strategy.number.desc()).limit(1))
+
+
 def has_review(strategy: Strategy) -> bool:
     """Tell whether somebody wrote what a year of this version brought."""
     query = select(StrategyReview.id).where(StrategyReview.strategy_id == strategy.id)

@@ -396,11 +396,14 @@ def hand_over(action: StrategyAction, owner_id: UUID, *, actor: Actor, now: date
 def write_review(
     strategy: Strategy, year: int, *, text_en: str, text_nb: str, actor: Actor, now: datetime
 ) -> StrategyReview:
-    """Say what a year brought."""
+    """Say what a year brought. It belongs to the version that was in force for that year."""
     lock(strategy)
     if strategy.state not in queries.ONCE_IN_FORCE:
         raise Refused(NEVER_IN_FORCE)
     require_one_review(year)
+    former = queries.version_of_year(year) if year < strategy.first_year else None
+    if former and former.audience is strategy.audience:  # whoever reads a version reads its reviews
+        strategy = former
     review = StrategyReview(strategy_id=strategy.id, year=year, text_en=text_en, text_nb=text_nb)
     db.session.add(review)
     audit.record(StrategyAuditAction.REVIEWED, strategy, actor=actor, now=now)

@@ -7,8 +7,9 @@ from zoneinfo import ZoneInfo
 import pytest
 from sqlalchemy import select
 
+from portal.excellence.assessments.service.reminders import FREEZE, remind_to_freeze
 from portal.excellence.indicators.queries import indicators as queries
-from portal.models import Assessment, AssessmentScore, EvidenceDocument, OutgoingMail
+from portal.models import Assessment, AssessmentScore, EvidenceDocument, OutgoingMail, Reminder
 from portal.platform import jobs
 from portal.platform.database import transaction
 from tests.feature.excellence.assessments.test_evidence import filed, work_off
@@ -182,3 +183,18 @@ def test_evidence_and_result_outlast_aims_documents_and_the_set(
     browser.get("site.desk")
     assert read() == before
     assert reading_of(app, date(2026, 6, 10)) != before[0]
+
+
+def test_the_office_is_reminded_to_freeze_anew_for_a_visit_that_is_postponed_late(
+    at, app, browser, session, office, frozen
+):
+    session.add(Reminder(subject_id=frozen.id, rule=FREEZE, sent_at=FROZEN_AT))
+    at(now := datetime(2026, 5, 26, 9, tzinfo=UTC))
+    browser.sign_in(office)
+    browser.fill("assessments.visit", {"first": "2026-06-15", "last": "2026-06-16"}, id=frozen.id)
+    letters = select(OutgoingMail.id).filter_by(recipient=office.email)
+    before = len(session.scalars(letters).all())
+    session.commit()
+    with app.app_context(), transaction():
+        remind_to_freeze(now=now)
+    assert len(session.scalars(letters).all()) == before + 1

@@ -192,3 +192,19 @@ def test_partners_in_innovation_are_no_companies_of_ours(read, make):
     for name in ("berlin  cluster", "COLLEGE", "test cluster"):  # the last is our own
         make.InitiativePartner(created_at=NOW, initiative=centre, organisation=None, name=name)
     assert read("innovation_partners") == (2, ["Berlin Cluster", "College"])
+
+
+def test_the_targets_of_the_former_strategy_count_until_the_new_one_has_one_due(read, make):
+    year = TODAY.year
+    former = make.Strategy(
+        first_year=year - 4, last_year=year - 1, state="replaced",
+        resolution=make.Resolution(decided_on=date(year - 5, 12, 1)),
+    )  # fmt: skip
+    ended = date(year - 1, 12, 31)
+    met = make.StrategyAction(aim__strategy=former, title_en="A fair", due_on=ended)
+    make.StrategyReading(action_id=met.id, value=61_00, read_on=ended)
+    new = make.Strategy(first_year=year, last_year=year + 3, resolution__decided_on=ended)
+    coming = make.StrategyAction(aim__strategy=new, due_on=TODAY + timedelta(days=1))
+    assert read("targets_met") == (100, ["A fair"])
+    coming.due_on = TODAY
+    assert read("targets_met") == (0, [])
