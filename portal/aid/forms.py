@@ -163,9 +163,37 @@ class AidForm(Form):
         return form
 
 
-class GrantForm(AidForm):
+class ForPlaceForm(AidForm):
+    """Aid that may belong to one of a company's places in cohorts."""
+
+    place: SelectField
+    places: Mapping[str, Participation]
+
+    def offer_places(self, places: Sequence[Participation]) -> None:
+        """Let one of these places be chosen, or none."""
+        self.places = {str(each.id): each for each in places}
+        self.place.choices = [
+            SelectChoice("", _("No")),
+            *(
+                SelectChoice(id, f"{localized_text(each.cohort, 'name')}, {day(each.joined_on)}")
+                for id, each in self.places.items()
+            ),
+        ]
+
+    @property
+    def chosen_place(self) -> Participation | None:
+        """The place that was chosen."""
+        return self.places.get(self.place.data or "")
+
+
+class GrantForm(ForPlaceForm):
     """Aid that is granted today, after the company told what it had elsewhere."""
 
+    place = SelectField(
+        _("Is it aid of a place that was taken back by mistake?"),
+        description=_("Then reports to funders count it with that place."),
+        default="",
+    )
     declared = BooleanField(DECLARED_TO_STAFF, validators=[InputRequired(ASK_FIRST)])
 
     @classmethod
@@ -180,6 +208,7 @@ class GrantForm(AidForm):
         form.scheme.description = "; ".join(
             translate_sentence(write_room(each, on)) for each in rooms
         )
+        form.offer_places(accounts.places_taken_back(subjects[0]))
         return form
 
 
@@ -212,7 +241,7 @@ class EarlierAidForm(AidForm):
     )
 
 
-class FormerPlaceForm(EarlierAidForm):
+class FormerPlaceForm(EarlierAidForm, ForPlaceForm):
     """Aid that was given before, perhaps with a place in a cohort that was signed for then."""
 
     place = SelectField(_("With a place in a cohort?"))
@@ -220,29 +249,16 @@ class FormerPlaceForm(EarlierAidForm):
         _("How much?"), [InputRequired(_("Write an amount.")), above_zero_without_place],
         description=_("Write 0 if the place was no aid."),
     )  # fmt: skip
-    places: Mapping[str, Participation]
 
     @classmethod
     def about(cls, *subjects: Any) -> Self:
         """Offer the places whose aid is not entered yet."""
-        form, organisation = super().about(), subjects[0]
-        form.places = {str(each.id): each for each in accounts.places_without_aid(organisation)}
-        form.place.choices = [
-            SelectChoice("", _("No")),
-            *(
-                SelectChoice(id, f"{localized_text(each.cohort, 'name')}, {day(each.joined_on)}")
-                for id, each in form.places.items()
-            ),
-        ]
+        form = super().about()
+        form.offer_places(accounts.places_without_aid(subjects[0]))
         place = form.places.get(request.args.get("place", ""))
         if place and not form.is_submitted():
             form.place.data, form.granted_on.data = str(place.id), place.joined_on
         return form
-
-    @property
-    def chosen_place(self) -> Participation | None:
-        """The place that was chosen."""
-        return self.places.get(self.place.data or "")
 
 
 class DeclaredAidForm(EarlierAidForm):

@@ -106,8 +106,9 @@ def grant(organisation: Organisation, form: GrantForm) -> ResponseReturnValue:
     value = AidValue.of(form.amount.data, KRONER, on=today(now=now))
     basis = queries.scheme(form.scheme.data)
     words = AidWords(scheme=basis, purpose=form.purpose.data or "", key=form.key.data)
+    about = form.chosen_place or organisation
     try:
-        ledger.grant(organisation, value, words, about=organisation, actor=actor, now=now)
+        ledger.grant(organisation, value, words, about=about, actor=actor, now=now)
     except Mistake:
         raise
     except Refused as refusal:

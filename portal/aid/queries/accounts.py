@@ -178,15 +178,31 @@ def entries(organisation: Organisation, mark: str | None, *, actor: Actor) -> Pa
 
 
 def places_without_aid(organisation: Organisation) -> Sequence[Participation]:
-    """Return the places in cohorts of which the ledger does not say what they were worth.
+    """Return the places in cohorts of which the ledger says no worth, or only that it was 0.
 
     What the company is still to sign for is granted by its signature.
     """
-    query = select(Participation).where(
-        Participation.organisation_id.in_(select_with_parts(organisation)), has_no_aid()
-    )
-    query = query.options(joinedload(Participation.cohort)).order_by(Participation.joined_on)
-    return db.session.scalars(query.limit(50)).all()
+    was_nothing = ~has_line(AidEntry.cents != 0) & ~awaits_signature()
+    return places_of(organisation, has_no_aid() | was_nothing)
+
+
+def places_taken_back(organisation: Organisation) -> Sequence[Participation]:
+    """Return the places in cohorts of whose aid something was taken back."""
+    return places_of(organisation, has_line(AidEntry.kind == AidKind.REVERSED))
+
+
+def places_of(organisation: Organisation, which: ColumnElement[bool]) -> Sequence[Participation]:
+    """Return some of the places in cohorts of an organisation and its parts, the oldest first."""
+    theirs = Participation.organisation_id.in_(select_with_parts(organisation))
+    query = select(Participation).where(theirs, which).options(joinedload(Participation.cohort))
+    return db.session.scalars(query.order_by(Participation.joined_on).limit(50)).all()
+
+
+def has_line(which: ColumnElement[bool]) -> ColumnElement[bool]:
+    """Select places for which such a line is in the ledger."""
+    for_places = AidEntry.about_type == Participation.__tablename__
+    entries = select(AidEntry.id).where(for_places, AidEntry.about_id == Participation.id, which)
+    return entries.exists()
 
 
 def has_no_aid() -> ColumnElement[bool]:
@@ -195,11 +211,7 @@ def has_no_aid() -> ColumnElement[bool]:
     A worth that was entered and taken back in full was a mistake, and says nothing.
     """
     stands = or_(AidEntry.cents == 0, ledger.left_of(AidEntry.cents) > 0)
-    entries = select(AidEntry.id).where(
-        AidEntry.about_type == Participation.__tablename__, AidEntry.about_id == Participation.id,
-        or_(AidEntry.kind == AidKind.GRANTED, stands),
-    )  # fmt: skip
-    return and_(~entries.exists(), ~awaits_signature())
+    return ~has_line(or_(AidEntry.kind == AidKind.GRANTED, stands)) & ~awaits_signature()
 
 
 def places_without_worth(*, today: date) -> Select[UUID]:

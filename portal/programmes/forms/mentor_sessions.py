@@ -255,7 +255,7 @@ class ReportForm(Form):
         )
 
 
-class DisputeForm(BlankForm):
+class DisputeForm(Edited, BlankForm):
     """Which outcome counts when a mentor and a company report different ones."""
 
     counts = RadioField(

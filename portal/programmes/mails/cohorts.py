@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
+from datetime import date
 
 from portal.core.wording import N_, Bilingual, Sentence
 from portal.models import Cohort, Milestone, Participation, Person, PersonState
@@ -12,6 +13,8 @@ TAKES_PART = N_("You get this because you look after %(company)s’s part in “
 MANAGER = N_("You get this because you run this cohort.")
 NO_MANAGER = N_("You get this because nobody on the team runs “%(cohort)s” any more.")
 LISTED = N_("“%(title)s”, due on %(due)s")
+NEW_START = N_("“%(cohort)s” has a new first day: %(starts)s")
+WAS_TO_BEGIN = N_("“%(cohort)s” was to begin on %(before)s. It runs from %(starts)s to %(ends)s.")
 TEAM = Sentence(N_("the programme team"))
 OPEN = Sentence(N_("Open the milestone"))
 OPEN_PLACE = Sentence(N_("Open your place in the cohort"))
@@ -62,6 +65,17 @@ def welcome(participation: Participation, people: Iterable[Person]) -> Sequence[
         paragraphs += (N_("Sign the agreement on its page first: it says what the place brings."),)
     words = (N_("Welcome to “%(cohort)s”"), paragraphs)
     return [about_company(participation, person, words) for person in people]
+
+
+def start_moved(
+    participation: Participation, people: Iterable[Person], *, before: date
+) -> Sequence[Letter]:
+    """Tell a company that its cohort begins on another day."""
+    follow = N_("Milestones that are counted from the first day move with it.")
+    values = sentence_values(participation)
+    values |= {"before": before, "ends": participation.cohort.ends_on}
+    words = (NEW_START, (WAS_TO_BEGIN, follow))
+    return [about_company(participation, person, words, values=values) for person in people]
 
 
 def congratulations(participation: Participation, people: Iterable[Person]) -> Sequence[Letter]:

@@ -1,6 +1,7 @@
 """Letters about decisions, offers and the waiting list."""
 
 from collections.abc import Iterable, Sequence
+from datetime import date
 
 from portal.core.wording import N_, Bilingual, InZone, Quotation, Sentence
 from portal.models import (
@@ -15,7 +16,7 @@ from portal.models import (
 from portal.platform import mail
 from portal.platform.mail import Letter
 from portal.programmes.mails.applications import whom_to_ask, why_contact
-from portal.programmes.mails.cohorts import why_staff
+from portal.programmes.mails.cohorts import NEW_START, WAS_TO_BEGIN, why_staff
 from portal.programmes.rules.applications import promised_on
 
 BELONGING = N_("You get this because you belong to %(applicant)s, which applied.")
@@ -279,6 +280,14 @@ def after_offer(
     application = offer.application
     values = sentence_values(application, offer) | whom_to_ask(application.call)
     return [letter(application, person, words, values=values) for person in people]
+
+
+def start_moved(offer: Offer, people: Iterable[Person], *, before: date) -> Sequence[Letter]:
+    """Tell an applicant who is offered a place that the cohort begins on another day."""
+    application = offer.application
+    values = sentence_values(application, offer) | {"before": before, "ends": offer.cohort.ends_on}
+    words = (NEW_START, (WAS_TO_BEGIN, N_("Our offer stands until %(answer_by)s.")))
+    return [letter(application, person, words, values=values, offer=offer) for person in people]
 
 
 def letter(

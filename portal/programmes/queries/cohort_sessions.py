@@ -23,6 +23,7 @@ from portal.models import (
 )
 from portal.platform.cluster import day_of, today
 from portal.programmes.queries.cohort_companies import MOST, is_looked_after_by, people_to_notify
+from portal.programmes.queries.cohorts import present_companies
 from portal.programmes.queries.mentor_sessions import LOOK_BACK
 from portal.programmes.queries.programmes import select_programme_team
 from portal.programmes.rules.cohorts import PRESENT
@@ -49,9 +50,7 @@ def same_session(cohort: Cohort, **words: object) -> CohortSession | None:
 
 def readers(cohort: Cohort, *, now: datetime) -> Sequence[Person]:
     """Return who is written to about the sessions of a cohort, without a permission check."""
-    takes_part = (Participation.cohort_id == cohort.id, Participation.state.in_(PRESENT))
-    companies = db.session.scalars(select(Participation).where(*takes_part)).all()
-    by_company = people_to_notify(companies, now=now).values()
+    by_company = people_to_notify(present_companies(cohort), now=now).values()
     return list(dict.fromkeys(person for people in by_company for person in people))
 
 
@@ -72,6 +71,12 @@ def last_session_start(cohort: Cohort) -> datetime | None:
         CohortSession.cohort_id == cohort.id, CohortSession.cancelled_at.is_(None)
     )
     return db.session.scalar(statement)
+
+
+def has_session_before_start(cohort: Cohort, *, now: datetime) -> bool:
+    """Tell whether a session to come lies before the first day of its cohort."""
+    days = (today(now=each.starts_at) for each in coming_sessions(cohort, now=now))
+    return any(day < cohort.starts_on for day in days)
 
 
 def sessions_of_company(participation: Participation, *, now: datetime) -> Sequence[CohortSession]:

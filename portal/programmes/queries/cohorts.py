@@ -302,7 +302,16 @@ def nothing_to_sign(cohort: Cohort) -> Sequence[Participation]:
     return db.session.scalars(statement).all()
 
 
-def unsigned_places(cohort: Cohort) -> Sequence[Participation]:
+def present_companies(cohort: Cohort) -> Sequence[Participation]:
+    """Return the companies that are in a cohort now."""
+    statement = select(Participation).where(
+        Participation.cohort_id == cohort.id, Participation.state.in_(PRESENT)
+    )
+    whole = statement.options(joinedload(Participation.organisation))
+    return db.session.scalars(whole.order_by(Participation.id)).all()
+
+
+def lock_unsigned_places(cohort: Cohort) -> Sequence[Participation]:
     """Return the companies that came without an offer and have not signed their agreement."""
     statement = select(Participation).where(
         Participation.cohort_id == cohort.id,
@@ -313,7 +322,8 @@ def unsigned_places(cohort: Cohort) -> Sequence[Participation]:
     whole = statement.options(
         joinedload(Participation.agreement), joinedload(Participation.organisation)
     )
-    return db.session.scalars(whole.order_by(Participation.id)).all()
+    locked = whole.order_by(Participation.id).with_for_update(of=Participation)
+    return db.session.scalars(locked).all()
 
 
 def has_open_offer(cohort_id: UUID, organisation_id: UUID) -> bool:

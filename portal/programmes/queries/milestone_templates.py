@@ -17,6 +17,7 @@ from portal.models import (
     Participation,
     Programme,
 )
+from portal.programmes.rules.cohorts import EDITABLE
 
 
 def template(id: UUID, *, actor: Actor) -> MilestoneTemplate:
@@ -48,3 +49,17 @@ def with_milestone(title: str, companies: Collection[Participation]) -> Collecti
         Milestone.state != MilestoneState.DROPPED,
     )
     return set(db.session.scalars(statement))
+
+
+def lock_open_milestones(
+    template: MilestoneTemplate, cohort: Cohort, *, due_on: date
+) -> Sequence[Milestone]:
+    """Return what a cohort's companies got from a template for a day, and have not handed in."""
+    places = select(Participation.id).where(Participation.cohort_id == cohort.id)
+    statement = select(Milestone).where(
+        Milestone.participation_id.in_(places),
+        Milestone.title == template.title,
+        Milestone.due_on == due_on,
+        Milestone.state.in_(EDITABLE),
+    )
+    return db.session.scalars(statement.order_by(Milestone.id).with_for_update()).all()

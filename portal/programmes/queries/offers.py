@@ -59,6 +59,12 @@ def latest_agreement(cohort_id: UUID) -> Agreement | None:
     return db.session.scalar(statement.order_by(Agreement.number.desc()).limit(1))
 
 
+def open_offers_of(cohort: Cohort) -> Sequence[Offer]:
+    """Return the offers of places in a cohort that wait for an answer."""
+    statement = select(Offer).where(Offer.cohort_id == cohort.id, Offer.state == OfferState.OPEN)
+    return db.session.scalars(statement.order_by(Offer.id)).all()
+
+
 def lock_open_offer(application: Application) -> Offer | None:
     """Return the offer that waits for the applicant's answer, if there is one, locked."""
     statement = select(Offer).where(

@@ -118,6 +118,7 @@ def valid_hundredths(request: type[FigureRequest]) -> ScalarSelect[int | None]:
 def valid_or_null(request: type[FigureRequest]) -> ColumnElement[int | None]:
     """Return a value, or NULL where staff asked back or a register speaks of a sold company."""
     is_sold = and_(request.fate == CompanyFate.SOLD, FigureValue.source == FigureSource.REGISTER)
-    never_answered = and_(request.state == FigureRequestState.WAIVED, request.question != "")
+    unanswered = request.state.in_((FigureRequestState.WAIVED, FigureRequestState.OPEN))
+    never_answered = and_(unanswered, request.question != "")
     is_void = or_(request.state == FigureRequestState.RETURNED, never_answered, is_sold)
     return case((is_void, None), else_=FigureValue.hundredths)

@@ -28,6 +28,7 @@ from portal.models import (
     StartRule,
 )
 from portal.programmes.queries.cohorts import participation as find_participation
+from portal.programmes.queries.portfolio_scope import is_withdrawn
 
 #: Passes on a title that staff wrote; it needs no translation.
 AS_WORDED = "%(title)s"
@@ -121,6 +122,7 @@ def figures_are_in(participation_id: UUID) -> ColumnElement[bool]:
     is_start_request = and_(
         FigureRequest.participation_id == participation_id,
         FigureRequest.moment == FigureMoment.START,
+        ~is_withdrawn(),
     )
     open_ones = FigureRequest.state.in_((FigureRequestState.OPEN, FigureRequestState.RETURNED))
     return and_(exists().where(is_start_request), ~exists().where(is_start_request, open_ones))

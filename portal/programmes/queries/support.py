@@ -1,5 +1,6 @@
 """What came with a place in a cohort, how much of it was used, and what is left."""
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
@@ -24,6 +25,7 @@ from portal.models import (
     Agreement,
     AidEntry,
     AidHistory,
+    AidKind,
     AnySelect,
     Cohort,
     MentorSession,
@@ -191,6 +193,24 @@ def unused_aid(participation_id: UUID, *, actor: Actor) -> UnusedAid:
             used[key], share = used[key] - drawn, drawn / amount
         grants.append(UnusedGrant(entry=entry, left=cents, unused=round(cents * (1 - share))))
     return UnusedAid(participation=place, grants=grants, uses=uses)
+
+
+def still_taken_back(place: Participation) -> Sequence[tuple[AidEntry, int]]:
+    """Return the lines that took back unused aid, each with the amount not granted anew since."""
+    settled_at = place.aid_settled_at
+    if settled_at is None:
+        return []
+    entries, lines = entries_about(place), []
+    anew: Counter[UUID] = Counter()
+    for entry in entries:
+        if entry.created_at > settled_at and part_of(entry) is None:
+            anew[entry.scheme_id] += entry.cents
+    for back in entries:
+        if back.kind is AidKind.REVERSED and back.created_at == settled_at:
+            covered = min(max(anew[back.scheme_id], 0), -back.cents)
+            anew[back.scheme_id] -= covered
+            lines.append((back, back.amount * (back.cents + covered) // -back.cents))
+    return [(back, amount) for back, amount in lines if amount > 0]
 
 
 def share_of_days(place: Participation) -> float:

@@ -5,7 +5,7 @@ from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
 from portal.core.wording import N_, InZone, Sentence
-from portal.models import Application, ApplicationState, Call, CallPhase, CallState
+from portal.models import Application, ApplicationState, Call, CallPhase, CallStage, CallState
 
 
 def phase(call: Call, *, now: datetime) -> CallPhase:
@@ -149,3 +149,12 @@ def still_undecided(states: Collection[ApplicationState]) -> Sentence | None:
 def checklist_open(*, complete: bool) -> Sentence | None:
     """Say that the checklist is not filled in, if it is not."""
     return None if complete else Sentence(N_("Answer every point of the checklist first."))
+
+
+def overtakes(stage: CallStage, call: Call, closes_at: datetime) -> bool:
+    """Tell whether a new deadline passes the day of a stage's answer, or of its reviews."""
+    if stage.reviews_due_at and call.closes_at < stage.reviews_due_at <= closes_at:
+        return True
+    if stage.answer_on is None or promised_too_early(stage.answer_on, call.closes_at, call.zone):
+        return False
+    return promised_too_early(stage.answer_on, closes_at, call.zone) is not None

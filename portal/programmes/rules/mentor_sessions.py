@@ -20,7 +20,7 @@ STAYS = Sentence(
     N_("This time stays: it was booked beforehand, the company has answered, or milestones came"
        " of it.")
 )  # fmt: skip
-AGREED = Sentence(N_("The two do not say different things of this time, or it is settled already."))
+AGREED = Sentence(N_("The two do not say different things of this time."))
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -80,8 +80,10 @@ def not_reported(session: MentorSession, *, now: datetime) -> Sentence | None:
 
 
 def not_disputed(session: MentorSession, *, now: datetime) -> Sentence | None:
-    """Refuse to resolve a session whose outcome is not disputed."""
-    return None if session.is_disputed else AGREED
+    """Refuse to resolve a session whose outcome is not disputed, and never was."""
+    said = {session.mentor_said, session.company_said}
+    differ = len(said) > 1 and None not in said
+    return None if session.is_disputed or differ else AGREED
 
 
 def effective_outcome(

@@ -35,6 +35,7 @@ from portal.programmes.queries.applications import applicants_to_notify
 from portal.programmes.queries.cohorts import lock_cohort
 from portal.programmes.queries.extensions import last_extension
 from portal.programmes.queries.reviews import reviewers_who_owe
+from portal.programmes.queries.stages import stages
 from portal.programmes.rules import calls as rules
 from portal.programmes.rules import offers as offer_rules
 from portal.programmes.rules import questions as question_rules
@@ -43,6 +44,9 @@ from portal.programmes.service.extensions import announce_cancellation
 from portal.programmes.service.withdrawal import end_open_application
 from portal.programmes.workflow import CALL, FORM
 
+STAGE_FIRST = N_(
+    "The stage “%(stage)s” is to be over by then. Move its days first, or choose an earlier time."
+)
 COHORT_OVER = Sentence(N_("This cohort is over. Plan another one for new companies."))
 ANSWERED = Sentence(
     N_("Somebody has begun to apply or has more time to do so, so this call stays public. You can"
@@ -119,6 +123,7 @@ def edit_call(call: Call, terms: CallTerms, *, version: int, actor: Actor, now: 
         raise Mistake("opens_at", reason)
     if reason := rules.deadline_moved(call, terms.closes_at, now=now):
         raise Mistake("closes_at", reason)
+    require_stages_after(call, terms)
     before = call.closes_at
     with deadlines.announcing_later_answers(call, now=now):
         for name, value in asdict(terms).items():
@@ -134,6 +139,14 @@ def require_order(terms: CallTerms) -> None:
         raise Mistake("closes_at", reason)
     if reason := rules.promised_too_early(terms.decision_on, terms.closes_at, terms.zone):
         raise Mistake("decision_on", reason)
+
+
+def require_stages_after(call: Call, terms: CallTerms) -> None:
+    """Refuse to move a deadline past the day of a stage: its answers or reviews would be late."""
+    for stage in stages(call):
+        if rules.overtakes(stage, call, terms.closes_at):
+            name = Bilingual.of(stage, "name")
+            raise Mistake("closes_at", Sentence(STAGE_FIRST, {"stage": name}))
 
 
 def address_for(title: str) -> str:

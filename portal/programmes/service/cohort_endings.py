@@ -60,6 +60,7 @@ from portal.programmes.service import (
     support,
 )
 from portal.programmes.service.deadlines import forget_reminder
+from portal.programmes.service.extensions import announce_cancellation
 from portal.programmes.service.withdrawal import end_open_application
 from portal.programmes.workflow import (
     APPLICATION,
@@ -133,14 +134,20 @@ def end_cohort(
     for participation in locked.participations:
         end_participation(participation, plan, actor=actor, now=now)
         close_figure_requests(participation, plan, actor=actor, now=now)
-    reviewers = [each for call in locked.calls for each in reviewers_who_owe(call.id)]
-    mail.queue_to_notified(*map(review_letters.call_cancelled, reviewers))
+    announce_end_of_calls(locked.calls, plan, now=now)
     for application in locked.applications:
         end_application(application, plan, actor=actor, now=now)
     for call in locked.calls:
         end_call(call, plan.reason, actor=actor, now=now)
     about = About(step=step, note=plan.reason)
     audit.record(ProgrammeAction.COHORT_MOVED, cohort, actor=actor, now=now, about=about)
+
+
+def announce_end_of_calls(calls: Sequence[Call], plan: ClosingPlan, *, now: datetime) -> None:
+    """Tell reviewers who owe reviews, and who has more time to apply. Before applications end."""
+    for call in calls:
+        mail.queue_to_notified(*map(review_letters.call_cancelled, reviewers_who_owe(call.id)))
+        announce_cancellation(call, quote_reason(plan.reason, plan.by_language), now=now)
 
 
 def end_participation(

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import delete
+from sqlalchemy import delete, select
 
 from portal.extensions import db
 from portal.models import Application, Call, CallState, Reminder
@@ -25,6 +25,10 @@ def announce_deadline(call: Call, *, before: datetime, now: datetime) -> None:
         people = queries.applicants_to_notify(draft, now=now)
         mail.queue(*letters.deadline_moved(draft, people, before=before))
     reset_reminders(drafts, call.closes_at, now=now)
+    of_call = Reminder.subject_id.in_(select(Application.id).where(Application.call_id == call.id))
+    if call.closes_at > now + application_rules.LAST_DAY:
+        of_corrections = Reminder.rule == application_rules.CORRECTION
+        db.session.execute(delete(Reminder).where(of_call, of_corrections))
 
 
 @contextmanager

@@ -27,7 +27,8 @@ from portal.programmes.queries import extensions as queries
 from portal.programmes.queries.applications import applicants_to_notify, live_application
 from portal.programmes.queries.organisations import lock_organisation
 from portal.programmes.rules import extensions as rules
-from portal.programmes.service.deadlines import reset_reminders
+from portal.programmes.rules.applications import CORRECTION
+from portal.programmes.service.deadlines import forget_reminder, reset_reminders
 from portal.programmes.workflow import APPLICATION
 
 OWN = Sentence(N_("Somebody else on the team gives more time to an organisation of yours."))
@@ -128,6 +129,7 @@ def record(
         if application.reopening is not None:  # all can be corrected again, not some sections
             db.session.delete(application.reopening)
         reset_reminders([application], extension.until, now=now)
+        forget_reminder(application.id, CORRECTION)
     about = About(organisation_id=extension.organisation.id, step=step, note=extension.reason)
     subject = application or call
     audit.record(ApplicationAction.EXTENDED, subject, actor=actor, now=now, about=about)

@@ -8,6 +8,7 @@ from portal.core.wording import N_, Sentence
 from portal.models import Actor, MentorSession, SessionSide, SessionState, SessionWord
 from portal.platform import mail
 from portal.platform.locks import lock
+from portal.platform.versions import require_version
 from portal.programmes import policy
 from portal.programmes.audit_actions import MentorAction
 from portal.programmes.mails import mentor_sessions as letters
@@ -91,10 +92,23 @@ def make(
 
 
 def resolve_dispute(
-    session: MentorSession, counts: SessionWord, *, reason: str, actor: Actor, now: datetime
+    session: MentorSession,
+    counts: SessionWord,
+    *,
+    reason: str,
+    version: int | None = None,
+    actor: Actor,
+    now: datetime,
 ) -> None:
-    """Decide the outcome of a disputed session. Both reports stay stored."""
+    """Decide the outcome of a disputed session, or correct that. Both reports stay stored."""
     lock(session)
+    if session.reason and not session.is_disputed:
+        decided = SessionWord.about(session.absent)
+        if (decided, session.reason) == (counts, reason):
+            return
+        if version is not None:
+            theirs = {"counts": decided.value, "reason": session.reason}
+            require_version(session, version, theirs=theirs)
     make("discount" if counts.absent else "count", session, counts, actor=actor, now=now)
     session.reason = reason
     session.mentor_confirmed_at = session.mentor_confirmed_at or now

@@ -1,7 +1,6 @@
 """What staff do with programmes, cohorts and agreements."""
 
 from collections.abc import Sequence
-from contextlib import suppress
 from dataclasses import asdict, dataclass, replace
 from datetime import date, datetime
 from uuid import UUID
@@ -18,7 +17,6 @@ from portal.models import (
     Agreement,
     Cohort,
     CohortState,
-    Participation,
     Person,
     Programme,
     ProgrammeKind,
@@ -35,7 +33,8 @@ from portal.programmes.queries import programmes as queries
 from portal.programmes.queries.cohort_sessions import last_session_start
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.rules.support import SupportLine, support_lines
-from portal.programmes.service import cohort_endings, figure_requests, support
+from portal.programmes.service import cohort_days, cohort_endings
+from portal.programmes.service.support import replace_agreement
 from portal.programmes.workflow import COHORT
 
 #: Path segments of the portal's own routes, which no programme may have as its slug.
@@ -158,26 +157,13 @@ def edit_cohort(
         resize(cohort, terms.capacity)
         bump_version(cohort)
     has_new_manager = terms.manager_id != cohort.manager_id
-    days_before = cohort.starts_on, cohort.ends_on
+    first_before, last_before = cohort.starts_on, cohort.ends_on
     assign(cohort, terms)
-    move_figure_requests(cohort, *days_before, actor=actor, now=now)
+    cohort_days.move_figure_requests(cohort, first_before, last_before, actor=actor, now=now)
+    cohort_days.move_start(cohort, first_before, now=now)
     audit.record(ProgrammeAction.COHORT_EDITED, cohort, actor=actor, now=now)
     if has_new_manager:
         notify_manager(cohort, actor=actor)
-
-
-def move_figure_requests(
-    cohort: Cohort, first_before: date, last_before: date, *, actor: Actor, now: datetime
-) -> None:
-    """Let what was asked about the start and the end of a cohort follow its new days."""
-    if cohort.state is CohortState.PLANNED and cohort.starts_on > first_before:
-        figure_requests.withdraw_early_starts(cohort, actor=actor, now=now)
-    if cohort.ends_on > last_before:
-        for participation in cohort_queries.companies_asked_for_final_figures(cohort):
-            figure_requests.count_as_during(participation, actor=actor, now=now)
-    elif cohort.ends_on < last_before:
-        present = (Participation.cohort_id == cohort.id, Participation.left_on.is_(None))
-        figure_requests.count_as_end(cohort.ends_on, *present)
 
 
 def notify_manager(cohort: Cohort, *, actor: Actor) -> None:
@@ -209,7 +195,8 @@ def write_agreement(
 ) -> Agreement:
     """Write the next version of what companies sign. Offers already made keep theirs.
 
-    Who was taken in before there was anything to sign gets the first version.
+    Who was taken in before there was anything to sign gets the first version, and each later one
+    until it has signed.
     What a place brings stays as it was, unless `support` says something else. `seen` is the number
     of the version that was changed.
     """
@@ -229,6 +216,8 @@ def write_agreement(
         written_by_id=actor.id,
     )
     db.session.add(agreement)
+    for company in cohort_queries.lock_unsigned_places(cohort):
+        replace_agreement(company, agreement, now=now)
     if agreement.number == 1:
         for company in cohort_queries.nothing_to_sign(cohort):
             company.agreement = agreement
@@ -245,23 +234,14 @@ def write_package(
     actor: Actor,
     now: datetime,
 ) -> Agreement:
-    """Say what a place brings: the next version of the agreement. Open offers keep theirs.
-
-    Who came without an offer, and has an agreement to sign that brings nothing yet, signs this one.
-    """
+    """Say what a place brings: the next version of the agreement. Open offers keep theirs."""
     latest = latest_agreement(cohort.id)
     if latest is None:
         raise Refused(NO_TEXT)
-    agreement = write_agreement(
+    return write_agreement(
         cohort, text_en=latest.text_en, text_nb=latest.text_nb,
         support=[asdict(line) for line in lines], seen=seen, actor=actor, now=now,
     )  # fmt: skip
-    for company in cohort_queries.unsigned_places(cohort):
-        if company.agreement and not company.agreement.support:
-            company.agreement = agreement
-            with suppress(Refused):  # what does not fit is told when they sign
-                support.hold_until_signed(company, now=now)
-    return agreement
 
 
 def copy_agreement(source: Cohort, target: Cohort, *, actor: Actor, now: datetime) -> None:

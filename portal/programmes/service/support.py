@@ -17,7 +17,6 @@ from portal.extensions import db
 from portal.models import (
     Actor,
     Agreement,
-    AidKind,
     AidScheme,
     Application,
     Cohort,
@@ -38,7 +37,7 @@ from portal.programmes.mails import support as letters
 from portal.programmes.queries.cohorts import nothing_to_sign
 from portal.programmes.queries.offers import latest_agreement
 from portal.programmes.queries.programmes import responsible_staff
-from portal.programmes.queries.support import PlaceUse, UnusedAid, unused_aid
+from portal.programmes.queries.support import PlaceUse, UnusedAid, still_taken_back, unused_aid
 from portal.programmes.rules.cohorts import not_in_cohort, without_signature
 from portal.programmes.rules.support import SupportKind, share_out, support_lines, value_by_scheme
 
@@ -278,14 +277,13 @@ def bring_back(participation: Participation, *, actor: Actor, now: datetime) -> 
     """
     if participation.agreement is not None and participation.signed_at is None:
         hold_until_signed(participation, now=now)
-    for back in aid_queries.entries_about(participation):
-        if back.kind is AidKind.REVERSED and back.created_at == participation.aid_settled_at:
-            value = AidValue.of(-back.amount, back.currency, on=today(now=now))
-            words = AidWords(
-                scheme=back.scheme, purpose=stored_text(back, "purpose"), part=back.about_part
-            )
-            company = participation.organisation
-            ledger.grant(company, value, words, about=participation, actor=actor, now=now)
+    for back, amount in still_taken_back(participation):
+        value = AidValue.of(amount, back.currency, on=today(now=now))
+        words = AidWords(
+            scheme=back.scheme, purpose=stored_text(back, "purpose"), part=back.about_part
+        )
+        company = participation.organisation
+        ledger.grant(company, value, words, about=participation, actor=actor, now=now)
     participation.aid_settled_at = None
 
 
@@ -294,12 +292,16 @@ def catch_up_agreement(place: Participation, *, since: datetime, now: datetime) 
     latest = latest_agreement(place.cohort_id)
     if latest is None or latest.at <= since or place.signed_at:
         return
-    if place.agreement is None:
-        is_for_it = place in nothing_to_sign(place.cohort)
-    else:
-        is_for_it = bool(latest.support) and not place.agreement.support
-    if is_for_it:
-        place.agreement = latest
+    if place.agreement is not None or place in nothing_to_sign(place.cohort):
+        replace_agreement(place, latest, now=now)
+
+
+def replace_agreement(place: Participation, agreement: Agreement, *, now: datetime) -> None:
+    """Give a company that has not signed a newer version to sign, and hold room for that one."""
+    brought = place.agreement.support if place.agreement else []
+    place.agreement = agreement
+    if agreement.support != brought:
+        ledger.release(place)
         with suppress(Refused):  # what does not fit is told when they sign
             hold_until_signed(place, now=now)
 

@@ -22,6 +22,7 @@ from portal.programmes.queries import mentor_sessions as queries
 from portal.programmes.queries.mentorings import minutes_spent, own_mentorings
 from portal.programmes.queries.mentors import mentor as find_mentor
 from portal.programmes.rules import mentor_sessions as rules
+from portal.programmes.rules.mentor_sessions import not_disputed
 from portal.programmes.service import mentor_reports
 from portal.programmes.service import mentor_sessions as service
 from portal.programmes.views.mentors import bp
@@ -65,7 +66,7 @@ def session(session: MentorSession) -> ResponseReturnValue:
         is_mentor=policy.holds(actor, session),
         is_company=policy.comes(actor, session),
         hosts=policy.hosts(actor, session),
-        settles=session.is_disputed and policy.resolves_dispute(actor, session),
+        settles=policy.resolves_dispute(actor, session),
         bookable=not begun and policy.books(actor, session) and not policy.holds(actor, session),
         reads_staff_notes=policy.reads_staff_notes(actor, session),
         agreed=agreed,
@@ -200,10 +201,13 @@ def confirm(subject: queries.SessionOutcome) -> ResponseReturnValue:
 def settle(session: MentorSession, form: DisputeForm) -> ResponseReturnValue:
     """Say what counts where both sides say different things."""
     if not form.accepted:
-        return form.page("programmes/mentors/settle.html", session=session)
+        agreed = not_disputed(session, now=request_time())
+        return form.page("programmes/mentors/settle.html", session=session, agreed=agreed)
     counts, reason = SessionWord.of(form.counts.data), form.reason.data or ""
-    actor, now = current_actor(), request_time()
-    mentor_reports.resolve_dispute(session, counts, reason=reason, actor=actor, now=now)
+    version, actor, now = form.edited_version.data, current_actor(), request_time()
+    mentor_reports.resolve_dispute(
+        session, counts, reason=reason, version=version, actor=actor, now=now
+    )
     flash(_("Saved. Both sides are told."), "good")
     return redirect_to_session(session)
 

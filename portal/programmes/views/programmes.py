@@ -17,6 +17,7 @@ from portal.programmes.forms.programmes import (
 )
 from portal.programmes.queries import calls as call_queries
 from portal.programmes.queries import programmes as queries
+from portal.programmes.queries.cohort_sessions import has_session_before_start
 from portal.programmes.rules import calls as call_rules
 from portal.programmes.rules.support import support_lines
 from portal.programmes.service import programmes as service
@@ -148,11 +149,12 @@ def edit_cohort(cohort: Cohort, form: EditCohortForm) -> ResponseReturnValue:
     if not form.accepted:
         closed = service.why_not_editable(cohort)
         return form.page("programmes/programmes/edit_cohort.html", cohort=cohort, closed=closed)
-    version = form.edited_version.data
-    service.edit_cohort(
-        cohort, form.terms(), version=version, actor=current_actor(), now=request_time()
-    )
+    version, before, now = form.edited_version.data, cohort.starts_on, request_time()
+    service.edit_cohort(cohort, form.terms(), version=version, actor=current_actor(), now=now)
     flash(_("Saved."), "good")
+    if cohort.starts_on > before and has_session_before_start(cohort, now=now):
+        text = _("Sessions are planned before the new first day. Move or cancel them.")
+        flash(text, "warning")
     return redirect(url_for(".manage_cohort", id=cohort.id))
 
 

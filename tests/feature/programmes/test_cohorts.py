@@ -382,7 +382,7 @@ def test_a_company_that_took_part_before_it_was_entered_keeps_its_first_day(
     assert session.scalar(select(Participation.joined_on)) == first
 
 
-def test_who_came_before_there_was_an_agreement_signs_the_first(
+def test_who_came_before_there_was_an_agreement_signs_the_newest(
     browser, make, cohort, company, founder, manager
 ):
     came = {"cohort": cohort, "reason": "From the fair.", "state": ParticipationState.ACTIVE}
@@ -391,7 +391,7 @@ def test_who_came_before_there_was_an_agreement_signs_the_first(
     browser.sign_in(manager)
     browser.fill("programmes.write_agreement", {"text_en": "We help."}, id=cohort.id)
     browser.fill("programmes.write_agreement", {"text_en": "We help you."}, id=cohort.id)
-    assert (place.agreement.text_en, paid.agreement) == ("We help.", None)
+    assert (place.agreement.text_en, paid.agreement) == ("We help you.", None)
     assert (place.signed_at, place.state, paid.state) == (None, came["state"], came["state"])
     browser.sign_in(founder)
     browser.get("programmes.plan_milestone", id=place.id)
@@ -417,7 +417,10 @@ def test_who_came_before_it_was_written_what_a_place_brings_signs_for_that_too(
     first = place.agreement
     assert [line["quantity"] for line in first.support] == [20]
     browser.fill("programmes.write_package", {"lines-0-quantity": "10"}, id=cohort.id)
-    assert place.agreement == first, "what somebody reads to sign stays"
+    browser.sign_in(founder)
+    read = {"agrees": "y", "declares": "y", "seen_version": str(first.number)}
+    browser.fill("programmes.sign_agreement", read, id=place.id, expect=422)
+    assert place.signed_at is None, "nobody signs another version than was read"
 
 
 def test_who_takes_in_a_company_that_is_not_here_reads_how_it_gets_here(

@@ -343,3 +343,15 @@ def test_who_asked_for_a_correction_hears_of_it_unless_a_conflict_came_between(
     correct(browser, sent, short="We make cocoa")
     browser.fill("programmes.send", {"confirm": "y"}, id=sent.id)
     assert (team.email in dict(mails(session))) is hears
+
+
+def test_an_unsent_correction_is_reminded_of_a_later_deadline(
+    browser, call, sent, team, worker_comes
+):
+    correct(browser, sent, short="cocoa")
+    assert len(worker_comes(call.closes_at - timedelta(hours=20))) == 1
+    browser.sign_in(team)
+    later = call.closes_at.astimezone(ZoneInfo(call.zone)) + timedelta(days=7)
+    terms = {"closes_at": f"{later:%Y-%m-%dT%H:%M}", "contact_id": str(team.id)}
+    browser.fill("programmes.edit_call", terms, id=call.id)
+    assert len(worker_comes(call.closes_at - timedelta(hours=20))) == 1

@@ -6,9 +6,18 @@ import pytest
 from sqlalchemy import select
 
 from portal.core import clock
-from portal.models import AidEntry, AidKind, ExchangeRate, ParticipationState, SessionState
+from portal.models import (
+    AidEntry,
+    AidHold,
+    AidKind,
+    ExchangeRate,
+    Participation,
+    ParticipationState,
+    SessionState,
+)
 from tests.factories import days
 from tests.feature.programmes.records import mails
+from tests.feature.programmes.test_aid_of_places import PACKAGE, SIGNED
 from tests.support.statements import recorded_statements
 
 
@@ -318,3 +327,47 @@ def test_no_more_hours_are_granted_before_the_agreement_is_signed(browser, place
     hours = {"number": "2", "declared": "y"}
     page = browser.fill("programmes.grant_hours", hours, id=place.id, expect=409)
     assert "signs the agreement first" in page.text
+
+
+def test_who_has_not_signed_gets_the_corrected_package(browser, session, make, company):
+    make.AidScheme(key="small")
+    cohort = make.Cohort()
+    make.Agreement(cohort_id=cohort.id)
+    browser.sign_in(make.staff("programmes"))
+    browser.fill("programmes.admit", {"organisation": "Fjordlyd", "reason": "Known."}, id=cohort.id)
+    for worth in ("11500", "1150"):
+        browser.fill("programmes.write_package", PACKAGE | {"lines-0-worth": worth}, id=cohort.id)
+    assert session.scalars(select(AidHold.cents)).all() == [3000_00]
+    browser.sign_in(make.colleague(company, "administrator"))
+    browser.fill("programmes.sign_agreement", SIGNED, id=session.scalar(select(Participation.id)))
+    assert ledger_lines(session) == [3000_00]
+
+
+def test_what_is_granted_anew_counts_with_the_place_and_is_not_granted_a_third_time(
+    browser, session, place
+):
+    assert not browser.get("aid.grant", slug="fjordlyd").select("#place")
+    browser.fill("programmes.end_participation", {"reason": "Moved."}, id=place.id)
+    browser.fill("programmes.settle_aid", {"amount": "2000", "reason": "Left."}, id=place.id)
+    anew = {"scheme": "small", "purpose": "The place", "amount": "20700", "declared": "y"}
+    browser.fill("aid.grant", anew | {"place": str(place.id)}, slug="fjordlyd")
+    browser.fill("programmes.readmit", {"reason": "It stays."}, id=place.id)
+    assert ledger_lines(session) == [3000_00, -2000_00, 1800_00, 200_00]
+    assert set(session.scalars(select(AidEntry.about_id))) == {place.id}
+
+
+def test_a_place_that_was_entered_as_no_aid_gets_its_worth_after_all(
+    browser, session, make, company
+):
+    make.AidScheme(key="small")
+    place = make.Participation(
+        organisation=company, agreement=make.Agreement(), signed_at=clock.now()
+    )
+    browser.sign_in(make.staff("programmes"))
+    line = {
+        "place": str(place.id), "scheme": "small", "purpose": "A desk", "currency": "EUR",
+        "granted_on": place.joined_on.isoformat(),
+    }  # fmt: skip
+    for amount, status in (("0", 302), ("5000", 302), ("4000", 422)):
+        browser.send("aid.enter_earlier", line | {"amount": amount}, slug="fjordlyd", expect=status)
+    assert ledger_lines(session) == [0, 5000_00]

@@ -1,5 +1,6 @@
 """After a deed, staff read whether its letter had a reader."""
 
+import pytest
 from sqlalchemy import select
 
 from portal.models import DeadlineExtension, Outcome, OutgoingMail
@@ -42,3 +43,29 @@ def test_who_has_more_time_and_has_not_begun_hears_that_the_call_is_cancelled(
     letter = session.scalars(select(OutgoingMail).filter_by(recipient=founder.email)).one()
     assert "has been cancelled" in letter.subject
     assert "The funding fell away." in letter.text
+
+
+def test_who_has_more_time_hears_of_it_too_when_the_cohort_is_cancelled(
+    browser, session, make, team, company, founder
+):
+    call = make.Call(closed=True)
+    more = {"until": days(3), "reason": "Ill.", "granted_by_id": team.id}
+    session.add(DeadlineExtension(call_id=call.id, organisation=company, **more))
+    browser.sign_in(team)
+    why = {"reason": "The funding fell away."}
+    browser.fill("programmes.end_cohort", why, id=call.cohort_id, move="cancel")
+    letter = session.scalars(select(OutgoingMail).filter_by(recipient=founder.email)).one()
+    assert "The funding fell away." in letter.text
+
+
+@pytest.mark.parametrize("day", ["answer_on", "reviews_due_at"])
+def test_a_deadline_does_not_pass_the_day_of_a_stage(browser, make, team, day):
+    call = make.Call(closes_at=days(10), decision_on=days(60).date(), contact_id=team.id)
+    due = days(20).date() if day == "answer_on" else days(20)
+    stage_days = {"answer_on": None, "reviews_due_at": None} | {day: due}
+    make.CallStage(call=call, name_en="Reading", **stage_days)
+    browser.sign_in(team)
+    for later, status in ((30, 422), (15, 302)):
+        terms = {"closes_at": f"{days(later):%Y-%m-%dT12:00}", "contact_id": str(team.id)}
+        page = browser.fill("programmes.edit_call", terms, id=call.id, expect=status)
+        assert ("The stage “Reading” is to be over by then." in page.text) == (status == 422)

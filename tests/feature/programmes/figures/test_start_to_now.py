@@ -105,3 +105,15 @@ def test_figures_that_staff_enter_after_a_question_count(
     browser.fill("programmes.ask_back", {"question": "No turnover?"}, id=start)
     browser.fill("programmes.enter_figures", {"source_note": "Phone"}, id=start)
     assert "3 → 7 jobs" in portfolio()
+
+
+def test_doubted_figures_stay_out_when_the_company_is_asked_again(
+    browser, session, team, figure_request, link, portfolio
+):
+    browser.fill("figures.answer", {"figure_employees": "777"}, token=link)
+    browser.sign_in(team)
+    browser.fill("programmes.ask_back", {"question": "Really so many?"}, id=figure_request.id)
+    browser.fill("programmes.waive_figures", {"reason": "A slip."}, id=figure_request.id)
+    browser.press("programmes.figure_request", "Ask again", id=figure_request.id)
+    assert "777" not in portfolio()
+    assert "Really so many?" in browser.get("figures.answer", token=newest_link(session)).text

@@ -78,11 +78,30 @@ def test_the_manager_of_the_cohort_says_what_counts_where_the_two_differ(
     browser.fill("mentors.settle", counts, id=met.id)
     assert "Did Ola Berg and Nordlys" not in browser.get("site.desk").text
     assert used(browser, mentoring) == "1 of 10"
-    browser.send("mentors.settle", counts, id=met.id, expect=409)
+    letters = mails(session)
+    browser.send("mentors.settle", counts, id=met.id)
+    assert mails(session) == letters
     browser.sign_in(founder)
     page = browser.get("mentors.session", id=met.id)
     assert "The mentor did not come" in page.text
     assert counts["reason"] in page.text
+
+
+def test_what_was_said_to_count_is_corrected_but_not_from_an_old_page(
+    browser, met, mentoring, ola, founder, team
+):
+    browser.sign_in(founder)
+    browser.press("mentors.session", "The mentor did not come", id=met.id)
+    browser.sign_in(ola)
+    browser.fill("mentors.report", {"outcome": "held"}, id=met.id)
+    browser.sign_in(team)
+    old = {"edited_version": str(met.version)}
+    browser.fill("mentors.settle", {"counts": "held", "reason": "Ola was away."}, id=met.id)
+    assert "Correct what counts" in browser.get("mentors.session", id=met.id).text
+    meant = {"counts": "mentor", "reason": "Ola was away."}
+    browser.fill("mentors.settle", meant | old, id=met.id, expect=409)
+    browser.fill("mentors.settle", meant, id=met.id)
+    assert used(browser, mentoring) == "0 of 10"
 
 
 def test_the_time_that_it_took_counts_as_used(browser, met, mentoring, ola, founder):

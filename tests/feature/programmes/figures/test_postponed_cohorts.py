@@ -1,0 +1,93 @@
+"""A cohort gets another first day: who is told, and what follows it."""
+
+from datetime import UTC, date, datetime
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import (
+    CohortState,
+    FigureRequest,
+    Milestone,
+    OutgoingMail,
+    ParticipationState,
+    StartRule,
+)
+from tests.feature.programmes.records import mails
+from tests.feature.programmes.test_start_requirements import lines
+
+pytestmark = pytest.mark.both_databases
+
+AUTUMN = {"starts_on": "2026-09-01", "ends_on": "2027-03-01"}
+
+
+@pytest.fixture
+def planned(browser, team, cohort, place, later):
+    later(2026, 2, 21)
+    cohort.state, place.state = CohortState.PLANNED, ParticipationState.ONBOARDING
+    browser.sign_in(team)
+    return cohort
+
+
+def test_companies_and_open_offers_hear_of_the_new_day(browser, session, make, planned, founder):
+    applicant = make.colleague(other := make.Organisation(), "administrator")
+    application = make.Application(
+        call=make.Call(closed=True, cohort=planned), organisation=other, sent=True, state="offered"
+    )
+    make.Offer(application=application)
+    browser.fill("programmes.edit_cohort", AUTUMN, id=planned.id)
+    subject = "“Spring cohort” has a new first day: 1 September 2026"
+    assert sorted(mails(session)) == sorted([(founder.email, subject), (applicant.email, subject)])
+    for text in session.scalars(select(OutgoingMail.text)):
+        assert "was to begin on 2 March 2026" in " ".join(text.split())
+
+
+def test_the_milestones_of_the_programme_follow_there_and_back(
+    browser, session, make, planned, place
+):
+    make.MilestoneTemplate(programme_id=planned.programme_id, title="Pitch", days_after=30)
+    browser.fill("programmes.give_milestone", id=planned.id)
+    make.Milestone(participation=place, title="Our launch", due_on=date(2026, 4, 1))
+    days = select(Milestone.due_on).order_by(Milestone.title)
+    browser.fill("programmes.edit_cohort", AUTUMN, id=planned.id)
+    assert session.scalars(days).all() == [date(2026, 4, 1), date(2026, 10, 1)]
+    browser.fill("programmes.edit_cohort", {"starts_on": "2026-03-02"}, id=planned.id)
+    assert session.scalars(days).all() == [date(2026, 4, 1), date(2026, 4, 1)]
+
+
+def test_staff_read_of_sessions_that_stay_behind(browser, make, planned):
+    make.CohortSession(cohort=planned, starts_at=datetime(2026, 3, 3, 9, tzinfo=UTC))
+    browser.fill("programmes.edit_cohort", AUTUMN, id=planned.id)
+    page = browser.get("programmes.manage_cohort", id=planned.id)
+    assert "Sessions are planned before the new first day." in page.text
+
+
+def test_a_past_day_is_corrected_without_a_letter(browser, session, team, cohort, place, later):
+    later(2026, 4, 1)
+    browser.sign_in(team)
+    browser.fill("programmes.edit_cohort", {"starts_on": "2026-03-03"}, id=cohort.id)
+    assert mails(session) == []
+
+
+def test_figures_that_were_taken_back_are_not_in(
+    browser, make, team, planned, place, later, run_jobs
+):
+    make.StartRequirement(
+        programme_id=planned.programme_id, rule=StartRule.FIGURES, title_en="", title_nb=""
+    )
+    later(2026, 3, 3)
+    run_jobs()
+    browser.sign_in(team)
+    browser.fill("programmes.edit_cohort", AUTUMN, id=planned.id)
+    assert set(lines(browser.get("programmes.participation", id=place.id)).values()) == {"Missing"}
+
+
+def test_a_cohort_that_was_started_is_asked_about_its_real_start(
+    browser, session, team, cohort, figure_request, later, run_jobs
+):
+    browser.sign_in(team)
+    browser.fill("programmes.edit_cohort", AUTUMN, id=cohort.id)
+    later(2026, 9, 1)
+    run_jobs()
+    asked = select(FigureRequest.as_of).where(FigureRequest.state == "open")
+    assert session.scalars(asked).all() == [date(2026, 9, 1)]
