@@ -206,6 +206,7 @@ def select_lines(run: RenewalRun, show: str) -> AnySelect:
             Membership.invoice_reference,
             Membership.ends_on,
             (has_period & ~is_replaced).label("has_period"),
+            has_period.where(MembershipPeriod.tier_id == RenewalLine.tier_id).label("has_kind"),
             Organisation.number.label("organisation_number"),
             MembershipTier.name_en,
             MembershipTier.name_nb,

@@ -5,7 +5,7 @@ from datetime import date, datetime
 from typing import Protocol
 
 from portal.core.wording import N_, Sentence
-from portal.members.organisations.rules.memberships import next_span
+from portal.members.organisations.rules.memberships import CORRECTED_WITHIN, next_span
 from portal.models import (
     JoiningState,
     MembershipApplication,
@@ -118,3 +118,8 @@ def is_late(promised_at: datetime | None, state: JoiningState, *, now: datetime)
     """Tell whether we broke our promise: an answer was due, and it is our turn."""
     ours = state is JoiningState.SUBMITTED
     return ours and promised_at is not None and promised_at <= now
+
+
+def is_new_price(price: TierPrice, *, today: date) -> bool:
+    """Tell whether a price may be a mistake: it had not begun yesterday, or was entered lately."""
+    return price.from_on >= today or price.created_at.date() > today - CORRECTED_WITHIN

@@ -5,7 +5,7 @@ from contextlib import suppress
 from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import select, update
 from sqlalchemy.exc import IntegrityError
 
 from portal.core.errors import Mistake, NotAllowed, Refused
@@ -29,6 +29,7 @@ from portal.models import (
     MembershipStatus,
     MembershipTier,
     Organisation,
+    RenewalLine,
 )
 from portal.platform import audit, cluster, counters
 from portal.platform.audit import About
@@ -41,6 +42,9 @@ MEMBER_UNTIL = N_(
     "This organisation is a member until %(day)s. A new membership begins after that."
 )
 OVER = Sentence(N_("This membership has ended."))
+NUMBER_AT_STAKE = Sentence(
+    N_("By then it has lost its member number. Choose an earlier day, or enter it on that day.")
+)
 NOT_LAST = Sentence(
     N_("This period stays. Only the last one is taken back, within a month of being entered.")
 )
@@ -136,6 +140,8 @@ def reinstated_membership(
     months = terms.terms().reinstatement_months
     if not memberships.comes_back_too_late(periods, from_on, grace=grace, months=months):
         return membership
+    if not memberships.comes_back_too_late(periods, today, grace=grace, months=months):
+        raise Mistake("from_on", NUMBER_AT_STAKE)
     membership.ends_on = max(period.to_on for period in periods) + grace
     membership.end_reason = EndReason.LAPSED
     record(MemberAction.MEMBERSHIP_ENDED, membership, actor=PORTAL, now=now)
@@ -202,6 +208,9 @@ def take_back_period(
         raise Refused(NOT_LAST)
     record(MemberAction.PERIOD_TAKEN_BACK, membership, tier=last.tier, actor=actor, now=now)
     db.session.delete(last)
+    of_period = RenewalLine.membership_id == membership.id, RenewalLine.from_on == last.from_on
+    # A period that is entered in its place is not billed at the price that the run named.
+    db.session.execute(update(RenewalLine).where(*of_period).values(price_ore=None, vat_code=None))
     db.session.flush()
     db.session.expire(membership, ["periods"])
     if not membership.periods and membership.agreement_on is None:

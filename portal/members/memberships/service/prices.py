@@ -90,14 +90,14 @@ def end_price(row: TierPrice, to_on: date, *, actor: Actor, now: datetime) -> No
 
 
 def take_away_price(row: TierPrice, *, actor: Actor, now: datetime) -> None:
-    """Take away a price that began today or begins later, and that no period uses.
+    """Take away a price that is new, and that no period uses.
 
     The one that ended for it goes on, until the next.
     """
     require_membership_staff(actor=actor)
     lock(row.tier_id)
     db.session.refresh(row)
-    if row.from_on < today(now=now):
+    if not applications.is_new_price(row, today=today(now=now)):
         raise Refused(BEGUN)
     if prices.is_used(row):
         raise Refused(USED)

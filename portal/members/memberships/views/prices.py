@@ -26,9 +26,9 @@ def tier_prices(tier: MembershipTier, form: PriceForm) -> ResponseReturnValue:
         day = today(now=request_time())
         prices = prices_queries.prices_of(tier.id)
         now = {row.id for row in prices if applications.in_force(row, today=day)}
-        return form.page(
-            "members/applications/prices.html", tier=tier, prices=prices, in_force=now, day=day
-        )
+        new = {row.id for row in prices if applications.is_new_price(row, today=day)}
+        shown = {"tier": tier, "prices": prices, "in_force": now, "new": new, "day": day}
+        return form.page("members/applications/prices.html", **shown)
     prices_service.add_price(tier, form.terms(), actor=current_actor(), now=request_time())
     flash(_("The price is set."))
     return redirect(url_for(".tier_prices", id=tier.id))

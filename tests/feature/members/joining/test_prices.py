@@ -61,7 +61,7 @@ def test_a_new_price_ends_the_one_that_holds_before_it(browser, session, gold, s
     browser.sign_in(staff)
     first = today() + timedelta(days=30)
     browser.fill("members.tier_prices", PRICE | {"to_on": ""}, id=gold.id)
-    browser.fill("members.tier_prices", PRICE | {"from_on": first, "to_on": ""}, id=gold.id)
+    browser.send("members.tier_prices", PRICE | {"from_on": first, "to_on": ""}, id=gold.id)
     ends = select(TierPrice.to_on).order_by(TierPrice.from_on)
     assert session.scalars(ends).all() == [first, None]
 
@@ -71,6 +71,7 @@ def test_a_price_is_taken_away_until_it_begins_or_a_period_uses_it(
 ):
     first = today() + timedelta(days=30)
     holds, typed = make.TierPrice(tier=gold, to_on=first), make.TierPrice(tier=gold, from_on=first)
+    holds.created_at -= timedelta(days=40)
     browser.sign_in(staff)
     browser.send("members.take_away_price", id=holds.id, expect=409)
     member = make.Membership()
@@ -87,6 +88,7 @@ def test_a_price_that_began_today_is_taken_away_and_the_one_before_goes_on(
     browser, session, make, gold, staff
 ):
     right = make.TierPrice(tier=gold, band=PriceBand.MICRO)
+    right.created_at -= timedelta(days=40)
     make.MembershipPeriod(membership=make.Membership(), tier=gold, from_on=today())
     browser.sign_in(staff)
     wrong = PRICE | {"price_ore": "60 000", "from_on": today(), "to_on": ""}
