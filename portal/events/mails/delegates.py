@@ -18,7 +18,7 @@ from portal.events.mails.letters import (
     to_holder,
     to_representative,
 )
-from portal.events.mails.registrations import FOLLOWS, OTHERWISE, OWN, WHERE
+from portal.events.mails.registrations import FOLLOWS, OTHERWISE, OWN, WHERE, describe_price
 from portal.models import Actor, Delegate, DelegateState, Event, Person
 from portal.platform import mail
 from portal.platform.mail import Letter
@@ -262,13 +262,14 @@ def vacant_place_cancelled(delegate: Delegate, person: Person) -> Letter:
 
 def ticket_changed(delegate: Delegate) -> list[Letter]:
     """Tell that the ticket is another one now."""
+    price = describe_price(delegate)
     own = LetterTemplate(
         N_("Your ticket for “%(event)s” has changed"),
-        (N_("Your ticket for “%(event)s” is now “%(ticket)s”."),),
+        (N_("Your ticket for “%(event)s” is now “%(ticket)s”."), *price),
     )
     other = LetterTemplate(
         N_("The ticket of %(name)s for “%(event)s” has changed"),
-        (N_("The ticket of %(name)s for “%(event)s” is now “%(ticket)s”."),),
+        (N_("The ticket of %(name)s for “%(event)s” is now “%(ticket)s”."), *price),
     )
     return to_both(delegate, own, other)
 

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from portal.core import clock
-from portal.core.wording import N_, Bilingual, InZone, Sentence
+from portal.core.wording import N_, Bilingual, InZone, Money, Sentence
 from portal.events.presentation.calendars import delegate_entry
 from portal.events.queries.delegates import is_blocked, is_given_up, owners_of
 from portal.events.queries.events import contact_of
@@ -82,6 +82,8 @@ def about(delegate: Delegate, **more: object) -> dict[str, object]:
         "reason": delegate.quote_reason(delegate.closed_reason),
         "ticket": Bilingual.of(delegate.ticket, "name"),
     }
+    if delegate.price_ore:
+        values["price"] = Money(delegate.price_ore, delegate.currency)
     if delegate.offer_expires_at:
         values["until"] = InZone(delegate.offer_expires_at, delegate.event.zone)
     return values | more

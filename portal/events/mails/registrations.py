@@ -88,7 +88,13 @@ def first(delegate: Delegate) -> Letter:
         is_confirmed = delegate.organisation.confirmed_at is not None
         by = REGISTERED_YOU if is_confirmed else SOMEBODY_REGISTERED_YOU
         words = replace(words, paragraphs=(by, *words.paragraphs))
+    words = replace(words, paragraphs=(*words.paragraphs, *describe_price(delegate)))
     return to_delegate(delegate, words, values=about(delegate))
+
+
+def describe_price(delegate: Delegate) -> tuple[str, ...]:
+    """Say what a place costs, unless it is free."""
+    return (N_("The place costs %(price)s excluding VAT."),) if delegate.price_ore else ()
 
 
 def describe_registration(delegate: Delegate) -> Sentence:

@@ -15,6 +15,7 @@ from portal.core.wording import N_, Bilingual, Sentence
 from portal.events import policy, rules, zones
 from portal.events.audit_actions import EventAction
 from portal.events.queries.delegates import largest_delegation
+from portal.events.queries.due import CLOSING_RULE
 from portal.events.service import notifications, place_aid
 from portal.events.service.capacity import lock_event
 from portal.events.service.delegates import cancel_all
@@ -28,6 +29,7 @@ from portal.models import (
     EventState,
     MembershipTier,
     Registration,
+    Reminder,
     UnconfirmedRegistration,
     initiative_event,
 )
@@ -168,6 +170,7 @@ def edit_event(
         require_maximum(terms.max_per_organisation, largest_delegation(event.id))
     if event.address != terms.address:
         event.sequence += 1
+    remind_anew(event, terms.registration_closes_at)
     for name, value in terms.columns().items():
         setattr(event, name, value)
     event.tiers = tiers_of(terms.tier_ids)
@@ -247,10 +250,7 @@ def move_event(
         raise Refused(NOT_PUBLISHED)
     if refused := rules.why_not_editable(event, now=now):
         raise Refused(refused)
-    if wrong := rules.moved_back(event.starts_at, to.starts_at, now=now):
-        raise Mistake("starts_at", wrong)
-    if wrong := rules.wrong_dates(to.starts_at, to.ends_at):
-        raise Mistake("ends_at", wrong)
+    require_possible_times(event, to, now=now)
     changed = [name for name in names if getattr(event, name) != getattr(to, name)]
     if not changed:
         raise Mistake("starts_at", NOTHING_MOVED)
@@ -269,6 +269,23 @@ def move_event(
     notifications.notify_everybody(event, "moved")
     shorten_offers(event, now=now)
     fill_places(event, now=now)
+
+
+def remind_anew(event: Event, closes_at: datetime) -> None:
+    """Let the reminder go out again if registration closes on an earlier day than it said."""
+    if closes_at.date() < event.registration_closes_at.date():
+        sent = Reminder.subject_id == event.id, Reminder.rule.startswith(CLOSING_RULE)
+        db.session.execute(delete(Reminder).where(*sent))
+
+
+def require_possible_times(event: Event, to: Relocation, *, now: datetime) -> None:
+    """Refuse times that run backwards or have passed: nobody moves an event that is over."""
+    if wrong := rules.moved_back(event.starts_at, to.starts_at, now=now):
+        raise Mistake("starts_at", wrong)
+    if wrong := rules.wrong_dates(to.starts_at, to.ends_at):
+        raise Mistake("ends_at", wrong)
+    if to.ends_at <= now:
+        raise Mistake("ends_at", Sentence(N_("That has passed already. Choose when it ends now.")))
 
 
 def move_deadlines(event: Event, to: Relocation, *, now: datetime) -> None:
