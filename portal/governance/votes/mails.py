@@ -71,6 +71,20 @@ def stands(ballot: Ballot, person: Person, *, now: datetime) -> Letter:
     )
 
 
+def stands_no_more(ballot: Ballot, person: Person) -> Letter:
+    """Tell somebody that they were taken off the list of an election."""
+    values = {"title": Bilingual.of(ballot, "title")}
+    text = N_(
+        "We have taken you off the list of candidates. If that is a mistake, tell our office."
+    )
+    return Letter(
+        **mail.to(person),
+        subject=Sentence(N_("You are not a candidate in “%(title)s” any more"), values),
+        paragraphs=(Sentence(text),),
+        why=Sentence(N_("You get this because somebody proposed you.")),
+    )
+
+
 def result_letters(ballot: Ballot, people: Iterable[Person]) -> list[Letter]:
     """Tell those who may vote, and the candidates, how a vote ended."""
     elected = [each.person.name for each in ballot.options if each.elected and each.person]

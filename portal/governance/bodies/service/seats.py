@@ -282,7 +282,8 @@ def notify_former_holders(*, now: datetime) -> None:
     )
     was_notified = was_told_of_end(BodySeat.id)
     over = (BodySeat.ends_at <= now, BodySeat.ends_at > now - IS_NEWS, Body.dissolved_on.is_(None))
-    was_held = (BodySeat.reason.in_(("", HANDED_ON)), BodySeat.created_at < BodySeat.ends_at)
+    began = BodySeat.created_at < BodySeat.ends_at, BodySeat.starts_at < BodySeat.ends_at
+    was_held = (BodySeat.reason.in_(("", HANDED_ON)), *began)
     query = select(BodySeat).join(BodySeat.person).join(BodySeat.body)
     query = query.where(*over, *was_held, *is_notified(), ~goes_on, ~was_notified)
     for seat in db.session.scalars(query.order_by(BodySeat.id)).all():
@@ -314,6 +315,8 @@ def hand_on(
     if not policy.appoints(actor, seat.body):
         require_own_successor(person, seat, now=now)
     vacate(seat, days, actor=actor, now=now)
+    if now < seat.starts_at == seat.ends_at and seat.person_id not in {person.id, actor.id}:
+        mail.queue_to_notified(mails.seat_withdrawn_letter(seat))
     terms = SeatTerms(role=seat.role, votes=seat.votes, deputy_of_id=seat.deputy_of_id, days=days)
     others = leave_other_seats(seat.body, person, terms, actor=actor, now=now)
     sits_for = organisation.id if organisation else own_organisation(person, seat, others, now=now)

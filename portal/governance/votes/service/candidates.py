@@ -5,11 +5,13 @@ from datetime import datetime
 from portal.core.errors import Mistake, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
+from portal.governance.votes import mails
 from portal.governance.votes.audit_actions import BallotAction
 from portal.governance.votes.queries import candidates as queries
+from portal.governance.votes.queries.ballots import was_announced
 from portal.governance.votes.service.ballots import require_draft
 from portal.models import Actor, Ballot, BallotAnswer, BallotKind, BallotOption, Organisation
-from portal.platform import audit
+from portal.platform import audit, mail
 from portal.platform.locks import lock
 
 NOBODY = Sentence(N_("We know nobody with this address. Ask them to open an account first."))
@@ -54,10 +56,12 @@ def add_candidate(
 
 
 def remove_candidate(option: BallotOption, *, actor: Actor, now: datetime) -> None:
-    """Take somebody off the list before members know of it."""
+    """Take somebody off the list of a draft, and tell them if it was announced before."""
     ballot = option.ballot
     require_draft(ballot, actor=actor)
     lock(option)
+    if option.person and was_announced(ballot):
+        mail.queue_to_notified(mails.stands_no_more(ballot, option.person))
     ballot.options.remove(option)
     db.session.flush()
     audit.record(BallotAction.CANDIDATE_REMOVED, ballot, actor=actor, now=now)
