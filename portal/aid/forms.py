@@ -190,7 +190,7 @@ class GrantForm(ForPlaceForm):
     """Aid that is granted today, after the company told what it had elsewhere."""
 
     place = SelectField(
-        _("Is it aid of a place that was taken back by mistake?"),
+        _("Was this aid taken back from a place by mistake?"),
         description=_("Then reports to funders count it with that place."),
         default="",
     )

@@ -182,8 +182,8 @@ def places_without_aid(organisation: Organisation) -> Sequence[Participation]:
 
     What the company is still to sign for is granted by its signature.
     """
-    was_nothing = ~has_line(AidEntry.cents != 0) & ~awaits_signature()
-    return places_of(organisation, has_no_aid() | was_nothing)
+    has_worth = has_line(or_(AidEntry.kind == AidKind.GRANTED, ledger.left_of(AidEntry.cents) > 0))
+    return places_of(organisation, ~has_worth & ~awaits_signature())
 
 
 def places_taken_back(organisation: Organisation) -> Sequence[Participation]:

@@ -68,13 +68,13 @@ def welcome(participation: Participation, people: Iterable[Person]) -> Sequence[
 
 
 def start_moved(
-    participation: Participation, people: Iterable[Person], *, before: date
+    participation: Participation, people: Iterable[Person], *, before: date, with_milestones: bool
 ) -> Sequence[Letter]:
     """Tell a company that its cohort begins on another day."""
-    follow = N_("Milestones that are counted from the first day move with it.")
+    follow = N_("Milestones have moved with the first day. Your page in the cohort has their days.")
     values = sentence_values(participation)
     values |= {"before": before, "ends": participation.cohort.ends_on}
-    words = (NEW_START, (WAS_TO_BEGIN, follow))
+    words = (NEW_START, (WAS_TO_BEGIN, follow) if with_milestones else (WAS_TO_BEGIN,))
     return [about_company(participation, person, words, values=values) for person in people]
 
 
@@ -161,6 +161,23 @@ def milestone_list(milestones: Sequence[Milestone], person: Person) -> Letter:
     first, last = letter.paragraphs
     listed = [Sentence(LISTED, {"title": each.title, "due": each.due_on}) for each in milestones]
     return replace(letter, paragraphs=(first, *listed, last))
+
+
+def milestone_moved(milestone: Milestone, people: Iterable[Person]) -> Sequence[Letter]:
+    """Tell a company that staff gave a milestone another day."""
+    text = N_("We have moved the day of “%(title)s”. It is now due on %(due)s.")
+    words = (N_("“%(title)s” is due on %(due)s"), (text,))
+    return [about_milestone(milestone, person, words) for person in people]
+
+
+def milestone_dropped(milestone: Milestone, people: Iterable[Person]) -> Sequence[Letter]:
+    """Tell a company that staff dropped a milestone, and why."""
+    paragraphs = (
+        N_("We have dropped “%(title)s”. You need not hand it in."),
+        N_("What we want to tell you: %(note)s"),
+    )
+    words = (N_("Dropped: “%(title)s”"), paragraphs)
+    return [about_milestone(milestone, person, words) for person in people]
 
 
 def missed_milestone_notice(milestone: Milestone, people: Iterable[Person]) -> Sequence[Letter]:

@@ -1,7 +1,7 @@
 """Letters about decisions, offers and the waiting list."""
 
 from collections.abc import Iterable, Sequence
-from datetime import date
+from datetime import date, datetime
 
 from portal.core.wording import N_, Bilingual, InZone, Quotation, Sentence
 from portal.models import (
@@ -69,14 +69,18 @@ def decision_notice(
     offer: Offer | None,
     *,
     people: Iterable[Person],
+    talk: datetime | None = None,
 ) -> Sequence[Letter]:
-    """Tell the applicant what was decided, with what staff want it to know."""
+    """Tell the applicant what was decided, what staff want it to know, and which talk is off."""
     values = sentence_values(application, offer) | {
         "feedback": decision.quote_reason(decision.feedback)
     }
     paragraphs, stage = ANSWERS[decision.outcome], application.stage
     if decision.outcome is Outcome.ADVANCE and stage and stage.kind is StageKind.INTERVIEW:
         paragraphs = (paragraphs[0], CHOOSE_TIME)
+    if talk:
+        values["talk"] = InZone(talk, application.call.zone)
+        paragraphs += (N_("Our talk on %(talk)s does not take place."),)
     paragraphs += (FEEDBACK,) if decision.feedback else ()
     return [
         letter(

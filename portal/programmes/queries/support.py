@@ -38,7 +38,7 @@ from portal.models import (
     StaffRole,
 )
 from portal.platform.cluster import today
-from portal.platform.exchange_rates import KRONER
+from portal.platform.exchange_rates import EURO, KRONER
 from portal.programmes.queries.cohorts import participation
 from portal.programmes.queries.mentor_sessions import DISPUTED
 from portal.programmes.queries.programmes import is_up_to
@@ -201,15 +201,16 @@ def still_taken_back(place: Participation) -> Sequence[tuple[AidEntry, int]]:
     if settled_at is None:
         return []
     entries, lines = entries_about(place), []
-    anew: Counter[UUID] = Counter()
+    anew: Counter[tuple[UUID, str]] = Counter()  # in each currency, since rates change
     for entry in entries:
         if entry.created_at > settled_at and part_of(entry) is None:
-            anew[entry.scheme_id] += entry.cents
+            anew[entry.scheme_id, EURO] += entry.cents
+            anew[entry.scheme_id, KRONER] += entry.amount if entry.currency == KRONER else 0
     for back in entries:
         if back.kind is AidKind.REVERSED and back.created_at == settled_at:
-            covered = min(max(anew[back.scheme_id], 0), -back.cents)
-            anew[back.scheme_id] -= covered
-            lines.append((back, back.amount * (back.cents + covered) // -back.cents))
+            covered = min(max(anew[back.scheme_id, back.currency], 0), -back.amount)
+            anew[back.scheme_id, back.currency] -= covered
+            lines.append((back, -back.amount - covered))
     return [(back, amount) for back, amount in lines if amount > 0]
 
 

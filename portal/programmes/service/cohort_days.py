@@ -1,8 +1,12 @@
 """What follows when the first or the last day of a cohort moves."""
 
 from datetime import date, datetime, timedelta
+from uuid import UUID
 
-from portal.models import Actor, Cohort, CohortState, Participation
+from sqlalchemy import update
+
+from portal.extensions import db
+from portal.models import Actor, Cohort, CohortState, Milestone, Participation
 from portal.platform import mail
 from portal.platform.cluster import today
 from portal.programmes.mails import cohorts as letters
@@ -37,21 +41,33 @@ def move_start(cohort: Cohort, before: date, *, now: datetime) -> None:
     """
     if cohort.starts_on == before or max(cohort.starts_on, before) < today(now=now):
         return
-    move_milestones(cohort, before, now=now)
+    moved = move_milestones(cohort, before, now=now)
     companies = queries.present_companies(cohort)
     people = people_to_notify(companies, now=now)
     for company in companies:
-        mail.queue(*letters.start_moved(company, people[company.id], before=before))
+        readers, follow = people[company.id], company.id in moved
+        mail.queue(*letters.start_moved(company, readers, before=before, with_milestones=follow))
     for offer in open_offers_of(cohort):
         applicants = applicants_to_notify(offer.application, now=now)
         mail.queue(*decision_letters.start_moved(offer, applicants, before=before))
 
 
-def move_milestones(cohort: Cohort, first_before: date, *, now: datetime) -> None:
-    """Count the programme's milestones from the new first day, unless somebody chose their day."""
+def move_milestones(cohort: Cohort, first_before: date, *, now: datetime) -> set[UUID]:
+    """Count the programme's open milestones from the new first day; return whose moved.
+
+    One stays if somebody chose its day, or if it would be past: the year may be mistyped.
+    """
+    moved = set()
     for template in template_queries.templates(cohort.programme_id):
         before = first_before + timedelta(days=template.days_after)
-        due = max(template_queries.day_of(template, cohort), today(now=now))
-        for milestone in template_queries.lock_open_milestones(template, cohort, due_on=before):
-            milestone.due_on = milestone.original_due_on = due
+        due = template_queries.day_of(template, cohort)
+        if due < today(now=now):
+            continue
+        rows = template_queries.lock_open_milestones(template, cohort, due_on=before)
+        # Not through the objects: their version says that nobody touched them, and that stays so.
+        theirs = update(Milestone).where(Milestone.id.in_([each.id for each in rows]))
+        db.session.execute(theirs.values(due_on=due, original_due_on=due))
+        for milestone in rows:
             milestones.remind_anew(milestone, now=now)
+            moved.add(milestone.participation_id)
+    return moved

@@ -60,7 +60,7 @@ from portal.programmes.service import (
     support,
 )
 from portal.programmes.service.deadlines import forget_reminder
-from portal.programmes.service.extensions import announce_cancellation
+from portal.programmes.service.extensions import announce_cancellation, announce_resumption
 from portal.programmes.service.withdrawal import end_open_application
 from portal.programmes.workflow import (
     APPLICATION,
@@ -277,6 +277,7 @@ def reinstate_all(
         elif event.subject_type == Call.__tablename__:  # and their applications
             reviewers = reviewers_who_owe(event.subject_id)
             mail.queue_to_notified(*map(review_letters.call_resumed, reviewers))
+            announce_resumption(db.session.get_one(Call, event.subject_id), now=now)
 
 
 def restore_mentorings_and_sessions(

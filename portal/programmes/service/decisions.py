@@ -332,15 +332,14 @@ def apply_decision(decision: ApplicationDecision, *, actor: Actor, now: datetime
             offer = offers.make_offer(application, decision=decision, now=now)
     if offer is not None:
         support.hold_package(offer, now=now)
+    talk = release_interview_time(application, now=now)
     if decision.outcome is Outcome.ADVANCE:
         advance(application)
-    if decision.outcome in (Outcome.UNSUCCESSFUL, Outcome.INELIGIBLE):
-        release_interview_time(application, now=now)
     about = About(organisation_id=application.organisation_id, step=step)
     action = ApplicationAction.DECISION_PUBLISHED
     audit.record(action, application, actor=actor, now=now, about=about)
     people = applicants_to_notify(application, now=now)
-    mail.queue(*letters.decision_notice(application, decision, offer, people=people))
+    mail.queue(*letters.decision_notice(application, decision, offer, people=people, talk=talk))
 
 
 def assess_again(

@@ -97,10 +97,22 @@ def take_back(extension: DeadlineExtension, *, actor: Actor, now: datetime) -> N
 
 def announce_cancellation(call: Call, why: Quotation | str, *, now: datetime) -> None:
     """Tell those who still have more time and have not begun. Call it before applications end."""
-    for extension in queries.extensions_of(call):
-        if now < extension.until and not live_application(call, extension.organisation_id):
-            people = people_who_bind(extension.organisation_id, now=now)
-            mail.queue(*letters.call_cancelled(extension, people, reason=why))
+    for extension in unused_extensions(call, now=now):
+        people = people_who_bind(extension.organisation_id, now=now)
+        mail.queue(*letters.call_cancelled(extension, people, reason=why))
+
+
+def announce_resumption(call: Call, *, now: datetime) -> None:
+    """Tell them that they have more time after all. Call it once applications are back."""
+    for extension in unused_extensions(call, now=now):
+        people = people_who_bind(extension.organisation_id, now=now)
+        mail.queue(*letters.extension_notice(call, extension, people))
+
+
+def unused_extensions(call: Call, *, now: datetime) -> Sequence[DeadlineExtension]:
+    """Return the extensions that still run, of organisations that have not begun."""
+    running = (each for each in queries.extensions_of(call) if now < each.until)
+    return [each for each in running if not live_application(call, each.organisation_id)]
 
 
 def readers(

@@ -112,9 +112,12 @@ def edit(
     details = {"from": milestone.due_on.isoformat(), "to": words.due_on.isoformat()}
     details |= earlier_words(milestone, words)
     former = milestone.description if milestone.description != words.description else ""
+    before = milestone.due_on
     for name, value in asdict(words).items():
         setattr(milestone, name, value)
     remind_anew(milestone, now=now)
+    if milestone.due_on != before and not actor.belongs_to(participation.organisation_id):
+        mail.queue(*letters.milestone_moved(milestone, people_to_notify(milestone, now=now)))
     about = audit_context(milestone, actor=actor, note=former, details=details)
     audit.record(CohortAction.MILESTONE_EDITED, milestone, actor=actor, now=now, about=about)
 
@@ -245,10 +248,19 @@ def drop(
     """Drop a milestone with a reason; with `together`, also untouched ones planned with it."""
     siblings = queries.planned_together(milestone) if together else ()
     for each in (milestone, *(other for other in siblings if policy.judges(actor, other))):
-        step = make_move("drop", each, actor=actor, now=now)
-        each.note = reason
-        each.save_reason(by_language)
-        record_move("drop", each, step, note=reason, actor=actor, now=now)
+        give_up(each, reason, by_language, actor=actor, now=now)
+        if not actor.belongs_to(each.participation.organisation_id):
+            mail.queue(*letters.milestone_dropped(each, people_to_notify(each, now=now)))
+
+
+def give_up(
+    milestone: Milestone, reason: str, by_language: Bilingual | None, *, actor: Actor, now: datetime
+) -> None:
+    """Drop one milestone, without a letter."""
+    step = make_move("drop", milestone, actor=actor, now=now)
+    milestone.note = reason
+    milestone.save_reason(by_language)
+    record_move("drop", milestone, step, note=reason, actor=actor, now=now)
 
 
 def drop_open(
@@ -262,7 +274,7 @@ def drop_open(
     """Give up what a company has not reached when it stays to the end."""
     for milestone in participation.milestones:
         if milestone.state in cohort_rules.OPEN_MILESTONES:
-            drop(milestone, reason=reason, by_language=by_language, actor=actor, now=now)
+            give_up(milestone, reason, by_language, actor=actor, now=now)
 
 
 def give_time_after_pause(participation: Participation, *, actor: Actor, now: datetime) -> None:

@@ -215,8 +215,9 @@ def write_agreement(
         at=now,
         written_by_id=actor.id,
     )
+    unsigned = cohort_queries.lock_unsigned_places(cohort)  # before the cohort, as others do
     db.session.add(agreement)
-    for company in cohort_queries.lock_unsigned_places(cohort):
+    for company in unsigned:
         replace_agreement(company, agreement, now=now)
     if agreement.number == 1:
         for company in cohort_queries.nothing_to_sign(cohort):

@@ -51,6 +51,9 @@ SO_MANY = {
 }
 ALREADY_ADJUSTED = Sentence(N_("Somebody has looked at this already."))
 TOO_MUCH = Sentence(N_("That is more than the company was given."))
+CHANGED = Sentence(
+    N_("The agreement was changed since you opened this page. Read it once more, then sign.")
+)
 NOTHING_TO_SIGN = Sentence(N_("There is nothing to sign, or it is signed already."))
 
 
@@ -206,8 +209,10 @@ def grant(
         ledger.grant(organisation, value, words, about=participation, actor=actor, now=now)
 
 
-def sign(participation: Participation, *, name: str, actor: Actor, now: datetime) -> bool:
-    """Sign the agreement of a cohort that a company came to without an application.
+def sign(
+    participation: Participation, *, name: str, seen: int | None = None, actor: Actor, now: datetime
+) -> bool:
+    """Sign the agreement, in the version `seen`, for a company that came without an application.
 
     Where its aid does not fit today, or earlier aid is not known, nothing is signed, and it goes to
     whoever runs the cohort.
@@ -215,11 +220,7 @@ def sign(participation: Participation, *, name: str, actor: Actor, now: datetime
     if not policy.signs(actor, participation):
         raise NotAllowed
     lock(participation)
-    agreement = participation.agreement
-    if participation.signed_at or agreement is None:
-        raise Refused(NOTHING_TO_SIGN)
-    if gone := not_in_cohort(participation):
-        raise Refused(gone)
+    agreement = agreement_to_sign(participation, seen)
     company = participation.organisation
     lock_room(agreement)
     if reason := why_unfit(agreement, company, about=participation, now=now):
@@ -236,6 +237,18 @@ def sign(participation: Participation, *, name: str, actor: Actor, now: datetime
     about = audit.About(organisation_id=company.id, note=name)
     audit.record(CohortAction.SIGNED, participation, actor=actor, now=now, about=about)
     return True
+
+
+def agreement_to_sign(participation: Participation, seen: int | None) -> Agreement:
+    """Return what a locked company signs. Raises Refused, also if it is not what was read."""
+    agreement = participation.agreement
+    if participation.signed_at or agreement is None:
+        raise Refused(NOTHING_TO_SIGN)
+    if gone := not_in_cohort(participation):
+        raise Refused(gone)
+    if seen not in {None, agreement.number}:
+        raise Refused(CHANGED)
+    return agreement
 
 
 def why_settled(participation: Participation) -> Sentence | None:
@@ -276,6 +289,7 @@ def bring_back(participation: Participation, *, actor: Actor, now: datetime) -> 
     What was taken back as not used is granted again, and what it is still to sign for is held.
     """
     if participation.agreement is not None and participation.signed_at is None:
+        participation.agreement = latest_agreement(participation.cohort_id)
         hold_until_signed(participation, now=now)
     for back, amount in still_taken_back(participation):
         value = AidValue.of(amount, back.currency, on=today(now=now))
@@ -288,11 +302,11 @@ def bring_back(participation: Participation, *, actor: Actor, now: datetime) -> 
 
 
 def catch_up_agreement(place: Participation, *, since: datetime, now: datetime) -> None:
-    """Give a company that is back the agreement that it would have got while it was out."""
+    """Give a company that is back the first agreement, if that was written while it was out."""
     latest = latest_agreement(place.cohort_id)
     if latest is None or latest.at <= since or place.signed_at:
         return
-    if place.agreement is not None or place in nothing_to_sign(place.cohort):
+    if place in nothing_to_sign(place.cohort):
         replace_agreement(place, latest, now=now)
 
 
@@ -301,8 +315,9 @@ def replace_agreement(place: Participation, agreement: Agreement, *, now: dateti
     brought = place.agreement.support if place.agreement else []
     place.agreement = agreement
     if agreement.support != brought:
-        ledger.release(place)
-        with suppress(Refused):  # what does not fit is told when they sign
+        # What does not fit is told when they sign; until then, the room that was held stays so.
+        with suppress(Refused), db.session.begin_nested():
+            ledger.release(place)
             hold_until_signed(place, now=now)
 
 

@@ -35,11 +35,13 @@ def end_dependents(application: Application, *, actor: Actor, now: datetime) -> 
     release_interview_time(application, now=now)
 
 
-def release_interview_time(application: Application, *, now: datetime) -> None:
-    """Free the time that was taken for a talk, if it is still to come."""
+def release_interview_time(application: Application, *, now: datetime) -> datetime | None:
+    """Free the time that was taken for a talk, if it is still to come, and return it."""
     time = taken_time(application)
-    if time is not None and time.starts_at > now:
-        time.application_id = None
+    if time is None or time.starts_at <= now:
+        return None
+    time.application_id = None
+    return time.starts_at
 
 
 def decline_offer(application: Application, *, actor: Actor, now: datetime) -> None:

@@ -34,7 +34,7 @@ def write_package(cohort: Cohort, form: PackageForm) -> ResponseReturnValue:
         return form.page("programmes/support/package.html", cohort=cohort)
     seen, actor, now = form.edited_version.data, current_actor(), request_time()
     programme_service.write_package(cohort, form.filled_lines(), seen=seen, actor=actor, now=now)
-    flash(_("Saved. New offers bring it."))
+    flash(_("Saved. It holds for new offers, and for who was taken in and has not signed."))
     return redirect(url_for(".manage_cohort", id=cohort.id))
 
 
@@ -43,9 +43,8 @@ def write_package(cohort: Cohort, form: PackageForm) -> ResponseReturnValue:
 def sign_agreement(participation: Participation, form: SignForm) -> ResponseReturnValue:
     """Show the agreement of a company that came without an application; who may, signs it."""
     if form.accepted:
-        name = form.name.data or ""
-        signed = service.sign(participation, name=name, actor=current_actor(), now=request_time())
-        if signed:
+        name, seen, now = form.name.data or "", form.seen_version.data, request_time()
+        if service.sign(participation, name=name, seen=seen, actor=current_actor(), now=now):
             flash(_("The agreement is signed."))
             return redirect(url_for(".participation", id=participation.id))
         flash(_("You cannot sign today. The place stays yours, and the team writes to you."))

@@ -338,6 +338,9 @@ def test_who_has_not_signed_gets_the_corrected_package(browser, session, make, c
     for worth in ("11500", "1150"):
         browser.fill("programmes.write_package", PACKAGE | {"lines-0-worth": worth}, id=cohort.id)
     assert session.scalars(select(AidHold.cents)).all() == [3000_00]
+    for worth in ("200000", "1150"):  # what does not fit leaves the room held as it was
+        browser.fill("programmes.write_package", PACKAGE | {"lines-0-worth": worth}, id=cohort.id)
+        assert session.scalars(select(AidHold.cents)).all() == [3000_00]
     browser.sign_in(make.colleague(company, "administrator"))
     browser.fill("programmes.sign_agreement", SIGNED, id=session.scalar(select(Participation.id)))
     assert ledger_lines(session) == [3000_00]
@@ -368,6 +371,9 @@ def test_a_place_that_was_entered_as_no_aid_gets_its_worth_after_all(
         "place": str(place.id), "scheme": "small", "purpose": "A desk", "currency": "EUR",
         "granted_on": place.joined_on.isoformat(),
     }  # fmt: skip
-    for amount, status in (("0", 302), ("5000", 302), ("4000", 422)):
+    for amount, status in (("0", 302), ("50000", 302), ("5000", 422)):
         browser.send("aid.enter_earlier", line | {"amount": amount}, slug="fjordlyd", expect=status)
-    assert ledger_lines(session) == [0, 5000_00]
+    wrong = session.scalar(select(AidEntry.id).where(AidEntry.cents > 0))
+    browser.fill("aid.take_back", {"reason": "A zero too many."}, id=wrong)
+    browser.send("aid.enter_earlier", line | {"amount": "5000"}, slug="fjordlyd")
+    assert ledger_lines(session) == [0, 50000_00, -50000_00, 5000_00]

@@ -5,7 +5,7 @@ from sqlalchemy import select
 
 from portal.models import DeadlineExtension, Outcome, OutgoingMail
 from tests.factories import days
-from tests.feature.programmes.records import approved
+from tests.feature.programmes.records import approved, mails
 
 YOURSELF = "so tell it yourself"
 
@@ -56,6 +56,9 @@ def test_who_has_more_time_hears_of_it_too_when_the_cohort_is_cancelled(
     browser.fill("programmes.end_cohort", why, id=call.cohort_id, move="cancel")
     letter = session.scalars(select(OutgoingMail).filter_by(recipient=founder.email)).one()
     assert "The funding fell away." in letter.text
+    browser.sign_in(make.staff("programmes"))
+    browser.fill("programmes.reopen_cohort", {"reason": "It is back."}, id=call.cohort_id)
+    assert mails(session)[-1][1].startswith("You have more time")
 
 
 @pytest.mark.parametrize("day", ["answer_on", "reviews_due_at"])

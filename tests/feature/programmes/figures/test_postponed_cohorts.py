@@ -1,4 +1,4 @@
-"""A cohort gets another first day: who is told, and what follows it."""
+"""A cohort or a milestone gets another day: who is told, and what follows it."""
 
 from datetime import UTC, date, datetime
 
@@ -91,3 +91,22 @@ def test_a_cohort_that_was_started_is_asked_about_its_real_start(
     run_jobs()
     asked = select(FigureRequest.as_of).where(FigureRequest.state == "open")
     assert session.scalars(asked).all() == [date(2026, 9, 1)]
+
+
+def test_a_mistyped_year_leaves_the_milestones_alone(browser, session, make, planned):
+    make.MilestoneTemplate(programme_id=planned.programme_id, days_after=30)
+    browser.fill("programmes.give_milestone", id=planned.id)
+    browser.fill("programmes.edit_cohort", {"starts_on": "2025-03-09"}, id=planned.id)
+    assert session.scalar(select(Milestone.due_on)) == date(2026, 4, 1)
+
+
+def test_a_company_hears_when_staff_move_or_drop_a_milestone(
+    browser, session, make, team, place, founder
+):
+    milestone = make.Milestone(participation=place, title="Budget", due_on=date(2026, 5, 1))
+    for who, day in ((founder, "2026-05-04"), (team, "2026-03-06")):
+        browser.sign_in(who)
+        browser.fill("programmes.edit_milestone", {"due_on": day}, id=milestone.id)
+    browser.fill("programmes.drop_milestone", {"reason": "Not needed."}, id=milestone.id)
+    subjects = ["“Budget” is due on 6 March 2026", "Dropped: “Budget”"]
+    assert mails(session) == [(founder.email, subject) for subject in subjects]
