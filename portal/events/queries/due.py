@@ -1,7 +1,7 @@
 """Queries for what is due, for jobs: a few hundred rows at once; the next run continues."""
 
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import UTC, datetime
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Select, exists, func, select
@@ -76,6 +76,11 @@ def offers_ending_soon(*, now: datetime) -> Sequence[UUID]:
     )
     ordered = query.order_by(Delegate.offer_expires_at, Delegate.id).limit(AT_ONCE)
     return db.session.scalars(ordered).all()
+
+
+def closing_rule(event: Event) -> str:
+    """Name the reminder that registration closes: one for each day, which sort by their days."""
+    return f"{CLOSING_RULE}:{event.registration_closes_at.astimezone(UTC):%Y-%m-%d}"
 
 
 def events_closing_soon(*, now: datetime) -> Sequence[UUID]:

@@ -15,7 +15,7 @@ from portal.core.wording import N_, Bilingual, Sentence
 from portal.events import policy, rules, zones
 from portal.events.audit_actions import EventAction
 from portal.events.queries.delegates import largest_delegation
-from portal.events.queries.due import CLOSING_RULE
+from portal.events.queries.due import CLOSING_RULE, closing_rule
 from portal.events.service import notifications, place_aid
 from portal.events.service.capacity import lock_event
 from portal.events.service.delegates import cancel_all
@@ -170,12 +170,12 @@ def edit_event(
         require_maximum(terms.max_per_organisation, largest_delegation(event.id))
     if event.address != terms.address:
         event.sequence += 1
-    remind_anew(event, terms.registration_closes_at)
     for name, value in terms.columns().items():
         setattr(event, name, value)
     event.tiers = tiers_of(terms.tier_ids)
     put_picture(event, picture, actor=actor)
     event.updated_at = now
+    remind_anew(event)
     audit.record(EventAction.EDITED, event, actor=actor, now=now)
     if event.state is EventState.PUBLISHED:
         fill_places(event, now=now)
@@ -264,6 +264,7 @@ def move_event(
         setattr(event, name, getattr(to, name))
     event.sequence += 1
     event.updated_at = now
+    remind_anew(event)
     about = About(note=reason, details={"starts_at": to.starts_at.isoformat()})
     audit.record(EventAction.MOVED, event, actor=actor, now=now, about=about)
     notifications.notify_everybody(event, "moved")
@@ -271,11 +272,10 @@ def move_event(
     fill_places(event, now=now)
 
 
-def remind_anew(event: Event, closes_at: datetime) -> None:
+def remind_anew(event: Event) -> None:
     """Let the reminder go out again if registration closes on an earlier day than it said."""
-    if closes_at.date() < event.registration_closes_at.date():
-        sent = Reminder.subject_id == event.id, Reminder.rule.startswith(CLOSING_RULE)
-        db.session.execute(delete(Reminder).where(*sent))
+    sent = Reminder.subject_id == event.id, Reminder.rule.startswith(CLOSING_RULE)
+    db.session.execute(delete(Reminder).where(*sent, Reminder.rule > closing_rule(event)))
 
 
 def require_possible_times(event: Event, to: Relocation, *, now: datetime) -> None:
@@ -285,7 +285,7 @@ def require_possible_times(event: Event, to: Relocation, *, now: datetime) -> No
     if wrong := rules.wrong_dates(to.starts_at, to.ends_at):
         raise Mistake("ends_at", wrong)
     if to.ends_at <= now:
-        raise Mistake("ends_at", Sentence(N_("That has passed already. Choose when it ends now.")))
+        raise Mistake("ends_at", Sentence(N_("Choose a time that is not past.")))
 
 
 def move_deadlines(event: Event, to: Relocation, *, now: datetime) -> None:

@@ -72,7 +72,7 @@ def remind_of_closing(event: Event, *, now: datetime) -> bool:
         return False
     if event.registration_closes_at > now + rules.CLOSING_SOON:  # extended meanwhile
         return False
-    rule = f"{due.CLOSING_RULE}:{event.registration_closes_at:%Y-%m-%d}"  # one for each day
+    rule = due.closing_rule(event)
     if was_reminded(event.id, rule):
         return False
     db.session.add(Reminder(subject_id=event.id, rule=rule, sent_at=now))

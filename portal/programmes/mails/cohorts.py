@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import date
 
-from portal.core.wording import N_, Bilingual, Sentence
+from portal.core.wording import N_, Bilingual, Sentence, list_names
 from portal.models import Cohort, Milestone, Participation, Person, PersonState
 from portal.platform import mail
 from portal.platform.mail import Letter
@@ -170,14 +170,21 @@ def milestone_moved(milestone: Milestone, people: Iterable[Person]) -> Sequence[
     return [about_milestone(milestone, person, words) for person in people]
 
 
-def milestone_dropped(milestone: Milestone, people: Iterable[Person]) -> Sequence[Letter]:
-    """Tell a company that staff dropped a milestone, and why."""
+def dropped_milestones(
+    milestones: Sequence[Milestone], people: Iterable[Person]
+) -> Sequence[Letter]:
+    """Tell a company in one letter which milestones staff dropped, and why."""
+    first = milestones[0]
+    values = sentence_values(first.participation) | {
+        "titles": list_names([each.title for each in milestones]),
+        "reason": first.quote_reason(first.note),
+    }
     paragraphs = (
-        N_("We have dropped “%(title)s”. You need not hand it in."),
-        N_("What we want to tell you: %(note)s"),
+        N_("We have dropped this from your milestones: %(titles)s."),
+        N_("Why: %(reason)s"),
     )
-    words = (N_("Dropped: “%(title)s”"), paragraphs)
-    return [about_milestone(milestone, person, words) for person in people]
+    words = (N_("Fewer milestones for %(company)s"), paragraphs)
+    return [about_company(first.participation, person, words, values=values) for person in people]
 
 
 def missed_milestone_notice(milestone: Milestone, people: Iterable[Person]) -> Sequence[Letter]:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, and_, or_, select, union_all
+from sqlalchemy import ColumnElement, and_, exists, or_, select, union_all
 from sqlalchemy.orm import joinedload
 from sqlalchemy.orm.interfaces import ORMOption
 
@@ -14,6 +14,7 @@ from portal.extensions import db
 from portal.models import (
     Actor,
     AnySelect,
+    AuditEvent,
     Cohort,
     Milestone,
     MilestoneState,
@@ -23,6 +24,7 @@ from portal.models import (
     StaffRole,
 )
 from portal.platform import cluster
+from portal.programmes.audit_actions import CohortAction
 from portal.programmes.rules.cohorts import (
     AT_WORK,
     EDITABLE,
@@ -59,6 +61,11 @@ def open_milestone(participation: Participation, **words: object) -> Milestone |
 
 def planned_together(milestone: Milestone) -> Sequence[Milestone]:
     """Return the cohort's untouched milestones that were created at the same moment."""
+    was_touched = exists().where(  # not by its version, which a new first day raises, too
+        AuditEvent.subject_type == Milestone.__tablename__,
+        AuditEvent.subject_id == Milestone.id,
+        AuditEvent.action.not_in((CohortAction.MILESTONE_PLANNED, CohortAction.MILESTONE_REMINDED)),
+    )
     statement = (
         select(Milestone)
         .join(Milestone.participation)
@@ -66,7 +73,8 @@ def planned_together(milestone: Milestone) -> Sequence[Milestone]:
             Participation.cohort_id == milestone.participation.cohort_id,
             Participation.state.in_(PRESENT),
             Milestone.created_at == milestone.created_at,
-            Milestone.version == 1,
+            Milestone.state == MilestoneState.PLANNED,
+            ~was_touched,
             Milestone.id != milestone.id,
         )
     )

@@ -3,10 +3,9 @@
 from datetime import date, datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import update
-
-from portal.extensions import db
-from portal.models import Actor, Cohort, CohortState, Milestone, Participation
+from portal.core.errors import Mistake
+from portal.core.wording import N_, Sentence
+from portal.models import Actor, Cohort, CohortState, Participation
 from portal.platform import mail
 from portal.platform.cluster import today
 from portal.programmes.mails import cohorts as letters
@@ -17,6 +16,11 @@ from portal.programmes.queries.applications import applicants_to_notify
 from portal.programmes.queries.cohort_companies import people_to_notify
 from portal.programmes.queries.offers import open_offers_of
 from portal.programmes.service import figure_requests, milestones
+
+PAST = N_(
+    "The milestone “%(title)s” would have been due on %(day)s. Choose a later first day, or move or"
+    " drop the milestone first."
+)
 
 
 def move_figure_requests(
@@ -55,19 +59,18 @@ def move_start(cohort: Cohort, before: date, *, now: datetime) -> None:
 def move_milestones(cohort: Cohort, first_before: date, *, now: datetime) -> set[UUID]:
     """Count the programme's open milestones from the new first day; return whose moved.
 
-    One stays if somebody chose its day, or if it would be past: the year may be mistyped.
+    Raises Mistake if one would be past, as with a mistyped year.
     """
-    moved = set()
+    moved, day = set(), today(now=now)
     for template in template_queries.templates(cohort.programme_id):
         before = first_before + timedelta(days=template.days_after)
         due = template_queries.day_of(template, cohort)
-        if due < today(now=now):
+        if before < day:
             continue
-        rows = template_queries.lock_open_milestones(template, cohort, due_on=before)
-        # Not through the objects: their version says that nobody touched them, and that stays so.
-        theirs = update(Milestone).where(Milestone.id.in_([each.id for each in rows]))
-        db.session.execute(theirs.values(due_on=due, original_due_on=due))
-        for milestone in rows:
+        for milestone in template_queries.lock_open_milestones(template, cohort, due_on=before):
+            if due < day:
+                raise Mistake("starts_on", Sentence(PAST, {"title": template.title, "day": due}))
+            milestone.due_on = milestone.original_due_on = due
             milestones.remind_anew(milestone, now=now)
             moved.add(milestone.participation_id)
     return moved

@@ -1,5 +1,6 @@
 """Milestones: planned and handed in by companies, judged by staff, marked as missed by a job."""
 
+from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 from datetime import date, datetime
@@ -222,6 +223,8 @@ def reopen(milestone: Milestone, *, actor: Actor, now: datetime) -> None:
         forget_note(milestone)
     give_time(milestone, now=now)
     record_move("reopen", milestone, step, actor=actor, now=now)
+    if step.before is MilestoneState.DROPPED:  # its last letter said that it is dropped
+        mail.queue(*letters.milestone_reminder(milestone, people_to_notify(milestone, now=now)))
 
 
 def give_time(milestone: Milestone, *, now: datetime) -> None:
@@ -247,10 +250,13 @@ def drop(
 ) -> None:
     """Drop a milestone with a reason; with `together`, also untouched ones planned with it."""
     siblings = queries.planned_together(milestone) if together else ()
+    dropped = defaultdict(list)
     for each in (milestone, *(other for other in siblings if policy.judges(actor, other))):
         give_up(each, reason, by_language, actor=actor, now=now)
-        if not actor.belongs_to(each.participation.organisation_id):
-            mail.queue(*letters.milestone_dropped(each, people_to_notify(each, now=now)))
+        dropped[each.participation].append(each)
+    for company, theirs in dropped.items():
+        if not actor.belongs_to(company.organisation_id):
+            mail.queue(*letters.dropped_milestones(theirs, people_to_notify(theirs[0], now=now)))
 
 
 def give_up(

@@ -51,4 +51,4 @@ def test_a_running_event_is_not_moved_to_have_ended(browser, make):
     browser.sign_in(make.staff("events"))
     answers = {"ends_at": f"{days(-1):%Y-%m-%dT%H:%M}", "reason": "It ends early."}
     page = browser.fill("events.move_event", answers, slug=event.slug, expect=422)
-    assert "That has passed already." in page.select_one("#ends_at-error").text
+    assert "not past" in page.select_one("#ends_at-error").text

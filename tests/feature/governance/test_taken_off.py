@@ -21,7 +21,11 @@ def test_a_candidate_who_is_taken_off_an_announced_election(browser, session, ma
     browser.sign_in(make.staff("membership"))
     browser.send("governance.schedule_ballot", id=ballot.id)
     browser.send("governance.revise_ballot", id=ballot.id)
-    browser.send("governance.remove_candidate", id=ballot.id, option_id=option.id)
+    late = make.BallotOption(ballot=ballot, answer="candidate", person=make.Person(), position=1)
+    never_told = late.person
+    for each in (option, late):
+        browser.send("governance.remove_candidate", id=ballot.id, option_id=each.id)
+    assert letters(session, never_told) == []
     assert letters(session, ada)[-1].subject.startswith("You are not a candidate")
 
 

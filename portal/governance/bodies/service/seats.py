@@ -315,7 +315,8 @@ def hand_on(
     if not policy.appoints(actor, seat.body):
         require_own_successor(person, seat, now=now)
     vacate(seat, days, actor=actor, now=now)
-    if now < seat.starts_at == seat.ends_at and seat.person_id not in {person.id, actor.id}:
+    never_begins = seat.created_at < seat.starts_at == seat.ends_at
+    if never_begins and seat.person_id not in {person.id, actor.id}:
         mail.queue_to_notified(mails.seat_withdrawn_letter(seat))
     terms = SeatTerms(role=seat.role, votes=seat.votes, deputy_of_id=seat.deputy_of_id, days=days)
     others = leave_other_seats(seat.body, person, terms, actor=actor, now=now)

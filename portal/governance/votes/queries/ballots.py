@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import Select, exists, func, or_, select
+from sqlalchemy import Select, exists, func, or_, select, true
 from sqlalchemy.orm import joinedload, selectinload
 
 from portal.core.errors import present
@@ -114,9 +114,13 @@ def unseated_winners(ballot: Ballot, *, now: datetime) -> Sequence[BallotOption]
 
 def was_announced(ballot: Ballot) -> bool:
     """Tell whether members could read of a vote, also if it is a draft again."""
-    if ballot.state is not BallotState.DRAFT:
-        return True
+    return ballot.state is not BallotState.DRAFT or was_scheduled_since(ballot, None)
+
+
+def was_scheduled_since(ballot: Ballot, moment: datetime | None) -> bool:
+    """Tell whether a vote was announced at or after a moment, or ever."""
     scheduled = exists().where(
+        AuditEvent.at >= moment if moment else true(),
         AuditEvent.subject_type == Ballot.__tablename__,
         AuditEvent.subject_id == ballot.id,
         AuditEvent.action == BallotAction.SCHEDULED.value,

@@ -8,7 +8,7 @@ from portal.extensions import db
 from portal.governance.votes import mails
 from portal.governance.votes.audit_actions import BallotAction
 from portal.governance.votes.queries import candidates as queries
-from portal.governance.votes.queries.ballots import was_announced
+from portal.governance.votes.queries.ballots import was_scheduled_since
 from portal.governance.votes.service.ballots import require_draft
 from portal.models import Actor, Ballot, BallotAnswer, BallotKind, BallotOption, Organisation
 from portal.platform import audit, mail
@@ -56,11 +56,11 @@ def add_candidate(
 
 
 def remove_candidate(option: BallotOption, *, actor: Actor, now: datetime) -> None:
-    """Take somebody off the list of a draft, and tell them if it was announced before."""
+    """Take somebody off the list of a draft, and tell them if it was announced with them."""
     ballot = option.ballot
     require_draft(ballot, actor=actor)
     lock(option)
-    if option.person and was_announced(ballot):
+    if option.person and was_scheduled_since(ballot, option.created_at):
         mail.queue_to_notified(mails.stands_no_more(ballot, option.person))
     ballot.options.remove(option)
     db.session.flush()

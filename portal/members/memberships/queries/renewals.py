@@ -50,6 +50,8 @@ BY_NUMBER = Order(RenewalLine.number, RenewalLine.id)
 #: What runs out in this time is proposed for the next run, and stands on the desk of staff.
 SOON = timedelta(weeks=6)
 DUE = "renewals due"
+#: A run is finished from when its last batch began, which writes its periods within this time.
+LAST_BATCH = timedelta(minutes=1)
 
 
 def memberships_to_renew(
@@ -176,15 +178,16 @@ def price_of_line(
     return func.coalesce(stored, own, price_in(literal(PriceBand.ANY.value), part, *only))
 
 
-def select_lines(run: RenewalRun, show: str) -> AnySelect:
-    """Select the lines of a run, perhaps those of one verdict or outcome alone."""
-    # Nobody was told a price that was entered after the run.
-    known = [TierPrice.created_at <= run.finished_at] if run.finished_at else []
-    has_period = exists().where(
+def changes_since(run: RenewalRun) -> Sequence[ColumnElement[bool]]:
+    """Select whether the period that a line gave is still there, and whether its kind changed."""
+    overlaps = exists().where(
         MembershipPeriod.membership_id == RenewalLine.membership_id,
-        MembershipPeriod.from_on <= RenewalLine.from_on,
+        MembershipPeriod.from_on < RenewalLine.to_on,
         MembershipPeriod.to_on > RenewalLine.from_on,
     )
+    has_period = overlaps.where(MembershipPeriod.from_on <= RenewalLine.from_on)
+    if run.finished_at:  # one that was entered by hand in its place is not the run's to bill
+        has_period = has_period.where(MembershipPeriod.created_at < run.finished_at + LAST_BATCH)
     later = aliased(RenewalLine)  # which gave the period anew, after this one's was taken back
     is_replaced = exists().where(
         later.membership_id == RenewalLine.membership_id,
@@ -192,6 +195,16 @@ def select_lines(run: RenewalRun, show: str) -> AnySelect:
         later.outcome == RenewalOutcome.RENEWED,
         later.created_at > RenewalLine.created_at,
     )
+    return (
+        (has_period & ~is_replaced).label("has_period"),
+        overlaps.where(MembershipPeriod.tier_id != RenewalLine.tier_id).label("has_other_kind"),
+    )
+
+
+def select_lines(run: RenewalRun, show: str) -> AnySelect:
+    """Select the lines of a run, perhaps those of one verdict or outcome alone."""
+    # Nobody was told a price that was entered after the run.
+    known = [TierPrice.created_at <= run.finished_at] if run.finished_at else []
     rows = (
         select(
             RenewalLine.id,
@@ -205,8 +218,7 @@ def select_lines(run: RenewalRun, show: str) -> AnySelect:
             Membership.billing_email,
             Membership.invoice_reference,
             Membership.ends_on,
-            (has_period & ~is_replaced).label("has_period"),
-            has_period.where(MembershipPeriod.tier_id == RenewalLine.tier_id).label("has_kind"),
+            *changes_since(run),
             Organisation.number.label("organisation_number"),
             MembershipTier.name_en,
             MembershipTier.name_nb,

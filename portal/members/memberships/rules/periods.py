@@ -135,11 +135,11 @@ def change_since_run(line: ResultRow) -> Sentence | None:
         return None
     if not line.has_period:
         return Sentence(N_("The period was taken back."))
-    if not line.has_kind:
-        return Sentence(N_("It has another kind of membership for this period."))
     if line.ends_on and line.ends_on < line.to_on:
         last = line.ends_on - timedelta(days=1)
         return Sentence(N_("The last day of membership is %(day)s."), {"day": last})
+    if line.has_other_kind:
+        return Sentence(N_("It has another kind of membership in this period."))
     return None
 
 

@@ -26,23 +26,37 @@ def test_a_price_with_a_past_first_day_is_taken_away_while_it_is_new(office, ses
     assert session.scalars(select(TierPrice)).all() == []
 
 
-def test_the_file_of_a_run_bills_no_period_that_was_replaced(
-    office, session, member, silver, gold, work
-):
+@pytest.fixture
+def renewed(office, session, member, silver, work, time_machine):
+    """The slug of a member that a run renewed for 130,000, five minutes ago."""
     slug = member(YEAR).organisation.slug
     set_price(office, silver, "130000", "2027-01-01")
     ending = {"last_from": "2026-12-01", "last_until": "2026-12-31", "tier": ""}
     office.fill("members.new_renewals", ending)
     work()
-    run_id = session.scalar(select(RenewalRun.id))
-    office.press("members.renewal_run", "Renew 1 member", id=run_id)
+    office.press("members.renewal_run", "Renew 1 member", id=session.scalar(select(RenewalRun.id)))
     work()
-    office.press("members.membership", "Take the last period back", slug=slug)
-    office.send("members.take_away_price", id=session.scalar(select(TierPrice.id)))
-    office.fill("members.renew", {"tier": str(gold.id)}, slug=slug)
-    office.get("members.export_renewals", id=run_id, kind="csv")
-    assert "130000" not in office.response.text
-    assert "It has another kind of membership for this period." in office.response.text
+    time_machine.move_to("2026-11-10T09:05:00+01:00", tick=False)
+    return slug
+
+
+def file_of_run(office, session):
+    office.get("members.export_renewals", id=session.scalar(select(RenewalRun.id)), kind="csv")
+    return office.response.text
+
+
+def test_the_file_of_a_run_bills_no_period_that_was_replaced(office, session, silver, renewed):
+    assert "130000" in file_of_run(office, session)
+    office.press("members.membership", "Take the last period back", slug=renewed)
+    office.fill("members.renew", {"tier": str(silver.id)}, slug=renewed)
+    assert "130000" not in file_of_run(office, session)
+    assert "The period was taken back." in file_of_run(office, session)
+
+
+@pytest.mark.parametrize("first", ["2027-01-01", "2027-04-01"])
+def test_the_file_of_a_run_names_a_change_of_kind(office, session, gold, renewed, first):
+    office.fill("members.change_tier", {"tier": str(gold.id), "from_on": first}, slug=renewed)
+    assert "It has another kind of membership in this period." in file_of_run(office, session)
 
 
 def test_a_mistyped_year_does_not_cost_a_lapsed_member_its_number(office, member, silver):

@@ -93,10 +93,13 @@ def test_a_cohort_that_was_started_is_asked_about_its_real_start(
     assert session.scalars(asked).all() == [date(2026, 9, 1)]
 
 
-def test_a_mistyped_year_leaves_the_milestones_alone(browser, session, make, planned):
+def test_a_mistyped_year_does_not_put_milestones_in_the_past(browser, session, make, planned):
     make.MilestoneTemplate(programme_id=planned.programme_id, days_after=30)
     browser.fill("programmes.give_milestone", id=planned.id)
-    browser.fill("programmes.edit_cohort", {"starts_on": "2025-03-09"}, id=planned.id)
+    page = browser.fill(
+        "programmes.edit_cohort", {"starts_on": "2025-03-09"}, id=planned.id, expect=422
+    )
+    assert "would have been due on 8 April 2025" in page.select_one("#starts_on-error").text
     assert session.scalar(select(Milestone.due_on)) == date(2026, 4, 1)
 
 
@@ -108,5 +111,22 @@ def test_a_company_hears_when_staff_move_or_drop_a_milestone(
         browser.sign_in(who)
         browser.fill("programmes.edit_milestone", {"due_on": day}, id=milestone.id)
     browser.fill("programmes.drop_milestone", {"reason": "Not needed."}, id=milestone.id)
-    subjects = ["“Budget” is due on 6 March 2026", "Dropped: “Budget”"]
+    browser.press("programmes.milestone", "Open again", id=milestone.id)
+    subjects = [
+        "“Budget” is due on 6 March 2026",
+        "Fewer milestones for Nordlys Graphics",
+        "“Budget” is due on 16 March 2026",
+    ]
     assert mails(session) == [(founder.email, subject) for subject in subjects]
+
+
+def test_what_was_given_together_is_dropped_together_after_a_move(
+    browser, session, make, planned, founder
+):
+    make.Participation(cohort=planned)
+    make.MilestoneTemplate(programme_id=planned.programme_id, days_after=30)
+    browser.fill("programmes.give_milestone", id=planned.id)
+    browser.fill("programmes.edit_cohort", AUTUMN, id=planned.id)
+    answers = {"reason": "A slip.", "together": "y"}
+    browser.fill("programmes.drop_milestone", answers, id=session.scalar(select(Milestone.id)))
+    assert session.scalars(select(Milestone.state)).all() == ["dropped", "dropped"]
