@@ -12,12 +12,12 @@ from portal.platform.auth.who import current_actor
 from portal.platform.language import translate_sentence
 from portal.programmes.queries.offers import next_on_waiting_list
 from portal.programmes.rules import offers as rules
+from portal.programmes.service.support import CHANGED
 from portal.web.forms.fields import MaxLength, Prose, Trimmed
 from portal.web.forms.form import BlankForm, Form, SeenVersion
 from portal.web.forms.reasons import ReasonInBothLanguages
 
 SHORT = MaxLength(1000)
-CHANGED = _("The agreement was changed since you opened this page. Read it once more, then sign.")
 
 
 class AcceptForm(Form):
@@ -51,7 +51,7 @@ class AcceptForm(Form):
         """Refuse a signature under another version than the one that was read."""
         if field.data not in {None, field.current}:
             self.agrees.data = False
-            raise ValidationError(str(CHANGED))
+            raise ValidationError(translate_sentence(CHANGED))
 
 
 class DeclineForm(BlankForm):

@@ -282,9 +282,8 @@ def test_what_one_press_gave_is_dropped_at_once_but_for_what_somebody_touched(
         make.Milestone(participation=join(name), created_at=then)
         for name in ("One", "Two", "Three")
     )
-    touched.title = "Talk to twelve customers"
-    session.flush()
     browser.sign_in(team)
+    browser.fill("programmes.edit_milestone", {"title": "Talk to twelve customers"}, id=touched.id)
     answers = {"reason": "For the next cohort.", "together": "y"}
     browser.fill("programmes.drop_milestone", answers, id=first.id)
     states = [each.state.value for each in (first, second, touched)]
