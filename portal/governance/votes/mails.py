@@ -71,7 +71,7 @@ def stands(ballot: Ballot, person: Person, *, now: datetime) -> Letter:
     )
 
 
-def stands_no_more(ballot: Ballot, person: Person) -> Letter:
+def candidacy_ended(ballot: Ballot, person: Person) -> Letter:
     """Tell somebody that they were taken off the list of an election."""
     values = {"title": Bilingual.of(ballot, "title")}
     text = N_(

@@ -25,8 +25,9 @@ def announce_deadline(call: Call, *, before: datetime, now: datetime) -> None:
         people = queries.applicants_to_notify(draft, now=now)
         mail.queue(*letters.deadline_moved(draft, people, before=before))
     reset_reminders(drafts, call.closes_at, now=now)
-    of_call = Reminder.subject_id.in_(select(Application.id).where(Application.call_id == call.id))
-    if call.closes_at > now + application_rules.LAST_DAY:
+    if call.closes_at > now + application_rules.LAST_DAY:  # unsent corrections are reminded anew
+        applications = select(Application.id).where(Application.call_id == call.id)
+        of_call = Reminder.subject_id.in_(applications)
         of_corrections = Reminder.rule == application_rules.CORRECTION
         db.session.execute(delete(Reminder).where(of_call, of_corrections))
 

@@ -151,9 +151,10 @@ def schedule(ballot: Ballot, *, seen: str | None = None, actor: Actor, now: date
     step = BALLOT.make("schedule", ballot, actor=actor, now=now)
     audit.record(BallotAction.SCHEDULED, ballot, actor=actor, now=now, about=About(step=step))
     mail.queue(*(mails.stands(ballot, each, now=now) for each in candidates_to_write(ballot)))
-    for deputy in deputies_in(ballot) if ballot.secret else ():  # no letter comes when it opens
-        name = deputy.organisation.display_name
-        mail.queue_to_notified(mails.named_deputy(ballot, name, deputy.person))
+    if ballot.secret:  # no letter comes when it opens
+        for deputy in deputies_in(ballot):
+            name = deputy.organisation.display_name
+            mail.queue_to_notified(mails.named_deputy(ballot, name, deputy.person))
     note_times(ballot, now=now)
 
 

@@ -61,7 +61,7 @@ def remove_candidate(option: BallotOption, *, actor: Actor, now: datetime) -> No
     require_draft(ballot, actor=actor)
     lock(option)
     if option.person and was_scheduled_since(ballot, option.created_at):
-        mail.queue_to_notified(mails.stands_no_more(ballot, option.person))
+        mail.queue_to_notified(mails.candidacy_ended(ballot, option.person))
     ballot.options.remove(option)
     db.session.flush()
     audit.record(BallotAction.CANDIDATE_REMOVED, ballot, actor=actor, now=now)

@@ -1,6 +1,5 @@
 """Forms about what a tier promises, and what was used of it."""
 
-from datetime import timedelta
 from typing import Self
 
 from flask_babel import lazy_gettext as _
@@ -12,6 +11,7 @@ from portal.members.accounts.forms.fields import line_field
 from portal.members.memberships.forms.memberships import day_field
 from portal.members.memberships.queries import benefits
 from portal.members.memberships.service.benefits import BenefitTerms, UseDetails
+from portal.members.organisations.rules.memberships import CORRECTED_WITHIN
 from portal.models import Benefit, BenefitYear, Membership, MembershipTier
 from portal.platform import cluster
 from portal.platform.auth.who import request_time
@@ -21,8 +21,6 @@ from portal.web.forms.form import Form
 from portal.web.forms.words import WordField, choices
 
 WRITE_NUMBER = _("Write a number.")
-#: What a membership brought so long ago can still be noted, such as December’s in January.
-NOTED_WITHIN = timedelta(days=31)
 
 
 class BenefitForm(Form):
@@ -100,7 +98,7 @@ class UseForm(Form):
         """Offer what the member has a right to today or had lately, and today."""
         form, today = cls(), cluster.today(now=request_time())
         form.promised = benefits.promised_benefits(membership, today=today)
-        lately = benefits.promised_benefits(membership, today=today - NOTED_WITHIN)
+        lately = benefits.promised_benefits(membership, today=today - CORRECTED_WITHIN)
         keys = {each.key for each in form.promised}
         offered = [*form.promised, *(each for each in lately if each.key not in keys)]
         form.benefit.choices = [

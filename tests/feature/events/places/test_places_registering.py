@@ -8,7 +8,7 @@ from sqlalchemy import func, select
 from portal.core import clock
 from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.events.service import capacity, delegates
-from portal.models import AuditEvent, Delegate, Quota, Registration
+from portal.models import AuditEvent, Delegate, OutgoingMail, Quota, Registration
 from portal.platform.database import transaction
 
 
@@ -263,3 +263,12 @@ def test_a_membership_counts_by_the_day_of_the_cluster_wherever_the_event_is(
     make.MembershipPeriod(membership=make.Membership(organisation=company), from_on=morning.date())
     [ola] = actions.register(theirs, "Ola Vik", by=coordinator, organisation=company, now=morning)
     assert actions.states(ola) == ["confirmed"]
+
+
+def test_the_first_letter_says_what_the_place_costs(
+    actions, session, make, event, company, coordinator
+):
+    ticket = make.ticket(event, 2, price_ore=2500_00, vat_code="standard")
+    [ola] = actions.register(ticket, "Ola Vik", by=coordinator, organisation=company)
+    text = session.scalars(select(OutgoingMail.text).filter_by(recipient=ola.email)).one()
+    assert "The place costs NOK 2,500 excluding VAT." in " ".join(text.split())

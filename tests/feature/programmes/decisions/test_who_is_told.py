@@ -32,32 +32,36 @@ def test_who_leads_a_draft_is_a_reader(browser, make, team, company):
     assert "we wrote to them" in browser.get("programmes.assess", id=draft.id).text
 
 
-def test_who_has_more_time_and_has_not_begun_hears_that_the_call_is_cancelled(
-    browser, session, make, team, company, founder
-):
+@pytest.fixture
+def extended_call(browser, session, make, team, company):
+    """A closed call in which the company has more time and has not begun; staff are signed in."""
     call = make.Call(closed=True)
     more = {"until": days(3), "reason": "Ill.", "granted_by_id": team.id}
     session.add(DeadlineExtension(call_id=call.id, organisation=company, **more))
     browser.sign_in(team)
-    browser.fill("programmes.cancel_call", {"reason": "The funding fell away."}, id=call.id)
+    return call
+
+
+def test_who_has_more_time_and_has_not_begun_hears_that_the_call_is_cancelled(
+    browser, session, founder, extended_call
+):
+    browser.fill(
+        "programmes.cancel_call", {"reason": "The funding fell away."}, id=extended_call.id
+    )
     letter = session.scalars(select(OutgoingMail).filter_by(recipient=founder.email)).one()
     assert "has been cancelled" in letter.subject
     assert "The funding fell away." in letter.text
 
 
 def test_who_has_more_time_hears_of_it_too_when_the_cohort_is_cancelled(
-    browser, session, make, team, company, founder
+    browser, session, make, founder, extended_call
 ):
-    call = make.Call(closed=True)
-    more = {"until": days(3), "reason": "Ill.", "granted_by_id": team.id}
-    session.add(DeadlineExtension(call_id=call.id, organisation=company, **more))
-    browser.sign_in(team)
     why = {"reason": "The funding fell away."}
-    browser.fill("programmes.end_cohort", why, id=call.cohort_id, move="cancel")
+    browser.fill("programmes.end_cohort", why, id=extended_call.cohort_id, move="cancel")
     letter = session.scalars(select(OutgoingMail).filter_by(recipient=founder.email)).one()
     assert "The funding fell away." in letter.text
     browser.sign_in(make.staff("programmes"))
-    browser.fill("programmes.reopen_cohort", {"reason": "It is back."}, id=call.cohort_id)
+    browser.fill("programmes.reopen_cohort", {"reason": "It is back."}, id=extended_call.cohort_id)
     assert mails(session)[-1][1].startswith("You have more time")
 
 
