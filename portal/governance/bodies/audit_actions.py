@@ -16,6 +16,7 @@ class BodyAction(AuditAction):
     ENDED = "body_seat.ended", N_("Seat ended")
     HANDED_ON = "body_seat.handed_on", N_("Seat handed on")
     LEFT_EMPTY = "body_seat.left_empty", N_("Seat left empty")
+    STRUCK_OUT = "body_seat.struck_out", N_("Term struck out")
     RULES_ACCEPTED = "body_seat.rules_accepted", N_("Rules on competition accepted")
     ASKED = "seat_request.asked", N_("Asked for a seat")
     ACCEPTED = "seat_request.accepted", N_("Request for a seat accepted")

@@ -58,6 +58,11 @@ def hands_on(actor: Actor, seat: BodySeat) -> bool:
     return appoints(actor, seat.body) or (seat.body.kind in GROUPS and own)
 
 
+def strikes_out(actor: Actor, seat: BodySeat) -> bool:
+    """Those who give seats in this body."""
+    return appoints(actor, seat.body)
+
+
 def holds(actor: Actor, seat: BodySeat) -> bool:
     """The person whose seat it is."""
     return seat.person_id == actor.id

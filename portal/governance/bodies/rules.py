@@ -94,6 +94,20 @@ def reason_against_seat(
     return None
 
 
+def first_free(
+    body: Body, seat: BodySeat, term: Term, *, others: Sequence[BodySeat], now: datetime
+) -> Term:
+    """Return a term that begins once the seats in its way have ended, if that is on its first day.
+
+    A seat that is ended or handed on today ends at that moment, a past day begins at midnight.
+    """
+    ends = sorted(other.ends_at for other in others if other.ends_at and other.ends_at <= now)
+    later = [end for end in ends if term.starts_at < end < term.starts_at + DAY]
+    terms = [Term(begins, term.ends_at) for begins in (term.starts_at, *later)]
+    free = (each for each in terms if not reason_against_seat(body, seat, each, others=others))
+    return next(free, term)
+
+
 def most_at_once(term: Term, seats: Iterable[BodySeat]) -> int:
     """Return the highest number of seats occupied at the same time during a term.
 

@@ -23,6 +23,7 @@ POST governance.appoint               - xx x>x x x>xx> x
 GET  governance.hand_on_seat          - oo x.x x x.xx. x
 POST governance.hand_on_seat          - oo x>x x x>xx> x
 POST governance.end_seat              - oo >>x x x>xx> x
+POST governance.strike_out_seat       - oo x!x x x!xx! x
 GET  governance.accept_rules          - oo .xx x xxxxx x
 POST governance.accept_rules          - oo >xx x xxxxx x
 
@@ -56,6 +57,7 @@ WAYS = {
     "governance.appoint": To(values=GROUP, body=NEW),
     "governance.hand_on_seat": To(values=SEAT, body=SUCCESSOR),
     "governance.end_seat": To(values=SEAT),
+    "governance.strike_out_seat": To(values=SEAT),
     "governance.accept_rules": To(values=SEAT, body={"shown": "{rules}", "accepts": "y"}),
     "governance.join_body": To(values=GROUP, body={"message": "May we?"}),
     "governance.accept_request": To(values=REQUEST),

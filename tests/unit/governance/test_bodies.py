@@ -74,6 +74,7 @@ TABLE = [
     ("asks", board, set()),
     ("ends", seat, OFFICE | {"chair of both", "member of both"}),
     ("ends", left, OFFICE | {"chair of both"}),
+    ("strikes_out", seat, OFFICE | {"chair of both"}),
     ("hands_on", seat, OFFICE | {"chair of both"}),
     ("hands_on", left, OFFICE | {"chair of both", "representative"}),
     ("hands_on", left_board, OFFICE),

@@ -53,7 +53,7 @@ ENDED = "ended"
 TERM_OVER, IS_NEWS = "body_seat.over", timedelta(days=30)
 #: The fields on which a seat and new terms must agree to count as the same seat.
 HAS_THE_ROLE = ("role", "deputy_of_id")
-IS_THE_SAME = (*HAS_THE_ROLE, "organisation_id")
+IS_THE_SAME = (*HAS_THE_ROLE, "organisation_id", "votes")
 #: The fields copied to a deputy's new seat when the principal seat changes hands.
 KEPT_BY_DEPUTIES = (
     "body_id", "person_id", "organisation_id", "role", "votes", "ends_at", "appointed_by_id",
@@ -188,8 +188,10 @@ def give_seat(
         created_at=now,
     )  # fmt: skip
     others = queries.open_seats(body, now=min(now, term.starts_at))
+    term = rules.first_free(body, seat, term, others=others, now=now)
     if objection := rules.reason_against_seat(body, seat, term, others=others):
         raise Mistake(*objection)
+    seat.starts_at = term.starts_at
     db.session.add(seat)
     db.session.flush()
     if not is_past(seat, now=now):
@@ -314,8 +316,9 @@ def hand_on(
     person = newcomers.find_or_make(invited, now=now)
     if not policy.appoints(actor, seat.body):
         require_own_successor(person, seat, now=now)
+    was_open = not is_past(seat, now=now)
     vacate(seat, days, actor=actor, now=now)
-    never_begins = seat.created_at < seat.starts_at == seat.ends_at
+    never_begins = was_open and seat.starts_at == seat.ends_at
     if never_begins and seat.person_id not in {person.id, actor.id}:
         mail.queue_to_notified(mails.seat_withdrawn_letter(seat))
     terms = SeatTerms(role=seat.role, votes=seat.votes, deputy_of_id=seat.deputy_of_id, days=days)

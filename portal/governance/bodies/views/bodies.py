@@ -87,7 +87,8 @@ def people_of_body(body: Body) -> ResponseReturnValue:
         more = {"members": members, "names": names}
         return render_template("governance/bodies/assembly.html", body=body, **more)
     former = queries.former_seats(body, mark, actor=actor, now=now)
-    return render_template("governance/bodies/former.html", body=body, former=former)
+    edits = policy.appoints(actor, body) and not body.dissolved_on
+    return render_template("governance/bodies/former.html", body=body, former=former, edits=edits)
 
 
 @bp.route("/boards/new", methods=["GET", "POST"])

@@ -9,6 +9,7 @@ from portal.governance.bodies import policy
 from portal.governance.bodies.forms import AppointForm, NextTermForm, RulesForm
 from portal.governance.bodies.queries import bodies, seats
 from portal.governance.bodies.service import seats as service
+from portal.governance.bodies.service import wrong_terms
 from portal.models import Body, BodySeat
 from portal.platform.language import translate_sentence
 from portal.web.access import allows, current_actor, request_time
@@ -69,6 +70,15 @@ def end_seat(seat: BodySeat) -> ResponseReturnValue:
     own = seat.person_id == actor.id
     flash(_("You have left. Thank you for your work.") if own else _("The seat has ended."))
     return redirect(url_for(".bodies") if own else url_for(".body", slug=seat.body.slug))
+
+
+@bp.post("/boards/seats/<uuid:id>/strike-out")
+@allows(policy.strikes_out, on=seats.seat)
+def strike_out_seat(seat: BodySeat) -> ResponseReturnValue:
+    """Strike out a term that was entered by mistake."""
+    wrong_terms.strike_out(seat, actor=current_actor(), now=request_time())
+    flash(_("The term of %(name)s is struck out.", name=seat.person.name))
+    return redirect(url_for(".people_of_body", slug=seat.body.slug))
 
 
 @bp.route("/boards/seats/<uuid:id>/rules", methods=["GET", "POST"])

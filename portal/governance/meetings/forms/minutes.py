@@ -59,9 +59,7 @@ VOTE_GONE = _(
 class MinutesForm(Edited, Form):
     """What the minutes say of an item."""
 
-    minutes_text = marked_field(
-        _("What was said?"), required=_("Write a sentence at least, such as “Taken note of”.")
-    )
+    minutes_text = marked_field(_("What was said?"))
 
 
 class CorrectionForm(BlankForm):
@@ -196,8 +194,9 @@ class ResolutionForm(BlankForm):
 
     def begin_votes(self, votes: Iterable[WrittenAnswer]) -> None:
         """Fill in how people voted, as far as they had a vote."""
+        names = {seat.person_id: name_vote(seat.id) for seat in self.there.seats}
         for vote in votes:
-            if (name := name_vote(vote.seat_id)) in self:
+            if name := names.get(vote.seat.person_id):
                 self[name].data, self[f"{name}_why"].data = vote.choice, vote.comment
 
     @property

@@ -16,6 +16,7 @@ from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries.meetings import SeatAttendance
 from portal.governance.meetings.queries.members import count_electorate, of_members, own_members
 from portal.governance.meetings.queries.minutes import has_stepped_out
+from portal.governance.meetings.service.corrected_seats import align_attendance
 from portal.governance.meetings.service.items import OPEN
 from portal.governance.meetings.service.letters import call, release_deputies, renew_entry
 from portal.governance.meetings.workflow import MEETING
@@ -97,6 +98,7 @@ def save_attendance(
     if of_members(meeting):
         save_member_presence(meeting, members or {})
         meeting.electorate = meeting.electorate or count_electorate(meeting)
+    align_attendance(meeting, now=now)
     for place in queries.places(meeting, that_day=True, now=now):
         if place.seat.id in presence_by_seat:
             note(meeting, place, presence_by_seat[place.seat.id])

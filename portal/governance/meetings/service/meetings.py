@@ -15,6 +15,7 @@ from portal.governance.meetings import policy, rules
 from portal.governance.meetings.audit_actions import MeetingAction
 from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries.members import count_electorate
+from portal.governance.meetings.service.corrected_seats import align_attendance
 from portal.governance.meetings.service.letters import (
     announce_change,
     forget_former_holders,
@@ -166,7 +167,7 @@ def correct_entry(
     meeting.called_elsewhere, meeting.changed_at = call_note, now
     audit.record(MeetingAction.EDITED, meeting, actor=actor, now=now)
     if moved:
-        db.session.flush()
+        align_attendance(meeting, now=now)
         sat_there = [place.seat.id for place in queries.places(meeting, now=now)]
         others = delete(MeetingAttendance).where(MeetingAttendance.meeting_id == meeting.id)
         db.session.execute(others.where(MeetingAttendance.seat_id.not_in(sat_there)))

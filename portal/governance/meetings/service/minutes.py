@@ -23,6 +23,7 @@ from portal.governance.meetings.queries.members import (
     votes_on,
 )
 from portal.governance.meetings.queries.minutes import attendances, latest_minutes
+from portal.governance.meetings.service.corrected_seats import align_attendance
 from portal.governance.meetings.service.letters import MINUTES, write_later
 from portal.governance.meetings.workflow import MEETING
 from portal.models import (
@@ -81,6 +82,7 @@ def send(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> MeetingMinutes
     """Freeze the minutes as they are, and ask those who were there to approve them."""
     lock(meeting)
     MEETING.make("send_minutes", meeting, actor=actor, now=now)
+    align_attendance(meeting, now=now)
     before = latest_minutes(meeting)
     resolved = queries.resolutions_of([item.id for item in meeting.items])
     require_quorum(meeting, resolved, now=now)
@@ -199,9 +201,9 @@ def require_voters(
     """Refuse minutes in which somebody voted who had no vote, as it is written down now."""
     for item in meeting.items:
         votes = [vote for row in resolved.get(item.id, ()) for vote in row.named_votes]
-        voters = {seat.id for seat in votes_on(item, now=now).seats} if votes else set()
+        voters = {seat.person_id for seat in votes_on(item, now=now).seats} if votes else set()
         for vote in votes:
-            if vote.seat_id not in voters:
+            if vote.seat.person_id not in voters:
                 values = {"title": item.title, "name": vote.seat.person.name}
                 raise Refused(Sentence(NO_VOTE, values))
 

@@ -1,0 +1,44 @@
+"""Striking out a term that is over and was entered by mistake."""
+
+from datetime import datetime
+
+from sqlalchemy import exists, select
+
+from portal.core.errors import NotAllowed, Refused
+from portal.core.wording import N_, Sentence
+from portal.extensions import db
+from portal.governance.bodies import policy
+from portal.governance.bodies.audit_actions import BodyAction
+from portal.governance.bodies.service import seats
+from portal.governance.bodies.service.successions import HANDED_ON, ask_who_follows
+from portal.models import Actor, BodySeat, MeetingAttendance, Presence, WrittenAnswer
+
+NOT_OVER = Sentence(N_("This seat has not ended. End it first."))
+WAS_USED = N_("%(name)s came to a meeting or voted with this seat, so the term stays.")
+
+
+def strike_out(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
+    """Leave a term no length, as if its holder had never begun."""
+    if not policy.strikes_out(actor, seat):
+        raise NotAllowed
+    seats.lock(seat)
+    if seat.ends_at == seat.starts_at:
+        return
+    if not seats.is_past(seat, now=now):
+        raise Refused(NOT_OVER)
+    if was_used(seat):
+        raise Refused(Sentence(WAS_USED, {"name": seat.person.name}))
+    if seat.reason != HANDED_ON:
+        ask_who_follows(seat)
+    seat.awaits_successor = False
+    seats.close(seat, seats.ENDED, actor=actor, now=seat.starts_at)
+    seats.record(BodyAction.STRUCK_OUT, seat, actor=actor, now=now)
+
+
+def was_used(seat: BodySeat) -> bool:
+    """Tell whether somebody came to a meeting or voted with a seat."""
+    came = exists().where(
+        MeetingAttendance.seat_id == seat.id, MeetingAttendance.presence == Presence.PRESENT
+    )
+    voted = exists().where(WrittenAnswer.seat_id == seat.id)
+    return bool(db.session.scalar(select(came | voted)))
