@@ -13,7 +13,7 @@ from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.members.accounts import policy
-from portal.members.accounts.service.accounts import issue_token
+from portal.members.accounts.service.accounts import issue_extra_token
 from portal.members.accounts.service.staff_roles import people_who_work_on
 from portal.members.imports import mails, queries
 from portal.members.imports.audit_actions import ImportAction
@@ -318,7 +318,7 @@ def invite_batch(actor_id: UUID, *, now: datetime) -> bool:
     people = db.session.scalars(statement.with_for_update(skip_locked=True)).all()
     for person in people:
         organisation, person.invited_at = queries.organisation_of(person), now
-        token = issue_token(person, TokenPurpose.RESET, valid=INVITATION_VALID, now=now)
+        token = issue_extra_token(person, TokenPurpose.RESET, valid=INVITATION_VALID, now=now)
         mail.queue(mails.choose_password(person, organisation, token))
         about = About(organisation_id=organisation.id, note=person.name)
         audit.record(ImportAction.PERSON_INVITED, person, actor=actor, now=now, about=about)

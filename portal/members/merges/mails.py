@@ -32,6 +32,8 @@ def accounts_merged(survivor: Person, duplicate: Person, *, now: datetime) -> li
             paragraphs=(
                 Sentence(N_("Hello %(name)s,"), {"name": survivor.name}),
                 Sentence(JOINED if survivor.verified_at else TO_JOIN),
+                Sentence(N_("Any roles of the other account have ended, and have to be given"
+                            " anew.")),
                 Sentence(N_("To use the address of the other account too, add it under “Your"
                             " account” and confirm it.")),
             ),

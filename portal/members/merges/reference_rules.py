@@ -132,7 +132,7 @@ RULES: Mapping[str, ReferenceRule] = {
     "help_request.organisation_id": MOVES,
     "initiative_partner.organisation_id": MOVES,
     "initiative_person.organisation_id": MOVES,
-    "invitation.organisation_id": MOVES,
+    "invitation.organisation_id": STAYS,
     "join_request.organisation_id": MOVES,
     "login_session.acting_id": ENDS,
     "member_attendance.organisation_id": STAYS,

@@ -8,14 +8,12 @@ from sqlalchemy import or_, select
 from sqlalchemy.orm import joinedload
 
 from portal.extensions import db
-from portal.members.organisations.mails.organisations import asked_to_join
 from portal.members.organisations.service import affiliations
-from portal.members.organisations.service.join_requests import has_open_request
+from portal.members.organisations.service.join_requests import announce_request, has_open_request
 from portal.members.organisations.service.successions import COVERS
 from portal.members.organisations.workflow import REQUEST
 from portal.models import Actor, Affiliation, JoinRequest, Person, RequestState
 from portal.models.members.merges import Mergeable
-from portal.platform import mail
 from portal.platform.organisations import MERGE_REASON
 
 
@@ -64,7 +62,7 @@ def ask_to_join(person: Person, organisation_id: UUID, *, writes: bool, now: dat
     db.session.add(request)
     db.session.flush()
     if writes:
-        mail.queue(*asked_to_join(request, affiliations.administrators_of(organisation_id)))
+        announce_request(request, now=now)
 
 
 def lapse_requests(

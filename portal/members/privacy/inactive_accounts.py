@@ -5,6 +5,7 @@ from datetime import datetime, timedelta
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, Select, delete, exists, func, or_, select
+from sqlalchemy.orm import aliased
 
 from portal.extensions import db
 from portal.members.privacy import erasure, mails
@@ -31,6 +32,8 @@ from portal.models import (
 from portal.platform import audit, mail
 
 SILENCE, PATIENCE = timedelta(days=730), timedelta(days=60)
+#: So long a warning holds. After that something else kept the account, and they are asked anew.
+WARNING_LASTS = timedelta(days=365)
 RULE = "privacy.dormant"
 
 LAST_HERE = func.coalesce(Person.last_signed_in_at, Person.created_at)
@@ -59,11 +62,16 @@ def belongs_nowhere(*, now: datetime) -> Sequence[ColumnElement[bool]]:
     awaits_answer = exists().where(PrivacyRequest.person_id == Person.id, requests.UNDER_WAY)
     still_mentors = or_(Mentor.ended_on.is_(None), Mentor.ended_on > since.date())
     was_mentor = exists().where(Mentor.person_id == Person.id, still_mentors)
+    merged = aliased(Person)
+    used_another = select(merged.merged_into_id).where(
+        merged.merged_into_id.is_not(None), merged.last_signed_in_at > since
+    )
     return (
         Person.state == PersonState.ACTIVE,
         Person.pseudonymised_at.is_(None),
         Person.merged_into_id.is_(None),
         since > LAST_HERE,
+        Person.id.not_in(used_another),
         ~is_recent(Affiliation),
         ~is_recent(StaffGrant),
         ~is_recent(BodySeat),
@@ -88,9 +96,14 @@ def holds_something(since: datetime) -> Sequence[ColumnElement[bool]]:
     )
 
 
+def is_warned(*, now: datetime) -> ColumnElement[bool]:
+    """Return what is true of somebody who was asked lately, and has not been here since."""
+    return ASKED.is_not(None) & (ASKED >= LAST_HERE) & (now - WARNING_LASTS < ASKED)
+
+
 def select_inactive(*, now: datetime) -> Select[UUID]:
     """Select who was not here for two years and was not asked since."""
-    not_asked = ASKED.is_(None) | (ASKED < LAST_HERE)
+    not_asked = ~is_warned(now=now)
     return select(Person.id).where(*belongs_nowhere(now=now), not_asked).order_by(Person.id)
 
 
@@ -98,7 +111,7 @@ def select_unanswered(*, now: datetime) -> Select[UUID]:
     """Select who was asked, and has not been here since."""
     return (
         select(Person.id)
-        .where(*belongs_nowhere(now=now), ASKED >= LAST_HERE, now - PATIENCE >= ASKED)
+        .where(*belongs_nowhere(now=now), is_warned(now=now), now - PATIENCE >= ASKED)
         .order_by(Person.id)
     )
 

@@ -82,7 +82,7 @@ class SuccessionState(Word):
 class SuccessionCause(Word):
     """Why a role needs somebody new."""
 
-    LEFT = "left", N_("The person left")
+    LEFT = "left", N_("The role has ended")
     BLOCKED = "blocked", N_("The account is blocked")
     UNREACHABLE = "unreachable", N_("Mail to the person comes back")
 

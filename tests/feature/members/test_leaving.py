@@ -279,6 +279,7 @@ def test_a_representative_who_leaves_asks_for_a_successor(
     )
     assert session.scalar(live) is AffiliationRole.REPRESENTATIVE
     assert (row.state, row.successor_id) == (SuccessionState.DONE, heir.id)
+    assert [each.subject for each in letters(heir.email)] == ["Your role for Firm has changed"]
     assert "successor" not in browser.get("site.desk").main.text
 
 

@@ -28,6 +28,7 @@ from portal.models import (
 from portal.platform.database import transaction
 from portal.programmes.queries.figure_requests import participations_to_ask
 from tests.factories.base import days
+from tests.feature.members.conftest import path_in
 
 NUMBER = "974760673"
 
@@ -435,3 +436,15 @@ def test_what_stays_is_not_said_to_move(browser, make, merged):
         make.Application(call=call, organisation=each, sent=True)
     page = browser.get("members.merge", id=merged(kept, lost).id)
     assert "Applications to programmes Moves" not in " ".join(page.get_text(" ").split())
+
+
+def test_links_of_earlier_letters_lead_to_what_they_spoke_of(browser, make, staff, merged, letters):
+    lost = make.Organisation(display_name="Lost")
+    browser.sign_in(make.colleague(lost))
+    browser.fill("members.invite", {"email": "new@example.org", "role": "member"}, slug=lost.slug)
+    browser.fill("members.identity", {"display_name": "Lost and Found"}, slug=lost.slug)
+    merged(lost, make.Organisation(display_name="Kept"))
+    proposal = path_in(letters(staff["first"].email)[0], "/organisations/")
+    assert "Lost and Found" in browser.open("GET", proposal).main.text
+    invitation = path_in(letters("new@example.org")[0], "/invitations/")
+    assert browser.open("GET", invitation).h1.text == "You are invited to join Lost"

@@ -16,6 +16,7 @@ from portal.models import (
     Person,
     PersonState,
     StaffGrant,
+    Succession,
 )
 from tests.factories.base import days
 from tests.factories.members import LONG_AGO
@@ -253,3 +254,22 @@ def test_who_keeps_an_account_without_a_password_is_led_to_choose_one(browser, s
     browser.send("members.approve_merge", id=session.scalar(select(MergeRecord.id)))
     letter = session.scalars(select(OutgoingMail).filter_by(recipient=kept.email)).one()
     assert "/reset/" in letter.text
+
+
+def test_who_lost_a_role_by_a_merge_can_be_their_own_successor(
+    browser, session, make, merged, letters
+):
+    firm = make.Organisation()
+    boss, kept = make.colleague(firm), make.colleague(firm, "member")
+    merged(make.colleague(firm, "representative"), kept)
+    assert "The role has ended" in letters(boss.email)[0].text
+    browser.sign_in(boss)
+    where = {"slug": firm.slug, "id": session.scalar(select(Succession.id))}
+    browser.fill("members.hand_over", {"successor": str(kept.id), "ends": "y"}, expect=422, **where)
+    browser.fill("members.hand_over", {"successor": str(kept.id)}, **where)
+    assert roles(session, kept) == {firm.id: "representative"}
+
+
+def test_staff_are_asked_where_the_only_administrator_was_merged(make, staff, merged, letters):
+    merged(make.colleague(make.Organisation(display_name="Firm")), make.Person(name="Kari"))
+    assert "Kari asks to join Firm" in [each.subject for each in letters(staff["first"].email)]

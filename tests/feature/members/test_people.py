@@ -187,6 +187,7 @@ def test_sending_it_again_makes_the_first_letter_useless(
 ):
     first = invited()
     browser.press("members.people", "Send again", slug=firm.slug)
+    assert "Only the link in this e-mail works" in letters("new@example.org")[-1].text
     second = path_in(letters("new@example.org")[-1], "/invitations/")
     another_browser.sign_in(make.Person(email="new@example.org"))
     another_browser.open("GET", first, expect=404)
@@ -213,7 +214,7 @@ def test_needless_invitations_are_explained(browser, make, firm, boss, invited):
     assert "belongs to the organisation already" in page.select_one("#email-error").text
 
 
-def test_a_role_is_ended_and_replaced(browser, session, make, firm, boss):
+def test_a_role_is_ended_and_replaced(browser, session, make, firm, boss, letters):
     person = make.colleague(firm, "member", name="Kari")
     row = session.scalar(select(Affiliation).where(Affiliation.person_id == person.id))
     browser.sign_in(boss)
@@ -223,6 +224,7 @@ def test_a_role_is_ended_and_replaced(browser, session, make, firm, boss):
     assert roles(session, firm) == ["administrator", "representative"]
     [told] = session.scalars(select(AuditEvent)).all()
     assert (told.action, told.note) == ("affiliation.changed", "Kari")
+    assert "from now on: Representative" in letters(person.email)[0].text
 
 
 def test_ending_a_role_ends_at_once_what_it_gave(

@@ -254,6 +254,24 @@ def test_who_was_silent_for_two_years_is_asked_and_made_nameless_after_sixty_day
     assert session.get(Person, back.id).email == "back@example.org"
 
 
+@pytest.mark.both_databases
+def test_an_old_warning_is_given_anew(app, at, admin, session, make):
+    make.Person(created_at=ago(1000))
+    clear(app, admin, session, "dormant")
+    at(clock.now() + timedelta(days=366))
+    admin.sign_in(make.staff("administrator", factor_since=clock.now()))
+    assert clear(app, admin, session, "dormant_unanswered") == {"dormant_unanswered": (0, 0)}
+    assert clear(app, admin, session, "dormant") == {"dormant": (1, 1)}
+
+
+@pytest.mark.both_databases
+def test_who_used_an_account_that_was_merged_into_theirs_is_not_silent(app, admin, session, make):
+    for silence in (700, 800):
+        kept = make.Person(created_at=ago(1000))
+        make.Person(merged_into_id=kept.id, state="closed", last_signed_in_at=ago(silence))
+    assert clear(app, admin, session, "dormant") == {"dormant": (1, 1)}
+
+
 def test_who_is_cleared_after_a_long_silence_is_not_told_that_they_asked(
     app, at, admin, session, make, letters
 ):

@@ -137,6 +137,9 @@ def change_since_run(line: ResultRow) -> Sentence | None:
         return Sentence(N_("The period was taken back."))
     if line.ends_on and line.ends_on < line.to_on:
         last = line.ends_on - timedelta(days=1)
+        both = N_("It has another kind of membership in this period. Its last day is %(day)s.")
+        if line.has_other_kind and not is_void(line):
+            return Sentence(both, {"day": last})
         return Sentence(N_("The last day of membership is %(day)s."), {"day": last})
     if line.has_other_kind:
         return Sentence(N_("It has another kind of membership in this period."))

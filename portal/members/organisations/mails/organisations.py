@@ -4,11 +4,12 @@ from collections.abc import Iterable, Sequence
 
 from portal.core.wording import N_, Sentence
 from portal.members.accounts.mails.sessions import ACCOUNT
-from portal.models import Invitation, JoinRequest, Organisation, Person
+from portal.models import Affiliation, Invitation, JoinRequest, Organisation, Person
 from portal.platform import mail
 from portal.platform.mail import Letter
 
 TASKS = Sentence(N_("You get this e-mail because you look after this."))
+REPLACES = Sentence(N_("We sent it before. Only the link in this e-mail works."))
 
 
 def organisation_added(person: Person, organisation: Organisation) -> Letter:
@@ -47,7 +48,7 @@ def organisation_confirmed(
     ]  # fmt: skip
 
 
-def invitation(row: Invitation, token: str) -> Letter:
+def invitation(row: Invitation, token: str, *, again: bool = False) -> Letter:
     """Invite somebody to an organisation; of one that nobody confirmed, in our own words alone."""
     confirmed = row.organisation.confirmed_at is not None
     subject, paragraphs = (
@@ -60,6 +61,7 @@ def invitation(row: Invitation, token: str) -> Letter:
         paragraphs=(
             *paragraphs,
             Sentence(N_("The invitation is for this address alone, and good for two weeks.")),
+            *([REPLACES] if again else []),
         ),
         button=(Sentence(N_("See the invitation")), mail.link(f"/invitations/{token}")),
         secret=True,
@@ -122,6 +124,22 @@ def join_answered(request: JoinRequest, *, accepted: bool) -> Letter:
         ),
         button=(Sentence(N_("Open your desk")), mail.link("/desk")),
         why=Sentence(N_("You get this e-mail because you asked to join an organisation.")),
+    )
+
+
+def role_changed(row: Affiliation, person: Person) -> Letter:
+    """Tell somebody that they have another role in their organisation."""
+    words = organisation_value(row.organisation) | {"role": row.role}
+    return Letter(
+        **mail.to(person),
+        subject=Sentence(N_("Your role for %(organisation)s has changed"), words),
+        paragraphs=(
+            Sentence(N_("Hello %(name)s,"), {"name": person.name}),
+            Sentence(N_("Your role for %(organisation)s from now on: %(role)s."), words),
+            Sentence(N_("If you think this is a mistake, talk to its administrator.")),
+        ),
+        button=(Sentence(N_("Open your desk")), mail.link("/desk")),
+        why=ACCOUNT,
     )
 
 

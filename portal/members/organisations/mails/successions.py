@@ -25,7 +25,7 @@ def successor_needed(row: Succession, readers: Iterable[Person]) -> list[Letter]
             paragraphs=(
                 Sentence(N_("Hello %(name)s,"), {"name": person.name}),
                 Sentence(N_("%(who)s was %(role)s of %(organisation)s here. %(cause)s, so"
-                            " somebody else has to take over."), words),
+                            " somebody has to take over."), words),
                 Sentence(N_("Choose a colleague or invite somebody: it takes one step.")),
             ),
             button=(

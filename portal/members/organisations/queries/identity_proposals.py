@@ -7,6 +7,7 @@ from sqlalchemy.orm import joinedload
 
 from portal.core.errors import present
 from portal.extensions import db
+from portal.members.organisations.queries.organisations import includes_former
 from portal.models import Actor, Organisation, OrganisationProposal, ProposalState
 from portal.platform.paging import Order, PageOfRows, page
 
@@ -18,7 +19,7 @@ def proposal(slug: str, id: UUID, *, actor: Actor) -> OrganisationProposal:
     rows = (
         OrganisationProposal.visible_to(actor)
         .join(Organisation, Organisation.id == OrganisationProposal.organisation_id)
-        .where(OrganisationProposal.id == id, Organisation.slug == slug)
+        .where(OrganisationProposal.id == id, (Organisation.slug == slug) | includes_former(slug))
         .options(
             joinedload(OrganisationProposal.organisation),
             joinedload(OrganisationProposal.proposed_by),

@@ -17,6 +17,7 @@ from portal.models import (
     Person,
     PersonState,
     Succession,
+    SuccessionCause,
 )
 from portal.platform.organisations import MOST_PEOPLE
 from portal.platform.paging import Order, PageOfRows, page
@@ -37,7 +38,10 @@ def succession(slug: str, id: UUID, *, actor: Actor) -> Succession:
 
 
 def colleagues(row: Succession) -> Sequence[Row[UUID, str, AffiliationRole, str]]:
-    """Return who could take over: the others who belong to the organisation now."""
+    """Return who could take over: those who belong to the organisation now.
+
+    Whoever lost the role and still belongs there, as after a merge of accounts, is among them.
+    """
     statement = (
         select(Person.id, Person.name, Affiliation.role, Affiliation.title)
         .join(Affiliation, Affiliation.person_id == Person.id)
@@ -45,11 +49,12 @@ def colleagues(row: Succession) -> Sequence[Row[UUID, str, AffiliationRole, str]
             Affiliation.organisation_id == row.organisation_id,
             Affiliation.ends_at.is_(None),
             Person.state == PersonState.ACTIVE,
-            Person.id != row.person_id,
         )
         .order_by(Person.name_key, Person.id)
         .limit(MOST_COLLEAGUES)
     )
+    if row.cause is not SuccessionCause.LEFT:
+        statement = statement.where(Person.id != row.person_id)
     return db.session.execute(statement).all()
 
 

@@ -11,7 +11,7 @@ from portal.extensions import db
 from portal.members.accounts import policy as accounts_policy
 from portal.members.audit_actions import MemberAction
 from portal.members.organisations import policy as organisations_policy
-from portal.members.organisations.mails.organisations import role_ended
+from portal.members.organisations.mails.organisations import role_changed, role_ended
 from portal.members.organisations.service import seats, successions
 from portal.members.organisations.workflow import INVITATION, REQUEST
 from portal.models import (
@@ -254,7 +254,15 @@ def change_role(
         now=now,
         about=affiliation_audit_context(new, actor=actor),
     )
+    announce_role(new, actor=actor, now=now)
     return new
+
+
+def announce_role(row: Affiliation, *, actor: Actor, now: datetime) -> None:
+    """Tell somebody of their new role, unless they took it themselves."""
+    if row.person_id != actor.id:
+        concerned = people_to_notify(row.organisation_id, Person.id == row.person_id, now=now)
+        mail.queue(*(role_changed(row, person) for person in concerned))
 
 
 def end_affiliation(row: Affiliation, *, actor: Actor, now: datetime) -> None:

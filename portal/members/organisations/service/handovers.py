@@ -10,7 +10,15 @@ from portal.members.audit_actions import MemberAction
 from portal.members.organisations.service import affiliations, invitations
 from portal.members.organisations.service.successions import COVERS
 from portal.members.organisations.workflow import SUCCESSION
-from portal.models import Actor, Affiliation, Invitation, Person, PersonState, Succession
+from portal.models import (
+    Actor,
+    Affiliation,
+    Invitation,
+    Person,
+    PersonState,
+    Succession,
+    SuccessionCause,
+)
 from portal.platform import audit
 from portal.platform.audit import About
 
@@ -29,14 +37,12 @@ def hand_over(
     if successor.id == actor.id and not actor.administers(row.organisation_id):
         raise Mistake("successor", YOURSELF)
     affiliation = affiliations.live_affiliation(successor.id, row.organisation_id)
-    if (
-        affiliation is None
-        or successor.state is not PersonState.ACTIVE
-        or successor.id == row.person_id
-    ):
+    is_gone = successor.id == row.person_id and (ends or row.cause is not SuccessionCause.LEFT)
+    if affiliation is None or successor.state is not PersonState.ACTIVE or is_gone:
         raise Mistake("successor", NOT_HERE)
     if row.role not in COVERS[affiliation.role]:
-        affiliations.grant(successor, row.organisation, role=row.role, actor=actor, now=now)
+        new = affiliations.grant(successor, row.organisation, role=row.role, actor=actor, now=now)
+        affiliations.announce_role(new, actor=actor, now=now)
     former = holder_affiliation(row)
     if ends and former is not None:
         affiliations.guard_last(former, actor=actor)

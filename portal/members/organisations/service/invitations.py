@@ -140,7 +140,7 @@ def send_anew(row: Invitation, *, actor: Actor, now: datetime) -> str:
     """Write the letter once more, with a secret that takes the place of the earlier one."""
     token = tokens.fresh()
     row.token_hash, row.expires_at = tokens.digest(token), now + VALID
-    mail.queue(organisations.invitation(row, token))
+    mail.queue(organisations.invitation(row, token, again=True))
     about = invitation_audit_context(row, actor=actor)
     audit.record(MemberAction.INVITED_AGAIN, row, actor=actor, now=now, about=about)
     return token

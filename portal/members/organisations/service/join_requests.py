@@ -68,12 +68,17 @@ def ask_to_join(
     )
     db.session.add(row)
     db.session.flush()
-    readers = affiliations.administrators_of(organisation.id)
-    readers = readers or people_who_work_on(StaffRole.MEMBERSHIP, now=now)
-    mail.queue(*organisations.asked_to_join(row, readers))
+    announce_request(row, now=now)
     about = About(organisation_id=organisation.id, note=actor.name)
     audit.record(MemberAction.ASKED_TO_JOIN, row, actor=actor, now=now, about=about)
     return row
+
+
+def announce_request(row: JoinRequest, *, now: datetime) -> None:
+    """Write to the organisation's administrators, or to staff where it has none."""
+    readers = affiliations.administrators_of(row.organisation_id)
+    readers = readers or people_who_work_on(StaffRole.MEMBERSHIP, now=now)
+    mail.queue(*organisations.asked_to_join(row, readers))
 
 
 def accept_request(row: JoinRequest, role: AffiliationRole, *, actor: Actor, now: datetime) -> None:

@@ -1,9 +1,11 @@
 """Staff mistype a price or a year, and put it right."""
 
+from datetime import date
+
 import pytest
 from sqlalchemy import select
 
-from portal.models import RenewalRun, TierPrice
+from portal.models import EndReason, Membership, RenewalRun, TierPrice
 
 YEAR = ("2026-01-01", "2027-01-01")
 
@@ -57,6 +59,14 @@ def test_the_file_of_a_run_bills_no_period_that_was_replaced(office, session, si
 def test_the_file_of_a_run_names_a_change_of_kind(office, session, gold, renewed, first):
     office.fill("members.change_tier", {"tier": str(gold.id), "from_on": first}, slug=renewed)
     assert "It has another kind of membership in this period." in file_of_run(office, session)
+
+
+def test_the_file_of_a_run_names_another_kind_and_an_end(office, session, gold, renewed):
+    change = {"tier": str(gold.id), "from_on": "2027-01-01"}
+    office.fill("members.change_tier", change, slug=renewed)
+    membership = session.scalars(select(Membership)).one()
+    membership.ends_on, membership.end_reason = date(2027, 10, 1), EndReason.MERGED
+    assert "in this period. Its last day is 30" in file_of_run(office, session)
 
 
 def test_a_mistyped_year_does_not_cost_a_lapsed_member_its_number(office, member, silver):
