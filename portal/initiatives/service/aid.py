@@ -58,7 +58,10 @@ def grant_again(request: HelpRequest, more: int, *, actor: Actor, now: datetime)
 
 
 def take_back(request: HelpRequest, unused: int, *, actor: Actor, now: datetime) -> None:
-    """Take back the aid of what was agreed and not used, and release what was held for it."""
+    """Take back the aid of what was agreed and not used, and release what was held for it.
+
+    What staff took back by hand counts towards it: the aid of what was delivered stays.
+    """
     ledger.release(request)
     granted_entries = grants(entries_about(request))
     if not (granted_entries and request.agreed and unused):
@@ -66,7 +69,9 @@ def take_back(request: HelpRequest, unused: int, *, actor: Actor, now: datetime)
     ledger.lock_scheme(granted_entries[0].scheme)  # staff may be taking back a part
     entries = entries_about(request)
     reason = in_both(Sentence(UNUSED, {"number": unused, "agreed": request.agreed}))
-    back = granted_entries[0].amount * unused // request.agreed
+    whole, missing = granted_entries[0].amount, request.agreed - (request.delivered or 0)
+    stays = whole - whole * missing // request.agreed
+    back = sum(entry.amount for entry in entries) - stays
     for entry in reversed(granted_entries):
         left = entry.amount + sum(e.amount for e in entries if e.reverses_id == entry.id)
         amount, cents = min(back, left), entry.cents - taken_back(entry)

@@ -60,7 +60,9 @@ def company_reinstated(
     participation: Participation, people: Iterable[Person], *, reason: str | Quotation
 ) -> Sequence[Letter]:
     """Tell a company that it is in its cohort again."""
-    paragraphs = (N_("%(company)s has its place in “%(cohort)s” again, as before."), WHY)
+    paragraphs: tuple[str, ...] = (N_("%(company)s has its place in “%(cohort)s” again."), WHY)
+    if participation.agreement and not participation.signed_at:
+        paragraphs += (cohorts.SIGN_FIRST,)
     words = (N_("%(company)s takes part in “%(cohort)s” again"), paragraphs)
     values = cohorts.sentence_values(participation) | {"reason": reason}
     return [cohorts.about_company(participation, person, words, values=values) for person in people]

@@ -15,6 +15,7 @@ NO_MANAGER = N_("You get this because nobody on the team runs “%(cohort)s” a
 LISTED = N_("“%(title)s”, due on %(due)s")
 NEW_START = N_("“%(cohort)s” has a new first day: %(starts)s")
 WAS_TO_BEGIN = N_("“%(cohort)s” was to begin on %(before)s. It runs from %(starts)s to %(ends)s.")
+SIGN_FIRST = N_("Sign the agreement on its page first: it says what the place brings.")
 TEAM = Sentence(N_("the programme team"))
 OPEN = Sentence(N_("Open the milestone"))
 OPEN_PLACE = Sentence(N_("Open your place in the cohort"))
@@ -62,7 +63,7 @@ def welcome(participation: Participation, people: Iterable[Person]) -> Sequence[
            " write to."),
     )  # fmt: skip
     if participation.agreement:
-        paragraphs += (N_("Sign the agreement on its page first: it says what the place brings."),)
+        paragraphs += (SIGN_FIRST,)
     words = (N_("Welcome to “%(cohort)s”"), paragraphs)
     return [about_company(participation, person, words) for person in people]
 

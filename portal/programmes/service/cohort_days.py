@@ -65,9 +65,11 @@ def move_milestones(cohort: Cohort, first_before: date, *, now: datetime) -> set
     for template in template_queries.templates(cohort.programme_id):
         before = first_before + timedelta(days=template.days_after)
         due = template_queries.day_of(template, cohort)
-        if before < day:
+        if before < day and (due < day or cohort.state is not CohortState.PLANNED):
             continue
         for milestone in template_queries.lock_open_milestones(template, cohort, due_on=before):
+            if due < day and milestone.participation.left_on:  # nobody can move or drop it
+                continue
             if due < day:
                 raise Mistake("starts_on", Sentence(PAST, {"title": template.title, "day": due}))
             milestone.due_on = milestone.original_due_on = due

@@ -267,7 +267,7 @@ def readmit(participation: Participation, form: ReadmitForm) -> ResponseReturnVa
         return form.page(
             "programmes/cohorts/readmit.html", participation=participation, closed=closed
         )
-    settled = participation.aid_settled_at
+    comes_back = support_queries.still_taken_back(participation)
     returns.readmit(
         participation,
         reason=form.reason.data or "",
@@ -276,6 +276,6 @@ def readmit(participation: Participation, form: ReadmitForm) -> ResponseReturnVa
         now=request_time(),
     )
     flash_told(participation, _("The company is back in the cohort, and it is told."))
-    if settled:
+    if comes_back:
         flash(_("What you took back of its aid is granted again, and counts from today."))
     return redirect_to_cohort(participation.id)

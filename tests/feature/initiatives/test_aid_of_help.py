@@ -40,6 +40,21 @@ def test_a_yes_grants_aid_and_what_was_not_used_is_taken_back(
     assert "NOK 8,050" in browser.get("initiatives.help_request", id=only(session).id).text
 
 
+@pytest.mark.parametrize(("delivered", "cents"), [("8", 600_00), ("6", 600_00), ("5", 500_00)])
+def test_what_staff_took_back_by_hand_is_not_taken_back_twice(
+    browser, make, session, member, item, expert, aid, delivered, cents
+):
+    ask(browser, make, member, item)
+    answer(browser, only(session), expert.person)
+    browser.sign_in(make.staff("programmes"), now=NOW)
+    four_hours = {"amount": "4600", "reason": "They need six hours."}
+    browser.fill("aid.take_back", four_hours, id=session.scalar(select(AidEntry.id)))
+    browser.sign_in(expert.person, now=NOW)
+    less = {"quantity": delivered, "was_all": "y"}
+    browser.fill("initiatives.deliver", less, id=only(session).id)
+    assert sum(session.scalars(select(AidEntry.cents))) == cents
+
+
 def test_what_was_delivered_is_put_right_with_its_aid_and_its_benefit(
     browser, make, session, member, item, expert, aid, at
 ):

@@ -130,3 +130,24 @@ def test_what_was_given_together_is_dropped_together_after_a_move(
     answers = {"reason": "A slip.", "together": "y"}
     browser.fill("programmes.drop_milestone", answers, id=session.scalar(select(Milestone.id)))
     assert session.scalars(select(Milestone.state)).all() == ["dropped", "dropped"]
+
+
+def test_a_milestone_whose_day_has_passed_follows_a_cohort_that_never_began(
+    browser, session, make, team, planned, later
+):
+    make.MilestoneTemplate(programme_id=planned.programme_id, days_after=3)
+    browser.fill("programmes.give_milestone", id=planned.id)
+    later(2026, 3, 6)
+    browser.sign_in(team)
+    browser.fill("programmes.edit_cohort", AUTUMN, id=planned.id)
+    assert session.scalar(select(Milestone.due_on)) == date(2026, 9, 4)
+
+
+def test_the_milestone_of_a_company_that_left_holds_up_no_earlier_day(
+    browser, make, planned, place
+):
+    make.MilestoneTemplate(programme_id=planned.programme_id, days_after=3)
+    browser.fill("programmes.give_milestone", id=planned.id)
+    browser.fill("programmes.leave_cohort", {"reason": "They moved."}, id=place.id)
+    browser.fill("programmes.edit_cohort", {"starts_on": "2026-02-16"}, id=planned.id)
+    assert planned.starts_on == date(2026, 2, 16)
