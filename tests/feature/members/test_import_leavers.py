@@ -98,3 +98,30 @@ def test_who_trades_under_their_own_name_acts_for_their_company(session, make, b
     bring(["Bedrift", "Kontaktperson", "E-post"], ["Kari Ås", "Ola Li", "ola@kari.example"])
     role = select(Affiliation.role).join(Affiliation.person).where(Person.name == "Ola Li")
     assert session.scalar(role) == "member"
+
+
+def shown(browser, row):
+    return " ".join(browser.get("members.member_import", id=row.id).main.text.split())
+
+
+@pytest.mark.parametrize(("reason", "is_back"), [("", False), ("merged", True)])
+def test_an_old_list_gives_no_role_back(browser, make, session, bring, reason, is_back):
+    kari = make.colleague(make.Organisation(display_name="Fjord"), name="Kari Ås")
+    role = session.scalars(select(Affiliation).filter_by(person_id=kari.id)).one()
+    role.ends_at, role.reason = days(-60), reason
+    row = bring(["Bedrift", "Kontaktperson", "E-post"], ["Fjord", "Kari Ås", kari.email])
+    live = select(Affiliation).filter_by(person_id=kari.id, ends_at=None)
+    assert bool(session.scalar(live)) is is_back
+    assert ("Kari Ås has left Fjord" in shown(browser, row)) is not is_back
+
+
+def test_a_corrected_first_day_is_not_passed_over_in_silence(browser, bring):
+    bring(SPELL[:3], ["Fjord", "gull", "2062-01-01"])
+    row = bring(SPELL[:3], ["Fjord", "gull", "2026-01-01"])
+    assert "begins on 1 January 2062 here" in shown(browser, row)
+
+
+def test_a_list_says_that_it_takes_no_resignation_back(browser, bring):
+    bring(SPELL, ["Fjord", "gull", "2026-01-01", "", "2026-12-31"])
+    row = bring(SPELL, ["Fjord", "gull", "2026-01-01", "2026-12-31", ""])
+    assert "A list does not take that back" in shown(browser, row)

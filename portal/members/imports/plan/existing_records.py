@@ -32,6 +32,7 @@ from portal.models import (
     PersonState,
 )
 from portal.platform.cluster import today
+from portal.platform.organisations import MERGE_REASON
 
 #: The roles of those who can act for an organisation.
 ACTING = (AffiliationRole.REPRESENTATIVE, AffiliationRole.ADMINISTRATOR)
@@ -49,6 +50,7 @@ class OrganisationRecord:
     membership that was not ended, `periods` are those of all that it had, `invoices` where those of
     this one go, `endings` the first days without the others. `acting` are those who can act for
     it, by id or else by address, each with whether that is somebody and not its own address.
+    `former` are the addresses of those who had a role there that was ended.
     """
 
     id: UUID | None = None
@@ -56,6 +58,7 @@ class OrganisationRecord:
     number: str | None
     facts: dict[str, Any]
     roles: dict[str, tuple[AffiliationRole, str]] = field(default_factory=dict)
+    former: set[str] = field(default_factory=set)
     is_member: bool = False
     acting: dict[UUID | str, bool] = field(default_factory=dict)
     endings: set[date] = field(default_factory=set)
@@ -81,6 +84,10 @@ class OrganisationRecord:
     def name_keys(self) -> set[str]:
         """Its names as they are compared."""
         return {name_key(self.facts[each]) for each in ("display_name", "legal_name")}
+
+    def was_left_by(self, address: str) -> bool:
+        """Tell whether somebody belonged to it, and does not any more."""
+        return address in self.former and address not in self.roles
 
 
 @dataclass(kw_only=True, eq=False)
@@ -151,14 +158,7 @@ def load_records(rows: Sequence[RowValues], *, now: datetime) -> Records:
     people = select(EmailAddress.address, Person).join(Person, EmailAddress.person_id == Person.id)
     for address, person in in_parts(people, EmailAddress.address, emails):
         records.people[address] = read_person(person, address)
-    roles = (
-        select(EmailAddress.address, Affiliation)
-        .join(Affiliation, EmailAddress.person_id == Affiliation.person_id)
-        .where(Affiliation.ends_at.is_(None))
-    )
-    for address, role in in_parts(roles, EmailAddress.address, records.people):
-        if role.organisation_id in companies:
-            companies[role.organisation_id].roles[address] = (role.role, role.title)
+    add_roles(companies, records.people)
     add_acting(companies)
     add_memberships(companies)
     return records
@@ -204,6 +204,19 @@ def read_person(row: Person, address: str) -> PersonRecord:
         own=row.password_hash is not None,
         active=row.state is PersonState.ACTIVE,
     )
+
+
+def add_roles(companies: dict[UUID, OrganisationRecord], addresses: Iterable[str]) -> None:
+    """Read what people are and were in these organisations. A merge is no leaving."""
+    roles = select(EmailAddress.address, Affiliation).join(
+        Affiliation, EmailAddress.person_id == Affiliation.person_id
+    )
+    for address, role in in_parts(roles, EmailAddress.address, addresses):
+        company = companies.get(role.organisation_id)
+        if company and role.ends_at is None:
+            company.roles[address] = (role.role, role.title)
+        elif company and role.reason != MERGE_REASON:
+            company.former.add(address)
 
 
 def add_acting(companies: dict[UUID, OrganisationRecord]) -> None:

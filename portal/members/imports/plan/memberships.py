@@ -50,6 +50,12 @@ HAS_LEFT = N_(
     "The membership of %(organisation)s ends or has ended: only a row with days of its own begins"
     " a new one."
 )
+BEGINS_LATER = N_(
+    "The membership of %(organisation)s begins on %(first)s here. A list does not change that."
+)
+STAYS_ENDED = N_(
+    "The membership of %(organisation)s ends or has ended. A list does not take that back."
+)
 LEFT_OTHERWISE = N_(
     "The membership of %(organisation)s has another last day already. A list does not change that."
 )
@@ -128,17 +134,15 @@ def plan_periods(plan: Plan, company: OrganisationRecord) -> None:
     fields, defaults, today = plan.values.fields, plan.defaults, plan.records.today
     last = fields.get("left_on") or fields.get("last_on")
     running = [each for each in company.periods if each.live and each.to_on > today]
-    if running and not last and "tier" not in fields:
+    if running and not last:
+        compare_running(plan, company, running[-1])
         return
     tier = find_tier(plan, fields.get("tier") or defaults.get("tier"))
     default_day = defaults.get("from_on")
     first = fields.get("from_on") or (date.fromisoformat(default_day) if default_day else None)
     if tier is None:
         return
-    if running and not last:
-        if running[-1].code != tier.code:
-            plan.add_error("tier", ANOTHER_TIER)
-    elif not first:
+    if not first:
         plan.add_error("from_on", NO_FIRST)
     elif last and last < first:
         plan.add_error("last_on", BACKWARDS)
@@ -148,6 +152,16 @@ def plan_periods(plan: Plan, company: OrganisationRecord) -> None:
         if last and "left_on" in fields and not plan.findings:
             plan.ends_on = last + DAY
             plan.add_step(ImportVerdict.NEW, LEAVES, organisation=company.name, last=last)
+
+
+def compare_running(plan: Plan, company: OrganisationRecord, period: Period) -> None:
+    """Say so if a row gives a member another kind, or an earlier first day than it has here."""
+    tier = find_tier(plan, plan.values.fields["tier"]) if "tier" in plan.values.fields else None
+    if tier and tier.code != period.code:
+        plan.add_error("tier", ANOTHER_TIER)
+    first = min(each.from_on for each in company.periods)
+    if plan.values.fields.get("from_on", first) < first:
+        plan.add_step(ImportVerdict.SAME, BEGINS_LATER, organisation=company.name, first=first)
 
 
 def find_tier(plan: Plan, name: str | None) -> MembershipTier | None:
@@ -206,6 +220,9 @@ def add_periods(
     periods = [Period(code=tier.code, from_on=first, to_on=after) for first, after in spans]
     had = {(each.code, each.from_on, each.to_on) for each in company.periods}
     if all((each.code, each.from_on, each.to_on) in had for each in periods):
+        goes_on = "left_on" not in plan.values.fields and periods[-1].to_on > plan.records.today
+        if goes_on and not company.is_member:
+            plan.add_step(ImportVerdict.SAME, STAYS_ENDED, organisation=company.name)
         return
     first, after = periods[0].from_on, periods[-1].to_on
     live = (each for each in company.periods if each.live)

@@ -57,6 +57,10 @@ ANOTHER_PERSON = N_(
 NEW_PERSON = N_("New person: %(name)s, %(email)s")
 OWN_ADDRESS = N_("%(email)s becomes the address of %(name)s itself")
 JOINS = N_("%(name)s joins %(organisation)s: %(role)s")
+HAS_LEFT = N_(
+    "%(name)s has left %(organisation)s, and a list brings nobody back. Invite them if they belong"
+    " there again."
+)
 
 
 def plan_rows(rows: Sequence[RowValues], defaults: Settings, *, now: datetime) -> Iterator[Plan]:
@@ -222,7 +226,10 @@ def plan_person(plan: Plan, fields: Mapping[str, Any]) -> None:
     person = change_person(plan, record, fields) if record else add_person(plan, fields)
     if person:
         plan.people.append(person)
-        if plan.company:
+        if plan.company and plan.company.was_left_by(person.record.email):
+            names = {"name": person.record.facts["person_name"], "organisation": plan.company.name}
+            plan.add_step(ImportVerdict.SAME, HAS_LEFT, **names)
+        elif plan.company:
             plan_role(plan, plan.company, person)
 
 
