@@ -144,7 +144,7 @@ class StrategyAction(Row):
 
 
 class StrategyReading(Row):
-    """How far an action was on a day: its figure in hundredths, or what was said of it. Kept."""
+    """How far an action was on a day: its figure in hundredths, or what was said of it."""
 
     __tablename__ = "strategy_reading"
     __table_args__ = (Index(None, "action_id", "read_on"),)

@@ -47,6 +47,7 @@ POST governance.edit_strategy_action            - oo ooo o o>oo> o
 POST governance.remove_strategy_action          - oo ooo o o>oo> o
 GET  governance.update_strategy_action          - oo .xx x x.xx. x
 POST governance.update_strategy_action          - oo >xx x x>xx> x
+POST governance.remove_strategy_reading         - oo >xx x x>xx> x
 GET  governance.hand_over_strategy_action       - oo xxx x x.xx. x
 POST governance.hand_over_strategy_action       - oo xxx x x>xx> x
 
@@ -135,6 +136,9 @@ WAYS = {
     "governance.remove_strategy_action": To(values={"id": "{strategy_action_draft}"}),
     "governance.update_strategy_action": To(
         values={"id": "{strategy_action}"}, body={"value": "35", "read_on": "2026-01-15"}
+    ),
+    "governance.remove_strategy_reading": To(
+        values={"id": "{strategy_action}"}, body={"read_on": "2026-01-15"}
     ),
     "governance.hand_over_strategy_action": To(
         values={"id": "{strategy_action}"}, body={"owner_id": "{membership}"}

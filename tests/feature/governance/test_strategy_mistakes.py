@@ -12,6 +12,7 @@ from portal.models import (
     Resolution,
     Strategy,
     StrategyReading,
+    StrategyReview,
     StrategyState,
 )
 from tests.factories.members import today
@@ -166,3 +167,31 @@ def test_a_version_begun_early_in_a_year_is_for_that_year(browser, make, time_ma
     time_machine.move_to(f"{day}T09:00:00+01:00")
     browser.sign_in(make.staff("membership"))
     assert browser.get("governance.begin_strategy").select_one("#first_year")["value"] == first
+
+
+def test_a_figure_of_the_wrong_day_is_removed(office, session, make):
+    action = make.StrategyAction()
+    for value, age in (("40", 10), ("25", 0), ("26", 0)):
+        told = {"value": value, "read_on": str(today() - timedelta(days=age))}
+        office.fill("governance.update_strategy_action", told, id=action.id)
+    office.send("governance.remove_strategy_reading", {"read_on": str(today())}, id=action.id)
+    assert session.scalars(select(StrategyReading.value)).all() == [40_00]
+    office.press("governance.strategy_action", "Remove", id=action.id)
+    assert "Nothing was told yet" in office.get("governance.strategy_action", id=action.id).text
+
+
+def test_a_review_goes_to_the_version_of_its_corrected_year(office, session, former, wrong):
+    former.first_year, former.last_year = wrong.first_year - 3, wrong.first_year - 1
+    written = {"year": str(wrong.first_year), "text_en": "It went well."}
+    office.fill("governance.write_review", written, id=wrong.id)
+    review = session.scalars(select(StrategyReview)).one()
+    office.fill("governance.edit_review", {"year": str(former.last_year)}, id=review.id)
+    assert review.strategy is former
+
+
+def test_a_mistyped_year_does_not_open_a_consultation(office, make):
+    first = today() + timedelta(days=30)
+    planned = make.Consultation(opens_on=first, closes_on=first + timedelta(days=20))
+    last_year = {"opens_on": str(first - timedelta(days=365))}
+    page = office.fill("governance.edit_consultation", last_year, id=planned.id, expect=422)
+    assert "not past" in page.select_one("#opens_on-error").text

@@ -306,6 +306,12 @@ class UpdateForm(Form):
             raise ValidationError(_("Write a word about how far it is."))
 
 
+class ReadingDayForm(Form):
+    """The day for which something was told of an action."""
+
+    read_on = DayField(_("On which day"), validators=[InputRequired(_("Choose the day."))])
+
+
 class AdoptForm(Form):
     """Which resolution adopted a version."""
 

@@ -47,6 +47,7 @@ CHANGED = Sentence(
     N_("The consultation was changed since you opened this page. Read it once more, then publish.")
 )
 OPENED = Sentence(N_("It is open already: the first day stays what it was."))
+NOT_PAST = Sentence(N_("Choose a day that is not past."))
 TODAY_COUNTS = Sentence(N_("Somebody may be answering. Choose today or a later day."))
 
 
@@ -155,12 +156,14 @@ def require_still_asked(
 def require_possible_days(
     consultation: Consultation, terms: ConsultationTerms, *, now: datetime
 ) -> None:
-    """Refuse another first day once it has opened, and a new last day that is over."""
+    """Refuse another first day once it has opened, and a new day that is past."""
     opened = rules.has_opened(consultation, now=now)
     if opened and terms.opens_on != consultation.opens_on:
         raise Mistake("opens_on", OPENED)
     if terms.closes_on < rules.local_day(now=now) and terms.closes_on != consultation.closes_on:
         raise Mistake("closes_on", TODAY_COUNTS if opened else rules.DAYS_OVER)
+    if terms.opens_on < rules.local_day(now=now) and not opened:
+        raise Mistake("opens_on", NOT_PAST)
 
 
 def require_free_year(consultation: Consultation, year: int) -> None:

@@ -377,6 +377,16 @@ def update_action(
     audit.record(StrategyAuditAction.UPDATED, action, actor=actor, now=now)
 
 
+def remove_readings(action: StrategyAction, day: date, *, actor: Actor, now: datetime) -> None:
+    """Take back what was told of an action for a day."""
+    told = select(StrategyReading).filter_by(action_id=action.history_id, read_on=day)
+    if readings := db.session.scalars(told.with_for_update()).all():
+        for reading in readings:
+            db.session.delete(reading)
+        about = About(details={"day": day.isoformat()})
+        audit.record(StrategyAuditAction.UPDATE_REMOVED, action, actor=actor, now=now, about=about)
+
+
 def hand_over(action: StrategyAction, owner_id: UUID, *, actor: Actor, now: datetime) -> None:
     """Let somebody else answer for an action, also of a version that is adopted."""
     is_new = owner_id not in (action.owner_id, actor.id)
@@ -401,13 +411,18 @@ def write_review(
     if strategy.state not in queries.ONCE_IN_FORCE:
         raise Refused(NEVER_IN_FORCE)
     require_one_review(year)
-    former = queries.version_of_year(year) if year < strategy.first_year else None
-    if former and former.audience is strategy.audience:  # whoever reads a version reads its reviews
-        strategy = former
+    strategy = version_to_review(strategy, year)
     review = StrategyReview(strategy_id=strategy.id, year=year, text_en=text_en, text_nb=text_nb)
     db.session.add(review)
     audit.record(StrategyAuditAction.REVIEWED, strategy, actor=actor, now=now)
     return review
+
+
+def version_to_review(strategy: Strategy, year: int) -> Strategy:
+    """Return the version that was in force for a year, if it has the same readers as this one."""
+    is_own = strategy.first_year <= year <= strategy.last_year
+    other = None if is_own else queries.version_of_year(year)
+    return other if other and other.audience is strategy.audience else strategy
 
 
 def require_one_review(year: int) -> None:
@@ -431,5 +446,6 @@ def edit_review(
     require_version(review, version, theirs={name: getattr(review, name) for name in names})
     if year != review.year:
         require_one_review(year)
+        review.strategy = version_to_review(review.strategy, year)
     review.year, review.text_en, review.text_nb = year, text_en, text_nb
     audit.record(StrategyAuditAction.REVIEWED, review.strategy, actor=actor, now=now)

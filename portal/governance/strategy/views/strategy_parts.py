@@ -12,6 +12,7 @@ from portal.governance.strategy.forms.strategies import (
     NewActionForm,
     NewAimForm,
     OwnerForm,
+    ReadingDayForm,
     UpdateForm,
 )
 from portal.governance.strategy.queries import strategies as queries
@@ -123,6 +124,17 @@ def update_strategy_action(action: StrategyAction, form: UpdateForm) -> Response
     reading = {"read_on": form.read_on.data, "note": form.note.data or "", "key": form.key.data}
     service.update_action(action, value, **reading, actor=current_actor(), now=request_time())
     flash(_("Thank you. Readers of the strategy see it now."), "good")
+    return redirect(url_for(".strategy_action", id=action.id))
+
+
+@bp.post("/strategy/actions/<uuid:id>/update/remove")
+@allows(policy.updates, on=queries.action, form=ReadingDayForm)
+def remove_strategy_reading(action: StrategyAction, form: ReadingDayForm) -> ResponseReturnValue:
+    """Take back what was told of an action for a day."""
+    if form.accepted:
+        day = form.read_on.data
+        service.remove_readings(action, day, actor=current_actor(), now=request_time())
+        flash(_("What was told for that day is removed."), "good")
     return redirect(url_for(".strategy_action", id=action.id))
 
 

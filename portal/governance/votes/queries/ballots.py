@@ -93,7 +93,11 @@ def select_unseated(*, now: datetime) -> Select[BallotOption]:
         BodySeat.person_id == BallotOption.person_id,
         BodySeat.votes,
         BodySeat.deputy_of_id.is_(None),
-        or_(BodySeat.ends_at.is_(None), BodySeat.ends_at > Ballot.certified_at),
+        or_(
+            BodySeat.ends_at.is_(None),
+            BodySeat.ends_at > Ballot.certified_at,
+            BodySeat.created_at == Ballot.certified_at,  # given by the vote, and struck out since
+        ),
     )
     return (
         select(BallotOption)

@@ -34,17 +34,17 @@ def fingerprint(ballot: Ballot) -> str:
 
 
 def cannot_schedule(ballot: Ballot, *, now: datetime) -> Sentence | None:
-    """Say what a vote lacks before members hear of it."""
-    if ballot.closes_at <= now:
+    """Say what a vote lacks before members hear of it. One in a meeting can be entered later."""
+    if ballot.closes_at <= now and not ballot.secret:
         return OVER_ALREADY
     stand = any(option.answer is BallotAnswer.CANDIDATE for option in ballot.options)
     return NO_CANDIDATES if ballot.kind is BallotKind.ELECTION and not stand else None
 
 
 def has_result(ballot: Ballot, *, now: datetime) -> Sentence | None:
-    """Say that a vote is over and counted. One in a meeting is, once its counts are entered."""
+    """Say that a vote is over and counted. One in a meeting is, once it has votes."""
     over = phase(ballot, now=now) is BallotState.CLOSED
-    return HAS_RESULT if over and (not ballot.secret or ballot.used_votes is not None) else None
+    return HAS_RESULT if over and (not ballot.secret or ballot.used_votes) else None
 
 
 def has_opened(ballot: Ballot, *, now: datetime) -> Sentence | None:

@@ -150,12 +150,18 @@ def schedule(ballot: Ballot, *, seen: str | None = None, actor: Actor, now: date
         require_undissolved(ballot.seats_body)
     step = BALLOT.make("schedule", ballot, actor=actor, now=now)
     audit.record(BallotAction.SCHEDULED, ballot, actor=actor, now=now, about=About(step=step))
+    if ballot.closes_at > now:
+        write_ahead(ballot, now=now)
+    note_times(ballot, now=now)
+
+
+def write_ahead(ballot: Ballot, *, now: datetime) -> None:
+    """Tell candidates and deputies of a vote that is announced."""
     mail.queue(*(mails.stands(ballot, each, now=now) for each in candidates_to_write(ballot)))
     if ballot.secret:  # no letter comes when it opens
         for deputy in deputies_in(ballot):
             name = deputy.organisation.display_name
             mail.queue_to_notified(mails.named_deputy(ballot, name, deputy.person))
-    note_times(ballot, now=now)
 
 
 def revise(ballot: Ballot, *, actor: Actor, now: datetime) -> None:

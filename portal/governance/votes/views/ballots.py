@@ -127,7 +127,10 @@ def schedule_ballot(ballot: Ballot, form: Form) -> ResponseReturnValue:
     service.schedule(
         ballot, seen=request.form.get("seen"), actor=current_actor(), now=request_time()
     )
-    flash(_("Members see the vote now. It opens and closes by itself."))
+    if ballot.closes_at <= request_time():
+        flash(_("Members see the vote now. It is over, so enter its counts."))
+    else:
+        flash(_("Members see the vote now. It opens and closes by itself."))
     return redirect_to_ballot(ballot)
 
 

@@ -1,8 +1,9 @@
 """The counts of a secret election: only possible ones, and none is replaced unseen."""
 
 import pytest
+from sqlalchemy import select
 
-from portal.models import BallotKind, BallotState
+from portal.models import BallotKind, BallotState, BodySeat, OutgoingMail
 from tests.factories.base import days
 from tests.support.browser import data_to_submit
 
@@ -68,3 +69,34 @@ def test_lots_stay_until_the_counts_change(browser, election):
 def test_the_candidates_have_what_the_votes_for_any_of_them_allow(browser, election, votes, status):
     page = browser.fill(COUNTS, counts(*votes), id=election(2).id, expect=status)
     assert ("were for candidates" in page.text) is (status == 422)
+
+
+def test_a_vote_is_entered_after_its_meeting(browser, session, election):
+    ballot = election(1)
+    ballot.state = BallotState.DRAFT
+    browser.press("governance.ballot", "Announce the vote", id=ballot.id)
+    browser.fill(COUNTS, counts(6, 4, 0, 0), id=ballot.id)
+    assert (ballot.state, ballot.total_votes) == (BallotState.CLOSED, 10)
+    assert session.scalars(select(OutgoingMail)).all() == []
+
+
+def test_a_vote_that_got_the_counts_of_another_can_be_cancelled(browser, election):
+    ballot, why = election(1), {"reason": "It was not held."}
+    browser.fill(COUNTS, counts(6, 4, 0, 0), id=ballot.id)
+    browser.send("governance.cancel_ballot", why, id=ballot.id, expect=409)
+    browser.fill(COUNTS, counts(0, 0, 0, 0) | {"used": "0"}, id=ballot.id)
+    browser.fill("governance.cancel_ballot", why, id=ballot.id)
+    assert ballot.state is BallotState.CANCELLED
+
+
+def test_a_winner_whose_term_is_struck_out_waits_for_no_seat(browser, make, session, election, at):
+    ballot = election(1)
+    browser.fill(COUNTS, counts(6, 4, 0, 0), id=ballot.id)
+    for _each in range(2):
+        browser.sign_in(make.staff("membership"))
+        browser.press("governance.ballot", "Certify the protocol", id=ballot.id)
+    at(days(1))
+    browser.sign_in(make.staff("membership"))
+    for deed in ("governance.end_seat", "governance.strike_out_seat"):
+        browser.send(deed, id=session.scalar(select(BodySeat.id)))
+    assert "has no seat yet" not in browser.get("site.desk").main.text
