@@ -99,6 +99,7 @@ class ApplicationAction(AuditAction):
         "application.placed_otherwise",
         N_("Off the waiting list: the company got its place by another application"),
     )
+    ACCEPTED_AGAIN = "application.accepted_again", N_("Has its place again")
     WAITS_AGAIN = "application.waits_again", N_("On the waiting list again")
     OFFER_REMINDED = "offer.reminded", N_("Reminder of the offer sent")
     ACCEPTED = "application.accepted", N_("Offer accepted")

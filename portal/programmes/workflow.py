@@ -102,6 +102,8 @@ APPLICATION: Workflow[Application, Actor] = Workflow(
          sources=(S.WAITLISTED, S.UNSUCCESSFUL, S.INELIGIBLE, S.DECLINED, S.OFFER_LAPSED,
                   S.WITHDRAWN),
          may=policy.assesses, unless=decision_rules.not_assessable_again),
+    Move(name="accept_again", label=N_("Has its place again"), sources=(S.WITHDRAWN,),
+         target=S.ACCEPTED, may=policy.is_the_portal),
     Move(name="end_unanswered", label=N_("Call or cohort over"), target=S.UNSUCCESSFUL,
          may=policy.calls_off, sources=(S.SUBMITTED, S.IN_REVIEW, S.OFFERED, S.WAITLISTED)),
     Move(name="end_unsent", label=N_("Call or cohort over"), sources=(S.DRAFT,), target=S.LAPSED,
@@ -238,9 +240,9 @@ MENTOR_SESSION: Workflow[MentorSession, Actor] = Workflow(
     Move(name="miss", label=N_("It did not take place"), sources=(H.BOOKED, H.HELD, H.MISSED),
          target=H.MISSED, may=policy.meets, unless=session_rules.not_reported),
     Move(name="count", label=N_("It took place"), sources=(H.HELD, H.MISSED), target=H.HELD,
-         may=policy.resolves_dispute, unless=session_rules.not_disputed),
+         may=policy.resolves_dispute, unless=session_rules.not_reported_by_both),
     Move(name="discount", label=N_("It did not take place"), sources=(H.HELD, H.MISSED),
-         target=H.MISSED, may=policy.resolves_dispute, unless=session_rules.not_disputed),
+         target=H.MISSED, may=policy.resolves_dispute, unless=session_rules.not_reported_by_both),
 )  # fmt: skip
 
 FIGURES: Workflow[FigureRequest, Actor] = Workflow(

@@ -7,7 +7,7 @@ from typing import Any, ClassVar, Self
 
 from flask import request
 from flask_babel import lazy_gettext as _
-from wtforms import EmailField, Field, SelectField
+from wtforms import BooleanField, EmailField, Field, SelectField
 from wtforms.validators import DataRequired
 
 from portal.core.addresses import email_address
@@ -355,6 +355,10 @@ class HandOverForm(BlankForm):
         description=_("We send the link there. Yours works as before."),
         filters=[email_address],
         validators=[DataRequired(_("Write the e-mail address.")), *ADDRESS],
+    )
+    replaces = BooleanField(
+        _("Take back the links that were sent on before"),
+        description=_("Tick this if one went to a wrong address."),
     )
     key = NewKey()
 

@@ -229,7 +229,7 @@ class ReportForm(Form):
         form = cls(data=data | {"agreed": session.agreed, "staff_notes": session.staff_notes})
         if is_confirmed(session):
             del form.outcome
-            if {outcome, session.company_said} != {SessionWord.HELD}:
+            if session.reason or {outcome, session.company_said} != {SessionWord.HELD}:
                 del form.minutes
         if session.planned_at is not None:
             del form.agreed
@@ -256,13 +256,14 @@ class ReportForm(Form):
 
 
 class DisputeForm(Edited, BlankForm):
-    """Which outcome counts when a mentor and a company report different ones."""
+    """Which outcome and length count, whatever a mentor and a company have reported."""
 
     counts = RadioField(
         _("What counts?"),
         choices=[SelectChoice(word.value, _(word.label)) for word in SessionWord],
         validators=[InputRequired(_("Choose one."))],
     )
+    minutes = MinutesField(_("How many minutes did it take?"), validators=[Optional(), SENSIBLE])
     reason = Prose(
         _("Why?"),
         description=_("Both sides read it."),

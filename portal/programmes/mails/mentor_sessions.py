@@ -65,9 +65,8 @@ def confirmation_request(
 def dispute_result(session: MentorSession, people: Iterable[Person]) -> Sequence[Letter]:
     """Tell both sides which outcome counts, and why."""
     subject = N_("What counts of the time of %(mentor)s and %(company)s on %(when)s")
-    took_place = N_("You said different things. The programme team counts it as held.")
-    missed = N_("You said different things. The programme team counts it as not held. Not there:"
-                " %(absent)s.")  # fmt: skip
+    took_place = N_("The programme team counts it as held, for %(minutes)s minutes.")
+    missed = N_("The programme team counts it as not held. Not there: %(absent)s.")
     words = (missed if session.absent else took_place, N_("Why: %(reason)s"))
     return letters(session, people, (subject, words))
 

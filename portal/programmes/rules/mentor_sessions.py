@@ -20,7 +20,7 @@ STAYS = Sentence(
     N_("This time stays: it was booked beforehand, the company has answered, or milestones came"
        " of it.")
 )  # fmt: skip
-AGREED = Sentence(N_("The two do not say different things of this time."))
+NOT_BOTH = Sentence(N_("Both sides have to say what became of this time first."))
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -79,11 +79,9 @@ def not_reported(session: MentorSession, *, now: datetime) -> Sentence | None:
     return BOTH_CONFIRMED if is_confirmed(session) else None
 
 
-def not_disputed(session: MentorSession, *, now: datetime) -> Sentence | None:
-    """Refuse to resolve a session whose outcome is not disputed, and never was."""
-    said = {session.mentor_said, session.company_said}
-    differ = len(said) > 1 and None not in said
-    return None if session.is_disputed or differ else AGREED
+def not_reported_by_both(session: MentorSession, *, now: datetime) -> Sentence | None:
+    """Refuse to say what counts of a session before both sides have reported on it."""
+    return None if session.mentor_said and session.company_said else NOT_BOTH
 
 
 def effective_outcome(

@@ -27,7 +27,7 @@ from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.mails import decisions as letters
 from portal.programmes.queries import decisions as queries
 from portal.programmes.queries.applications import applicants_to_notify, live_application
-from portal.programmes.queries.cohorts import lock_cohort
+from portal.programmes.queries.cohorts import earlier_place, lock_cohort
 from portal.programmes.queries.decisions import Checklist, ChecklistItem
 from portal.programmes.queries.many_decisions import scores_of
 from portal.programmes.queries.organisations import lock_organisation
@@ -52,6 +52,7 @@ OTHERS = Sentence(
 REWORDED = Sentence(
     N_("The decision was reworded since you opened this page. Read it once more, then approve.")
 )
+LED_TO_PLACE = Sentence(N_("It led to a place. Take the company back into its cohort instead."))
 APPLIED_ANEW = Sentence(N_("The company has another application to this call. Assess that one."))
 LAST_STAGE = Sentence(N_("There is no stage after this one. Decide about the application."))
 MOVES = {
@@ -342,6 +343,12 @@ def apply_decision(decision: ApplicationDecision, *, actor: Actor, now: datetime
     mail.queue(*letters.decision_notice(application, decision, offer, people=people, talk=talk))
 
 
+def why_no_second_look(application: Application) -> Sentence | None:
+    """Say that an application led to a place, if it did: nobody is offered a second one."""
+    place = earlier_place(application)
+    return LED_TO_PLACE if place and place.application_id == application.id else None
+
+
 def assess_again(
     application: Application,
     *,
@@ -357,6 +364,8 @@ def assess_again(
     other = live_application(application.call, applicant_id)
     if other is not None and other is not application:
         raise Refused(APPLIED_ANEW)
+    if refusal := why_no_second_look(application):
+        raise Refused(refusal)
     with db.session.no_autoflush:  # constraints hold only after all changes
         step = APPLICATION.make("assess_again", application, actor=actor, now=now)
         application.waiting_rank, application.closed_reason = None, ""

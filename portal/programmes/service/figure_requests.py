@@ -260,9 +260,14 @@ def save_register_values(
 
 
 def hand_over(
-    request: FigureRequest, address: str, *, key: UUID | None = None, now: datetime
+    request: FigureRequest,
+    address: str,
+    *,
+    replaces: bool = False,
+    key: UUID | None = None,
+    now: datetime,
 ) -> None:
-    """Send the link to a colleague. Everybody who has one already can go on with theirs."""
+    """Send the link to a colleague. Those of other colleagues go on, unless it `replaces` them."""
     lock(request)
     if times.is_answered(request):
         raise Refused(ANSWERED)
@@ -271,7 +276,7 @@ def hand_over(
     if is_repeat(key, request.id, address, now=now):
         return
     others = [each for each in request.contact_email.split() if each != address]
-    request.contact_email = " ".join([*others, address])
+    request.contact_email = address if replaces else " ".join([*others, address])
     db.session.flush()
     record(FigureAction.HANDED_OVER, request, actor=PORTAL, now=now)
     mail.queue(letters.colleague_letter(request))

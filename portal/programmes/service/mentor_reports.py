@@ -96,21 +96,23 @@ def resolve_dispute(
     counts: SessionWord,
     *,
     reason: str,
+    minutes: int | None = None,
     version: int | None = None,
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Decide the outcome of a disputed session, or correct that. Both reports stay stored."""
+    """Decide the outcome and length of a session, or correct them. Both reports stay stored."""
     lock(session)
+    minutes = minutes or session.minutes
     if session.reason and not session.is_disputed:
         decided = SessionWord.about(session.absent)
-        if (decided, session.reason) == (counts, reason):
+        if (decided, session.reason, session.minutes) == (counts, reason, minutes):
             return
         if version is not None:
-            theirs = {"counts": decided.value, "reason": session.reason}
+            theirs = {"counts": decided.value, "reason": session.reason, "minutes": session.minutes}
             require_version(session, version, theirs=theirs)
     make("discount" if counts.absent else "count", session, counts, actor=actor, now=now)
-    session.reason = reason
+    session.reason, session.minutes = reason, minutes
     session.mentor_confirmed_at = session.mentor_confirmed_at or now
     session.company_confirmed_at = session.company_confirmed_at or now
     record(MentorAction.SETTLED, session, actor=actor, now=now)

@@ -5,16 +5,30 @@ from datetime import datetime
 from portal.core.errors import NotAllowed, Refused, present
 from portal.core.wording import N_, Bilingual, Quotation, Sentence, quote_reason
 from portal.extensions import db
-from portal.models import Actor, AuditEvent, Milestone, Participation
+from portal.models import (
+    PORTAL,
+    Actor,
+    Application,
+    ApplicationState,
+    AuditEvent,
+    Milestone,
+    Participation,
+)
+from portal.platform import audit
+from portal.platform.audit import About
 from portal.platform.locks import lock
 from portal.programmes import policy
+from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.queries import cohort_endings as queries
+from portal.programmes.queries.applications import live_application
 from portal.programmes.queries.cohorts import lock_waiting_applications
+from portal.programmes.queries.organisations import lock_organisation
 from portal.programmes.rules.offers import COHORT_OVER, OVER
 from portal.programmes.service import mentorings, milestones
 from portal.programmes.service.cohort_endings import reinstate_milestone, reinstate_participation
 from portal.programmes.service.cohort_sessions import calendars_follow
 from portal.programmes.service.cohorts import end_waits
+from portal.programmes.workflow import APPLICATION
 
 NOT_GONE = Sentence(N_("This company has not left the cohort."))
 MERGED = Sentence(N_("This company has become a part of another, which is in this cohort or was."))
@@ -39,12 +53,15 @@ def readmit(
 ) -> None:
     """Let a company take part again as before it left, while there is a place for it.
 
-    One that was put back on the waiting list waits no more.
+    One that was put back on the waiting list waits no more; a withdrawn application stands again.
     """
     if not policy.guides(actor, participation):
         raise NotAllowed
     ids = participation.cohort_id, participation.organisation_id
+    lock_organisation(participation.organisation_id)
     waiting = lock_waiting_applications(*ids)
+    if participation.application:
+        accept_again(participation.application, actor=actor, now=now)
     lock(participation)
     if refusal := why_not_readmitted(participation):
         raise Refused(refusal)
@@ -55,6 +72,18 @@ def readmit(
     bring_back_parts(participation, departure, reason=why, actor=actor, now=now)
     milestones.give_time_after_pause(participation, actor=actor, now=now)
     end_waits(participation, waiting, actor=actor, now=now)
+
+
+def accept_again(application: Application, *, actor: Actor, now: datetime) -> None:
+    """Let a withdrawn application stand again, unless it is cleared or another has followed it."""
+    lock(application)
+    is_whole = application.state is ApplicationState.WITHDRAWN and not application.cleared_at
+    if is_whole and not live_application(application.call, application.organisation_id):
+        step = APPLICATION.make("accept_again", application, actor=PORTAL, now=now)
+        application.closed_reason = ""
+        about = About(organisation_id=application.organisation_id, step=step)
+        action = ApplicationAction.ACCEPTED_AGAIN
+        audit.record(action, application, actor=actor, now=now, about=about)
 
 
 def bring_back_parts(

@@ -104,18 +104,18 @@ def take_in(application: Application, form: TakeInForm) -> ResponseReturnValue:
 def assess_again(application: Application, form: AssessAgainForm) -> ResponseReturnValue:
     """Assess once more what was decided by mistake."""
     if form.accepted:
+        why, texts, actor = form.reason.data or "", form.reason_by_language(), current_actor()
         service.assess_again(
-            application,
-            reason=form.reason.data or "",
-            by_language=form.reason_by_language(),
-            actor=current_actor(),
-            now=request_time(),
+            application, reason=why, by_language=texts, actor=actor, now=request_time()
         )
         told = _("The application is in assessment again, and the applicant is told.")
         flash_applicant_told(application, told)
+        if not queries.checklist(application).complete:
+            flash(_("Its checklist is not filled in. Do that before you decide."), "warning")
         return redirect_to_decision(application)
     may = APPLICATION.offers("assess_again", application, actor=current_actor())
     closed = rules.not_assessable_again(application, now=request_time())
+    closed = service.why_no_second_look(application) or closed
     page = "programmes/decisions/assess_again.html"
     return form.page(page, application=application, may=may, closed=closed)
 

@@ -22,7 +22,7 @@ from portal.programmes.queries import mentor_sessions as queries
 from portal.programmes.queries.mentorings import minutes_spent, own_mentorings
 from portal.programmes.queries.mentors import mentor as find_mentor
 from portal.programmes.rules import mentor_sessions as rules
-from portal.programmes.rules.mentor_sessions import not_disputed
+from portal.programmes.rules.mentor_sessions import not_reported_by_both
 from portal.programmes.service import mentor_reports
 from portal.programmes.service import mentor_sessions as service
 from portal.programmes.views.mentors import bp
@@ -199,15 +199,16 @@ def confirm(subject: queries.SessionOutcome) -> ResponseReturnValue:
 @bp.route("/sessions/<uuid:id>/settle", methods=["GET", "POST"])
 @allows(policy.resolves_dispute, on=queries.session, form=DisputeForm)
 def settle(session: MentorSession, form: DisputeForm) -> ResponseReturnValue:
-    """Say what counts where both sides say different things."""
+    """Say what counts where both sides say different things, or both are wrong."""
     if not form.accepted:
-        agreed = not_disputed(session, now=request_time())
-        return form.page("programmes/mentors/settle.html", session=session, agreed=agreed)
+        closed = not_reported_by_both(session, now=request_time())
+        return form.page("programmes/mentors/settle.html", session=session, closed=closed)
     counts, reason = SessionWord.of(form.counts.data), form.reason.data or ""
     version, actor, now = form.edited_version.data, current_actor(), request_time()
     mentor_reports.resolve_dispute(
-        session, counts, reason=reason, version=version, actor=actor, now=now
-    )
+        session, counts, reason=reason, minutes=form.minutes.data, version=version,
+        actor=actor, now=now,
+    )  # fmt: skip
     flash(_("Saved. Both sides are told."), "good")
     return redirect_to_session(session)
 

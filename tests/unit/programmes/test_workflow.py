@@ -40,7 +40,7 @@ OPEN_CALL = {
     "previewed_at": NOW,
 }
 BEGUN = {"starts_at": NOW - timedelta(hours=1)}
-DISPUTED = {"is_disputed": True}
+DISPUTED = {"mentor_said": "held", "company_said": "company"}
 SHUT = OPEN_CALL | {"closes_at": NOW - timedelta(seconds=1)}
 
 #: For each life: its states, then every move as (from, move): (who makes it, to), and what the
@@ -83,6 +83,7 @@ LIVES = {
             ("in_review", "exclude"): ("team", "ineligible"),
             ("waitlisted", "promote"): ("team", "offered"),
             ("waitlisted", "admit"): ("team", "accepted"),
+            ("withdrawn", "accept_again"): ("portal", "accepted"),
             ("waitlisted", "wait_no_more"): ("portal", "placed_otherwise"),
             ("waitlisted", "release"): ("team", "unsuccessful"),
             ("offered", "accept"): ("representative", "accepted"),

@@ -45,11 +45,29 @@ def test_what_was_withdrawn_before_intake_comes_back_into_the_first_stage(
     browser, make, call, sent, team, founder
 ):
     stage, application = make.CallStage(call=call), sent()
+    make.Criterion(call_id=call.id)
     browser.sign_in(founder)
     browser.fill("programmes.withdraw", id=application.id)
     browser.sign_in(team)
     browser.fill("programmes.assess_again", {"reason": "By mistake."}, id=application.id)
     assert (application.state, application.stage_id) == (S.IN_REVIEW, stage.id)
+    assert "checklist is not filled in" in browser.get("programmes.assess", id=application.id).text
+
+
+def test_what_was_withdrawn_stands_again_when_its_company_is_taken_back(
+    browser, make, call, sent, team, founder
+):
+    application, why = sent(state=S.ACCEPTED), {"reason": "By mistake."}
+    place = make.Participation(
+        cohort=call.cohort, organisation=application.organisation, application=application
+    )
+    call.cohort.held = 1
+    browser.sign_in(founder)
+    browser.fill("programmes.withdraw", id=application.id)
+    browser.sign_in(team)
+    browser.send("programmes.assess_again", why, id=application.id, expect=409)
+    browser.fill("programmes.readmit", why, id=place.id)
+    assert (application.state, application.ended_at, place.left_on) == (S.ACCEPTED, None, None)
 
 
 def test_an_offer_taken_back_in_a_decided_call_is_on_the_desk(browser, call, waiting, team):

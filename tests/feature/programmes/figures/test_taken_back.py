@@ -2,6 +2,8 @@
 
 from datetime import date
 
+import pytest
+
 from portal.models import CompanyFate, FigureMoment, FigureRequestState
 from tests.feature.programmes.figures.request_steps import newest_link
 from tests.feature.programmes.records import mails
@@ -40,3 +42,14 @@ def test_staff_read_when_a_letter_reaches_nobody(browser, session, team, founder
     page = browser.get("programmes.figure_request", id=figure_request.id)
     assert "Nobody could be written to." in page.text
     assert mails(session) == before
+
+
+@pytest.mark.parametrize(("tick", "status"), [({}, 200), ({"replaces": "y"}, 404)])
+def test_a_link_that_went_to_a_wrong_address_is_taken_back(
+    browser, session, figure_request, link, tick, status
+):
+    browser.fill("figures.hand_over", {"email": "ola@wrong.example"}, token=link)
+    wrong = newest_link(session)
+    browser.fill("figures.hand_over", {"email": "ola@right.example"} | tick, token=link)
+    browser.get("figures.answer", token=newest_link(session))
+    browser.get("figures.answer", token=wrong, expect=status)

@@ -234,3 +234,22 @@ def test_the_cohort_s_file_keeps_the_hours_of_a_graduate(
     browser.send("programmes.move_participation", id=place.id, move="graduate")
     browser.get("programmes.export_companies", id=cohort.id, kind="csv")
     assert ";3;10" in browser.response.text
+
+
+@pytest.mark.parametrize(
+    ("counts", "state"), [("held", SessionState.HELD), ("company", SessionState.MISSED)]
+)
+def test_staff_correct_what_both_sides_got_wrong(browser, met, ola, founder, team, counts, state):
+    browser.sign_in(ola)
+    browser.fill("mentors.report", {"outcome": "held", "minutes": "450"}, id=met.id)
+    right = {"counts": counts, "minutes": "45", "reason": "A slip."}
+    browser.sign_in(team)
+    assert not browser.get("mentors.settle", id=met.id).select("[name=counts]")
+    browser.sign_in(founder)
+    browser.press("mentors.session", "Yes, we met", id=met.id)
+    browser.sign_in(team)
+    assert "Correct what counts" in browser.get("mentors.session", id=met.id).main.text
+    browser.fill("mentors.settle", right, id=met.id)
+    browser.sign_in(ola)
+    assert not browser.get("mentors.report", id=met.id).select("[name=minutes]")
+    assert (met.state, met.minutes) == (state, 45)
