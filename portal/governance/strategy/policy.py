@@ -10,6 +10,7 @@ from portal.models import (
     StrategyAction,
     StrategyAim,
     StrategyReview,
+    StrategyState,
 )
 
 
@@ -28,6 +29,12 @@ def writes_strategy(
 def updates(actor: Actor, action: StrategyAction) -> bool:
     """Whoever answers for the action, who leads the body that drives it, and membership staff."""
     return action.owner_id == actor.id or actor.leads(action.body_id) or office(actor)
+
+
+def removes_readings(actor: Actor, action: StrategyAction) -> bool:
+    """Membership staff; in the strategy that is in force also who tells how far the action is."""
+    in_force = action.aim.strategy.state is StrategyState.ADOPTED
+    return office(actor) or (in_force and updates(actor, action))
 
 
 def consults(actor: Actor, _part: Consultation | ConsultationQuestion) -> bool:

@@ -32,8 +32,6 @@ from portal.models import (
 from portal.platform import audit, mail
 
 SILENCE, PATIENCE = timedelta(days=730), timedelta(days=60)
-#: So long a warning holds. After that something else kept the account, and they are asked anew.
-WARNING_LASTS = timedelta(days=365)
 RULE = "privacy.dormant"
 
 LAST_HERE = func.coalesce(Person.last_signed_in_at, Person.created_at)
@@ -97,8 +95,11 @@ def holds_something(since: datetime) -> Sequence[ColumnElement[bool]]:
 
 
 def is_warned(*, now: datetime) -> ColumnElement[bool]:
-    """Return what is true of somebody who was asked lately, and has not been here since."""
-    return ASKED.is_not(None) & (ASKED >= LAST_HERE) & (now - WARNING_LASTS < ASKED)
+    """Return what is true of somebody who was asked, and has not been here since.
+
+    After two years the letter counts no more: a role may have kept the account meanwhile.
+    """
+    return ASKED.is_not(None) & (ASKED >= LAST_HERE) & (now - SILENCE < ASKED)
 
 
 def select_inactive(*, now: datetime) -> Select[UUID]:

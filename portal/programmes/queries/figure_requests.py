@@ -135,6 +135,13 @@ def link_token(request: FigureRequest, *, to_colleague: bool = False) -> str:
     return tokens.sign_id(request.id, purpose=purpose)
 
 
+def holders_of(token: str, request: FigureRequest) -> Sequence[str]:
+    """Return the address of the colleague whose link a token is, if it is of one."""
+    _of_contact, *purposes = link_purposes(request)
+    links = zip(request.contact_email.split(), purposes, strict=True)
+    return [address for address, purpose in links if tokens.is_signed(token, purpose=purpose)]
+
+
 def representative_purpose(person: Person) -> str:
     """Return the signing purpose of a link that one of several representatives gets."""
     return f"figures:representative:{person.id}"

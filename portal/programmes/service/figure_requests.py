@@ -263,11 +263,11 @@ def hand_over(
     request: FigureRequest,
     address: str,
     *,
-    replaces: bool = False,
+    keep: Sequence[str] | None = None,
     key: UUID | None = None,
     now: datetime,
 ) -> None:
-    """Send the link to a colleague. Those of other colleagues go on, unless it `replaces` them."""
+    """Send the link to a colleague. Other colleagues go on with theirs: all, or those to `keep`."""
     lock(request)
     if times.is_answered(request):
         raise Refused(ANSWERED)
@@ -276,7 +276,8 @@ def hand_over(
     if is_repeat(key, request.id, address, now=now):
         return
     others = [each for each in request.contact_email.split() if each != address]
-    request.contact_email = address if replaces else " ".join([*others, address])
+    others = [each for each in others if keep is None or each in keep]
+    request.contact_email = " ".join([*others, address])
     db.session.flush()
     record(FigureAction.HANDED_OVER, request, actor=PORTAL, now=now)
     mail.queue(letters.colleague_letter(request))

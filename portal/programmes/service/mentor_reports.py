@@ -104,7 +104,7 @@ def resolve_dispute(
     """Decide the outcome and length of a session, or correct them. Both reports stay stored."""
     lock(session)
     minutes = minutes or session.minutes
-    if session.reason and not session.is_disputed:
+    if is_confirmed(session):
         decided = SessionWord.about(session.absent)
         if (decided, session.reason, session.minutes) == (counts, reason, minutes):
             return

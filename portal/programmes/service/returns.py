@@ -60,8 +60,9 @@ def readmit(
     ids = participation.cohort_id, participation.organisation_id
     lock_organisation(participation.organisation_id)
     waiting = lock_waiting_applications(*ids)
-    if participation.application:
-        accept_again(participation.application, actor=actor, now=now)
+    came_by = participation.application
+    if came_by and came_by.state is ApplicationState.WITHDRAWN:  # others are locked after cohorts
+        accept_again(came_by, actor=actor, now=now)
     lock(participation)
     if refusal := why_not_readmitted(participation):
         raise Refused(refusal)

@@ -7,6 +7,7 @@ from flask import flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
+from portal.aid.queries.ledger import entries_about
 from portal.core.errors import present
 from portal.models import Actor, Cohort, Organisation, Participation, ParticipationState
 from portal.platform import audit
@@ -263,10 +264,9 @@ def end_participation(participation: Participation, form: EndForm) -> ResponseRe
 def readmit(participation: Participation, form: ReadmitForm) -> ResponseReturnValue:
     """Take a company back that left its cohort."""
     if not form.accepted:
+        page, has_aid = "programmes/cohorts/readmit.html", bool(entries_about(participation))
         closed = returns.why_not_readmitted(participation)
-        return form.page(
-            "programmes/cohorts/readmit.html", participation=participation, closed=closed
-        )
+        return form.page(page, participation=participation, closed=closed, has_aid=has_aid)
     comes_back = support_queries.still_taken_back(participation)
     returns.readmit(
         participation,

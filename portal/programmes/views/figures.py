@@ -88,10 +88,9 @@ def hand_over(figure_request: FigureRequest, form: HandOverForm) -> ResponseRetu
             "programmes/figures/hand_over.html", figure_request=figure_request, token=token
         )
         return for_one_reader(page)
-    address, key, replaces = form.email.data or "", form.key.data, form.replaces.data
-    figure_requests.hand_over(
-        figure_request, address, replaces=replaces, key=key, now=request_time()
-    )
+    address, key = form.email.data or "", form.key.data
+    keep = queries.holders_of(token, figure_request) if form.replaces.data else None
+    figure_requests.hand_over(figure_request, address, keep=keep, key=key, now=request_time())
     flash(_("We have sent the link to %(address)s.", address=form.email.data))
     return redirect(url_for(".answer", token=token))
 

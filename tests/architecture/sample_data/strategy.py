@@ -1,6 +1,6 @@
 """Versions of the strategy, and consultations from a draft to what became of each thought."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import Any
 
 from portal.models import (
@@ -32,6 +32,7 @@ def make_strategy(everybody: dict[str, Any]) -> dict[str, Any]:
     draft = factories.Strategy(number=4, state=StrategyState.DRAFT, resolution=None)
     aim = factories.StrategyAim(strategy=present)
     action = factories.StrategyAction(aim=aim, owner=everybody["member"])
+    factories.StrategyReading(action_id=action.id, read_on=date(2026, 1, 15), value=20_00)
     for age, value in ((200, 25_00), (20, 30_00)):
         factories.StrategyReading(
             action_id=action.id, read_on=today() - timedelta(days=age), value=value, note="Counted."

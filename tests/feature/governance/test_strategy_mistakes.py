@@ -195,3 +195,10 @@ def test_a_mistyped_year_does_not_open_a_consultation(office, make):
     last_year = {"opens_on": str(first - timedelta(days=365))}
     page = office.fill("governance.edit_consultation", last_year, id=planned.id, expect=422)
     assert "not past" in page.select_one("#opens_on-error").text
+
+
+def test_the_owner_in_a_replaced_version_removes_no_figure(browser, make, former):
+    action = make.StrategyAction(aim=former.aims[0], owner=make.colleague(make.voting_member()))
+    browser.sign_in(action.owner)
+    day = {"read_on": str(today())}
+    browser.send("governance.remove_strategy_reading", day, id=action.id, expect=403)

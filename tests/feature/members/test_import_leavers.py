@@ -109,6 +109,7 @@ def test_an_old_list_gives_no_role_back(browser, make, session, bring, reason, i
     kari = make.colleague(make.Organisation(display_name="Fjord"), name="Kari Ås")
     role = session.scalars(select(Affiliation).filter_by(person_id=kari.id)).one()
     role.ends_at, role.reason = days(-60), reason
+    make.Affiliation(person=kari, organisation=role.organisation, ends_at=days(-90))
     row = bring(["Bedrift", "Kontaktperson", "E-post"], ["Fjord", "Kari Ås", kari.email])
     live = select(Affiliation).filter_by(person_id=kari.id, ends_at=None)
     assert bool(session.scalar(live)) is is_back
@@ -121,7 +122,8 @@ def test_a_corrected_first_day_is_not_passed_over_in_silence(browser, bring):
     assert "begins on 1 January 2062 here" in shown(browser, row)
 
 
-def test_a_list_says_that_it_takes_no_resignation_back(browser, bring):
-    bring(SPELL, ["Fjord", "gull", "2026-01-01", "", "2026-12-31"])
+@pytest.mark.parametrize("left_on", ["2026-09-30", "2026-12-31"])
+def test_a_list_says_that_it_takes_no_resignation_back(browser, bring, left_on):
+    bring(SPELL, ["Fjord", "gull", "2026-01-01", "", left_on])
     row = bring(SPELL, ["Fjord", "gull", "2026-01-01", "2026-12-31", ""])
     assert "A list does not take that back" in shown(browser, row)

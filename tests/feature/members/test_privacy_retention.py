@@ -258,7 +258,7 @@ def test_who_was_silent_for_two_years_is_asked_and_made_nameless_after_sixty_day
 def test_an_old_warning_is_given_anew(app, at, admin, session, make):
     make.Person(created_at=ago(1000))
     clear(app, admin, session, "dormant")
-    at(clock.now() + timedelta(days=366))
+    at(clock.now() + timedelta(days=731))
     admin.sign_in(make.staff("administrator", factor_since=clock.now()))
     assert clear(app, admin, session, "dormant_unanswered") == {"dormant_unanswered": (0, 0)}
     assert clear(app, admin, session, "dormant") == {"dormant": (1, 1)}

@@ -20,7 +20,10 @@ from portal.models import (
     SeatRole,
     StaffRole,
     Standing,
+    Strategy,
     StrategyAction,
+    StrategyAim,
+    StrategyState,
 )
 
 OURS, BODY = UUID(int=1), UUID(int=2)
@@ -46,12 +49,14 @@ PEOPLE = {
     "newcomer": somebody(),
 }
 OFFICE = {"office", "portal admin"}
-ACTION = StrategyAction(owner_id=UUID(int=5), body_id=BODY)
+AIM = StrategyAim(strategy=Strategy(state=StrategyState.ADOPTED))
+ACTION = StrategyAction(owner_id=UUID(int=5), body_id=BODY, aim=AIM)
 TABLE = {
     "office": (None, OFFICE),
     "writes_strategy": (ACTION, OFFICE),
     "consults": (Consultation(), OFFICE),
     "updates": (ACTION, OFFICE | {"owner", "chair"}),
+    "removes_readings": (ACTION, OFFICE | {"owner", "chair"}),
     "has_voice": (ConsultationResponse(organisation_id=OURS), {"colleague"}),
 }
 

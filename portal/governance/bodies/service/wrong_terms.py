@@ -10,8 +10,15 @@ from portal.extensions import db
 from portal.governance.bodies import policy
 from portal.governance.bodies.audit_actions import BodyAction
 from portal.governance.bodies.service import seats
-from portal.governance.bodies.service.successions import HANDED_ON, ask_who_follows
-from portal.models import Actor, BodySeat, MeetingAttendance, Presence, WrittenAnswer
+from portal.models import (
+    Actor,
+    BodyMeeting,
+    BodyMeetingState,
+    BodySeat,
+    MeetingAttendance,
+    Presence,
+    WrittenAnswer,
+)
 
 NOT_OVER = Sentence(N_("This seat has not ended. End it first."))
 WAS_USED = N_("%(name)s came to a meeting or voted with this seat, so the term stays.")
@@ -28,8 +35,6 @@ def strike_out(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
         raise Refused(NOT_OVER)
     if was_used(seat):
         raise Refused(Sentence(WAS_USED, {"name": seat.person.name}))
-    if seat.reason != HANDED_ON:
-        ask_who_follows(seat)
     seat.awaits_successor = False
     seats.close(seat, seats.ENDED, actor=actor, now=seat.starts_at)
     seats.record(BodyAction.STRUCK_OUT, seat, actor=actor, now=now)
@@ -38,7 +43,9 @@ def strike_out(seat: BodySeat, *, actor: Actor, now: datetime) -> None:
 def was_used(seat: BodySeat) -> bool:
     """Tell whether somebody came to a meeting or voted with a seat."""
     came = exists().where(
-        MeetingAttendance.seat_id == seat.id, MeetingAttendance.presence == Presence.PRESENT
+        MeetingAttendance.seat_id == seat.id,
+        MeetingAttendance.presence == Presence.PRESENT,
+        MeetingAttendance.meeting.has(BodyMeeting.state != BodyMeetingState.CANCELLED),
     )
     voted = exists().where(WrittenAnswer.seat_id == seat.id)
     return bool(db.session.scalar(select(came | voted)))

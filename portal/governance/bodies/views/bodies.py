@@ -81,7 +81,7 @@ def rights(body: Body, *, actor: Actor | None) -> dict[str, object]:
 def people_of_body(body: Body) -> ResponseReturnValue:
     """Show who sat in a body before; of the assembly, whom each member sends."""
     actor, now, mark = current_actor(), request_time(), request.args.get("mark")
-    if body.kind is BodyKind.ASSEMBLY and policy.reads_names(actor):
+    if body.kind is BodyKind.ASSEMBLY and policy.reads_names(actor) and "past" not in request.args:
         members = queries.members_of_assembly(mark, now=now)
         names = queries.representatives(members, now=now)
         more = {"members": members, "names": names}

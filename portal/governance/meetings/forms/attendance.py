@@ -14,6 +14,7 @@ from wtforms.fields import SelectChoice
 from portal.governance.meetings.forms.fields import as_id
 from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries import members as member_queries
+from portal.governance.meetings.queries.minutes import attendances
 from portal.models import BodyMeeting, Presence
 from portal.platform.auth.who import request_time
 from portal.platform.paging import PageOfRows
@@ -52,7 +53,9 @@ class AttendanceForm(BlankForm):
         self.there.choices = [SelectChoice(each.seat.id, each.seat.person.name) for each in places]
         self.away = {each.seat.id for each in places if each.presence is Presence.APOLOGIES}
         came = {Presence.COMING, Presence.PRESENT}
-        self.came = {each.seat.id for each in places if each.presence in came}
+        # By person: a seat may have been corrected since.
+        people = {row.seat.person_id for row in attendances(meeting) if row.presence in came}
+        self.came = {each.seat.id for each in places if each.seat.person_id in people}
         if not self.is_submitted():
             self.there.data = [each.seat.id for each in places if each.seat.id in self.came]
             self.there_before.data = as_words(self.came)

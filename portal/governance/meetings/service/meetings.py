@@ -15,6 +15,7 @@ from portal.governance.meetings import policy, rules
 from portal.governance.meetings.audit_actions import MeetingAction
 from portal.governance.meetings.queries import meetings as queries
 from portal.governance.meetings.queries.members import count_electorate
+from portal.governance.meetings.queries.minutes import latest_minutes
 from portal.governance.meetings.service.corrected_seats import align_attendance
 from portal.governance.meetings.service.letters import (
     announce_change,
@@ -273,5 +274,6 @@ def cancel(meeting: BodyMeeting, *, reason: str, actor: Actor, now: datetime) ->
 def require_unwritten(meeting: BodyMeeting) -> None:
     """Refuse when something was said or resolved at a meeting."""
     minuted = any(item.minutes_text and not item.drop_reason for item in meeting.items)
-    if minuted or queries.resolutions_of([item.id for item in meeting.items]):
+    resolved = queries.resolutions_of([item.id for item in meeting.items])
+    if minuted or resolved or latest_minutes(meeting):
         raise Refused(TOOK_PLACE)

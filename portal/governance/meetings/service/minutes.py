@@ -326,4 +326,5 @@ def reopen(meeting: BodyMeeting, *, actor: Actor, now: datetime) -> None:
     """Open minutes to be corrected. What was sent stays, and is read until the next is sent."""
     lock(meeting)
     MEETING.make("reopen", meeting, actor=actor, now=now)
+    align_attendance(meeting, now=now)
     audit.record(MeetingAction.MINUTES_REOPENED, meeting, actor=actor, now=now)

@@ -84,6 +84,7 @@ def strategy_action(action: StrategyAction) -> ResponseReturnValue:
         thoughts=queries.thoughts_in(action, actor=actor),
         progress=rules.progress,
         updates=actor is not None and policy.updates(actor, action),
+        removes=actor is not None and policy.removes_readings(actor, action),
         writes=actor is not None and policy.office(actor),
         editable=rules.why_frozen(action.aim.strategy) is None,
     )
@@ -128,7 +129,7 @@ def update_strategy_action(action: StrategyAction, form: UpdateForm) -> Response
 
 
 @bp.post("/strategy/actions/<uuid:id>/update/remove")
-@allows(policy.updates, on=queries.action, form=ReadingDayForm)
+@allows(policy.removes_readings, on=queries.action, form=ReadingDayForm)
 def remove_strategy_reading(action: StrategyAction, form: ReadingDayForm) -> ResponseReturnValue:
     """Take back what was told of an action for a day."""
     if form.accepted:

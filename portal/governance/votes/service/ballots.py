@@ -12,7 +12,11 @@ from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.service.bodies import require_undissolved
-from portal.governance.meetings.service.resolutions import require_replaceable, why_not_in_force
+from portal.governance.meetings.service.resolutions import (
+    CAME_LATER,
+    require_replaceable,
+    why_not_in_force,
+)
 from portal.governance.votes import mails, policy
 from portal.governance.votes.audit_actions import BallotAction
 from portal.governance.votes.queries import ballots as queries
@@ -35,6 +39,7 @@ from portal.models import (
 )
 from portal.platform import audit, jobs, language, mail
 from portal.platform.audit import About
+from portal.platform.cluster import today
 from portal.platform.database import allow_seconds
 from portal.platform.versions import require_version
 
@@ -145,6 +150,8 @@ def schedule(ballot: Ballot, *, seen: str | None = None, actor: Actor, now: date
         raise Refused(CHANGED)
     if ballot.replaces and (reason := why_not_in_force(ballot.replaces)):
         raise Refused(reason)
+    if ballot.replaces and ballot.replaces.decided_on > today(now=ballot.closes_at):
+        raise Refused(CAME_LATER)
     require_undissolved(ballot.body)
     if ballot.seats_body:
         require_undissolved(ballot.seats_body)

@@ -211,11 +211,14 @@ def add_roles(companies: dict[UUID, OrganisationRecord], addresses: Iterable[str
     roles = select(EmailAddress.address, Affiliation).join(
         Affiliation, EmailAddress.person_id == Affiliation.person_id
     )
-    for address, role in in_parts(roles, EmailAddress.address, addresses):
+    in_order = roles.order_by(Affiliation.ends_at, Affiliation.id)
+    for address, role in in_parts(in_order, EmailAddress.address, addresses):
         company = companies.get(role.organisation_id)
         if company and role.ends_at is None:
             company.roles[address] = (role.role, role.title)
-        elif company and role.reason != MERGE_REASON:
+        elif company and role.reason == MERGE_REASON:
+            company.former.discard(address)
+        elif company:
             company.former.add(address)
 
 

@@ -209,6 +209,13 @@ def spans_until(
     yield begins, ends
 
 
+def passes_the_end(plan: Plan, company: OrganisationRecord, periods: Sequence[Period]) -> bool:
+    """Tell whether a row lets a membership that was ended go on as if it had not been."""
+    goes_on = "left_on" not in plan.values.fields and periods[-1].to_on > plan.records.today
+    is_old = any(periods[0].from_on < end for end in company.endings)
+    return goes_on and is_old and not company.is_member
+
+
 def add_periods(
     plan: Plan,
     company: OrganisationRecord,
@@ -218,11 +225,11 @@ def add_periods(
 ) -> None:
     """See whether periods are here already, or would fit with those that are."""
     periods = [Period(code=tier.code, from_on=first, to_on=after) for first, after in spans]
+    if passes_the_end(plan, company, periods):
+        plan.add_step(ImportVerdict.SAME, STAYS_ENDED, organisation=company.name)
+        return
     had = {(each.code, each.from_on, each.to_on) for each in company.periods}
     if all((each.code, each.from_on, each.to_on) in had for each in periods):
-        goes_on = "left_on" not in plan.values.fields and periods[-1].to_on > plan.records.today
-        if goes_on and not company.is_member:
-            plan.add_step(ImportVerdict.SAME, STAYS_ENDED, organisation=company.name)
         return
     first, after = periods[0].from_on, periods[-1].to_on
     live = (each for each in company.periods if each.live)

@@ -402,7 +402,7 @@ RULES = (
     Rule(
         key="dormant_unanswered",
         label=N_("People who were asked and did not answer: their names and addresses"),
-        after=N_("60 days after the letter"),
+        after=N_("60 days after the letter, which holds for two years"),
         because=NOT_NEEDED,
         due=inactive_accounts.select_unanswered,
         clear=inactive_accounts.anonymise_people,

@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import select
 
-from portal.models import BodyMeeting, BodyMeetingState, BodySeat, Resolution, SeatRole
+from portal.models import BodyKind, BodyMeeting, BodyMeetingState, BodySeat, Resolution, SeatRole
 from tests.feature.governance.meetings.test_convocation import facts
 
 pytestmark = pytest.mark.both_databases
@@ -149,8 +149,38 @@ def test_a_term_with_which_somebody_came_stays(browser, seat, met):
     assert "Per Dahl came to a meeting" in page.main.text
 
 
-def test_minutes_that_were_typed_into_the_wrong_meeting_are_emptied(browser, met):
+def test_minutes_that_were_typed_into_the_wrong_meeting_are_emptied(browser, seat, met):
     browser.fill("governance.write_minutes", {"minutes_text": ""}, id=met.items[0].id)
     browser.send("governance.send_minutes", id=met.id, expect=409)
     browser.fill("governance.cancel_meeting", {"reason": "Too few came."}, id=met.id)
     assert met.state is BodyMeetingState.CANCELLED
+    for deed in ("governance.end_seat", "governance.strike_out_seat"):  # nobody came to it
+        browser.send(deed, id=seat.id)
+
+
+def test_a_meeting_whose_minutes_were_sent_took_place(browser, met):
+    browser.send("governance.send_minutes", id=met.id)
+    browser.send("governance.reopen_minutes", id=met.id)
+    browser.fill("governance.write_minutes", {"minutes_text": ""}, id=met.items[0].id)
+    browser.send("governance.cancel_meeting", {"reason": "A slip."}, id=met.id, expect=409)
+
+
+def test_minutes_that_are_opened_again_follow_a_corrected_term(browser, seat, met):
+    browser.send("governance.send_minutes", id=met.id)
+    browser.fill("governance.hand_on_seat", FROM_THE_SECOND, id=seat.id)
+    browser.send("governance.reopen_minutes", id=met.id)
+    assert "3 of 3 present" in browser.get("governance.meeting", id=met.id).main.text
+
+
+def test_who_came_stays_ticked_with_a_term_that_is_over(browser, seat, met, on):
+    on(march(20))
+    browser.fill("governance.hand_on_seat", FROM_THE_SECOND | {"ends_on": "2027-03-10"}, id=seat.id)
+    browser.fill("governance.meeting_attendance", id=met.id)
+    assert "Was there Kari Lie, Eva Moe, Per Dahl Have" in sent_minutes(browser, met)
+
+
+def test_a_wrong_chair_of_the_assembly_is_struck_out(browser, make, on):
+    assembly = make.Body(kind=BodyKind.ASSEMBLY)
+    chair = make.BodySeat(body=assembly, role=SeatRole.CHAIR, ends_at=march(1, 9))
+    browser.press("governance.people_of_body", "Strike out", slug=assembly.slug, past=1)
+    assert chair.ends_at == chair.starts_at

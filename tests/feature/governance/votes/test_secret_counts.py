@@ -100,3 +100,11 @@ def test_a_winner_whose_term_is_struck_out_waits_for_no_seat(browser, make, sess
     for deed in ("governance.end_seat", "governance.strike_out_seat"):
         browser.send(deed, id=session.scalar(select(BodySeat.id)))
     assert "has no seat yet" not in browser.get("site.desk").main.text
+
+
+def test_a_vote_that_is_entered_late_replaces_nothing_that_came_after_it(browser, make):
+    ballot = make.ballot(secret=True, opens_at=days(-9), closes_at=days(-8))
+    ballot.state = BallotState.DRAFT
+    ballot.replaces = make.Resolution(body=ballot.body, decided_on=days(-2).date())
+    browser.sign_in(make.staff("membership"))
+    browser.press("governance.ballot", "Announce the vote", id=ballot.id, expect=409)

@@ -53,3 +53,11 @@ def test_a_link_that_went_to_a_wrong_address_is_taken_back(
     browser.fill("figures.hand_over", {"email": "ola@right.example"} | tick, token=link)
     browser.get("figures.answer", token=newest_link(session))
     browser.get("figures.answer", token=wrong, expect=status)
+
+
+def test_a_colleague_who_takes_links_back_keeps_their_own(browser, session, figure_request, link):
+    browser.fill("figures.hand_over", {"email": "ola@firm.example"}, token=link)
+    own = newest_link(session)
+    browser.fill("figures.hand_over", {"email": "liv@wrong.example"}, token=own)
+    browser.fill("figures.hand_over", {"email": "liv@firm.example", "replaces": "y"}, token=own)
+    assert figure_request.contact_email == "ola@firm.example liv@firm.example"

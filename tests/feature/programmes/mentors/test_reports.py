@@ -253,3 +253,4 @@ def test_staff_correct_what_both_sides_got_wrong(browser, met, ola, founder, tea
     browser.sign_in(ola)
     assert not browser.get("mentors.report", id=met.id).select("[name=minutes]")
     assert (met.state, met.minutes) == (state, 45)
+    assert "both sides" not in browser.get("mentors.session", id=met.id).main.text
