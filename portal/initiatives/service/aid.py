@@ -44,20 +44,13 @@ def grant(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
 
 
 def grant_again(request: HelpRequest, more: int, *, actor: Actor, now: datetime) -> None:
-    """Grant the aid of so many that were given all the same. Raises Refused.
-
-    What staff took back by hand, in their own words, stays taken back.
-    """
-    entries = entries_about(request)
-    granted_entries = grants(entries)
+    """Grant the aid of so many that were given all the same. Raises Refused."""
+    granted_entries = grants(entries_about(request))
     if not (granted_entries and request.agreed):
         return
-    unused = [each for each in entries if each.kind is AidKind.REVERSED and each.reason_nb]
-    missing = -sum(each.amount for each in (*unused, *granted_entries[1:]))
-    amount = min(granted_entries[0].amount * more // request.agreed, missing)
-    if amount <= 0:
-        return
-    value = AidValue.of(amount, KRONER, on=today(now=now))
+    value = AidValue.of(
+        granted_entries[0].amount * more // request.agreed, KRONER, on=today(now=now)
+    )
     words = AidWords(
         scheme=granted_entries[0].scheme, purpose=stored_text(granted_entries[0], "purpose")
     )

@@ -54,7 +54,7 @@ def test_what_staff_took_back_by_hand_is_not_taken_back_twice(
     browser.fill("initiatives.deliver", less, id=only(session).id)
     assert sum(session.scalars(select(AidEntry.cents))) == cents
     browser.fill("initiatives.correct", {"quantity": "10"}, id=only(session).id)
-    assert sum(session.scalars(select(AidEntry.cents))) == 600_00
+    assert sum(session.scalars(select(AidEntry.cents))) == cents + (10 - int(delivered)) * 100_00
 
 
 def test_what_was_delivered_is_put_right_with_its_aid_and_its_benefit(

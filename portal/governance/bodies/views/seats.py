@@ -78,7 +78,7 @@ def strike_out_seat(seat: BodySeat) -> ResponseReturnValue:
     """Strike out a term that was entered by mistake."""
     wrong_terms.strike_out(seat, actor=current_actor(), now=request_time())
     flash(_("The term of %(name)s is struck out.", name=seat.person.name))
-    return redirect(url_for(".people_of_body", slug=seat.body.slug))
+    return redirect(url_for(".people_of_body", slug=seat.body.slug, past=1))
 
 
 @bp.route("/boards/seats/<uuid:id>/rules", methods=["GET", "POST"])

@@ -53,9 +53,10 @@ class AttendanceForm(BlankForm):
         self.there.choices = [SelectChoice(each.seat.id, each.seat.person.name) for each in places]
         self.away = {each.seat.id for each in places if each.presence is Presence.APOLOGIES}
         came = {Presence.COMING, Presence.PRESENT}
-        # By person: a seat may have been corrected since.
-        people = {row.seat.person_id for row in attendances(meeting) if row.presence in came}
-        self.came = {each.seat.id for each in places if each.seat.person_id in people}
+        # Where a seat was corrected since, what was noted stands with the person's earlier one.
+        noted = {row.seat.person_id: row.presence for row in attendances(meeting)}
+        said = {each.seat.id: each.presence or noted.get(each.seat.person_id) for each in places}
+        self.came = {id for id, presence in said.items() if presence in came}
         if not self.is_submitted():
             self.there.data = [each.seat.id for each in places if each.seat.id in self.came]
             self.there_before.data = as_words(self.came)

@@ -13,7 +13,6 @@ from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.service.bodies import require_undissolved
 from portal.governance.meetings.service.resolutions import (
-    CAME_LATER,
     require_replaceable,
     why_not_in_force,
 )
@@ -48,6 +47,10 @@ ENDS_FIRST = Sentence(N_("Choose an end after the beginning."))
 LONG_AGO = Sentence(N_("Choose a day within the year before the vote opens."))
 AFTER_OPENING = Sentence(N_("Choose the day on which the vote opens, or an earlier one."))
 ANNOUNCED = Sentence(N_("Members know of this vote. Make it a draft again before you change it."))
+CAME_LATER = Sentence(
+    N_("The resolution that this vote is to replace came after it. Edit the vote, and choose an"
+       " earlier one or none.")
+)  # fmt: skip
 CHANGED = Sentence(
     N_("The vote was changed since you opened this page. Read it once more, then announce it.")
 )

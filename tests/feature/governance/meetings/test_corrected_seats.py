@@ -162,6 +162,7 @@ def test_a_meeting_whose_minutes_were_sent_took_place(browser, met):
     browser.send("governance.send_minutes", id=met.id)
     browser.send("governance.reopen_minutes", id=met.id)
     browser.fill("governance.write_minutes", {"minutes_text": ""}, id=met.items[0].id)
+    assert "did not take place" not in browser.get("governance.meeting", id=met.id).main.text
     browser.send("governance.cancel_meeting", {"reason": "A slip."}, id=met.id, expect=409)
 
 
@@ -184,3 +185,14 @@ def test_a_wrong_chair_of_the_assembly_is_struck_out(browser, make, on):
     chair = make.BodySeat(body=assembly, role=SeatRole.CHAIR, ends_at=march(1, 9))
     browser.press("governance.people_of_body", "Strike out", slug=assembly.slug, past=1)
     assert chair.ends_at == chair.starts_at
+
+
+def test_apologies_count_over_what_was_said_with_an_earlier_seat(
+    browser, make, session, board, seat, on
+):
+    meeting = make.BodyMeeting(body=board, starts_at=march(5), called_at=march(1))
+    browser.fill("governance.hand_on_seat", FROM_THE_SECOND, id=seat.id)
+    for each, said in ((latest_seat(session, seat.person), "apologies"), (seat, "coming")):
+        make.MeetingAttendance(meeting=meeting, seat=each, presence=said)
+    on(march(6))
+    assert not browser.get("governance.meeting_attendance", id=meeting.id).select("[checked]")
