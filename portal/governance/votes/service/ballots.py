@@ -12,10 +12,7 @@ from portal.core.errors import Mistake, NotAllowed, Refused
 from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.bodies.service.bodies import require_undissolved
-from portal.governance.meetings.service.resolutions import (
-    require_replaceable,
-    why_not_in_force,
-)
+from portal.governance.meetings.service.resolutions import require_replaceable, why_not_in_force
 from portal.governance.votes import mails, policy
 from portal.governance.votes.audit_actions import BallotAction
 from portal.governance.votes.queries import ballots as queries

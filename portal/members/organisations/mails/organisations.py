@@ -130,32 +130,32 @@ def join_answered(request: JoinRequest, *, accepted: bool) -> Letter:
 def role_changed(row: Affiliation, person: Person) -> Letter:
     """Tell somebody that they have another role in their organisation."""
     words = organisation_value(row.organisation) | {"role": row.role}
-    return Letter(
-        **mail.to(person),
-        subject=Sentence(N_("Your role for %(organisation)s has changed"), words),
-        paragraphs=(
-            Sentence(N_("Hello %(name)s,"), {"name": person.name}),
-            Sentence(N_("Your role for %(organisation)s from now on: %(role)s."), words),
-            Sentence(N_("If you think this is a mistake, talk to its administrator.")),
-        ),
-        button=(Sentence(N_("Open your desk")), mail.link("/desk")),
-        why=ACCOUNT,
-    )
+    subject = Sentence(N_("Your role for %(organisation)s has changed"), words)
+    news = Sentence(N_("Your role for %(organisation)s from now on: %(role)s."), words)
+    return about_role(person, subject, news, why=ACCOUNT)
 
 
 def role_ended(organisation: Organisation, person: Person) -> Letter:
     """Tell somebody that they do not belong to an organisation any more."""
     words = organisation_value(organisation)
+    subject = Sentence(N_("Your role for %(organisation)s has ended"), words)
+    news = Sentence(N_("You do not belong to %(organisation)s here any more."), words)
+    why = Sentence(N_("You get this e-mail because you belonged to this organisation."))
+    return about_role(person, subject, news, why=why)
+
+
+def about_role(person: Person, subject: Sentence, news: Sentence, *, why: Sentence) -> Letter:
+    """Put a letter together about what another did to somebody's role."""
     return Letter(
         **mail.to(person),
-        subject=Sentence(N_("Your role for %(organisation)s has ended"), words),
+        subject=subject,
         paragraphs=(
             Sentence(N_("Hello %(name)s,"), {"name": person.name}),
-            Sentence(N_("You do not belong to %(organisation)s here any more."), words),
+            news,
             Sentence(N_("If you think this is a mistake, talk to its administrator.")),
         ),
         button=(Sentence(N_("Open your desk")), mail.link("/desk")),
-        why=Sentence(N_("You get this e-mail because you belonged to this organisation.")),
+        why=why,
     )
 
 
