@@ -21,6 +21,7 @@ CLOSED = Sentence(N_("This article is put away. Bring it back as a draft before 
 SENT_ALREADY = Sentence(
     N_("The editors have answered this proposal, so it stays as you sent it. Write to them.")
 )
+WITHDRAWN = Sentence(N_("This proposal was withdrawn. You can send a new one."))
 NOT_A_MEMBER = Sentence(
     N_("Only members propose news, and this organisation is not a member at the moment.")
 )

@@ -22,6 +22,7 @@ from portal.models import (
     GovernanceAudience,
     InitiativePerson,
     MeetingAttendance,
+    Mentor,
     OfficePost,
     Organisation,
     Person,
@@ -39,6 +40,8 @@ def of_people(survivor: Person, duplicate: Person, *, now: datetime) -> dict[str
     """Return the rows that a merge of accounts concerns, by the key of their sentence."""
     answered = voices.select_answered(survivor, now=now)
     return {
+        "own_seats_end": select_seats(now=now).filter_by(person_id=duplicate.id),
+        "mentor_stops": select(Mentor.id).filter_by(person_id=duplicate.id, ended_on=None),
         "reviews_unread": interests.select_reviews(duplicate).where(
             Review.state == ReviewState.ASSIGNED
         ),
@@ -65,12 +68,16 @@ def of_organisations(
 ) -> dict[str, Select[object]]:
     """Return the rows that a merge of organisations concerns, by the key of their sentence."""
     held_for = {"organisation_id": duplicate.id}
-    not_over = or_(BodySeat.ends_at.is_(None), BodySeat.ends_at > now)
     return {
-        "seats_end": select(BodySeat.id).filter_by(**held_for).where(not_over),
+        "seats_end": select_seats(now=now).filter_by(**held_for),
         "parts_end": select(InitiativePerson.id).filter_by(**held_for, ended_at=None),
         "drafts_deleted": select_drafts(survivor, duplicate, now=now),
     }
+
+
+def select_seats(*, now: datetime) -> Select[UUID]:
+    """Select the seats that are not over."""
+    return select(BodySeat.id).where(or_(BodySeat.ends_at.is_(None), BodySeat.ends_at > now))
 
 
 def select_drafts(survivor: Mergeable, duplicate: Mergeable, *, now: datetime) -> Select[UUID]:

@@ -37,7 +37,7 @@ from portal.models import (
     StaffGrant,
 )
 from portal.models.members.merges import have_own_numbers
-from portal.platform import language
+from portal.platform import language, mail
 from portal.platform.cluster import today
 
 #: What is kept of a clash: the key of its sentence, as `what`, and what goes in the gaps.
@@ -90,6 +90,8 @@ def clashes_of_people(survivor: Person, duplicate: Person) -> Iterator[Clash]:
         StaffGrant.person_id == duplicate.id, StaffGrant.ends_at.is_(None)
     )
     yield {"what": "grants_end", "number": db.session.scalar(grants)}
+    if mail.is_unreachable(survivor.email):
+        yield {"what": "kept_unreachable"}
 
 
 def clashes_of_organisations(
@@ -99,6 +101,7 @@ def clashes_of_organisations(
     ours, theirs = ({row.person_id for row in live_roles(each)} for each in (survivor, duplicate))
     yield {"what": "people_stay", "number": len(theirs & ours)}
     yield {"what": "people_asked", "number": len(theirs - ours)}
+    yield from clashes_of_pages(survivor, duplicate)
     yield from clashes_of_memberships(survivor, duplicate, now=now)
     for event, outcome in shared_events(survivor, duplicate).items():
         yield {"what": outcome.value, "event_en": event.title_en, "event_nb": event.title_nb}
@@ -124,6 +127,17 @@ def clashes_of_organisations(
         yield {"what": "number_stays", "number": duplicate.number}
     elif duplicate.number and not survivor.number:
         yield {"what": "number_moves", "number": duplicate.number}
+
+
+def clashes_of_pages(survivor: Organisation, duplicate: Organisation) -> Iterator[Clash]:
+    """Yield what the duplicate has for the public and the survivor lacks: it does not move."""
+    if duplicate.confirmed_at and not survivor.confirmed_at:
+        yield {"what": "kept_unconfirmed"}
+    if duplicate.listed and not survivor.listed:
+        yield {"what": "kept_unlisted"}
+    parts = ("standfirst", "description", "website", "logo_id")
+    if any(getattr(duplicate, part) and not getattr(survivor, part) for part in parts):
+        yield {"what": "page_stays"}
 
 
 def clashes_of_memberships(
@@ -239,4 +253,15 @@ CLASH_TEXTS: Mapping[str, str] = {
     "coordinates_no_more": N_("People whom the account that goes has registered for events to come:"
                               " %(number)s. They keep their places and get their own letters, but"
                               " the account that is kept gets no copies."),
+    "kept_unreachable": N_("Mail to the account that is kept comes back. Keep the other one,"
+                           " unless they can still sign in and change the address."),
+    "kept_unconfirmed": N_("The one that goes is confirmed, and the one that is kept is not. Is"
+                           " this the right way round?"),
+    "kept_unlisted": N_("The one that is kept is not listed in public, and stays so."),
+    "page_stays": N_("The one that goes has a text, website or logo that the other lacks. They"
+                     " do not come along: copy them first."),
+    "own_seats_end": N_("Seats in bodies that end with the account that goes: %(number)s. They"
+                        " have to be given anew."),
+    "mentor_stops": N_("The account that goes is a mentor. That ends, with its companies and"
+                       " booked hours."),
 }  # fmt: skip

@@ -113,6 +113,7 @@ ASKS = {
         _("Why is it refused?"),
         _("The person reads this. Name the law or the statute."),
     ),
+    "strike": (_("What was wrong?"), _("The person reads this.")),
     "finish": (_("What did you do?"), _("The person reads this.")),
 }
 

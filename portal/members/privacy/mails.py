@@ -16,6 +16,7 @@ WHY = Sentence(N_("You get this because you asked something about your own data.
 CLOSING = {
     "done": Sentence(N_("We have done what you asked.")),
     "refused": Sentence(N_("We cannot do what you asked.")),
+    "withdrawn": Sentence(N_("We wrote this request down by mistake, and have taken it back.")),
 }
 #: What somebody asked for, as it is told to them; to staff the kinds tell it of a third person.
 REQUEST_TEXTS = {

@@ -29,6 +29,11 @@ def withdraws(actor: Actor, request: PrivacyRequest) -> bool:
     return request.person_id == actor.id
 
 
+def strikes(actor: Actor, request: PrivacyRequest) -> bool:
+    """Those who handle requests, where staff wrote it down."""
+    return handles(actor, request) and request.asked_by_id != request.person_id
+
+
 def closes(actor: Actor, person: Person) -> bool:
     """The portal, when nobody answered; else staff who look after membership, not themselves."""
     return actor is PORTAL or (membership_staff(actor) and person.id != actor.id)

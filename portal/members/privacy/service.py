@@ -174,6 +174,12 @@ def refuse(row: PrivacyRequest, reason: str, *, actor: Actor, now: datetime) -> 
     record_closed(PrivacyAction.REFUSED, row, actor=actor, now=now)
 
 
+def strike(row: PrivacyRequest, reason: str, *, actor: Actor, now: datetime) -> None:
+    """Take back a request that staff wrote down for the wrong person, kind or day."""
+    close(row, "strike", reason, actor=actor, now=now)
+    record_closed(PrivacyAction.WITHDRAWN, row, actor=actor, now=now)
+
+
 def finish(row: PrivacyRequest, answer: str, *, actor: Actor, now: datetime) -> None:
     """Say what was done. Whoever wants to see what we hold gets a copy."""
     if row.kind is PrivacyKind.ERASE:

@@ -53,6 +53,13 @@ REQUEST: Workflow[PrivacyRequest, Actor] = Workflow(
         target=PrivacyState.WITHDRAWN,
         may=policy.withdraws,
     ),
+    Move(
+        name="strike",
+        label=N_("Written down by mistake"),
+        sources=UNDER_WAY,
+        target=PrivacyState.WITHDRAWN,
+        may=policy.strikes,
+    ),
 )
 
 PERSON: Workflow[Person, Actor] = Workflow(

@@ -221,10 +221,10 @@ def remember_address(article: Article, *, now: datetime) -> None:
         db.session.add(ArticleSlug(slug=article.slug, article_id=article.id, created_at=now))
 
 
-def address_for(title: str) -> str:
+def address_for(title: str, *, own_id: UUID | None = None) -> str:
     """Return an address that no other article has or had."""
     base_slug = slug(title) or "article"
-    return distinct(base_slug, rules.RESERVED | queries.taken_slugs(base_slug))
+    return distinct(base_slug, rules.RESERVED | queries.taken_slugs(base_slug, but=own_id))
 
 
 def note_change(article: Article, *, was_public: bool, now: datetime) -> None:

@@ -10,7 +10,14 @@ from portal.models import Actor, Article, ArticleState, Organisation
 from portal.news import mails, policy, rules
 from portal.news.audit_actions import NewsAction
 from portal.news.queries import articles as queries
-from portal.news.service.articles import Details, Text, create_article, text_values, write
+from portal.news.service.articles import (
+    Details,
+    Text,
+    address_for,
+    create_article,
+    text_values,
+    write,
+)
 from portal.news.workflow import ARTICLE
 from portal.platform import audit, mail
 from portal.platform.audit import About
@@ -64,6 +71,7 @@ def edit_proposal(
     if not policy.speaks_for(actor, article):
         raise NotAllowed
     require_unanswered(article)
+    article.slug = address_for(text.title, own_id=article.id)  # or it would tell the first title
     write(article, text, actor=actor, now=now)
     about = About(organisation_id=article.proposed_for_id, details={"title": text.title})
     audit.record(NewsAction.PROPOSAL_EDITED, article, actor=actor, now=now, about=about)
@@ -71,6 +79,8 @@ def edit_proposal(
 
 def require_unanswered(article: Article) -> None:
     """Refuse to change what an editor has answered, or its proposer withdrew."""
+    if article.state is ArticleState.WITHDRAWN:
+        raise Refused(rules.WITHDRAWN)
     if article.state is not ArticleState.PROPOSED:
         raise Refused(rules.SENT_ALREADY)
 

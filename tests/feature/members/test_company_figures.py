@@ -324,3 +324,18 @@ def test_a_former_member_is_asked_about_its_group_until_it_is_in_none(
         membership.ends_on, membership.end_reason = clock.now().date(), "resigned"
     assert asked == [2, 1, 0]
     assert session.scalar(select(CompanyGroupLink.ended_on))
+
+
+def test_applicants_are_looked_up_while_they_wait_or_are_compared(
+    make, open_registers, company, work
+):
+    waiting, turned_down = company(LYD, member=False), company(LYS, member=False)
+    make.Application(organisation=waiting, sent=True)
+    row = make.Application(organisation=turned_down, sent=True, state="unsuccessful")
+    work()
+    asked = " ".join(open_registers.paths())
+    assert f"konsernstruktur/{LYD}" in asked
+    assert f"/{LYS}" not in asked
+    row.figures_agreed_at = clock.now()
+    work()
+    assert f"regnskap/{LYS}" in " ".join(open_registers.paths())

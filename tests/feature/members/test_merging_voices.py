@@ -74,7 +74,7 @@ def test_a_consultation_that_is_over_stays_as_it_was(session, make, merge, kept,
 
 def test_the_preview_tells_of_an_answer_in_writing_that_counts_no_more(make, merge, lost):
     make.WrittenAnswer(seat__person=lost)
-    assert merge() == {"answers_lapse": 1}
+    assert merge() == {"answers_lapse": 1, "own_seats_end": 1}
 
 
 def test_the_preview_tells_who_was_at_a_meeting_twice(make, merge, kept, lost):
@@ -82,7 +82,7 @@ def test_the_preview_tells_who_was_at_a_meeting_twice(make, merge, kept, lost):
         meeting = make.BodyMeeting(state=state, starts_at=days(-1))
         for person in (kept, lost):
             make.MeetingAttendance(meeting=meeting, seat__person=person)
-    assert merge() == {"present_twice": 1}
+    assert merge() == {"present_twice": 1, "own_seats_end": 2}
 
 
 def test_the_preview_tells_which_resolutions_a_task_opens(make, merge, kept, lost):

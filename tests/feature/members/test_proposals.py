@@ -173,3 +173,23 @@ def test_a_name_that_is_edited_joins_the_number_that_waits(browser, session, ask
     _replaced, row = proposals(session)
     assert (row.display_name, row.legal_name, row.number) == ("New Name", "New Name AS", SECOND)
     assert (row.state, row.message) == (ProposalState.OPEN, "Since Monday.")
+
+
+def test_a_mended_typo_keeps_the_rest_of_what_waits(session, asks):
+    asks(display_name="Nwe Name", legal_name="New Name AS", number=SECOND)
+    asks(display_name="New Name")
+    row = session.scalars(select(OrganisationProposal).filter_by(state=ProposalState.OPEN)).one()
+    assert (row.display_name, row.legal_name, row.number) == ("New Name", "New Name AS", SECOND)
+
+
+def test_an_unconfirmed_organisation_mends_the_typo_on_its_page(browser, session, firm, asks):
+    firm.confirmed_at = None
+    asks(display_name="Nwe Name", number=SECOND)
+    browser.fill("members.edit_organisation", {"display_name": "New Name"}, slug=firm.slug)
+    assert session.scalars(select(OrganisationProposal)).one().display_name == "New Name"
+
+
+def test_who_renames_a_confirmed_organisation_reads_that_the_name_waits(browser, firm, boss):
+    browser.sign_in(boss)
+    browser.fill("members.edit_organisation", {"display_name": "New Name"}, slug=firm.slug)
+    assert "The new name is shown once" in browser.get("members.preview", slug=firm.slug).text

@@ -263,3 +263,13 @@ def test_proposers_read_their_own_last_title_until_it_is_out(ours, theirs, propo
     assert [a.text for a in ours.get("news.proposals").select(".rows a")] == ["We won second prize"]
     theirs.fill("news.archive", id=proposal.id)
     assert "Your news is not published: “We won second prize”" in str(subjects(session))
+
+
+def test_the_address_does_not_tell_a_title_that_was_corrected(ours, session):
+    ours.fill("news.propose", WORDS | {"title": "We sign with Nordlys"})
+    article = session.scalars(select(Article)).one()
+    for change in ({"title": "We sign with a customer"}, {"body": "In Bergen."}):
+        ours.fill("news.edit_proposal", change, id=article.id)
+        assert article.slug == "we-sign-with-a-customer"
+    ours.send("news.withdraw", id=article.id)
+    assert "was withdrawn" in ours.get("news.edit_proposal", id=article.id, expect=409).text

@@ -151,6 +151,7 @@ def unblock(person: Person, *, actor: Actor, now: datetime) -> None:
     """Let somebody sign in again."""
     step = PERSON.make("unblock", person, actor=actor, now=now)
     signals.send(PERSON_UNBLOCKED, person, actor=actor, now=now)
+    signals.send(signals.ADDRESS_PROVEN, person, now=now)  # for what was booked for it meanwhile
     audit.record(MemberAction.UNBLOCKED, person, actor=actor, now=now, about=About(step=step))
 
 

@@ -17,6 +17,7 @@ from portal.members.memberships.mails import memberships as memberships_mails
 from portal.members.memberships.queries import exclusions, tier_requests
 from portal.members.memberships.queries import terms as terms_queries
 from portal.members.memberships.rules import periods as periods_rules
+from portal.members.memberships.service import applications
 from portal.members.memberships.service.memberships import (
     change_tier,
     lock_membership,
@@ -130,6 +131,7 @@ def grant(row: TierRequest, from_on: date | None, *, actor: Actor, now: datetime
             raise
         raise Refused(wrong.reason) from wrong  # the page asks for nothing else
     record(MembershipAction.REQUEST_GRANTED, row, step, actor=actor, now=now)
+    applications.close_fulfilled(row.membership, actor=actor, now=now)
     note_return(row.membership, first, now=now)
     announce_grant(row, first, now=now)
     return True

@@ -7,6 +7,7 @@ from portal.members.accounts.forms import throttling
 from portal.members.accounts.forms.fields import line_field, text_field
 from portal.members.organisations import policy
 from portal.members.organisations.forms.organisations import NumberForm
+from portal.members.organisations.queries.identity_proposals import open_proposal
 from portal.members.organisations.rules import organisations
 from portal.members.organisations.service import identity_proposals
 from portal.models import Organisation
@@ -33,10 +34,11 @@ class IdentityForm(NumberForm):
 
     @classmethod
     def about(cls, organisation: Organisation) -> "IdentityForm":
-        """Fill in what is kept. Staff, who change it at once, have nobody to write to."""
+        """Fill in what waits, else what is kept. Staff change it at once, and write to nobody."""
+        if not policy.checks_identity(current_actor(), organisation):
+            return cls(obj=open_proposal(organisation) or organisation)
         form = cls(obj=organisation)
-        if policy.checks_identity(current_actor(), organisation):
-            del form.message
+        del form.message
         return form
 
     def read(self) -> None:

@@ -36,3 +36,20 @@ def successor_needed(row: Succession, readers: Iterable[Person]) -> list[Letter]
         )
         for person in readers
     ]  # fmt: skip
+
+
+def no_successor_needed(row: Succession, readers: Iterable[Person]) -> list[Letter]:
+    """Tell an organisation's administrators that the holder of a role is back."""
+    words = {"organisation": row.organisation.display_name, "who": row.person.name}
+    return [
+        Letter(
+            **mail.to(person),
+            subject=Sentence(N_("%(who)s needs no successor at %(organisation)s"), words),
+            paragraphs=(
+                Sentence(N_("Hello %(name)s,"), {"name": person.name}),
+                Sentence(N_("We can reach %(who)s again, so nobody has to take over."), words),
+            ),
+            why=WHY,
+        )
+        for person in readers
+    ]

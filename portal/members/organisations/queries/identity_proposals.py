@@ -49,6 +49,12 @@ def open_proposal_id(organisation: Organisation) -> UUID | None:
     return db.session.scalar(rows)
 
 
+def open_proposal(organisation: Organisation) -> OrganisationProposal | None:
+    """Return the change that an organisation asked for, while it waits."""
+    id = open_proposal_id(organisation)
+    return db.session.get_one(OrganisationProposal, id) if id else None
+
+
 def holder_of_number(row: OrganisationProposal) -> Organisation | None:
     """Return the other organisation that has the number which was asked for, if there is one."""
     if row.number is None:

@@ -20,6 +20,7 @@ from sqlalchemy.orm import InstrumentedAttribute
 
 from portal.extensions import db
 from portal.models import (
+    Application,
     CompanyAccounts,
     CompanyGroupLink,
     CompanyRecord,
@@ -69,11 +70,20 @@ def due_companies(
 
 
 def belongs_here(*, now: datetime) -> ColumnElement[bool]:
-    """Return what is true of members, and of whoever takes or took part in a programme."""
+    """Return what is true of members, and of whoever takes or took part in a programme.
+
+    So it is of applicants, whose group has to be known before aid is granted to them, and of
+    those that were turned down and agreed to be compared.
+    """
+    waits = Application.submitted_at.is_not(None) & Application.ended_at.is_(None)
     goes_on = or_(Membership.ends_on.is_(None), Membership.ends_on > today(now=now))
     return or_(
         exists().where(Membership.organisation_id == Organisation.id, goes_on),
         exists().where(Participation.organisation_id == Organisation.id),
+        exists().where(Application.organisation_id == Organisation.id, waits),
+        Application.open_to_figures()
+        .where(Application.organisation_id == Organisation.id)
+        .exists(),
     )
 
 

@@ -13,7 +13,7 @@ from portal.members.accounts.service.staff_roles import people_who_work_on
 from portal.members.audit_actions import MemberAction
 from portal.members.organisations import policy
 from portal.members.organisations.mails import identity_proposals
-from portal.members.organisations.queries.identity_proposals import open_proposal_id
+from portal.members.organisations.queries.identity_proposals import open_proposal
 from portal.members.organisations.rules import organisations
 from portal.members.organisations.service import company_figures
 from portal.members.organisations.service.affiliations import (
@@ -95,8 +95,7 @@ def propose_names(
 ) -> None:
     """Propose the names that were changed, with all else that waits. The caller checks rights."""
     lock(organisation.id)
-    before_id = open_proposal_id(organisation)
-    before = db.session.get_one(OrganisationProposal, before_id) if before_id else None
+    before = open_proposal(organisation)
     changed = {key: name for key, name in names.items() if name != getattr(organisation, key)}
     identity = Identity(**(vars(identity_of(before or organisation)) | changed))
     message = before.message if before else ""
@@ -104,12 +103,14 @@ def propose_names(
 
 
 def follow_rename(organisation: Organisation, names: Mapping[str, str]) -> None:
-    """Put names that are about to change into the open proposal, where it left them as they are."""
+    """Put names that are about to change into the open proposal, where it left them as they are.
+
+    An unconfirmed organisation names itself, so its later word counts.
+    """
     changed = {key: name for key, name in names.items() if name != getattr(organisation, key)}
-    if changed and (id := open_proposal_id(organisation)):
-        row = db.session.get_one(OrganisationProposal, id)
+    if changed and (row := open_proposal(organisation)):
         for key, name in changed.items():
-            if getattr(row, key) == getattr(organisation, key):
+            if organisation.confirmed_at is None or getattr(row, key) == getattr(organisation, key):
                 setattr(row, key, name)
 
 
@@ -180,8 +181,7 @@ def change_identity(
     if identity == identity_of(organisation):
         raise Mistake("display_name", NOTHING)
     apply(organisation, identity)
-    if id := open_proposal_id(organisation):
-        row = db.session.get_one(OrganisationProposal, id)
+    if row := open_proposal(organisation):
         write = identity_proposals.changed_by_staff
         if identity == identity_of(row):
             write = identity_proposals.change_accepted

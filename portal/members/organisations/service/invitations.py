@@ -35,8 +35,9 @@ VALID = timedelta(days=14)
 RANKS = (AffiliationRole.MEMBER, AffiliationRole.REPRESENTATIVE, AffiliationRole.ADMINISTRATOR)
 
 WAITS_ALREADY = Sentence(
-    N_("An invitation to this address is waiting for an answer already. You can send it again.")
-)
+    N_("An invitation to this address is waiting for an answer already. You can send it again, or"
+       " withdraw it and invite anew.")
+)  # fmt: skip
 BELONGS_ALREADY = Sentence(N_("The person with this address belongs to the organisation already."))
 NO_LONGER = Sentence(
     N_("Whoever sent this invitation may not invite people any more. Ask for a new one.")

@@ -1,5 +1,6 @@
 """Successions: opened when a role's holder cannot be reached, closed when it is filled."""
 
+from collections.abc import Sequence
 from datetime import datetime
 
 from sqlalchemy import ColumnElement, select
@@ -51,7 +52,9 @@ def require_successor(row: Affiliation, *, cause: SuccessionCause, now: datetime
         db.session.add(succession)
         db.session.flush()
         mail.queue(*successions.successor_needed(succession, keepers))
-    succession.role, succession.cause = row.role, cause
+    # The role that somebody left stays empty, whatever becomes of a block.
+    if cause is SuccessionCause.LEFT or succession.cause is not SuccessionCause.LEFT:
+        succession.role, succession.cause = row.role, cause
 
 
 def open_succession(row: Affiliation) -> Succession | None:
@@ -65,7 +68,7 @@ def open_succession(row: Affiliation) -> Succession | None:
     )
 
 
-def reachable_administrators(row: Affiliation) -> list[Person]:
+def reachable_administrators(row: Affiliation | Succession) -> list[Person]:
     """Return who else administers the organisation and can be reached."""
     statement = (
         select(Person)
@@ -113,15 +116,20 @@ def on_reachable(person: Person, *, actor: Actor, now: datetime) -> None:
         return
     causes = (SuccessionCause.BLOCKED, SuccessionCause.UNREACHABLE)
     theirs = (Succession.person_id == person.id, Succession.cause.in_(causes))
-    cancel_successions(*theirs, actor=actor, now=now)
+    for row in cancel_successions(*theirs, actor=actor, now=now):
+        mail.queue(*successions.no_successor_needed(row, reachable_administrators(row)))
 
 
-def cancel_successions(*which: ColumnElement[bool], actor: Actor, now: datetime) -> None:
-    """Cancel the open successions that meet these conditions."""
+def cancel_successions(
+    *which: ColumnElement[bool], actor: Actor, now: datetime
+) -> Sequence[Succession]:
+    """Cancel the open successions that meet these conditions, and return them."""
     statement = select(Succession).where(Succession.state == SuccessionState.OPEN, *which)
-    for row in db.session.scalars(statement).all():
+    rows = db.session.scalars(statement).all()
+    for row in rows:
         SUCCESSION.make("return", row, actor=actor, now=now)
         row.closed_at, row.closed_by_id = now, actor.id
+    return rows
 
 
 def close_filled(row: Affiliation, *, actor: Actor, now: datetime) -> None:

@@ -200,6 +200,8 @@ def edit_organisation(organisation: Organisation, form: OrganisationForm) -> Res
         return form.page("members/edit_organisation.html", organisation=organisation)
     save(organisation, form)
     flash(_("The page is saved."))
+    if organisations_service.proposes_names(organisation, form.facts(), actor=current_actor()):
+        flash(_("The new name is shown once the cluster’s staff have checked it."))
     return redirect(url_for(".preview", slug=organisation.slug))
 
 

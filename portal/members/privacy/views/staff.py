@@ -19,7 +19,7 @@ from portal.platform import audit, personal_data
 from portal.web.access import allows, current_actor, request_time, sees, signed_in
 from portal.web.forms.form import Form
 
-STEPS = ("check", "extend", "refuse", "finish")
+STEPS = ("check", "extend", "refuse", "strike", "finish")
 
 
 @bp.get("/admin/privacy")
@@ -80,7 +80,7 @@ def request_at(id: UUID, _move: str, *, actor: Actor) -> PrivacyRequest:
 
 
 @bp.route(
-    "/admin/privacy/<uuid:id>/<any('check', 'extend', 'refuse', 'finish'):move>",
+    "/admin/privacy/<uuid:id>/<any('check', 'extend', 'refuse', 'strike', 'finish'):move>",
     methods=["GET", "POST"],
 )
 @allows(policy.handles, on=request_at, form=StepForm)

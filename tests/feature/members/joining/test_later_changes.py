@@ -76,3 +76,16 @@ def test_a_change_of_kind_does_not_shorten_what_the_first_price_paid_for(
     browser.sign_in(founder)
     page = browser.get("members.joining", id=submission.id).main.text
     assert "That pays for 10 June 2026 to 31 December 2026." in page
+
+
+def test_whoever_approves_sees_that_the_size_was_corrected(
+    browser, make, firm, founder, tier, staff
+):
+    row = make.MembershipApplication(organisation=firm, applicant=founder, tier=tier)
+    browser.sign_in(founder)
+    browser.fill("members.send_joining", {"accepts": "y"}, id=row.id)
+    browser.sign_in(staff)
+    assert "now gives its size" not in browser.get("members.approve_joining", id=row.id).text
+    firm.size = SizeClass.LARGE
+    for page in ("members.handle_joining", "members.approve_joining"):
+        assert "now gives its size" in browser.get(page, id=row.id).text
