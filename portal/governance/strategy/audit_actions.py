@@ -33,5 +33,7 @@ class ConsultationAuditAction(AuditAction):
     CALLED_BACK = "consultation.called_back", N_("Consultation taken back")
     DRAFTED = "consultation.drafted", N_("Answer to a consultation kept as a draft")
     SENT = "consultation.sent", N_("Consultation answered")
+    UNSENT = "consultation.unsent", N_("Answer to a consultation taken back")
+    UNNAMED = "consultation.unnamed", N_("Name taken off an answer to a consultation")
     HANDLED = "consultation.handled", N_("What became of thoughts written")
     ANSWERED = "consultation.answered", N_("What became of a consultation published")

@@ -77,6 +77,8 @@ GET  governance.consultation_response           - oo ... o ooooo .
 POST governance.consultation_response           - oo >>> o ooooo >
 GET  governance.consultation_response (closed)  - oo ... o ooooo .
 POST governance.consultation_response (closed)  - oo !!! o ooooo !
+POST governance.take_response_back              - oo >>> o ooooo >
+POST governance.remove_response_name            - oo >>> o ooooo >
 GET  governance.consultation_thoughts           o oo ... . ..... .
 GET  governance.consultation_thought            o oo ... . ..... .
 GET  governance.consultation_thought (unanswered) o oo ... o o.oo. .  # its givers and its readers
@@ -168,6 +170,8 @@ WAYS = {
     "governance.call_consultation_back": To(values={"id": "{consultation_later}"}),
     "governance.call_consultation_back (open)": To(values=OPEN),
     "governance.consultation_response": To(values={"id": "{consultation_response}"}, body=FIRST),
+    "governance.take_response_back": To(values={"id": "{consultation_response}"}),
+    "governance.remove_response_name": To(values={"id": "{consultation_response_closed}"}),
     "governance.consultation_response (closed)": To(
         values={"id": "{consultation_response_closed}"}, body=FIRST
     ),

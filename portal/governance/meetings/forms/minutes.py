@@ -28,6 +28,7 @@ from portal.governance.meetings.forms.fields import (
 from portal.governance.meetings.forms.written_procedures import VOTES
 from portal.governance.meetings.queries import resolutions as queries
 from portal.governance.meetings.queries.members import ItemVotes, votes_on
+from portal.governance.meetings.queries.minutes import attendances
 from portal.governance.meetings.service.resolutions import (
     VOTE,
     NamedVote,
@@ -37,6 +38,7 @@ from portal.governance.meetings.service.resolutions import (
 )
 from portal.models import (
     AgendaItem,
+    BodyMeeting,
     BodySeat,
     FollowUpState,
     Resolution,
@@ -62,12 +64,18 @@ class MinutesForm(Edited, Form):
     minutes_text = marked_field(_("What was said?"))
 
 
-class CorrectionForm(BlankForm):
+class CorrectionForm(Form):
     """What somebody who was there asks to have corrected."""
 
     correction = words_field(
         _("What should be corrected?"), required=_("Write what is wrong, and what is right.")
     )
+
+    @classmethod
+    def about(cls, meeting: BodyMeeting) -> Self:
+        """Begin with what this person has asked for already: the new text takes its place."""
+        own = (row for row in attendances(meeting) if row.seat.person_id == current_actor().id)
+        return cls(data={"correction": next((row.correction for row in own if row.correction), "")})
 
 
 class FinishForm(BlankForm):

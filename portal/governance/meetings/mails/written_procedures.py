@@ -33,6 +33,16 @@ def proposal_letters(
     ]  # fmt: skip
 
 
+def readmission_letters(
+    procedure: WrittenProcedure, people: Iterable[Person], *, now: datetime
+) -> Sequence[Letter]:
+    """Ask for the answer of somebody who had stepped out."""
+    subject = N_("Answer by %(until)s: %(title)s")
+    text = N_("You had stepped out of “%(title)s”, and are let back in. Answer by %(until)s, also"
+              " if you had answered before.")  # fmt: skip
+    return letters(procedure, people, subject, texts=(text,), now=now)
+
+
 def result_letters(
     procedure: WrittenProcedure, people: Iterable[Person], *, now: datetime
 ) -> Sequence[Letter]:

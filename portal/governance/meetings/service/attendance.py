@@ -70,7 +70,8 @@ def save_answer(
     invitees = queries.people_to_call(meeting, now=now)
     if invitees != before:
         renew_entry(meeting, now=now)
-        call(meeting, [person for person in invitees if person not in before], now=now)
+        expected = queries.people_expected(meeting, now=now)
+        call(meeting, [person for person in expected if person not in before], now=now)
         release_deputies(meeting, before, now=now)
 
 

@@ -266,13 +266,15 @@ def own_answers(
     """Lock minutes that wait for approval; return for whom somebody answers. Refuses others.
 
     They answer for themselves, and once for each member that was there and that they represent.
+    A correction that they asked for as both is changed or taken back as both.
     """
     lock(meeting)
     if meeting.state is not BodyMeetingState.MINUTED:
         raise Refused(NOT_WAITING)
     own = [row for row in attendances(meeting) if row.was_there and row.seat.person_id == actor.id]
     members = approval.own_members_there(meeting, actor=actor)
-    unanswered = [row for row in members if not row.has_answered]
+    asked = {row.correction for row in own if row.correction}
+    unanswered = [row for row in members if not row.has_answered or row.correction in asked]
     if not own and not unanswered:
         raise Refused(ANSWERED if members else NOT_THERE)
     return [*own, *unanswered]

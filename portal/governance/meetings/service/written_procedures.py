@@ -170,6 +170,8 @@ def readmit(recusal: WrittenAnswer, *, actor: Actor, now: datetime) -> None:
     lock(procedure)
     if procedure.state is not WrittenState.OPEN or not rules.written_is_open(procedure, now=now):
         raise Refused(OVER)
+    people = recipients_among({recusal.seat.person_id})
+    mail.queue(*letters.readmission_letters(procedure, people, now=now))
     db.session.delete(recusal)
     audit.record(ResolutionAction.LET_BACK, procedure, actor=actor, now=now)
 

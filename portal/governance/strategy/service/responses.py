@@ -16,6 +16,7 @@ from portal.governance.strategy.queries import consultations as queries
 from portal.models import (
     Actor,
     Affiliation,
+    AuditEvent,
     Consultation,
     ConsultationAnswer,
     ConsultationQuestionKind,
@@ -102,6 +103,26 @@ def answer(
     audit.record(action, response, actor=actor, now=now, about=about)
 
 
+def take_back(response: ConsultationResponse, *, actor: Actor, now: datetime) -> None:
+    """Make a sent response a draft again, while the consultation is open."""
+    lock(response.consultation, shared=True)
+    lock_response(response)
+    require_open(response, now=now)
+    if response.sent_at:
+        response.sent_at = None
+        about = About(organisation_id=response.organisation_id)
+        audit.record(ConsultationAuditAction.UNSENT, response, actor=actor, now=now, about=about)
+
+
+def remove_name(response: ConsultationResponse, *, actor: Actor, now: datetime) -> None:
+    """Show a response's thoughts without a name from now on, also after the last day."""
+    lock_response(response)
+    if response.named:
+        response.named = False
+        about = About(organisation_id=response.organisation_id)
+        audit.record(ConsultationAuditAction.UNNAMED, response, actor=actor, now=now, about=about)
+
+
 def require_open(response: ConsultationResponse, *, now: datetime) -> None:
     """Refuse answers before the first day and after the last."""
     if not rules.is_open(response.consultation, now=now):
@@ -179,8 +200,12 @@ def recipients_of(response: ConsultationResponse, *, now: datetime) -> Sequence[
     if response.organisation is None:
         return people_behind(response, now=now)
     organisation_id = response.organisation.merged_into_id or response.organisation.id
-    author = people_to_notify(organisation_id, Person.id == response.author_id, now=now)
-    return author or representatives_of(organisation_id, now=now)
+    saved_by = select(AuditEvent.actor_id).filter_by(
+        subject_type=response.__tablename__, subject_id=response.id
+    )
+    wrote = (Person.id == response.author_id) | Person.id.in_(saved_by)
+    authors = people_to_notify(organisation_id, wrote, now=now)
+    return authors or representatives_of(organisation_id, now=now)
 
 
 def notify_contributors(response: ConsultationResponse, *, now: datetime) -> None:

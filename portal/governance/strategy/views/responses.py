@@ -38,3 +38,21 @@ def consultation_response(
         return redirect(url_for(".consultation", id=response.consultation_id))
     flash(_("The draft is kept. Nobody else counts it until you send it."), "good")
     return redirect(url_for(".consultation_response", id=response.id))
+
+
+@bp.post("/consultations/responses/<uuid:id>/take-back")
+@allows(policy.has_voice, on=queries.response)
+def take_response_back(response: ConsultationResponse) -> ResponseReturnValue:
+    """Make a sent answer a draft again."""
+    service.take_back(response, actor=current_actor(), now=request_time())
+    flash(_("The draft is kept. Nobody else counts it until you send it."), "good")
+    return redirect(url_for(".consultation_response", id=response.id))
+
+
+@bp.post("/consultations/responses/<uuid:id>/without-name")
+@allows(policy.has_voice, on=queries.response)
+def remove_response_name(response: ConsultationResponse) -> ResponseReturnValue:
+    """Show what was written without the name."""
+    service.remove_name(response, actor=current_actor(), now=request_time())
+    flash(_("What you wrote is shown without a name from now on."), "good")
+    return redirect(url_for(".consultation_response", id=response.id))
