@@ -20,6 +20,7 @@ class InitiativeAction(AuditAction):
     CONTRACT_EDITED = "initiative.contract_edited", N_("Contract changed")
     CONTRACT_REMINDED = "initiative.contract_reminded", N_("Reminded of a contract that ends")
     PERSON_JOINED = "initiative.person_joined", N_("Role in an initiative given")
+    PERSON_CHANGED = "initiative.person_changed", N_("Role in an initiative changed")
     PERSON_LEFT = "initiative.person_left", N_("Role in an initiative ended")
     STORIES_CHOSEN = "initiative.stories_chosen", N_("News and events chosen")
     ITEM_ADDED = "catalogue_item.added", N_("Added to what members can ask for")

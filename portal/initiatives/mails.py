@@ -70,6 +70,14 @@ CORRECTED = LetterWords(
            " price follows that."),
     ),
 )  # fmt: skip
+NOT_DELIVERED = LetterWords(
+    subject=N_("A correction about “%(what)s”"),
+    paragraphs=(N_("We noted by mistake that %(company)s got “%(what)s”. It is still to come."),),
+)
+WITHDRAWN_BY_COLLEAGUE = LetterWords(
+    subject=N_("“%(what)s” comes to nothing"),
+    paragraphs=(N_("A colleague at %(company)s has withdrawn the request for “%(what)s”."),),
+)
 ASKED = LetterWords(
     subject=N_("%(company)s asks for “%(what)s”"),
     paragraphs=(ANSWER_BY,),

@@ -137,7 +137,18 @@ class EditContractForm(Edited, Form):
         )  # fmt: skip
 
 
-class ColleagueForm(BlankForm):
+class RoleForm(Form):
+    """What somebody does in an initiative."""
+
+    role = SelectField(
+        _("What do they do?"), coerce=WordField(InitiativeRole), choices=choices(InitiativeRole),
+        description=_("Everybody answers companies. Who leads it also keeps this page."),
+    )  # fmt: skip
+    title = Trimmed(_("Their title"), [LINE])
+    listed = BooleanField(_("They have agreed to stand on the public page"))
+
+
+class ColleagueForm(BlankForm, RoleForm):
     """Whom to add, and what they do."""
 
     email = Trimmed(
@@ -146,12 +157,6 @@ class ColleagueForm(BlankForm):
         filters=[email_address],
         description=_("The address of their account here."),
     )
-    role = SelectField(
-        _("What do they do?"), coerce=WordField(InitiativeRole), choices=choices(InitiativeRole),
-        description=_("Everybody answers companies. Who leads it also keeps this page."),
-    )  # fmt: skip
-    title = Trimmed(_("Their title"), [LINE])
-    listed = BooleanField(_("They have agreed to stand on the public page"))
 
     def colleague(self) -> Colleague:
         """Return whom to add."""

@@ -186,11 +186,12 @@ def unknown_aid(request: HelpRequest, *, today: date) -> Organisation | None:
 
 
 def contact_about(request: HelpRequest, *, now: datetime) -> Person | None:
-    """Return whom the company can write to about what it was promised.
+    """Return whom the company can write to about what it was promised, or is said to have got.
 
     That is who said yes, or another who answers it where they do so no more.
     """
-    if request.state not in (HelpState.OFFERED, HelpState.AGREED):
+    is_unrated = request.state is HelpState.DELIVERED and request.rating is None
+    if request.state not in (HelpState.OFFERED, HelpState.AGREED) and not is_unrated:
         return None
     approvers = select(AuditEvent.actor_id).where(
         AuditEvent.subject_type == request.__tablename__,

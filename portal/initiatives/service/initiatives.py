@@ -336,6 +336,28 @@ def add_person(
     return row
 
 
+def change_person(
+    row: InitiativePerson,
+    role: InitiativeRole,
+    *,
+    title: str,
+    listed: bool,
+    actor: Actor,
+    now: datetime,
+) -> None:
+    """Give somebody another role, title or listing: a new row takes the place of theirs."""
+    if (role, title, listed) == (row.role, row.title, row.listed):
+        return
+    row.ended_at = now
+    db.session.flush()  # one row of a person is live at a time
+    new = InitiativePerson(
+        initiative=row.initiative, person_id=row.person_id, organisation_id=row.organisation_id,
+        role=role, title=title, listed=listed, created_at=now,
+    )  # fmt: skip
+    db.session.add(new)
+    audit.record(InitiativeAction.PERSON_CHANGED, new, actor=actor, now=now)
+
+
 def end_person(row: InitiativePerson, *, actor: Actor, now: datetime) -> None:
     """Let somebody work in an initiative no more."""
     row.ended_at = now

@@ -209,6 +209,8 @@ def withdraw(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
     step = close(request, "withdraw", reason="", actor=actor, now=now)
     record(HelpAction.WITHDRAWN, request, step, actor=actor, now=now)
     mail.queue(*letters.to_team(request, letters.WITHDRAWN, people))
+    others = [each for each in queries.people_who_asked(request, now=now) if each.id != actor.id]
+    mail.queue(*letters.to_company(request, letters.WITHDRAWN_BY_COLLEAGUE, others))
 
 
 def close(request: HelpRequest, move: str, *, reason: str, actor: Actor, now: datetime) -> Step:
@@ -285,6 +287,7 @@ def still_deliver(
         grant_again(request, unused, actor=actor, now=now)
     count_as_benefit(request, 0, day, corrects=corrects, actor=actor, now=now)
     record(HelpAction.CORRECTED, request, step, actor=actor, now=now)
+    notify_company(request, letters.NOT_DELIVERED, now=now)
 
 
 def require_free_again(request: HelpRequest, quantity: int) -> None:

@@ -13,6 +13,7 @@ from portal.initiatives.forms.initiatives import (
     EditStoriesForm,
     NewInitiativeForm,
     PartnerForm,
+    RoleForm,
 )
 from portal.initiatives.presentation import year_rows
 from portal.initiatives.queries import catalogue as catalogue_queries
@@ -21,7 +22,13 @@ from portal.initiatives.queries import initiatives as queries
 from portal.initiatives.service import initiatives as service
 from portal.initiatives.views.blueprint import bp
 from portal.initiatives.workflow import INITIATIVE
-from portal.models import Initiative, InitiativeContract, InitiativePartner, InitiativePerson
+from portal.models import (
+    Initiative,
+    InitiativeContract,
+    InitiativePartner,
+    InitiativePerson,
+    InitiativeRole,
+)
 from portal.platform import audit
 from portal.platform.cluster import today
 from portal.web.access import (
@@ -190,6 +197,25 @@ def add_person(initiative: Initiative, form: ColleagueForm) -> ResponseReturnVal
     service.add_person(initiative, form.colleague(), actor=current_actor(), now=request_time())
     flash(_("Saved. We have written to them."))
     return back_to(initiative)
+
+
+@bp.route("/people/<uuid:id>", methods=["GET", "POST"])
+@allows(policy.leads_part, on=queries.person, form=RoleForm)
+def change_person(person: InitiativePerson, form: RoleForm) -> ResponseReturnValue:
+    """Change what somebody does in an initiative, and whether the public reads it."""
+    if not form.accepted:
+        return form.page("initiatives/change_person.html", row=person)
+    actor, title, listed = current_actor(), form.title.data or "", bool(form.listed.data)
+    role = form.role.data
+    service.change_person(person, role, title=title, listed=listed, actor=actor, now=request_time())
+    flash(_("Saved."))
+    if (
+        person.person_id == actor.id
+        and role is not InitiativeRole.LEAD
+        and not policy.office(actor)
+    ):
+        return redirect(url_for(".index"))
+    return back_to(person.initiative)
 
 
 @bp.post("/people/<uuid:id>/end")

@@ -29,6 +29,8 @@ GET  initiatives.edit_contract                - oo ooo . .ooo. .
 POST initiatives.edit_contract                - oo ooo > >ooo> >
 GET  initiatives.add_person                   - xx xxx . .xxx. .
 POST initiatives.add_person                   - xx xxx > >xxx> >
+GET  initiatives.change_person                - xx xxx . .xxx. .
+POST initiatives.change_person                - xx xxx > >xxx> >
 POST initiatives.end_person                   - xx xxx > >xxx> >
 GET  initiatives.stories                      - xx xxx . .xxx. .
 POST initiatives.stories                      - xx xxx > >xxx> >
@@ -100,6 +102,9 @@ WAYS = {
     "initiatives.edit_contract": To(values=CONTRACT, body=TERMS | {"edited_version": "1"}),
     "initiatives.add_person": To(
         values=CENTRE, body={"email": "colleague@data.example", "role": "expert"}
+    ),
+    "initiatives.change_person": To(
+        values={"id": "{initiative_expert}"}, body={"role": "expert", "title": "Adviser"}
     ),
     "initiatives.end_person": To(values={"id": "{initiative_expert}"}),
     "initiatives.stories": To(values=CENTRE, body={"events": "{fair}"}),

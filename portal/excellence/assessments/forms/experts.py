@@ -41,10 +41,10 @@ class ExpertScoreForm(Form):
         return form
 
     @property
-    def is_changed(self) -> bool:
-        """Whether it says anything else than before."""
+    def is_news(self) -> bool:
+        """Whether it says anything, and anything else than before: an older tab is empty."""
         before = self.points.object_data, self.comment.object_data or ""
-        return (self.points.data, self.comment.data or "") != before
+        return (self.points.data, self.comment.data or "") not in (before, (None, ""))
 
     def validate_points(self, field: Field) -> None:
         """Require a number on the scale."""

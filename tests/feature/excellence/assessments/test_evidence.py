@@ -219,7 +219,7 @@ def test_experts_read_what_came_of_earlier_recommendations(
     )
     advice = {"assessment": before, "recommended": True}
     hired = make.AssessmentTask(title="Hire an adviser", owner=office, **advice)
-    make.AssessmentTask(title="Write a strategy", **advice)
+    make.AssessmentTask(title="Write a strategy", note="Done by mistake", **advice)
     make.AssessmentTask(title="Print the old pages", assessment=before)
     page = browser.get("assessments.task", id=hired.id)
     assert "The next experts read what you write here." in page.text
@@ -236,7 +236,7 @@ def test_experts_read_what_came_of_earlier_recommendations(
         assert "Hire an adviser" in shown
         assert "She began in May." in shown
         assert "Not done yet, planned by" in shown
-        assert not any(word in shown for word in ("Changed later", "old pages", office.name))
+        assert not any(each in shown for each in ("Changed", "old pages", "mistake", office.name))
 
 
 def test_what_is_only_a_link_is_named_to_the_office(browser, session, ready, office):

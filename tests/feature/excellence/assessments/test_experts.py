@@ -223,3 +223,14 @@ def test_a_blocked_expert_gets_no_letters(browser, session, make, office, indica
     browser.send("assessments.end_expert", id=first.id)
     browser.send("assessments.give_up", {"reason": "Too early"}, id=assessment.id)
     assert session.scalars(select(OutgoingMail.subject)).all() == []
+
+
+def test_asking_from_an_older_tab_empties_no_score(browser, session, expert, frozen):
+    browser.sign_in(expert.person)
+    first = {"id": frozen.id, "position": 1}
+    older = data_to_submit(
+        browser.get("assessments.pack_question", **first).select_one("main form")
+    )
+    browser.fill("assessments.pack_question", {"points": "3", "comment": "Solid."}, **first)
+    browser.send("assessments.score", older | {"then": "ask"}, **first)
+    assert session.scalars(select(ExpertScore)).one().points == 3

@@ -1,0 +1,51 @@
+"""Something is noted wrongly, or a colleague changes their mind: who has to know is told."""
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import InitiativePerson, OutgoingMail
+from tests.feature.initiatives.request_steps import NOW, answer, ask, only
+
+pytestmark = pytest.mark.usefixtures("that_day")
+
+
+@pytest.fixture
+def agreed(browser, make, session, member, item, expert):
+    ask(browser, make, member, item, role="member")
+    answer(browser, only(session), expert.person)
+    return only(session)
+
+
+def last_letter(session, person):
+    letters = select(OutgoingMail).filter_by(recipient=person.email)
+    return " ".join(session.scalar(letters.order_by(OutgoingMail.id.desc())).text.split())
+
+
+def test_a_company_can_write_to_somebody_before_its_rating_settles_it(browser, agreed, expert):
+    browser.fill("initiatives.deliver", id=agreed.id)
+    browser.sign_in(agreed.asked_by, now=NOW)
+    text = browser.get("initiatives.help_request", id=agreed.id).text
+    assert "write to your contact first" in text
+    assert expert.person.email in text
+
+
+def test_a_company_hears_that_a_delivery_was_noted_by_mistake(browser, session, agreed):
+    browser.fill("initiatives.deliver", id=agreed.id)
+    browser.fill("initiatives.correct", {"quantity": "0"}, id=agreed.id)
+    assert "It is still to come." in last_letter(session, agreed.asked_by)
+
+
+def test_who_asked_hears_that_a_colleague_withdrew(browser, make, session, member, agreed):
+    browser.sign_in(make.colleague(member[0], "administrator"), now=NOW)
+    browser.press("initiatives.help_request", "Withdraw the request", id=agreed.id)
+    assert "has withdrawn the request" in last_letter(session, agreed.asked_by)
+
+
+def test_a_lead_corrects_their_own_title_without_a_letter(browser, session, expert):
+    browser.sign_in(expert.person, now=NOW)
+    browser.fill("initiatives.change_person", {"title": "Head of the centre"}, id=expert.id)
+    live = session.scalars(select(InitiativePerson).filter_by(ended_at=None)).one()
+    assert (live.role, live.organisation_id) == (expert.role, expert.organisation_id)
+    page = browser.get("initiatives.manage", slug=expert.initiative.slug)
+    assert "Head of the centre" in page.text
+    assert not session.scalars(select(OutgoingMail)).all()
