@@ -37,7 +37,7 @@ class Taps:
 
 @pytest.mark.variants(PHONE)
 def test_unchanged_figures_are_two_taps_after_the_letter(
-    app, db_session, make, visitors, pass_time, variant
+    app, db_session, make, credentials, visitors, pass_time, variant
 ):
     today = days(0).date()
     cohort = make.Cohort(starts_on=today, ends_on=today + timedelta(days=90))
@@ -50,16 +50,27 @@ def test_unchanged_figures_are_two_taps_after_the_letter(
     company = make.Organisation(display_name="Nordlys")
     founder = make.colleague(company, "administrator", email=FOUNDER, language=variant.language)
     place = make.Participation(
-        cohort=cohort, organisation=company, joined_on=today, responsible=founder
-    )
+        cohort=cohort, organisation=company, joined_on=today, responsible=founder,
+        state=ParticipationState.ONBOARDING,
+    )  # fmt: skip
+    team = make.staff("programmes", **credentials)
     db_session.commit()
     phone = visitors(script=False)
+
+    def let(*presses: str) -> None:
+        office = visitors(script=False)
+        office.sign_in(team.email)
+        office.go(f"/programmes/participations/{place.id}")
+        for label in presses:
+            office.press(label)
+        office.sees("Saved.")
 
     def ask() -> None:
         with app.app_context():
             jobs.ask_for_figures()
         phone.go(phone.letter(FOUNDER))
 
+    let("Begin")
     ask()
     values = ("3", "1,2 mill", "0", "500 000", "1")
     for (_key, english, norwegian, *_), typed in zip(FIGURES, values, strict=True):
@@ -68,9 +79,7 @@ def test_unchanged_figures_are_two_taps_after_the_letter(
     phone.sees("Thank you. Your figures are in.")
 
     pass_time(timedelta(days=91))
-    db_session.rollback()
-    place.state, place.left_on = ParticipationState.GRADUATED, days(0).date()
-    db_session.commit()
+    let("Graduate", "Graduate")  # without scripts, the question has a page of its own
     for _time in ("at the end", "a year after"):
         ask()
         taps = Taps(phone)

@@ -9,6 +9,7 @@ from wtforms import BooleanField, RadioField, SelectField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, Optional
 
+from portal.aid.forms import ASK_FIRST, DECLARED_TO_STAFF
 from portal.models import Cohort, Milestone, Participation
 from portal.platform import cluster
 from portal.platform.auth.who import current_actor, request_time
@@ -18,6 +19,7 @@ from portal.programmes.forms.applications import ForOrganisationForm
 from portal.programmes.queries.cohorts import is_untouched
 from portal.programmes.queries.milestones import planned_together
 from portal.programmes.queries.programmes import programmes
+from portal.programmes.queries.support import still_taken_back
 from portal.programmes.rules.cohorts import usual_first_day
 from portal.programmes.service.milestones import MilestoneWords
 from portal.web.forms.choices import keep_choice
@@ -157,6 +159,15 @@ class ReadmitForm(ReasonInBothLanguages, BlankForm):
         description=_("Both the company and the team read this."),
         validators=[DataRequired(_("Write a sentence that both sides will understand.")), SHORT],
     )
+    declared = BooleanField(DECLARED_TO_STAFF, validators=[InputRequired(ASK_FIRST)])
+
+    @classmethod
+    def about(cls, *subjects: Participation, **_kwargs: object) -> Self:
+        """Ask for the company's declaration only where aid is granted again."""
+        form = cls()
+        if not still_taken_back(subjects[0]):
+            del form.declared
+        return form
 
 
 class MilestoneFields(Form):

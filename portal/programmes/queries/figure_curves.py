@@ -24,7 +24,7 @@ from portal.programmes.queries.figure_requests import UNANSWERED, own_token
 from portal.programmes.queries.portfolio_scope import is_second_place
 from portal.programmes.rules.portfolio import find_middle_half
 
-#: So many points of a curve are shown, the newest.
+#: So many points of a curve are shown: the first, and the newest.
 POINTS = 6
 REPORTED = (FigureRequestState.ANSWERED, FigureRequestState.ACCEPTED)
 #: Amounts from here on are drawn in thousands, in hundredths.
@@ -134,10 +134,10 @@ def values_of_others(
 
 
 def make_curve(figure: Figure, rows: Sequence[OwnRow], others: Sequence[int]) -> Curve:
-    """Return a figure with its newest points, and where the others are."""
-    newest = rows[-POINTS:]
+    """Return a figure with its first and its newest points, and where the others are."""
+    shown = [rows[0], *rows[1:][1 - POINTS :]]
     large = figure.unit is FigureUnit.MONEY and any(
-        row.FigureValue.hundredths >= THOUSANDS for row in newest
+        row.FigureValue.hundredths >= THOUSANDS for row in shown
     )
     divisor = 100_000 if large else 100
     half = find_middle_half(others)
@@ -149,7 +149,7 @@ def make_curve(figure: Figure, rows: Sequence[OwnRow], others: Sequence[int]) ->
                 write_month(row.FigureRequest.as_of),
                 round(row.FigureValue.hundredths / divisor, 0 if large else 2),
             )
-            for row in newest
+            for row in shown
         ],
         others=half and (write_figure(half[0], figure.unit), write_figure(half[1], figure.unit)),
     )

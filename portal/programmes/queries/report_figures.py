@@ -71,6 +71,7 @@ def report_number(
         value=sum(each.now for each in changes.values()) // share,
         who={str(id): [each.before, each.now] for id, each in changes.items()},
         asked=companies,
+        closed=sum(each.closed for each in changes.values() if figure.total is FigureTotal.LATEST),
         public=False,
         checks_ends=True,
     )

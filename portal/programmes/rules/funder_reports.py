@@ -23,6 +23,7 @@ class ReportNumber:
     `part_of` another add up to it. With `checks_ends` the value before and the present one are
     each a total of their own, and a public total that `hides_zeros` takes its empty parts along
     where they would give another away; reports that were handed over without stay as they were.
+    So many of its companies are `closed`: everybody knows that they bring 0, so they hide nobody.
     `told` and `start_told` say what the funder read, once the shares cannot decide that any more.
     """
 
@@ -35,6 +36,7 @@ class ReportNumber:
     who: Shares = field(default_factory=dict)
     part_of: str = ""
     asked: int = 0
+    closed: int = 0
     checks_ends: bool = False
     hides_zeros: bool = False
     told: bool | None = None
@@ -44,8 +46,8 @@ class ReportNumber:
     def start(self) -> "ReportNumber":
         """The value of a figure at the start, with what each company brought to that."""
         who = {id: each[:1] if isinstance(each, list) else None for id, each in self.who.items()}
-        key = f"{self.key}.start"
-        return replace(self, key=key, value=self.before, before=None, who=who, checks_ends=False)
+        start = replace(self, key=f"{self.key}.start", value=self.before, before=None, who=who)
+        return replace(start, checks_ends=False, closed=0)
 
     @classmethod
     def of(cls, stored: Mapping[str, Any]) -> "ReportNumber":
@@ -85,6 +87,8 @@ def is_disclosed(number: ReportNumber, earlier: Sequence[Shares]) -> bool:
     """
     if number.public or not number.who:
         return True
+    if 0 < len(number.who) - number.closed < FEWEST:
+        return False
     apart = [*differences(number.who, earlier)]
     if number.checks_ends:  # others' corrected starts do not cover a lone change of the present
         apart += differences(present_shares(number.who), [*map(present_shares, earlier)])

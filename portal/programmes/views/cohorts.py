@@ -267,7 +267,7 @@ def readmit(participation: Participation, form: ReadmitForm) -> ResponseReturnVa
         page, has_aid = "programmes/cohorts/readmit.html", bool(entries_about(participation))
         closed = returns.why_not_readmitted(participation)
         return form.page(page, participation=participation, closed=closed, has_aid=has_aid)
-    comes_back = support_queries.still_taken_back(participation)
+    comes_back = "declared" in form
     returns.readmit(
         participation,
         reason=form.reason.data or "",

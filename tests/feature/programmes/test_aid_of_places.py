@@ -376,7 +376,7 @@ def test_what_a_company_that_left_early_did_not_use_is_taken_back(
         3_000_00,
         -2_000_00,
     ]
-    browser.fill("programmes.readmit", {"reason": "They stay."}, id=place.id)
+    browser.fill("programmes.readmit", {"reason": "They stay.", "declared": "y"}, id=place.id)
     assert "is granted again" in browser.get("programmes.participation", id=place.id).text
     assert sum(session.scalars(select(AidEntry.cents))) == 3_000_00
 

@@ -71,7 +71,8 @@ def test_the_same_kroner_are_granted_at_the_new_rate(browser, session, left, on)
     browser.fill("programmes.settle_aid", WHY | {"amount": "2000"}, id=left.id)
     on(RETURNS, 10)
     assert "if it fits" in browser.get("programmes.readmit", id=left.id).main.text
-    browser.fill("programmes.readmit", WHY, id=left.id)
+    assert browser.fill("programmes.readmit", WHY, id=left.id, expect=422).select("#declared-error")
+    browser.fill("programmes.readmit", WHY | {"declared": "y"}, id=left.id)
     assert ledger(session) == [(34_500, 3_000), (-23_000, -2_000), (23_000, 2_300)]
     assert "granted again" in browser.get("programmes.participation", id=left.id).text
 

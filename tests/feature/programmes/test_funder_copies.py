@@ -347,3 +347,23 @@ def test_staff_open_the_list_behind_the_numbers_of_each_section(
         "selection": 4, "companies": 4, "hours": 4, "milestones": 4, "aid": 5, "money": 1,
         "answers": 6, "figures": 3,
     }  # fmt: skip
+
+
+def test_companies_that_closed_do_not_hide_the_one_that_is_left(
+    app, browser, session, make, programme, year, staff
+):
+    browser.sign_in(staff)
+    figure = make.Figure(name_en="Jobs")
+    for number, (place, _entry) in enumerate(year[:3]):
+        for when, day in (("start", date(2025, 2, 1)), ("end", date(2025, 11, 1))):
+            is_closed = number > 0 and when == "end"
+            request = make.FigureRequest(
+                participation=place, moment=when, months=0, as_of=day, due_on=day,
+                state="accepted", answered_at=at(11), figures=[figure],
+                fate="closed" if is_closed else "trading",
+            )  # fmt: skip
+            if not is_closed:
+                make.FigureValue(request=request, figure=figure, hundredths=3700)
+    numbers = workbook_of(browser, made(app, browser, session, programme))["Numbers"]
+    (jobs,) = (row for row in numbers if row[1] == "Jobs")
+    assert jobs[3].startswith("Not told")

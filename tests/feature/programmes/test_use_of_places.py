@@ -143,7 +143,7 @@ def test_more_months_that_were_not_used_are_taken_back_and_return_with_the_compa
     browser.fill("programmes.settle_aid", {"reason": "Left"}, id=place.id)
     assert ledger_lines(session) == [3_000_00, 400_00, -300_00]
     assert "11 of 11" in browser.get("programmes.note_desk", id=place.id).text
-    browser.fill("programmes.readmit", {"reason": "They stay."}, id=place.id)
+    browser.fill("programmes.readmit", {"reason": "They stay.", "declared": "y"}, id=place.id)
     assert "11 of 14" in browser.get("programmes.note_desk", id=place.id).text
 
 
@@ -354,7 +354,7 @@ def test_what_is_granted_anew_counts_with_the_place_and_is_not_granted_a_third_t
     browser.fill("programmes.settle_aid", {"amount": "2000", "reason": "Left."}, id=place.id)
     anew = {"scheme": "small", "purpose": "The place", "amount": "20700", "declared": "y"}
     browser.fill("aid.grant", anew | {"place": str(place.id)}, slug="fjordlyd")
-    browser.fill("programmes.readmit", {"reason": "It stays."}, id=place.id)
+    browser.fill("programmes.readmit", {"reason": "It stays.", "declared": "y"}, id=place.id)
     assert ledger_lines(session) == [3000_00, -2000_00, 1800_00, 200_00]
     assert set(session.scalars(select(AidEntry.about_id))) == {place.id}
 

@@ -1,12 +1,15 @@
 """What counts from the start to now when a company closes, is doubted or leaves a field empty."""
 
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 
 import pytest
 from sqlalchemy import select
 
 from portal.core import clock
-from portal.models import FigureRequest, FigureRhythm, PlannedFigure
+from portal.extensions import db
+from portal.models import FigureRequest, FigureRhythm, Participation, PlannedFigure
+from portal.programmes.queries.figure_curves import own_figures
+from tests.factories.base import days
 from tests.feature.programmes.figures.request_steps import accounts, newest_link, record, told
 
 pytestmark = pytest.mark.both_databases
@@ -117,3 +120,19 @@ def test_doubted_figures_stay_out_when_the_company_is_asked_again(
     browser.press("programmes.figure_request", "Ask again", id=figure_request.id)
     assert "777" not in portfolio()
     assert "Really so many?" in browser.get("figures.answer", token=newest_link(session)).text
+
+
+def test_a_long_curve_keeps_its_start(app, session, make):
+    figure, place = make.Figure(), make.Participation()
+    for year in range(8):
+        day = date(2018 + year, 2, 1)
+        request = make.FigureRequest(
+            participation=place, moment="during" if year else "start", months=12 * year,
+            as_of=day, due_on=day, state="accepted", answered_at=days(-1), figures=[figure],
+        )  # fmt: skip
+        make.FigureValue(request=request, figure=figure, hundredths=(year + 1) * 100)
+    id = place.id
+    session.commit()
+    with app.test_request_context():
+        (curve,) = own_figures(db.session.get_one(Participation, id), actor=None).curves
+    assert [point.value for point in curve.points] == [1, 4, 5, 6, 7, 8]
