@@ -53,6 +53,7 @@ STRATEGY_MONTHS = 36
 YEARLY_MONTHS = 15
 #: A group works if it met so often in a year.
 MEETINGS = 2
+NO_STRATEGY = N_("There is no strategy yet, nor a draft of one")
 
 
 def bodies(at: AsOf, *kinds: BodyKind) -> Sequence[Row[Body, int, bool]]:
@@ -154,7 +155,7 @@ def in_force(at: AsOf) -> Strategy | None:
 def strategy_process(at: AsOf) -> Reading:
     """Tell whether members were heard about the strategy in three years.
 
-    Whoever was asked only how satisfied they are was not.
+    Whoever was asked only how satisfied they are was not, nor anybody before there is a draft.
     """
     since = months_after(at.today, -STRATEGY_MONTHS)
     asks_more = select(ConsultationQuestion.consultation_id).where(
@@ -174,8 +175,10 @@ def strategy_process(at: AsOf) -> Reading:
         .group_by(Consultation.id)
         .order_by(Consultation.closes_on.desc())
     ).all()
+    has_strategy = db.session.scalar(select(Strategy.id).limit(1)) is not None
     return Reading(
-        value=exists(consultations),
+        value=exists(has_strategy and consultations),
+        missing=[] if has_strategy else [ListedRow(name="", about=NO_STRATEGY)],
         numbers={
             "consultations": len(consultations),
             "voices": sum(row.voices for row in consultations),
@@ -257,7 +260,10 @@ def strategy_review(at: AsOf) -> Reading:
     ).all()
     recent = [review for review in reviews if review.year >= at.today.year - 1]
     return Reading(
-        value=exists(fresh and recent),
+        value=exists(strategy and recent),
+        lacks=""
+        if fresh
+        else N_("Our aim also asks for a strategy that was adopted in the last three years."),
         numbers={"reviews": len(reviews)},
         counted=[ListedRow(name=str(review.year)) for review in reviews],
         missing=[
@@ -407,8 +413,8 @@ CALCULATIONS = (
         key="strategy_review",
         label=N_("Review of the strategy"),
         unit=IndicatorUnit.PRESENT,
-        formula=N_("It takes a strategy that was adopted in the last three years, and a review of"
-                   " this year or the last. Reviews in all: %(reviews)s."),
+        formula=N_("It takes a strategy that was adopted, and a review of this year or the last."
+                   " Reviews in all: %(reviews)s."),
         todo=N_("Write what went well in the year, what did not, and what changes."),
         endpoint="governance.strategy",
         work_out=strategy_review,

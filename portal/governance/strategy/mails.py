@@ -21,8 +21,8 @@ WHY = N_("You get this because you speak for %(whom)s in “%(title)s”.")
 WHY_IN_PERSON = N_("You get this because you have a seat in a body that is asked.")
 INTO_ACTION = N_("It went into the action “%(title)s” of our strategy")
 INTO_AIM = N_("It went into the aim “%(title)s” of our strategy")
-#: So much of a thought is quoted, and so many of them.
-MOST_QUOTED, MOST_THOUGHTS = 200, 10
+#: So much of a thought is quoted.
+MOST_QUOTED = 200
 
 
 def invitation_letter(response: ConsultationResponse, reader: Person) -> Letter:
@@ -115,7 +115,7 @@ def thoughts_answered(
     Only the versions of the strategy that are `readable` to whom it goes are named.
     """
     values = placeholders(response)
-    thoughts = [each for each in response.answers if each.text][:MOST_THOUGHTS]
+    thoughts = [each for each in response.answers if each.text]
     return Letter(
         **mail.to(reader),
         subject=Sentence(N_("What became of your thoughts: %(title)s"), values),

@@ -206,11 +206,13 @@ def call_off(request: HelpRequest, reason: str, *, actor: Actor, now: datetime) 
 def withdraw(request: HelpRequest, *, actor: Actor, now: datetime) -> None:
     """Withdraw a request for the company."""
     people = queries.people_who_work_on(request, now=now)
+    was_offer = request.state is HelpState.OFFERED
     step = close(request, "withdraw", reason="", actor=actor, now=now)
     record(HelpAction.WITHDRAWN, request, step, actor=actor, now=now)
     mail.queue(*letters.to_team(request, letters.WITHDRAWN, people))
-    others = [each for each in queries.people_who_asked(request, now=now) if each.id != actor.id]
-    mail.queue(*letters.to_company(request, letters.WITHDRAWN_BY_COLLEAGUE, others))
+    notify_company(
+        request, letters.WITHDRAWN_BY_COLLEAGUE, binding=was_offer, but=actor.id, now=now
+    )
 
 
 def close(request: HelpRequest, move: str, *, reason: str, actor: Actor, now: datetime) -> Step:
@@ -362,6 +364,7 @@ def notify_company(
     *,
     text: str = "",
     binding: bool = False,
+    but: UUID | None = None,
     now: datetime,
 ) -> None:
     """Write to whoever asked; what has to be taken also to those who bind the company."""
@@ -369,7 +372,8 @@ def notify_company(
     if binding:
         binders = people_who_bind(request.organisation_id, now=now)
         people |= {person.id: person for person in binders}
-    mail.queue(*letters.to_company(request, words, people.values(), text=text))
+    readers = (person for id, person in people.items() if id != but)
+    mail.queue(*letters.to_company(request, words, readers, text=text))
 
 
 def record(

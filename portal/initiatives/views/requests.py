@@ -75,7 +75,7 @@ def render_request(help_request: HelpRequest, form: Form) -> tuple[str, int]:
         ours=ours,
         is_offered=rules.is_offered(help_request.item),
         no_member=service.missing_membership(help_request, now=now) if offered else None,
-        may_correct=not ours and queries.can_be_corrected(help_request, now=now),
+        is_correctable=queries.can_be_corrected(help_request, now=now),
         by_nobody=ours and queries.is_answered_by_nobody(help_request, now=now),
         is_late=help_request.state is HelpState.ASKED and rules.is_late(help_request, day),
         unknown=None if ours else queries.unknown_aid(help_request, today=day),

@@ -90,7 +90,7 @@ def clashes_of_people(survivor: Person, duplicate: Person) -> Iterator[Clash]:
         StaffGrant.person_id == duplicate.id, StaffGrant.ends_at.is_(None)
     )
     yield {"what": "grants_end", "number": db.session.scalar(grants)}
-    if mail.is_unreachable(survivor.email):
+    if mail.is_unreachable(survivor.email) and not mail.is_unreachable(duplicate.email):
         yield {"what": "kept_unreachable"}
 
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from portal.core.wording import N_, Sentence
-from portal.models import Person, PersonalExport, PrivacyKind, PrivacyRequest
+from portal.models import Person, PersonalExport, PrivacyKind, PrivacyRequest, PrivacyState
 from portal.platform import mail
 from portal.platform.mail import Letter
 from portal.platform.newcomers import lead_without_inviting
@@ -13,6 +13,7 @@ from portal.platform.personal_data import DataCategory
 
 OWN = "/account/privacy"
 WHY = Sentence(N_("You get this because you asked something about your own data."))
+WHY_STRUCK = Sentence(N_("You get this because we wrote to you about this request."))
 CLOSING = {
     "done": Sentence(N_("We have done what you asked.")),
     "refused": Sentence(N_("We cannot do what you asked.")),
@@ -91,7 +92,7 @@ def request_answered(request: PrivacyRequest, *, now: datetime) -> Letter:
         subject=Sentence(N_("The answer to your request")),
         paragraphs=(CLOSING[request.state.value], *quote_answer(request.answer), COMPLAIN),
         **lead_without_inviting(request.person, OWN, Sentence(N_("See your request")), now=now),
-        why=WHY,
+        why=WHY_STRUCK if request.state is PrivacyState.WITHDRAWN else WHY,
     )
 
 

@@ -177,6 +177,7 @@ def refuse(row: PrivacyRequest, reason: str, *, actor: Actor, now: datetime) -> 
 def strike(row: PrivacyRequest, reason: str, *, actor: Actor, now: datetime) -> None:
     """Take back a request that staff wrote down for the wrong person, kind or day."""
     close(row, "strike", reason, actor=actor, now=now)
+    row.wish, row.identity, row.preview = "", "", {}  # they may be somebody else's
     record_closed(PrivacyAction.WITHDRAWN, row, actor=actor, now=now)
 
 

@@ -6,12 +6,14 @@ from uuid import UUID
 
 from flask_babel import gettext
 from flask_babel import lazy_gettext as _
-from wtforms import HiddenField, RadioField
+from wtforms import BooleanField, HiddenField, RadioField
 from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired
 
-from portal.models import ParticipationState
-from portal.programmes.queries.cohort_endings import CohortEnding
+from portal.aid.forms import ASK_FIRST
+from portal.models import Cohort, ParticipationState
+from portal.programmes.queries.cohort_endings import CohortEnding, settled_with
+from portal.programmes.queries.support import still_taken_back
 from portal.programmes.service.cohort_endings import ClosingPlan
 from portal.web.forms.fields import MaxLength, Prose
 from portal.web.forms.form import BlankForm
@@ -138,3 +140,16 @@ class ReopenCohortForm(ReasonInBothLanguages, BlankForm):
         description=_("Companies and applicants whose part had ended read this."),
         validators=[DataRequired(UNDERSTOOD), SHORT],
     )
+    declared = BooleanField(
+        _("The companies have told us what aid they had from others, and it is entered here"),
+        description=_("Aid that was taken back as not used is granted again today."),
+        validators=[InputRequired(ASK_FIRST)],
+    )
+
+    @classmethod
+    def about(cls, *subjects: Cohort, **_kwargs: object) -> Self:
+        """Ask for the companies' declarations only where aid is granted again."""
+        form = cls()
+        if not any(map(still_taken_back, settled_with(subjects[0]))):
+            del form.declared
+        return form

@@ -308,3 +308,14 @@ def ended_with(cohort: Cohort, ending: AuditEvent | None) -> Sequence[AuditEvent
         AuditEvent.after.is_not(None),
     )
     return db.session.scalars(statement.order_by(AuditEvent.seq)).all()
+
+
+def settled_with(cohort: Cohort) -> Sequence[Participation]:
+    """Return the places that ended with a cohort, and whose aid was settled since."""
+    settled = select(Participation).where(
+        Participation.cohort_id == cohort.id, Participation.aid_settled_at.is_not(None)
+    )
+    places = db.session.scalars(settled).all()
+    ended = ended_with(cohort, last_ending(cohort)) if places else ()
+    ended_ids = {event.subject_id for event in ended}
+    return [place for place in places if place.id in ended_ids]

@@ -63,6 +63,7 @@ def report_number(
     """Add up the changes that count of so many companies; per cents are averaged."""
     share = len(changes) if figure.unit is FigureUnit.PERCENT and changes else 1
     before = sum(each.before or 0 for each in changes.values()) // share
+    closed = [str(id) for id, each in changes.items() if each.closed]
     return ReportNumber(
         key=f"figure.{figure.key}",
         name=asdict(in_both(distinct_name(figure, among))),
@@ -71,7 +72,7 @@ def report_number(
         value=sum(each.now for each in changes.values()) // share,
         who={str(id): [each.before, each.now] for id, each in changes.items()},
         asked=companies,
-        closed=sum(each.closed for each in changes.values() if figure.total is FigureTotal.LATEST),
+        closed=closed if figure.total is FigureTotal.LATEST else (),
         public=False,
         checks_ends=True,
     )

@@ -23,7 +23,7 @@ class ReportNumber:
     `part_of` another add up to it. With `checks_ends` the value before and the present one are
     each a total of their own, and a public total that `hides_zeros` takes its empty parts along
     where they would give another away; reports that were handed over without stay as they were.
-    So many of its companies are `closed`: everybody knows that they bring 0, so they hide nobody.
+    Everybody knows that the companies that are `closed` bring 0, so they hide nobody.
     `told` and `start_told` say what the funder read, once the shares cannot decide that any more.
     """
 
@@ -36,7 +36,7 @@ class ReportNumber:
     who: Shares = field(default_factory=dict)
     part_of: str = ""
     asked: int = 0
-    closed: int = 0
+    closed: Sequence[str] = ()
     checks_ends: bool = False
     hides_zeros: bool = False
     told: bool | None = None
@@ -47,7 +47,7 @@ class ReportNumber:
         """The value of a figure at the start, with what each company brought to that."""
         who = {id: each[:1] if isinstance(each, list) else None for id, each in self.who.items()}
         start = replace(self, key=f"{self.key}.start", value=self.before, before=None, who=who)
-        return replace(start, checks_ends=False, closed=0)
+        return replace(start, checks_ends=False, closed=())
 
     @classmethod
     def of(cls, stored: Mapping[str, Any]) -> "ReportNumber":
@@ -87,17 +87,19 @@ def is_disclosed(number: ReportNumber, earlier: Sequence[Shares]) -> bool:
     """
     if number.public or not number.who:
         return True
-    if 0 < len(number.who) - number.closed < FEWEST:
+    if 0 < len(number.who) - len(number.closed) < FEWEST:
         return False
     apart = [*differences(number.who, earlier)]
     if number.checks_ends:  # others' corrected starts do not cover a lone change of the present
-        apart += differences(present_shares(number.who), [*map(present_shares, earlier)])
+        new, *before = (present_shares(each, number.closed) for each in (number.who, *earlier))
+        apart += differences(new, before)
     return len(number.who) >= FEWEST and all(not alone or len(alone) >= FEWEST for alone in apart)
 
 
-def present_shares(shares: Shares) -> Shares:
-    """Return what each company brought to the present value of a figure."""
-    return {id: each[1:] if isinstance(each, list) else None for id, each in shares.items()}
+def present_shares(shares: Shares, closed: Collection[str]) -> Shares:
+    """Return what each company brought to the present value of a figure, but for known zeros."""
+    present = {id: each[1:] if isinstance(each, list) else None for id, each in shares.items()}
+    return {id: each for id, each in present.items() if id not in closed or each != [0]}
 
 
 def is_start_disclosed(number: ReportNumber, earlier: Mapping[str, Sequence[Shares]]) -> bool:

@@ -29,7 +29,6 @@ GET  members.step_privacy_request          - oo xoo o o.oo. o
 POST members.step_privacy_request          - oo xoo o o>oo> o
 POST members.step_privacy_request (extend) - oo xoo o o>oo> o
 POST members.step_privacy_request (refuse) - oo xoo o o>oo> o
-POST members.step_privacy_request (strike) - oo xoo o oxoox o
 POST members.step_privacy_request (finish) - oo xoo o o!oo! o
 GET  members.erase_person                  - xo ooo o o.oo. o
 POST members.erase_person                  - xo ooo o o>oo> o
@@ -67,7 +66,6 @@ WAYS = {
     "members.step_privacy_request": To(values=OF_MEMBER | {"move": "check"}, body=WORDS),
     "members.step_privacy_request (extend)": To(values=OF_MEMBER | {"move": "extend"}, body=WORDS),
     "members.step_privacy_request (refuse)": To(values=OF_MEMBER | {"move": "refuse"}, body=WORDS),
-    "members.step_privacy_request (strike)": To(values=OF_MEMBER | {"move": "strike"}, body=WORDS),
     "members.step_privacy_request (finish)": To(values=OF_MEMBER | {"move": "finish"}, body=WORDS),
     "members.erase_person": To(values=TO_ERASE, body={"sure": "y"}),
     "members.erase_person (unsure)": To(values=TO_ERASE),

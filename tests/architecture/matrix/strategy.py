@@ -170,7 +170,7 @@ WAYS = {
     "governance.call_consultation_back": To(values={"id": "{consultation_later}"}),
     "governance.call_consultation_back (open)": To(values=OPEN),
     "governance.consultation_response": To(values={"id": "{consultation_response}"}, body=FIRST),
-    "governance.take_response_back": To(values={"id": "{consultation_response}"}),
+    "governance.take_response_back": To(values={"id": "{consultation_response}"}, quiet=True),
     "governance.remove_response_name": To(values={"id": "{consultation_response_closed}"}),
     "governance.consultation_response (closed)": To(
         values={"id": "{consultation_response_closed}"}, body=FIRST

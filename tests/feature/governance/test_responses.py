@@ -1,12 +1,14 @@
 """An answer to a consultation is taken back, loses its name, or has two hands in it."""
 
 import pytest
+from sqlalchemy import select
 
 from portal.core import clock
 from portal.extensions import db
 from portal.governance.strategy.service.responses import recipients_of
-from portal.models import ConsultationResponse
+from portal.models import ConsultationResponse, OutgoingMail
 from tests.factories.base import days
+from tests.feature.governance.test_consultations import work
 
 PAGE = "governance.consultation_response"
 
@@ -55,3 +57,30 @@ def test_everybody_who_wrote_hears_what_became_of_it(app, browser, session, make
     with app.app_context():
         row = db.session.get_one(ConsultationResponse, id)
         assert {person.id for person in recipients_of(row, now=clock.now())} == both
+
+
+def test_an_answer_that_outlived_its_seat_is_not_taken_back(browser, make):
+    person = make.Person()
+    row = make.ConsultationResponse(organisation=None, person=person, sent_at=days(-1))
+    browser.sign_in(person)
+    assert "Take the answer back" not in browser.get(PAGE, id=row.id).text
+    browser.send("governance.take_response_back", id=row.id, expect=409)
+
+
+def test_who_sits_for_an_organisation_is_asked_beside_who_binds_it(app, session, make, fjord, kari):
+    professor, _other = (make.colleague(fjord, "member") for _ in range(2))
+    seat = make.BodySeat(person=professor, organisation=fjord)
+    make.ConsultationQuestion(
+        consultation=make.Consultation(bodies=[seat.body], asks_members=False)
+    )
+    session.commit()
+    work(app)
+    session.rollback()
+    assert set(session.scalars(select(OutgoingMail.recipient))) == {kari.email, professor.email}
+
+
+def test_a_strategy_says_that_its_resolution_was_replaced(browser, make):
+    adopted = make.StrategyAim().strategy.resolution
+    later = make.Resolution(body=adopted.body, supersedes_id=adopted.id)
+    browser.sign_in(make.staff("membership"))
+    assert f"later replaced by {later.number}." in browser.get("governance.strategy").text

@@ -96,12 +96,12 @@ def test_a_request_that_was_written_down_by_mistake_is_taken_back(browser, sessi
     person = make.Person()
     asked = {"email": person.email, "kind": "erase", "received_on": today().isoformat()}
     browser.sign_in(make.staff("membership"))
-    browser.fill("members.enter_privacy_request", asked)
+    browser.fill("members.enter_privacy_request", asked | {"wish": "I have moved abroad."})
     row = session.scalars(select(PrivacyRequest)).one()
     assert person.email in browser.get("members.privacy_request", id=row.id).text
     words = {"words": "It was your namesake."}
     browser.fill("members.step_privacy_request", words, id=row.id, move="strike")
-    assert row.state is PrivacyState.WITHDRAWN
+    assert (row.state, row.wish) == (PrivacyState.WITHDRAWN, "")
     assert "We wrote this request down by mistake" in letters(person.email)[-1].text
     browser.fill("members.enter_privacy_request", asked)
 

@@ -407,7 +407,8 @@ def test_a_company_that_comes_back_with_its_cohort_has_its_aid_again(
     browser.fill("programmes.end_cohort", ending, id=place.cohort_id, move="cancel")
     browser.fill("programmes.settle_aid", {"amount": "2000", "reason": "Over"}, id=place.id)
     browser.sign_in(make.staff("programmes"))
-    browser.fill("programmes.reopen_cohort", {"reason": "It was another."}, id=place.cohort_id)
+    why = {"reason": "It was another.", "declared": "y"}
+    browser.fill("programmes.reopen_cohort", why, id=place.cohort_id)
     lines = session.scalars(select(AidEntry.cents).order_by(AidEntry.id)).all()
     assert lines == [3_000_00, -2_000_00, 2_000_00]
     assert place.aid_settled_at is None

@@ -3,6 +3,7 @@
 import json
 import re
 from contextvars import Context
+from dataclasses import replace
 from datetime import date, datetime, time
 from io import BytesIO
 
@@ -19,6 +20,7 @@ from portal.models import (
     SessionState,
 )
 from portal.platform.jobs import run_one
+from portal.programmes.rules.funder_reports import ReportNumber, is_disclosed
 from portal.programmes.service import funder_reports as service
 from tests.feature.programmes.report_data import YEAR, at, made, make_year
 
@@ -367,3 +369,13 @@ def test_companies_that_closed_do_not_hide_the_one_that_is_left(
     numbers = workbook_of(browser, made(app, browser, session, programme))["Numbers"]
     (jobs,) = (row for row in numbers if row[1] == "Jobs")
     assert jobs[3].startswith("Not told")
+
+
+def test_newcomers_that_closed_do_not_hide_the_one_that_is_left():
+    earlier = {id: [2, 5] for id in "abc"}
+    newcomers = {"d": [4, 37], "e": [4, 0], "f": [4, 0]}
+    number = ReportNumber(
+        key="jobs", value=52, public=False, who=earlier | newcomers, checks_ends=True
+    )
+    assert is_disclosed(number, [earlier])
+    assert not is_disclosed(replace(number, closed=["e", "f"]), [earlier])

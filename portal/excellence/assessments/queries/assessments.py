@@ -37,6 +37,7 @@ from portal.platform.auth.who import request_time
 
 #: More assessments, documents or tasks than any cluster has.
 MOST = 500
+UNDER_WAY = (AssessmentState.PREPARING, AssessmentState.FROZEN)
 
 
 def assessment(id: UUID, *, actor: Actor) -> Assessment:
@@ -54,8 +55,7 @@ def assessments(*, actor: Actor) -> Sequence[Assessment]:
 
 def under_way() -> Assessment | None:
     """Return the assessment that has no result yet, if there is one."""
-    states = (AssessmentState.PREPARING, AssessmentState.FROZEN)
-    return db.session.scalar(select(Assessment).where(Assessment.state.in_(states)).limit(1))
+    return db.session.scalar(select(Assessment).where(Assessment.state.in_(UNDER_WAY)).limit(1))
 
 
 def last_given_up() -> Assessment | None:
@@ -122,6 +122,16 @@ def reported_score(score: AssessmentScore) -> AssessmentScore | None:
     )
     whole = contains_eager(AssessmentScore.indicator), joinedload(AssessmentScore.assessment)
     return db.session.scalar(query.options(*whole))
+
+
+def score_under_way(indicator: Indicator) -> AssessmentScore | None:
+    """Return what is said of an indicator in the assessment that has no result yet."""
+    query = (
+        select(AssessmentScore)
+        .join(AssessmentScore.assessment)
+        .where(AssessmentScore.indicator_id == indicator.id, Assessment.state.in_(UNDER_WAY))
+    )
+    return db.session.scalar(query.options(contains_eager(AssessmentScore.assessment)))
 
 
 def scores(assessment: Assessment) -> Sequence[AssessmentScore]:

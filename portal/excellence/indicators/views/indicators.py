@@ -1,9 +1,13 @@
 """All indicators at a glance, and each with its value, its formula, and what is missing."""
 
-from flask import current_app, flash, redirect, render_template, url_for
+from datetime import date
+
+from flask import current_app, flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
+from portal.core.dates import read_day
+from portal.excellence.assessments.queries import assessments
 from portal.excellence.indicators import policy
 from portal.excellence.indicators.presentation import (
     IndicatorLine,
@@ -52,22 +56,38 @@ def index() -> ResponseReturnValue:
 def indicator(indicator: Indicator) -> ResponseReturnValue:
     """Show an indicator: its value, the list behind it, what is missing, what proves it."""
     today, calculation = queries.today(), CALCULATIONS.get(indicator.calculation)
-    reading = queries.reading(indicator.calculation, today) if calculation else None
+    day = requested_day(today)
+    reading = queries.reading(indicator.calculation, day) if calculation else None
     documents = records.documents(indicator)
     holds = any(each.file_id and each.due_on >= today for each in documents)
     value, lacks = (reading.value, reading.listed.get("lacks")) if reading else (None, "")
     return render_template(
         "excellence/indicators/indicator.html",
         indicator=indicator,
-        calculation=calculation,
-        reading=reading,
-        formula=write_formula(reading) if reading else "",
+        calculation=calculation, day=day, today=today, documents=documents,
+        reading=reading, formula=write_formula(reading) if reading else "",
         standing=indicator_status(indicator, value, lacks=lacks, documented=holds),
-        documents=documents,
-        today=today,
         history=by_year(queries.history(indicator.calculation, today), until=today.year),
-        todo_url=page_of(calculation),
-    )
+        todo_url=page_of(calculation), **preparation_of(indicator),
+    )  # fmt: skip
+
+
+def requested_day(today: date) -> date:
+    """Read the earlier day that is asked for; anything else means today."""
+    day = read_day(request.args.get("day", ""))
+    return day if day and day < today else today
+
+
+def preparation_of(indicator: Indicator) -> dict[str, object]:
+    """Return the own score, documents and tasks of an indicator in the assessment under way."""
+    score = assessments.score_under_way(indicator)
+    if score is None:
+        return {"score": None}
+    return {
+        "score": score,
+        "enclosed": assessments.documents(score.assessment, indicator.id),
+        "tasks": assessments.tasks(score.assessment, indicator.id),
+    }
 
 
 def page_of(calculation: Calculation | None) -> str:

@@ -65,13 +65,12 @@ def save_answer(
     meeting: BodyMeeting, place: SeatAttendance, presence: Presence, *, now: datetime
 ) -> None:
     """Save a seat holder's answer, and call the deputy if the holder cannot come."""
-    before = queries.people_to_call(meeting, now=now)
+    before = queries.people_expected(meeting, now=now)
     save_presence(meeting, place, presence)
-    invitees = queries.people_to_call(meeting, now=now)
+    invitees = queries.people_expected(meeting, now=now)
     if invitees != before:
         renew_entry(meeting, now=now)
-        expected = queries.people_expected(meeting, now=now)
-        call(meeting, [person for person in expected if person not in before], now=now)
+        call(meeting, [person for person in invitees if person not in before], now=now)
         release_deputies(meeting, before, now=now)
 
 

@@ -294,7 +294,8 @@ def approve(
     if read_number is not None and read_number != latest:
         raise Refused(CORRECTED)
     for row in answers:
-        row.approved_number, row.correction = latest, ""
+        votes = isinstance(row, MemberAttendance) or row.seat.votes
+        row.approved_number, row.correction = latest if votes else None, ""
     audit.record(MeetingAction.MINUTES_APPROVED, meeting, actor=actor, now=now)
     if not is_waited_for(meeting, now=now) and not approval.is_disputed(meeting):
         MEETING.make("approve", meeting, actor=actor, now=now)

@@ -51,6 +51,7 @@ def with_content(strategies: Select[Strategy]) -> Select[Strategy]:
     actions = selectinload(Strategy.aims).selectinload(StrategyAim.actions)
     return strategies.options(
         joinedload(Strategy.resolution).joinedload(Resolution.body),
+        joinedload(Strategy.resolution).joinedload(Resolution.replaced_by),
         actions.joinedload(StrategyAction.owner),
         actions.joinedload(StrategyAction.body),
     )

@@ -9,6 +9,7 @@ from sqlalchemy import and_, select
 from sqlalchemy.orm import selectinload
 
 from portal.core.errors import Refused
+from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.governance.strategy import mails, rules
 from portal.governance.strategy.audit_actions import ConsultationAuditAction
@@ -17,6 +18,7 @@ from portal.models import (
     Actor,
     Affiliation,
     AuditEvent,
+    BodySeat,
     Consultation,
     ConsultationAnswer,
     ConsultationQuestionKind,
@@ -33,6 +35,9 @@ from portal.platform.organisations import BINDING, people_to_notify
 from portal.platform.versions import require_version
 
 INVITE = "consultations.invite"
+SEAT_OVER = Sentence(
+    N_("Your seat has ended, so you can change this answer, but not take it back.")
+)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -108,10 +113,20 @@ def take_back(response: ConsultationResponse, *, actor: Actor, now: datetime) ->
     lock(response.consultation, shared=True)
     lock_response(response)
     require_open(response, now=now)
+    if has_no_seat(response, now=now):
+        raise Refused(SEAT_OVER)
     if response.sent_at:
         response.sent_at = None
         about = About(organisation_id=response.organisation_id)
         audit.record(ConsultationAuditAction.UNSENT, response, actor=actor, now=now, about=about)
+
+
+def has_no_seat(response: ConsultationResponse, *, now: datetime) -> bool:
+    """Tell whether a voice in person has outlived its seat: it lasts only while it is sent."""
+    person_id = response.person_id
+    return bool(
+        person_id and person_id not in queries.people_to_ask(response.consultation, now=now)
+    )
 
 
 def remove_name(response: ConsultationResponse, *, actor: Actor, now: datetime) -> None:
@@ -162,9 +177,14 @@ def write_answers(response: ConsultationResponse, data: ResponseData) -> None:
 
 
 def people_behind(response: ConsultationResponse, *, now: datetime) -> Sequence[Person]:
-    """Return the recipients for a response: the organisation's representatives, or the person."""
+    """Return the person, or who binds the organisation or sits for it in a body that is asked."""
     if response.organisation_id:
-        return representatives_of(response.organisation_id, now=now)
+        seats = queries.select_seats(response.consultation, now=now)
+        sit = seats.with_only_columns(BodySeat.person_id).where(
+            BodySeat.organisation_id == response.organisation_id
+        )
+        speaks = and_(Affiliation.role.in_(BINDING) | Person.id.in_(sit), *is_asked())
+        return people_to_notify(response.organisation_id, speaks, now=now)
     giver = response.person and (response.person.merged_into_id or response.person.id)
     query = select(Person).where(Person.id == giver, *is_asked())
     return db.session.scalars(query).all()
@@ -188,8 +208,7 @@ def remind(response: ConsultationResponse, *, now: datetime) -> None:
     """Remind whoever has not answered, once; nobody whose seat has ended since they were asked."""
     if response.reminded_at is None and response.sent_at is None:
         response.reminded_at = now
-        person_id = response.person_id
-        if person_id and person_id not in queries.people_to_ask(response.consultation, now=now):
+        if has_no_seat(response, now=now):
             return
         people = people_behind(response, now=now)
         mail.queue(*(mails.reminder_letter(response, person) for person in people))
@@ -200,8 +219,12 @@ def recipients_of(response: ConsultationResponse, *, now: datetime) -> Sequence[
     if response.organisation is None:
         return people_behind(response, now=now)
     organisation_id = response.organisation.merged_into_id or response.organisation.id
-    saved_by = select(AuditEvent.actor_id).filter_by(
-        subject_type=response.__tablename__, subject_id=response.id
+    saved_by = select(AuditEvent.actor_id).where(
+        AuditEvent.subject_type == response.__tablename__,
+        AuditEvent.subject_id == response.id,
+        AuditEvent.action.in_(
+            (ConsultationAuditAction.SENT.value, ConsultationAuditAction.DRAFTED.value)
+        ),
     )
     wrote = (Person.id == response.author_id) | Person.id.in_(saved_by)
     authors = people_to_notify(organisation_id, wrote, now=now)

@@ -24,7 +24,7 @@ def consultation_response(
         service.require_open(response, now=request_time())
     if not form.accepted:
         if rules.is_open(response.consultation, now=request_time()):
-            return form.page("governance/consultations/respond.html", response=response)
+            return open_page(response, form)
         answers = written_answers(response)
         page = "governance/consultations/response.html"
         return render_template(page, response=response, answers=answers)
@@ -38,6 +38,13 @@ def consultation_response(
         return redirect(url_for(".consultation", id=response.consultation_id))
     flash(_("The draft is kept. Nobody else counts it until you send it."), "good")
     return redirect(url_for(".consultation_response", id=response.id))
+
+
+def open_page(response: ConsultationResponse, form: ResponseForm) -> ResponseReturnValue:
+    """Show the questions, and offer to take back what was sent."""
+    takes_back = response.sent_at and not service.has_no_seat(response, now=request_time())
+    page = "governance/consultations/respond.html"
+    return form.page(page, response=response, takes_back=takes_back)
 
 
 @bp.post("/consultations/responses/<uuid:id>/take-back")

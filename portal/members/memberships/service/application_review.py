@@ -12,7 +12,6 @@ from portal.members.memberships.mails import applications as applications_mails
 from portal.members.memberships.queries import applications as applications_queries
 from portal.members.memberships.queries import prices
 from portal.members.memberships.rules import applications as applications_rules
-from portal.members.memberships.service import tier_requests
 from portal.members.memberships.service.application_steps import (
     applicant_recipients,
     audit_context,
@@ -242,8 +241,6 @@ def admit(row: MembershipApplication, from_on: date, *, actor: Actor, now: datet
     row.decided_at, row.decided_by_id = now, actor.id
     confirm(row.organisation, actor=actor, now=now)
     db.session.flush()
-    # A lapsed member may have asked to renew, too.
-    tier_requests.close_fulfilled({membership.id: row.tier_id}, actor=actor, now=now)
     letters = applications_mails.application_approved(
         row, number=membership.number, period=(first, after), readers=applicant_recipients(row)
     )

@@ -41,6 +41,8 @@ from portal.models import (
     MembershipTier,
     Organisation,
     TierPrice,
+    TierRequest,
+    TierRequestState,
 )
 from portal.platform import audit, cluster, mail
 from portal.platform.cluster import today
@@ -50,6 +52,10 @@ from portal.platform.versions import require_version, short_hash
 
 #: The version of the form that is asked today; answers of older ones stay as they were given.
 FORM_VERSION = 1
+ASKED_TO_RENEW = Sentence(
+    N_("You have asked to renew the membership. Take that back on its page first, or wait for the"
+       " answer.")
+)  # fmt: skip
 MEMBER_ALREADY = Sentence(N_("This organisation is a member already."))
 #: With these statuses an organisation cannot apply.
 COUNTS = (
@@ -116,6 +122,7 @@ def begin(
     if existing := open_application(organisation):
         return existing
     require_no_membership(organisation, actor=actor, now=now)
+    require_no_request(organisation)
     row = MembershipApplication(
         organisation=organisation,
         applicant_id=actor.id,
@@ -147,6 +154,21 @@ def require_no_membership(organisation: Organisation, *, actor: Actor, now: date
     _membership, status = membership_status(organisation.id, actor=actor, now=now)
     if status in COUNTS:
         raise Refused(MEMBER_ALREADY)
+
+
+def require_no_request(organisation: Organisation) -> None:
+    """Refuse to apply beside a request to renew: two answers would give two periods."""
+    asked = (
+        select(TierRequest.id)
+        .join(TierRequest.membership)
+        .where(
+            Membership.organisation_id == organisation.id,
+            Membership.ends_on.is_(None),
+            TierRequest.state == TierRequestState.ASKED,
+        )
+    )
+    if db.session.scalar(asked.limit(1)):
+        raise Refused(ASKED_TO_RENEW)
 
 
 def write(
@@ -187,6 +209,7 @@ def submit(
     """
     lock_application(row)
     require_no_membership(row.organisation, actor=actor, now=now)
+    require_no_request(row.organisation)
     seats.require_seats_for_people(row.organisation_id, row.tier)
     promise, day, offer = prices.promise(), today(now=now), offer_to(row, now=now)
     if shown not in (None, offer.mark):

@@ -17,7 +17,7 @@ from portal.members.memberships.mails import memberships as memberships_mails
 from portal.members.memberships.queries import exclusions, tier_requests
 from portal.members.memberships.queries import terms as terms_queries
 from portal.members.memberships.rules import periods as periods_rules
-from portal.members.memberships.service import applications
+from portal.members.memberships.service.applications import open_application
 from portal.members.memberships.service.memberships import (
     change_tier,
     lock_membership,
@@ -46,6 +46,9 @@ from portal.platform.audit import About
 
 ASKED_ALREADY = Sentence(
     N_("You have asked for something already. Take that back first, or wait for the answer.")
+)
+APPLIED = Sentence(
+    N_("You have applied for membership already. Withdraw that first, or wait for the answer.")
 )
 NOTICE = Sentence(N_("Notice was given: the membership ends. Take the notice back first."))
 ANOTHER = Sentence(N_("You have approved this already. Somebody else has to approve it too."))
@@ -100,6 +103,8 @@ def require_possible(membership: Membership, request: RequestedTier, *, now: dat
         raise Refused(NOTICE)
     if tier_requests.has_open_request(membership):
         raise Refused(ASKED_ALREADY)
+    if (application := open_application(membership.organisation)) and application.submitted_at:
+        raise Refused(APPLIED)
     today, periods = cluster.today(now=now), periods_of(membership)
     if wrong := periods_rules.cannot_request(request.takes, request.tier.id, periods, today=today):
         raise Mistake("tier", wrong)
@@ -131,7 +136,6 @@ def grant(row: TierRequest, from_on: date | None, *, actor: Actor, now: datetime
             raise
         raise Refused(wrong.reason) from wrong  # the page asks for nothing else
     record(MembershipAction.REQUEST_GRANTED, row, step, actor=actor, now=now)
-    applications.close_fulfilled(row.membership, actor=actor, now=now)
     note_return(row.membership, first, now=now)
     announce_grant(row, first, now=now)
     return True

@@ -47,7 +47,7 @@ def no_successor_needed(row: Succession, readers: Iterable[Person]) -> list[Lett
             subject=Sentence(N_("%(who)s needs no successor at %(organisation)s"), words),
             paragraphs=(
                 Sentence(N_("Hello %(name)s,"), {"name": person.name}),
-                Sentence(N_("We can reach %(who)s again, so nobody has to take over."), words),
+                Sentence(N_("We can reach %(who)s again, and ask for no successor."), words),
             ),
             why=WHY,
         )

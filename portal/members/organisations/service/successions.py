@@ -55,6 +55,8 @@ def require_successor(row: Affiliation, *, cause: SuccessionCause, now: datetime
     # The role that somebody left stays empty, whatever becomes of a block.
     if cause is SuccessionCause.LEFT or succession.cause is not SuccessionCause.LEFT:
         succession.role, succession.cause = row.role, cause
+    elif row.role is AffiliationRole.ADMINISTRATOR:
+        succession.role = row.role
 
 
 def open_succession(row: Affiliation) -> Succession | None:

@@ -59,6 +59,18 @@ def test_the_first_page_has_members_programmes_fairs_and_initiatives_by_year(arc
     }
 
 
+def test_each_year_has_its_own_members_and_help(app, session, make):
+    for first in (2025, 2026):
+        make.MembershipPeriod(from_on=date(first, 1, 1), to_on=date(2027, 1, 1))
+    day = date(2025, 6, 1)
+    make.HelpRequest(state="delivered", agreed=1, agreed_on=day, delivered=1, delivered_on=day)
+    session.commit()
+    with app.app_context():
+        results = results_by_year(date(2026, 7, 1))
+    rows = dict(results["rows"])
+    assert (results["years"], rows["members"], rows["help"]) == ([2025, 2026], [1, 2], [1, 0])
+
+
 def test_the_index_opens_a_value_with_its_formula_and_its_list(archive):
     link = archive("index.html").select_one("a[href^='1-1-']")
     page = archive(link["href"]).get_text(" ", strip=True)

@@ -131,7 +131,10 @@ def test_a_review_is_of_this_year_or_the_last(read, make, strategy):
     review.year = 2025
     assert read("strategy_review") == (1, ["2025"])
     strategy.resolution = make.Resolution(decided_on=date(2023, 5, 11))
-    assert read("strategy_review") == (0, ["2025"])
+    assert read("strategy_review", "missing") == (
+        1,
+        ["The strategy was not adopted anew in three years"],
+    )
 
 
 def test_a_consultation_that_is_open_is_not_listed_as_closed(app):
@@ -151,6 +154,11 @@ def test_members_were_heard_and_said_how_satisfied_they_are(read, make, at):
     make.ConsultationAnswer(response=one, question=question, number=4, text="")
     assert read("strategy_process") == (0, [])  # how satisfied they are is no strategy
     make.ConsultationQuestion(consultation=asked)
+    assert read("strategy_process", "missing") == (
+        0,
+        ["There is no strategy yet, nor a draft of one"],
+    )
+    make.Strategy(state="draft", resolution=None)
     assert read("strategy_process") == (1, ["How are we?"])
     asked.asks_members = False
     assert read("strategy_process") == (0, [])
@@ -160,6 +168,23 @@ def test_members_were_heard_and_said_how_satisfied_they_are(read, make, at):
     assert read("satisfaction_answers") == (50, ["2026"])
     at(datetime(2027, 7, 2, 10, tzinfo=UTC))
     assert read("satisfaction_answers") == (None, ["2026"])
+    assert read("strategy_process")[0] == 1
+    at(datetime(2029, 4, 1, 10, tzinfo=UTC))
+    assert read("strategy_process") == (0, [])
+
+
+def test_a_strategy_its_plan_and_its_figures_are_of_today(read, make, at, strategy):
+    action = make.StrategyAction(aim__strategy=strategy, due_on=TODAY)
+    make.StrategyReading(action_id=action.id, read_on=TODAY)
+    asked = ("action_plan", "monitored_targets", "written_strategy")
+    for day, values in (
+        ((2026, 12, 31), [1, 1, 1]),
+        ((2027, 1, 1), [0, 1, 1]),
+        ((2027, 5, 12), [0, 0, 1]),
+        ((2029, 1, 1), [0, 0, 0]),
+    ):
+        at(datetime(*day, 10, tzinfo=UTC))
+        assert [read(key)[0] for key in asked] == values
 
 
 def test_members_work_together_in_initiatives_and_groups(read, make, member):

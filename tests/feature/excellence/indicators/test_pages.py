@@ -12,12 +12,15 @@ from portal.excellence.indicators import jobs
 from portal.excellence.indicators.presentation import write_value
 from portal.excellence.indicators.queries import indicators as queries
 from portal.models import (
+    Assessment,
+    EvidenceDocument,
     Indicator,
     IndicatorReading,
     IndicatorUnit,
     OfficePost,
     Organisation,
     OrganisationKind,
+    Person,
     SizeClass,
 )
 from portal.platform import signals
@@ -183,8 +186,9 @@ def test_a_profile_for_platforms_says_what_is_missing(app, session, office, make
     assert "Oppstartsbedrift" in office.get("label.platforms", language="nb").text
 
 
+@pytest.mark.parametrize("other", ["association", "public"])
 def test_companies_start_ups_and_finance_are_one_side_and_49_per_cent_no_half_post(
-    app, session, office, member
+    app, session, office, member, other
 ):
     for kind in ("company", "startup", "finance"):
         member(kind, kind=kind)
@@ -193,7 +197,7 @@ def test_companies_start_ups_and_finance_are_one_side_and_49_per_cent_no_half_po
     page = office.get("label.platforms").text
     assert "at least two of these" in page
     assert "The office has 0.49 posts. Platforms ask for at least half a post." in page
-    member("Velforeningen", kind="association")
+    member("Another side", kind=other)
     work_out(app, session)
     assert "at least two of these" not in office.get("label.platforms").text
 
@@ -209,3 +213,64 @@ def test_a_value_is_not_rounded_up_to_the_minimum_that_it_misses(app):
     with app.test_request_context():
         written = [write_value(value, IndicatorUnit.NUMBER) for value in (96, 100, 450, 79_96)]
     assert written == ["0.96", "1", "4.5", "79.96"]
+
+
+def indicator_of(session, code):
+    return session.scalars(select(Indicator).filter_by(code=code)).one()
+
+
+def test_an_indicator_shows_its_value_of_an_earlier_day(app, session, office, member, at):
+    member("Nordlys")
+    work_out(app, session)
+    at(NOW + timedelta(hours=14))
+    member("Kommunen", kind="public")
+    work_out(app, session)
+    office.sign_in(session.scalars(select(Person)).first())
+    id = indicator_of(session, "1.2").id
+    for day, words in (("", "50 %"), ("2026-05-11", "100 %"), ("2020-01-01", "No value is kept")):
+        page = office.get("label.indicator", id=id, day=day)
+        shown = page.select_one("[aria-labelledby=value] p").text
+        assert words in shown.replace("\N{NO-BREAK SPACE}", " ")
+
+
+def test_an_indicator_shows_who_does_what_about_it(session, office, make):
+    indicator = indicator_of(session, "2.7")
+    owner = make.staff("editor", name="Eli Vik")
+    session.add(
+        EvidenceDocument(owner=owner, code="2.7", title="Statutes", due_on=date(2027, 3, 1))
+    )
+    office.press("assessments.index", "Begin to get ready")
+    assessment = session.scalars(select(Assessment)).one()
+    where = {"id": assessment.id, "position": indicator.position}
+    office.fill("assessments.question", {"own_points": "3"}, **where)
+    make.AssessmentTask(assessment=assessment, indicator=indicator, title="Find the minutes")
+    page = office.get("label.indicator", id=indicator.id)
+    for words in ("Eli Vik", "by 1 March 2027", "Our own score: 3 of 4.", "Find the minutes"):
+        assert words in page.text
+    assert page.select_one("[aria-labelledby=todo] a").text == "Go there"
+
+
+def test_three_years_for_a_strategy_are_an_aim_of_our_own(app, session, office, make):
+    old = make.Strategy(first_year=2023, last_year=2027, resolution__decided_on=date(2023, 2, 1))
+    make.StrategyReview(created_at=NOW, strategy=old, year=2025)
+    work_out(app, session)
+
+    def line():
+        rows = office.get("label.index").select("tbody tr")
+        return next(row.text for row in rows if row.th.text.startswith("4.5"))
+
+    assert "(our aim)" in line()
+    assert "Below our own aim" in line()
+    indicator_of(session, "4.5").minimum = 100
+    assert "Reached" in line()
+
+
+def test_the_mean_of_satisfaction_stands_in_its_formula(app, session, office, make):
+    asked = make.Consultation(opens_on=date(2026, 3, 1), closes_on=date(2026, 3, 31))
+    question = make.ConsultationQuestion(consultation=asked, kind="rating", satisfaction=True)
+    for rating in (4, 5):
+        response = make.ConsultationResponse(consultation=asked, sent_at=NOW)
+        make.ConsultationAnswer(response=response, question=question, number=rating, text="")
+    work_out(app, session)
+    page = office.get("label.indicator", id=indicator_of(session, "5.3").id)
+    assert "4.5" in page.select_one("[aria-labelledby=value]").text

@@ -33,9 +33,15 @@ def test_a_portal_begins_with_31_indicators_that_are_not_official(app, founded, 
 
 def test_the_portal_works_these_23_out_from_its_own_records(founded, session):
     live = session.scalars(select(Indicator).where(Indicator.calculation != "")).all()
-    assert {one.code for one in live} == {
-        "1.1", "1.2", "1.3", "2.1", "2.2", "2.4", "2.5", "2.6", "2.7", "2.8", "2.9", "2.10",
-        "4.1", "4.2", "4.3", "4.5", "4.6", "4.8", "4.9", "4.10", "4.12", "5.2", "5.3",
+    assert {one.code: one.calculation for one in live} == {
+        "1.1": "committed_share", "1.2": "business_share", "1.3": "committed_members",
+        "2.1": "management_years", "2.2": "posts_per_50_members", "2.4": "training_days",
+        "2.5": "team_stayed", "2.6": "members_stayed", "2.7": "deciding_bodies",
+        "2.8": "members_contacted", "2.9": "members_cooperating", "2.10": "innovation_partners",
+        "4.1": "strategy_process", "4.2": "written_strategy", "4.3": "action_plan",
+        "4.5": "strategy_review", "4.6": "monitored_targets", "4.8": "activities",
+        "4.9": "targets_met", "4.10": "working_groups", "4.12": "months_with_news",
+        "5.2": "success_stories", "5.3": "satisfaction_answers",
     }  # fmt: skip
     assert {one.calculation for one in live} <= CALCULATIONS.keys()
 
@@ -216,8 +222,8 @@ def test_our_own_aims_are_the_placeholders_and_no_others(founded, session):
     with_aim = session.scalars(select(Indicator).where(Indicator.aim.is_not(None)))
     assert {one.code: one.aim / 100 for one in with_aim} == {
         "1.1": 75, "1.2": 50, "1.3": 40, "1.4": 60, "2.1": 4, "2.2": 1, "2.4": 2, "2.5": 75,
-        "2.6": 90, "2.8": 60, "2.9": 40, "3.1": 2, "3.2": 20, "4.9": 80, "4.10": 2, "4.12": 12,
-        "5.1": 12, "5.2": 3, "5.3": 30,
+        "2.6": 90, "2.8": 60, "2.9": 40, "3.1": 2, "3.2": 20, "4.5": 1, "4.9": 80, "4.10": 2,
+        "4.12": 12, "5.1": 12, "5.2": 3, "5.3": 30,
     }  # fmt: skip
 
 

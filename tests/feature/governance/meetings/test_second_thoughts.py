@@ -50,6 +50,8 @@ def test_somebody_without_a_vote_takes_a_request_back(
         browser.sign_in(person)
         browser.press("governance.minutes", "Approve the minutes", id=past_meeting.id)
     assert past_meeting.state is BodyMeetingState.APPROVED
+    page = browser.get("governance.minutes", id=past_meeting.id)
+    assert "Ola Berg" not in page.find("dt", string="Approved by").find_next("dd").text
 
 
 def test_the_chair_of_the_assembly_takes_a_request_back_for_their_member_too(browser, make):
@@ -106,5 +108,6 @@ def test_no_deputy_is_called_whose_term_ends_before_the_meeting(
     seat = session.scalars(select(BodySeat).filter_by(person_id=per.id)).one()
     elect("Liv Aas", deputy_of=seat, ends_at=days(3))
     browser.sign_in(per)
-    browser.press("governance.meeting", "I cannot come", id=meeting.id)
+    for answer in ("I cannot come", "I am coming"):
+        browser.press("governance.meeting", answer, id=meeting.id)
     assert not mails()
