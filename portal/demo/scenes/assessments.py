@@ -32,6 +32,8 @@ def schedule(demo: Demo, *, locked_hash: str) -> None:
     script, at = read("assessments"), demo.calendar.at
     passed_assessment = script["won"]
     demo.add(at(passed_assessment["begun"]), begin_assessment, passed_assessment)
+    for entry in passed_assessment["document"]:
+        demo.add(at(passed_assessment["begun"]), add_document, entry)
     demo.add(at(passed_assessment["frozen"]), freeze_evidence, passed_assessment, locked_hash)
     for entry in passed_assessment["expert"]:
         demo.add(at(entry["came_in"]), verify_expert, entry)
@@ -53,11 +55,14 @@ def schedule(demo: Demo, *, locked_hash: str) -> None:
 
 def draw_documents() -> dict[str, Upload]:
     """Write the documents of the evidence: slow, so done before the transaction."""
+    script = read("assessments")
+    entries = *script["won"]["document"], *script["renewal"]["document"], *read("label")["document"]
     return {
         f"label:{entry['title']}": pictures.presentation(
             entry["title"], entry["lines"], mark="wind", palette="fjord"
         )
-        for entry in read("assessments")["renewal"]["document"]
+        for entry in entries
+        if "lines" in entry
     }
 
 

@@ -72,6 +72,7 @@ def file_document(demo: Demo, entry: Entry, *, now: datetime) -> None:
     words = DocumentWords(
         title=entry["title"], url=entry.get("url", ""), owner_id=demo.people[entry["owner"]],
         due_on=(now + timedelta(days=entry["until"] - entry["filed"])).date(),
+        upload=demo.uploads.get(f"label:{entry['title']}"),
     )  # fmt: skip
     actor = demo.actor(OFFICE, now=now)
     documents.add_document(indicator, words, key=uuid7(), actor=actor, now=now)

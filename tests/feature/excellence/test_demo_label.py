@@ -8,6 +8,7 @@ from sqlalchemy import select
 from portal.core import clock
 from portal.excellence.assessments.queries import assessments as queries
 from portal.excellence.assessments.queries import certificates, packs
+from portal.excellence.indicators.queries.records import documented_codes
 from portal.extensions import db
 from portal.models import Assessment, AssessmentState, StoredFile
 from portal.platform.auth.who import actor_of
@@ -40,6 +41,8 @@ def test_two_experts_scored_commented_and_got_answers(demo_app):
 def test_the_label_was_won_and_its_certificate_holds(demo_app):
     won = assessment(AssessmentState.PASSED)
     assert (won.points, len(packs.frozen_values(won))) == (114, 31)
+    assert len(queries.documents(won)) == 2
+    assert documented_codes(NOW.date()) == {"2.3", "3.1"}
     assert 14 <= (won.visit_starts_at - won.frozen_at).days <= 21
     assert [(task.recommended, bool(task.done_at)) for task in queries.tasks(won)] == [
         (True, True)
