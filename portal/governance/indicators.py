@@ -155,7 +155,7 @@ def in_force(at: AsOf) -> Strategy | None:
 def strategy_process(at: AsOf) -> Reading:
     """Tell whether members were heard about the strategy in three years.
 
-    Whoever was asked only how satisfied they are was not, nor anybody before there is a draft.
+    Whoever was asked only how satisfied they are was not. It takes a strategy, or a draft.
     """
     since = months_after(at.today, -STRATEGY_MONTHS)
     asks_more = select(ConsultationQuestion.consultation_id).where(
@@ -384,7 +384,7 @@ CALCULATIONS = (
         unit=IndicatorUnit.PRESENT,
         formula=N_("Consultations of the members in three years: %(consultations)s. Voices in them:"
                    " %(voices)s."),
-        todo=N_("Ask the members what they think, and say what became of it."),
+        todo=N_("Begin a strategy, ask the members what they think, and say what became of it."),
         endpoint="governance.strategy",
         work_out=strategy_process,
         details=N_("Last day"),

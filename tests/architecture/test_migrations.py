@@ -17,7 +17,7 @@ from flask import Flask
 from portal import create_app
 from portal.core import clock
 from portal.extensions import db
-from portal.models import Application, AuditEvent, Base, HelpRequest, VatCode
+from portal.models import Application, AuditEvent, Base, HelpRequest, Indicator, VatCode
 from portal.models.search import include_name
 from tests import factories
 from tests.support.databases import settings, temporary_database
@@ -285,3 +285,22 @@ def test_earlier_requests_for_help_take_tax_and_declaration_from_their_offers(mi
             rows = connection.execute(terms).all()
         db.engine.dispose()
     assert rows == [(VatCode.LOW, True), (None, True), (None, False)]
+
+
+def test_the_review_of_the_strategy_gets_its_aim(migrated):
+    with migrated.app_context():
+        with sa.orm.Session(db.engine) as session, factories.filling(session):
+            factories.set_up()
+            for calculation in ("strategy_review", "written_strategy"):
+                factories.Indicator(calculation=calculation, aim=None)
+            session.commit()
+        db.engine.dispose()
+    downgrade(migrated, "0110")
+    upgrade(migrated)
+    with migrated.app_context():
+        with db.engine.connect() as connection:
+            aims = connection.scalars(
+                sa.select(Indicator.aim).order_by(Indicator.calculation)
+            ).all()
+        db.engine.dispose()
+    assert aims == [100, None]

@@ -12,6 +12,7 @@ import typst
 from openpyxl import load_workbook
 from sqlalchemy import select
 
+from portal.members.privacy.retention.programme_results import without_lines, without_lists
 from portal.models import (
     BudgetLine,
     Cluster,
@@ -379,3 +380,10 @@ def test_newcomers_that_closed_do_not_hide_the_one_that_is_left():
     )
     assert is_disclosed(number, [earlier])
     assert not is_disclosed(replace(number, closed=["e", "f"]), [earlier])
+
+
+def test_a_report_that_loses_its_lists_forgets_who_had_closed():
+    number = {"key": "jobs", "who": {"a": [2, 5], "b": [4, 0]}, "closed": ["b"]}
+    section = {"rows": [], "numbers": [number]}
+    for cleared in (without_lists(section), without_lines(section, {"b"})):
+        assert (cleared["numbers"][0]["who"]["b"], cleared["numbers"][0]["closed"]) == (None, [""])

@@ -18,7 +18,11 @@ from portal.members.memberships.service.application_steps import (
     deciders,
     lock_application,
 )
-from portal.members.memberships.service.applications import open_application, require_no_membership
+from portal.members.memberships.service.applications import (
+    open_application,
+    require_no_membership,
+    require_no_request,
+)
 from portal.members.memberships.service.memberships import start_membership
 from portal.members.memberships.service.status_changes import note_return
 from portal.members.memberships.workflow import JOINING
@@ -45,6 +49,9 @@ OWN = Sentence(N_("You belong to this organisation, so somebody else of the staf
 ANOTHER = Sentence(N_("You have approved this already. Somebody else has to approve it too."))
 NOT_A_HANDLER = Sentence(N_("This person does not look after membership any more."))
 THEIRS = Sentence(N_("This person belongs to the organisation, so somebody else decides."))
+RENEWS_INSTEAD = Sentence(
+    N_("They have asked to renew their membership since. Answer that instead.")
+)
 APPLIED_ANEW = Sentence(N_("They have applied anew meanwhile. Go on with that application."))
 PAST = Sentence(N_("Choose a day after today."))
 TOO_FAR = Sentence(N_("Choose a day within a year."))
@@ -149,6 +156,7 @@ def resume(row: MembershipApplication, *, actor: Actor, now: datetime) -> None:
         raise Refused(APPLIED_ANEW)
     if declined:
         require_no_membership(row.organisation, actor=actor, now=now)
+        require_no_request(row.organisation, RENEWS_INSTEAD)
     step = JOINING.make("resume", row, actor=actor, now=now)
     row.deferred_until = row.decided_at = row.decided_by_id = None
     row.promised_at = now + timedelta(days=prices.promise().promised_days)

@@ -156,8 +156,8 @@ def require_no_membership(organisation: Organisation, *, actor: Actor, now: date
         raise Refused(MEMBER_ALREADY)
 
 
-def require_no_request(organisation: Organisation) -> None:
-    """Refuse to apply beside a request to renew: two answers would give two periods."""
+def require_no_request(organisation: Organisation, refusal: Sentence = ASKED_TO_RENEW) -> None:
+    """Refuse an application beside a request to renew: two answers would give two periods."""
     asked = (
         select(TierRequest.id)
         .join(TierRequest.membership)
@@ -168,7 +168,7 @@ def require_no_request(organisation: Organisation) -> None:
         )
     )
     if db.session.scalar(asked.limit(1)):
-        raise Refused(ASKED_TO_RENEW)
+        raise Refused(refusal)
 
 
 def write(

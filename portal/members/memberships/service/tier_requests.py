@@ -17,7 +17,7 @@ from portal.members.memberships.mails import memberships as memberships_mails
 from portal.members.memberships.queries import exclusions, tier_requests
 from portal.members.memberships.queries import terms as terms_queries
 from portal.members.memberships.rules import periods as periods_rules
-from portal.members.memberships.service.applications import open_application
+from portal.members.memberships.service import applications
 from portal.members.memberships.service.memberships import (
     change_tier,
     lock_membership,
@@ -101,14 +101,20 @@ def require_possible(membership: Membership, request: RequestedTier, *, now: dat
     """Refuse what could not be agreed to."""
     if membership.ends_on is not None:
         raise Refused(NOTICE)
-    if tier_requests.has_open_request(membership):
-        raise Refused(ASKED_ALREADY)
-    if (application := open_application(membership.organisation)) and application.submitted_at:
-        raise Refused(APPLIED)
+    if reason := why_waiting(membership):
+        raise Refused(reason)
     today, periods = cluster.today(now=now), periods_of(membership)
     if wrong := periods_rules.cannot_request(request.takes, request.tier.id, periods, today=today):
         raise Mistake("tier", wrong)
     seats.require_seats_for_people(membership.organisation_id, request.tier)
+
+
+def why_waiting(membership: Membership) -> Sentence | None:
+    """Say that a request, or an application, waits for its answer already."""
+    if tier_requests.has_open_request(membership):
+        return ASKED_ALREADY
+    application = applications.open_application(membership.organisation)
+    return APPLIED if application and application.submitted_at else None
 
 
 def grant(row: TierRequest, from_on: date | None, *, actor: Actor, now: datetime) -> bool:
@@ -136,6 +142,7 @@ def grant(row: TierRequest, from_on: date | None, *, actor: Actor, now: datetime
             raise
         raise Refused(wrong.reason) from wrong  # the page asks for nothing else
     record(MembershipAction.REQUEST_GRANTED, row, step, actor=actor, now=now)
+    applications.close_fulfilled(row.membership, actor=actor, now=now)  # a draft, if there is one
     note_return(row.membership, first, now=now)
     announce_grant(row, first, now=now)
     return True

@@ -167,7 +167,7 @@ def ask_about_membership(membership: Membership, form: AskForm) -> ResponseRetur
         return form.page(
             "members/memberships/ask.html",
             organisation=membership.organisation,
-            has_open_request=tier_requests_queries.has_open_request(membership),
+            waiting=tier_requests_service.why_waiting(membership),
         )
     tier_requests_service.request_tier(
         membership, form.requested_tier(), actor=current_actor(), now=request_time()

@@ -71,13 +71,18 @@ def without_lines(section: Mapping[str, Any], ids: Collection[str]) -> Mapping[s
     lines = zip(section["rows"], section.get("records", ()), strict=False)
     kept = [(row, record) for row, record in lines if record not in ids]
     numbers = [
-        each | {"who": {id: None if id in ids else share for id, share in each["who"].items()}}
-        if isinstance(each.get("who"), Mapping)
-        else each
+        without_shares(each, ids) if isinstance(each.get("who"), Mapping) else each
         for each in section["numbers"]
     ]
     rows, records = [row for row, _record in kept], [record for _row, record in kept]
     return {**section, "rows": rows, "records": records, "numbers": numbers}
+
+
+def without_shares(number: Mapping[str, Any], ids: Collection[str]) -> Mapping[str, object]:
+    """Return a number without what some companies brought to it; how many had closed stays."""
+    who = {id: None if id in ids else share for id, share in number["who"].items()}
+    closed = ["" if id in ids else id for id in number.get("closed", ())]
+    return {**number, "who": who} | ({"closed": closed} if closed else {})
 
 
 def clear_lists(keys: Sequence[UUID], *, now: datetime) -> None:
@@ -92,6 +97,9 @@ def clear_lists(keys: Sequence[UUID], *, now: datetime) -> None:
 def without_lists(section: Mapping[str, Any]) -> Mapping[str, object]:
     """Return a section of a report without its list, and without what each company brought."""
     numbers = [
-        number | {"who": dict.fromkeys(number.get("who", ()))} for number in section["numbers"]
+        without_shares(
+            number | {"who": dict.fromkeys(number.get("who", ()))}, number.get("closed", ())
+        )
+        for number in section["numbers"]
     ]
     return {**section, "rows": [], "records": [], "numbers": numbers}

@@ -3,8 +3,10 @@
 from datetime import date
 
 import pytest
+from sqlalchemy import select
 
-from portal.models import JoiningState
+from portal.models import JoiningState, TierRequest
+from tests.support.browser import filled_in
 
 
 @pytest.fixture
@@ -21,9 +23,11 @@ def draft(browser, make, firm, tier, founder, time_machine):
 
 
 def test_who_has_applied_does_not_ask_to_renew(browser, firm, draft):
+    older = browser.get("members.ask_about_membership", slug=firm.slug).select_one("main form")
     browser.fill("members.send_joining", {"accepts": "y"}, id=draft.id)
-    page = browser.fill("members.ask_about_membership", slug=firm.slug, expect=409)
+    page = browser.get("members.ask_about_membership", slug=firm.slug)
     assert "You have applied for membership already." in page.text
+    browser.send("members.ask_about_membership", filled_in(older), slug=firm.slug, expect=409)
 
 
 def test_who_has_asked_to_renew_sends_no_application(browser, firm, draft):
@@ -31,3 +35,21 @@ def test_who_has_asked_to_renew_sends_no_application(browser, firm, draft):
     page = browser.fill("members.send_joining", {"accepts": "y"}, id=draft.id, expect=409)
     assert "You have asked to renew the membership." in page.text
     assert draft.state is JoiningState.DRAFT
+
+
+def test_a_renewal_that_is_agreed_to_closes_the_draft(browser, session, firm, staff, draft):
+    browser.fill("members.ask_about_membership", slug=firm.slug)
+    browser.sign_in(staff)
+    browser.fill("members.tier_request", id=session.scalar(select(TierRequest.id)))
+    assert draft.state is JoiningState.WITHDRAWN
+
+
+def test_a_declined_application_is_not_taken_up_beside_a_request(
+    browser, another_browser, firm, staff, draft
+):
+    browser.fill("members.send_joining", {"accepts": "y"}, id=draft.id)
+    another_browser.sign_in(staff)
+    another_browser.fill("members.decline_joining", {"reason": "Renew instead."}, id=draft.id)
+    browser.fill("members.ask_about_membership", slug=firm.slug)
+    page = another_browser.send("members.resume_joining", id=draft.id, expect=409)
+    assert "Answer that instead." in page.text
