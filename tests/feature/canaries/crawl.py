@@ -69,6 +69,7 @@ GAPS: Mapping[str, Any] = {
     "/initiatives/catalogue/": models.CatalogueItem.id,
     "/initiatives/contracts/": models.InitiativeContract.id,
     "/initiatives/partners/": models.InitiativePartner.id,
+    "/initiatives/people/": models.InitiativePerson.id,
     "/initiatives/requests/": models.HelpRequest.id,
     "/join/applications/": models.MembershipApplication.id,
     "/label/assessments/": models.Assessment.id,
