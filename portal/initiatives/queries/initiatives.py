@@ -103,6 +103,15 @@ def person(id: UUID, *, actor: Actor) -> InitiativePerson:
     return present(db.session.scalar(query.options(whole)))
 
 
+def current_role(id: UUID, *, actor: Actor) -> InitiativePerson:
+    """Find a role, or the one that has taken its place since. Raises Missing."""
+    row = present(db.session.get(InitiativePerson, id))
+    live = select(InitiativePerson.id).filter_by(
+        initiative_id=row.initiative_id, person_id=row.person_id, ended_at=None
+    )
+    return person(present(db.session.scalar(live)), actor=actor)
+
+
 def contracts(initiative: Initiative, *, actor: Actor) -> Sequence[InitiativeContract]:
     """Return the contracts of an initiative that a person may see, the next to end first."""
     query = (

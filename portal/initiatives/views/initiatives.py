@@ -200,7 +200,7 @@ def add_person(initiative: Initiative, form: ColleagueForm) -> ResponseReturnVal
 
 
 @bp.route("/people/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.leads_part, on=queries.person, form=RoleForm)
+@allows(policy.leads_part, on=queries.current_role, form=RoleForm)
 def change_person(person: InitiativePerson, form: RoleForm) -> ResponseReturnValue:
     """Change what somebody does in an initiative, and whether the public reads it."""
     if not form.accepted:

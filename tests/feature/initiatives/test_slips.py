@@ -48,4 +48,6 @@ def test_a_lead_corrects_their_own_title_without_a_letter(browser, session, expe
     assert (live.role, live.organisation_id) == (expert.role, expert.organisation_id)
     page = browser.get("initiatives.manage", slug=expert.initiative.slug)
     assert "Head of the centre" in page.text
+    earlier_address = browser.get("initiatives.change_person", id=expert.id)
+    assert earlier_address.select_one("[name=title]")["value"] == "Head of the centre"
     assert not session.scalars(select(OutgoingMail)).all()
