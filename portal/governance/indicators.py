@@ -53,6 +53,7 @@ STRATEGY_MONTHS = 36
 YEARLY_MONTHS = 15
 #: A group works if it met so often in a year.
 MEETINGS = 2
+OLD_STRATEGY = N_("Our aim also asks for a strategy that was adopted in the last three years.")
 NO_STRATEGY = N_("There is no strategy yet, nor a draft of one")
 
 
@@ -261,9 +262,7 @@ def strategy_review(at: AsOf) -> Reading:
     recent = [review for review in reviews if review.year >= at.today.year - 1]
     return Reading(
         value=exists(strategy and recent),
-        lacks=""
-        if fresh
-        else N_("Our aim also asks for a strategy that was adopted in the last three years."),
+        lacks="" if fresh else OLD_STRATEGY,
         numbers={"reviews": len(reviews)},
         counted=[ListedRow(name=str(review.year)) for review in reviews],
         missing=[

@@ -35,10 +35,9 @@ class Taps:
         self.visitor.press(label)
 
 
-@pytest.mark.variants(PHONE)
-def test_unchanged_figures_are_two_taps_after_the_letter(
-    app, db_session, make, credentials, visitors, pass_time, variant
-):
+@pytest.fixture
+def place(make, variant):
+    """A new company in a programme that asks for five figures."""
     today = days(0).date()
     cohort = make.Cohort(starts_on=today, ends_on=today + timedelta(days=90))
     for key, english, norwegian, unit, total in FIGURES:
@@ -49,10 +48,16 @@ def test_unchanged_figures_are_two_taps_after_the_letter(
         make.PlannedFigure(programme=cohort.programme, figure=figure)
     company = make.Organisation(display_name="Nordlys")
     founder = make.colleague(company, "administrator", email=FOUNDER, language=variant.language)
-    place = make.Participation(
+    return make.Participation(
         cohort=cohort, organisation=company, joined_on=today, responsible=founder,
         state=ParticipationState.ONBOARDING,
     )  # fmt: skip
+
+
+@pytest.mark.variants(PHONE)
+def test_unchanged_figures_are_two_taps_after_the_letter(
+    app, db_session, make, credentials, visitors, pass_time, variant, place
+):
     team = make.staff("programmes", **credentials)
     db_session.commit()
     phone = visitors(script=False)

@@ -15,6 +15,7 @@ from portal.models import (
     BodySeat,
     FollowUp,
     FollowUpState,
+    MeetingAttendance,
     Presence,
     Resolution,
     ResolutionOutcome,
@@ -230,3 +231,8 @@ def written_is_over(procedure: WrittenProcedure, *, now: datetime) -> Sentence |
 def written_is_open(procedure: WrittenProcedure, *, now: datetime) -> bool:
     """Tell whether a proposal can be answered: until its moment, which does not count."""
     return now < procedure.closes_at
+
+
+def can_still_approve(row: MeetingAttendance) -> bool:
+    """Tell whether somebody has a vote and has not approved, or a correction to take back."""
+    return bool(row.correction) or (row.seat.votes and row.approved_number is None)

@@ -97,3 +97,14 @@ def test_who_had_not_signed_is_asked_to_sign_the_new_package(browser, session, p
     assert "Sign the agreement" in letter.text
     sign(browser, head, place)
     assert ledger(session) == [(91_500, 9_150)]
+
+
+def test_aid_that_returns_with_a_cohort_needs_the_declarations(browser, make, place, head, on):
+    sign(browser, head, place)
+    on(RETURNS, 10)
+    ending = WHY | {f"company_{place.id.hex}": "ends"}
+    browser.fill("programmes.end_cohort", ending, id=place.cohort_id, move="cancel")
+    browser.fill("programmes.settle_aid", WHY | {"amount": "2000"}, id=place.id)
+    browser.sign_in(make.staff("programmes"))
+    page = browser.fill("programmes.reopen_cohort", WHY, id=place.cohort_id, expect=422)
+    assert page.select("#declared-error")

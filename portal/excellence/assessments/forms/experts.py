@@ -41,7 +41,7 @@ class ExpertScoreForm(Form):
         return form
 
     @property
-    def is_news(self) -> bool:
+    def is_worth_saving(self) -> bool:
         """Whether it says anything, and anything else than before: an older tab is empty."""
         before = self.points.object_data, self.comment.object_data or ""
         return (self.points.data, self.comment.data or "") not in (before, (None, ""))

@@ -122,9 +122,8 @@ def recommended_before(assessment: Assessment) -> list[dict[str, str | None]]:
             "title": task.title,
             "due_on": task.due_on.isoformat(),
             "done_on": rules.own_day(task.done_at).isoformat() if task.done_at else None,
-            "note": task.note
-            if task.done_at
-            else "",  # one that was given again keeps its old note
+            # One that was given again still has its old note.
+            "note": task.note if task.done_at else "",
         }
         for task in queries.tasks_with_advice(assessment)
         if task.assessment_id != assessment.id

@@ -120,7 +120,7 @@ def score(question: FrozenQuestion, form: ExpertScoreForm) -> ResponseReturnValu
     if not form.accepted:
         return page_of(question, form)
     asks = request.form.get("then") == "ask"
-    if form.is_news or not asks:
+    if form.is_worth_saving or not asks:
         expert_service.give_score(
             question.pack.assessment,
             question.indicator_id,

@@ -104,8 +104,7 @@ def minutes(meeting: BodyMeeting) -> ResponseReturnValue:
     members = approval.members_on_minutes(meeting, actor=actor, now=now)
     waiting = service.pending_approvers(meeting, there, now=now) if minuted else ()
     came = [row for row in there if row.seat.person_id == actor.id and row.was_there]
-    is_awaited = any(row.correction or (row.seat.votes and not row.approved_number) for row in came)
-    may_approve = is_awaited or members.approves
+    may_approve = any(map(rules.can_still_approve, came)) or members.approves
     return render_template(
         "governance/meetings/minutes.html",
         meeting=meeting,
