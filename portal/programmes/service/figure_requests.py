@@ -218,7 +218,8 @@ def ask_for_call_if_silent(request: FigureRequest, *, now: datetime) -> None:
 def look_up(request: FigureRequest, *, now: datetime) -> None:
     """Save what open registers know of a company that does not answer.
 
-    That it is closed is the answer to its newest request alone: earlier it was in business.
+    That it is closed is the answer to its newest request alone: earlier it was in business. Nor
+    does it replace figures of a day before the company was deleted.
     """
     lock(request)
     is_unreachable = request.fate is CompanyFate.UNREACHABLE
@@ -228,7 +229,9 @@ def look_up(request: FigureRequest, *, now: datetime) -> None:
     if closure := closure_figure(company_record):
         if request.state in queries.UNANSWERED:
             waive(request, reason=closure.source, actor=PORTAL, now=now)
-        if not register_lookups.has_later_request(request):
+        deleted_on = company_record and company_record.deleted_on
+        had_figures = deleted_on and deleted_on > request.as_of and request.values
+        if not had_figures and not register_lookups.has_later_request(request):
             request.fate = CompanyFate.CLOSED
             return
     save_register_values(request, company_record, now=now)

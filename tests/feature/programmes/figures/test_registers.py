@@ -245,3 +245,22 @@ def test_nothing_is_filled_in_for_somebody_who_trades_alone(browser, session, co
     company.legal_form = "ENK"
     session.add(record(company, clock.now()))
     assert not browser.get("figures.answer", token=link).select("[name^=figure_][value='12']")
+
+
+def test_figures_of_a_day_stay_when_the_company_is_deleted_later(
+    session, later, company, figure_request, run_jobs
+):
+    known = record(company, datetime(2026, 3, 20, tzinfo=UTC))
+    session.add(known)
+    for day in ((2026, 3, 25), (2026, 4, 1)):
+        later(*day)
+        run_jobs()
+    later(2026, 5, 2)
+    known.deleted_on, known.asked_at = date(2026, 5, 1), clock.now()
+    run_jobs()
+    assert (figure_request.fate, told(session)) == (None, [("employees", 1, 1200, "register")])
+    for day in ((2026, 8, 31), (2026, 10, 1)):
+        later(*day)
+        run_jobs()
+    fates = session.scalars(select(FigureRequest.fate).order_by(FigureRequest.as_of)).all()
+    assert fates == [None, CompanyFate.CLOSED]
