@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 
 from portal.core.wording import N_, Bilingual, InZone, Sentence
-from portal.models import Person, Reviewer
+from portal.models import Person, Review, Reviewer
 from portal.platform import mail
 from portal.platform.mail import Letter
 from portal.programmes.mails.applications import whom_to_ask, why_contact
@@ -57,6 +57,22 @@ def to_read(reviewer: Reviewer, number: int) -> Letter:
         button=(Sentence(N_("Begin to read")), mail.link("/programmes/reviews")),
         why=WHY,
     )
+
+
+def corrected(review: Review) -> Letter:
+    """Tell a reviewer of a correction; the stage may be blind, so the applicant is not named."""
+    values, page = sentence_values(review.reviewer), f"/programmes/reviews/{review.id}"
+    return Letter(
+        **mail.to(review.reviewer.person),
+        subject=Sentence(N_("An application that you read was corrected: “%(call)s”"), values),
+        paragraphs=(
+            Sentence(N_("Hello %(name)s,"), values),
+            Sentence(N_("the team asked an applicant for a correction, and it has come. See"
+                        " whether it changes your review.")),
+        ),
+        button=(Sentence(N_("Read the application")), mail.link(page)),
+        why=WHY,
+    )  # fmt: skip
 
 
 def reminder(reviewer: Reviewer, number: int) -> Letter:

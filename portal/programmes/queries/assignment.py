@@ -33,6 +33,7 @@ from portal.models import (
     ReviewerState,
     ReviewerTie,
     ReviewState,
+    RubricCriterion,
     organisation_tag,
 )
 from portal.programmes.queries.reviews import is_owed
@@ -84,8 +85,8 @@ def pool(stage: CallStage) -> Pool:
     ]:
         barred[application_id].add(reviewer_id)
     ready = readers(stage, Counter(row.reviewer_id for row in counted))
-    lacking = needs(stage, Counter(row.application_id for row in counted), barred)
-    given = [(row.application_id, row.reviewer_id) for row in counted]
+    given = [(row.application_id, row.reviewer_id) for row in counted if not row.unscored]
+    lacking = needs(stage, Counter(application_id for application_id, _reviewer in given), barred)
     return Pool(
         readers=ready,
         needs=less_given_from_trade(lacking, ready, given),
@@ -94,13 +95,16 @@ def pool(stage: CallStage) -> Pool:
     )
 
 
-def select_reviews(stage: CallStage) -> Select[UUID, UUID, UUID, bool, bool]:
-    """Select the reviews of a stage, with whether each counts, and whether it was left unread."""
+def select_reviews(stage: CallStage) -> Select[UUID, UUID, UUID, bool, bool, bool]:
+    """Select the reviews of a stage: whether each counts, was left unread, or gave no score."""
+    is_scored = select(RubricCriterion.id).filter_by(stage_id=stage.id).exists()
+    handed_in = Review.state == ReviewState.SUBMITTED
+    unscored = and_(handed_in, Review.score.is_(None), is_scored).label("unscored")
     will_come = and_(is_owed(), Person.state == PersonState.ACTIVE)
-    counts = or_(Review.state == ReviewState.SUBMITTED, will_come).label("counts")
+    counts = or_(handed_in, will_come).label("counts")
     was_left = (Review.void_reason == LEFT).label("was_left")
     return (
-        select(Review.id, Review.application_id, Review.reviewer_id, counts, was_left)
+        select(Review.id, Review.application_id, Review.reviewer_id, counts, was_left, unscored)
         .join(Review.application)
         .join(Review.reviewer)
         .join(Reviewer.person)

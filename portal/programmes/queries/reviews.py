@@ -35,14 +35,13 @@ from portal.models import (
     ReviewerTie,
     ReviewScore,
     ReviewState,
-    RubricCriterion,
     Section,
     StoredFile,
-    SubmittedReview,
     Tag,
 )
 from portal.models.members.people import is_notified
 from portal.programmes.queries.answers import files_in, sections_of_version
+from portal.programmes.rules.reviews import revision_to_read
 from portal.programmes.rules.stages import PLANNED
 
 #: So many stand on a reviewer's desk; nobody reads more in one stage.
@@ -206,6 +205,8 @@ def own_review(id: UUID, *, actor: Actor) -> Review:
         stage.joinedload(CallStage.call),
         stage.selectinload(CallStage.criteria),
         application.joinedload(Application.organisation),
+        application.selectinload(Application.revisions),
+        application.selectinload(Application.decisions),
         joinedload(Review.reviewer),
         joinedload(Review.revision),
         selectinload(Review.scores),
@@ -217,17 +218,19 @@ def answers_shown(review: Review) -> Mapping[str, object]:
     """Return what a reviewer reads: section by section, without what is closed to blind ones."""
     sections = open_questions(review)
     visible = [question for _section, questions in sections for question in questions]
+    revision = revision_to_read(review)
     return {
         "sections": [(section, questions) for section, questions in sections if questions],
-        "values": review.revision.answers,
-        "files": files_in(visible, review.revision.answers),
+        "values": revision.answers,
+        "files": files_in(visible, revision.answers),
+        "corrected_at": None if revision is review.revision else revision.submitted_at,
     }
 
 
 def open_questions(review: Review) -> Sequence[tuple[Section, Sequence[Question]]]:
     """Return the questions that were asked and whose answers a reviewer sees, by section."""
-    sections = sections_of_version(review.revision.form_version_id)
-    keys = set(review.revision.answers)
+    revision = revision_to_read(review)
+    sections, keys = sections_of_version(revision.form_version_id), set(revision.answers)
     if review.stage.blind:
         keys &= keys_open_to_blind(review.stage.call_id)
     return [(each, [q for q in each.questions if q.key in keys]) for each in sections]
@@ -249,7 +252,8 @@ def file_of(id: UUID, key: str, *, actor: Actor) -> tuple[Review, Question, Stor
     """Return a file that somebody reads, and what it answers. Raises Missing otherwise."""
     review = own_review(id, actor=actor)
     questions = [q for _section, shown in open_questions(review) for q in shown if q.key == key]
-    stored = present(next(iter(files_in(questions, review.revision.answers).values()), None))
+    answers = revision_to_read(review).answers
+    stored = present(next(iter(files_in(questions, answers).values()), None))
     return review, questions[0], stored
 
 
@@ -274,6 +278,21 @@ def unread_by(reviewer: Reviewer) -> Sequence[Review]:
         Review.reviewer_id == reviewer.id, Review.state == ReviewState.ASSIGNED
     )
     return db.session.scalars(statement.options(joinedload(Review.application))).all()
+
+
+def changeable_reviews(*which: ColumnElement[bool]) -> Sequence[Review]:
+    """Return reviews that count and can still be changed, with their reviewers."""
+    statement = (
+        select(Review)
+        .join(Review.application)
+        .join(Review.reviewer)
+        .where(Reviewer.state == ReviewerState.READY, Review.state != ReviewState.VOID)
+        .where(is_changeable(), *which)
+    )
+    reviewer = joinedload(Review.reviewer)
+    stage = reviewer.joinedload(Reviewer.stage)
+    whole = reviewer.joinedload(Reviewer.person), stage.joinedload(CallStage.call)
+    return db.session.scalars(statement.options(*whole).order_by(Review.id)).all()
 
 
 def review_by(reviewer: Reviewer, application: Application) -> Review | None:
@@ -406,36 +425,6 @@ def reviews_to(application: Application) -> Sequence[Review]:
         selectinload(Review.scores).joinedload(ReviewScore.criterion),
     )
     return db.session.scalars(whole.order_by(CallStage.position, Review.id)).all()
-
-
-def comments_for_applicant(
-    application: Application,
-) -> Mapping[RubricCriterion, Sequence[str]]:
-    """Return what an applicant reads of its reviews once it is decided on, by criterion.
-
-    Only what was written with the word beside it that the applicant reads it.
-    """
-    decision = application.published_decision
-    if decision is None or application.state is ApplicationState.IN_REVIEW:
-        return {}
-    as_submitted = and_(
-        SubmittedReview.review_id == Review.id, SubmittedReview.submitted_at == Review.submitted_at
-    )
-    statement = (
-        select(RubricCriterion, SubmittedReview.scores)
-        .join(RubricCriterion.stage)
-        .join(Review, Review.stage_id == CallStage.id)
-        .join(SubmittedReview, as_submitted)
-        .where(Review.application_id == application.id, Review.state == ReviewState.SUBMITTED)
-        .where(RubricCriterion.shared, Review.submitted_at < decision.published_at)
-        .order_by(CallStage.position, RubricCriterion.position, Review.id)
-    )
-    comments: dict[RubricCriterion, list[str]] = defaultdict(list)
-    for criterion, scores in db.session.execute(statement):
-        score = scores.get(criterion.id.hex, {})
-        if score.get("shared") and score["comment"]:
-            comments[criterion].append(score["comment"])
-    return comments
 
 
 def any_review(id: UUID, *, actor: Actor) -> Review:

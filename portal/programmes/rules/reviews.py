@@ -1,11 +1,14 @@
 """What a review needs, and until when it is taken."""
 
+from portal.core.errors import present
 from portal.core.wording import N_, Sentence
 from portal.models import (
     HIGHEST_SCORE,
     LOWEST_SCORE,
+    ApplicationRevision,
     ApplicationState,
     CommentRule,
+    DecisionState,
     Review,
     ReviewerState,
     RubricCriterion,
@@ -24,7 +27,17 @@ def not_editable(review: Review) -> Sentence | None:
         application.stage_id != review.stage_id
     ):
         return Sentence(N_("This stage is over for the application. Your review stays as it is."))
+    decision = application.pending_decision if review.submitted_at else None
+    if decision and decision.state is DecisionState.APPROVED:
+        return Sentence(
+            N_("The team has decided about this application. Your review stays as it is.")
+        )
     return None
+
+
+def revision_to_read(review: Review) -> ApplicationRevision:
+    """Return what a reviewer reads: what was sent last, as long as the review can be changed."""
+    return review.revision if not_editable(review) else present(review.application.revision)
 
 
 def without_score(criterion: RubricCriterion, value: int | None) -> Sentence | None:

@@ -4,30 +4,39 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
+from portal.core.errors import Refused
+from portal.core.wording import N_, Sentence
 from portal.extensions import db
 from portal.models import (
     Actor,
     Application,
+    ApplicationState,
     ConflictKind,
     ConflictOfInterest,
     ConflictSource,
     ConflictState,
     Review,
+    Reviewer,
     ReviewerState,
     ReviewState,
 )
 from portal.platform import audit
 from portal.platform.audit import About
+from portal.platform.auth.who import actor_of
+from portal.platform.locks import lock
 from portal.programmes import policy
 from portal.programmes.audit_actions import ReviewAction
 from portal.programmes.queries import assignment as assignment_queries
 from portal.programmes.queries import reviews as queries
-from portal.programmes.service import assignment, reviews
+from portal.programmes.queries.decisions import lock_pending_decision
+from portal.programmes.queries.stages import stage_result
+from portal.programmes.service import assignment, decisions, results, reviews
 from portal.programmes.service.permissions import require
 from portal.programmes.workflow import CONFLICT
 
 #: The `void_reason` of a review that a conflict voids.
 TIED = "conflict"
+OWN_COMPANY = N_("%(name)s belongs to the applicant. Nobody reviews their own company.")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -52,6 +61,17 @@ def answer(review: Review, tie: ConflictDetails | None, *, actor: Actor, now: da
     review.independent_since = None
     source = ConflictSource.REVIEWER
     declare_conflict(review.application, actor.id, tie, source=source, actor=actor, now=now)
+
+
+def save_new_ties(person_id: UUID, *, now: datetime) -> None:
+    """Let staff judge what ties somebody to the applications that they were given already."""
+    reviews_held = queries.changeable_reviews(Reviewer.person_id == person_id)
+    by_pair = {(each.application_id, each.reviewer_id): each for each in reviews_held}
+    for stage in {each.reviewer.stage for each in reviews_held}:
+        for tie in assignment_queries.detect_ties(stage):
+            if tie.kind and (review := by_pair.get((tie.application_id, tie.reviewer_id))):
+                assignment.save_ties([tie], now=now)
+                review.independent_since = None
 
 
 def declare_conflict(
@@ -81,17 +101,43 @@ def declare_conflict(
     return conflict
 
 
-def uphold(conflict: ConflictOfInterest, *, actor: Actor, now: datetime) -> None:
-    """Keep somebody from an application: what they read of it does not count."""
+def uphold(conflict: ConflictOfInterest, *, actor: Actor, now: datetime) -> bool:
+    """Keep somebody from an application: what they read of it does not count.
+
+    Return whether a decision or an agreed score of theirs was taken back too.
+    """
+    lock(conflict.application)
     judge(conflict, "uphold", actor=actor, now=now)
+    had_part = take_back_part(conflict.application, conflict.person_id, actor=actor, now=now)
     for review in queries.reviews_of(conflict.person_id, conflict.application_id):
         if review.state is not ReviewState.VOID:
             reviews.take_away(review, reason=TIED, actor=actor, now=now)
     record(ReviewAction.CONFLICT_UPHELD, conflict, actor=actor, now=now)
+    return had_part
+
+
+def take_back_part(
+    application: Application, person_id: UUID, *, actor: Actor, now: datetime
+) -> bool:
+    """Take back what somebody of the team did about an application that is still assessed."""
+    if application.state is not ApplicationState.IN_REVIEW:
+        return False
+    had_part, stage_id = False, application.stage_id
+    decision = lock_pending_decision(application)
+    if decision and person_id in {decision.prepared_by_id, decision.approved_by_id}:
+        decisions.revoke(decision, actor=actor, now=now)
+        had_part = True
+    result = stage_result(application.id, stage_id) if stage_id else None
+    if result and result.agreed_by_id == person_id:
+        results.agree_on_score(application, None, "", actor=actor, now=now)
+        had_part = True
+    return had_part
 
 
 def clear(conflict: ConflictOfInterest, *, actor: Actor, now: datetime) -> None:
     """Let somebody read an application: what they had handed in counts as before."""
+    if actor_of(conflict.person, now=now).is_own(conflict.application.organisation_id):
+        raise Refused(Sentence(OWN_COMPANY, {"name": conflict.person.name}))
     judge(conflict, "clear", actor=actor, now=now)
     for review in queries.reviews_of(conflict.person_id, conflict.application_id):
         review.independent_since = review.independent_since or now

@@ -14,8 +14,10 @@ from portal.models import (
     Application,
     ApplicationRevision,
     Person,
+    PersonState,
     Reopening,
     Review,
+    Reviewer,
     ReviewState,
 )
 from portal.platform import audit, mail
@@ -25,8 +27,10 @@ from portal.platform.repeats import is_repeat
 from portal.programmes import policy
 from portal.programmes.audit_actions import ApplicationAction
 from portal.programmes.mails import corrections as letters
+from portal.programmes.mails import reviews as review_letters
 from portal.programmes.queries.applications import applicants_to_notify, still_assesses
 from portal.programmes.queries.decisions import lock_pending_decision
+from portal.programmes.queries.reviews import changeable_reviews
 from portal.programmes.rules import reopenings as rules
 from portal.programmes.rules.answers import CORRECTED
 from portal.programmes.rules.applications import CORRECTION
@@ -89,11 +93,14 @@ def close(application: Application, *, actor: Actor, now: datetime) -> None:
 def report(
     application: Application, reopening: Reopening, revision: ApplicationRevision, *, now: datetime
 ) -> None:
-    """Notify whoever requested a correction, and point open reviews at the new revision."""
+    """Tell of a correction who requested it and who reviewed; open reviews get the new revision."""
     waiting = update(Review).where(
         Review.application_id == application.id, Review.state == ReviewState.ASSIGNED
     )
     db.session.execute(waiting.values(revision_id=revision.id))
+    handed_in = Review.application_id == application.id, Review.state == ReviewState.SUBMITTED
+    active = Reviewer.person.has(state=PersonState.ACTIVE)
+    mail.queue(*map(review_letters.corrected, changeable_reviews(*handed_in, active)))
     asked_by = db.session.get(Person, reopening.opened_by_id)
     if asked_by is not None and still_assesses(asked_by, application, now=now):
         mail.queue(letters.correction_notice(application, asked_by))

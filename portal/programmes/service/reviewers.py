@@ -36,7 +36,7 @@ from portal.programmes.queries import reviews as queries
 from portal.programmes.queries.assignment import select_competitors
 from portal.programmes.queries.programmes import responsible_staff
 from portal.programmes.rules import stages as stage_rules
-from portal.programmes.service import reviews
+from portal.programmes.service import conflicts, reviews
 from portal.programmes.workflow import REVIEWER
 
 ALREADY = Sentence(N_("This person was asked already."))
@@ -123,6 +123,7 @@ def accept(reviewer: Reviewer, commitment: Commitment, *, actor: Actor, now: dat
     tags = select(Tag).where(Tag.id.in_(commitment.trades))
     reviewer.trades = list(db.session.scalars(tags))
     name_ties(commitment.ties, actor=actor)
+    conflicts.save_new_ties(actor.id, now=now)
     record(ReviewAction.ACCEPTED, reviewer, actor=actor, now=now)
 
 

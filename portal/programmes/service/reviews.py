@@ -100,6 +100,7 @@ def fill_in(
         for name, reason in find_missing(review.stage.criteria, opinion).items():
             raise Mistake(name, reason)
     save_scores(review, opinion)
+    review.revision = rules.revision_to_read(review)
     bump_version(review)
     review.note, review.feedback = opinion.note, opinion.feedback
     if not finished:

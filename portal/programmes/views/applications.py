@@ -17,11 +17,11 @@ from portal.programmes.queries import applications as queries
 from portal.programmes.queries import calls as call_queries
 from portal.programmes.queries import extensions as extension_queries
 from portal.programmes.queries import public
+from portal.programmes.queries.decision_basis import comments_for_applicant
 from portal.programmes.queries.interviews import taken_time
 from portal.programmes.queries.offers import waiting_position
 from portal.programmes.queries.organisations import organisation as organisation_of
 from portal.programmes.queries.programmes import contact_of
-from portal.programmes.queries.reviews import comments_for_applicant
 from portal.programmes.rules import answers as answer_rules
 from portal.programmes.rules import applications as rules
 from portal.programmes.rules import calls as call_rules

@@ -23,6 +23,7 @@ from portal.programmes.queries.applications import (
     application_with_call,
     application_with_history,
 )
+from portal.programmes.queries.decision_basis import basis_of
 from portal.programmes.queries.decisions import ApprovedDecisions
 from portal.programmes.queries.offers import waiting_position
 from portal.programmes.rules import decisions as rules
@@ -151,7 +152,8 @@ def approve_decision(decision: ApplicationDecision, form: ApproveForm) -> Respon
         return redirect_to_decision(decision.application)
     form.edited_version.data = decision.version  # what is on the screen now
     may = DECISION.offers("approve", decision, actor=current_actor())
-    return form.page("programmes/decisions/approve.html", decision=decision, may=may)
+    basis = basis_of([decision], now=request_time()).get(decision.application_id)
+    return form.page("programmes/decisions/approve.html", decision=decision, basis=basis, may=may)
 
 
 def taken_over_from(before: str) -> str:

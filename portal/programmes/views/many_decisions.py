@@ -12,6 +12,7 @@ from portal.programmes import policy
 from portal.programmes.forms.many_decisions import ApproveTogetherForm, DecideTogetherForm
 from portal.programmes.queries import many_decisions as queries
 from portal.programmes.queries import stages as stage_queries
+from portal.programmes.queries.decision_basis import basis_of
 from portal.programmes.queries.many_decisions import DraftedDecisions
 from portal.programmes.service import many_decisions as service
 from portal.programmes.views.blueprint import bp
@@ -45,7 +46,8 @@ def decide_together(stage: CallStage, form: DecideTogetherForm) -> ResponseRetur
 def approve_together(drafted: DraftedDecisions, form: ApproveTogetherForm) -> ResponseReturnValue:
     """Read what others prepared, letter by letter, and agree to many at once."""
     if not form.accepted:
-        return form.page("programmes/decisions/approve_together.html", drafted=drafted)
+        basis = basis_of(drafted.decisions, now=request_time())
+        return form.page("programmes/decisions/approve_together.html", drafted=drafted, basis=basis)
     seen = form.seen_versions()
     number = service.approve_together(seen, actor=current_actor(), now=request_time())
     if number:

@@ -90,8 +90,10 @@ def release_reviewer(reviewer: Reviewer) -> ResponseReturnValue:
 @allows(policy.judges_conflict, on=queries.conflict)
 def uphold_conflict(conflict: ConflictOfInterest) -> ResponseReturnValue:
     """Keep somebody from an application."""
-    conflicts.uphold(conflict, actor=current_actor(), now=request_time())
+    had_part = conflicts.uphold(conflict, actor=current_actor(), now=request_time())
     flash(_("They see nothing of this application any more."), "good")
+    if had_part:
+        flash(_("The decision or the agreed score that they had a part in is taken back."), "wait")
     return redirect_to_reviewers(conflict)
 
 

@@ -1,0 +1,85 @@
+"""What a decision rests on: how many reviews are in, and what the applicant reads of them."""
+
+from collections import defaultdict
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from uuid import UUID
+
+from sqlalchemy import and_, func, select
+
+from portal.extensions import db
+from portal.models import (
+    Application,
+    ApplicationDecision,
+    ApplicationState,
+    CallStage,
+    Outcome,
+    Review,
+    ReviewState,
+    RubricCriterion,
+    SubmittedReview,
+)
+
+Comments = Mapping[RubricCriterion, Sequence[str]]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Basis:
+    """What whoever approves a decision should know of the reviews behind it."""
+
+    reviews: int
+    wanted: int
+    comments: Comments
+
+
+def basis_of(decisions: Sequence[ApplicationDecision], *, now: datetime) -> Mapping[UUID, Basis]:
+    """Return the basis of decisions by application; one that is in no stage has none."""
+    handed_in = select(func.count(Review.id)).where(
+        Review.application_id == Application.id,
+        Review.stage_id == CallStage.id,
+        Review.state == ReviewState.SUBMITTED,
+    )
+    statement = (
+        select(Application.id, handed_in.scalar_subquery(), CallStage.reviews_wanted)
+        .join(CallStage, CallStage.id == Application.stage_id)
+        .where(Application.id.in_([each.application_id for each in decisions]))
+    )
+    final = [each.application_id for each in decisions if each.outcome is not Outcome.ADVANCE]
+    comments = shared_comments(final, before=now)
+    return {
+        id: Basis(reviews=reviews, wanted=wanted, comments=comments.get(id, {}))
+        for id, reviews, wanted in db.session.execute(statement)
+    }
+
+
+def comments_for_applicant(application: Application) -> Comments:
+    """Return what an applicant reads of its reviews: what was there when two agreed on it."""
+    decision = application.published_decision
+    approved_at = (decision.approved_at or decision.published_at) if decision else None
+    if approved_at is None or application.state is ApplicationState.IN_REVIEW:
+        return {}
+    return shared_comments([application.id], before=approved_at).get(application.id, {})
+
+
+def shared_comments(ids: Collection[UUID], *, before: datetime) -> Mapping[UUID, Comments]:
+    """Return by application what reviewers wrote in the knowledge that the applicant reads it."""
+    as_submitted = and_(
+        SubmittedReview.review_id == Review.id, SubmittedReview.submitted_at == Review.submitted_at
+    )
+    statement = (
+        select(Review.application_id, RubricCriterion, SubmittedReview.scores)
+        .select_from(RubricCriterion)
+        .join(RubricCriterion.stage)
+        .join(Review, Review.stage_id == CallStage.id)
+        .join(SubmittedReview, as_submitted)
+        .where(Review.application_id.in_(ids), Review.state == ReviewState.SUBMITTED)
+        .where(RubricCriterion.shared, Review.submitted_at < before)
+        .order_by(CallStage.position, RubricCriterion.position, Review.id)
+    )
+    comments: dict[UUID, dict[RubricCriterion, list[str]]] = defaultdict(dict)
+    for id, criterion, scores in db.session.execute(statement):
+        score = scores.get(criterion.id.hex, {})
+        if score.get("shared") and score["comment"]:
+            comments[id].setdefault(criterion, []).append(score["comment"])
+    return comments

@@ -1,0 +1,153 @@
+"""What comes to light after applications were shared out: ties, corrections, missing reviews."""
+
+from types import SimpleNamespace
+
+import pytest
+from sqlalchemy import select
+
+from portal.models import (
+    ApplicationDecision,
+    ConflictOfInterest,
+    OutgoingMail,
+    ReviewState,
+    Section,
+    StageResult,
+)
+from tests.factories.base import days
+
+
+@pytest.fixture
+def case(browser, session, make, read):
+    """An application with one review that is still to be written; `score` hands it in."""
+    read("Alfa Marine")
+    application = session.scalars(select(StageResult)).one().application
+    criterion = make.RubricCriterion(stage=read.stage, shared=True, required=False)
+    review = make.Review(
+        reviewer=read.reviewers[0], application=application, revision=application.revision,
+        independent_since=days(-1),
+    )  # fmt: skip
+
+    def score(value, comment="", expect=302):
+        browser.sign_in(review.reviewer.person)
+        key = criterion.id.hex
+        values = {f"score_{key}": value, f"comment_{key}": comment, "finished": "y"}
+        browser.fill("programmes.review", values, expect=expect, id=review.id)
+
+    return SimpleNamespace(application=application, review=review, score=score)
+
+
+def turn_down(browser, session, team, application):
+    browser.sign_in(team)
+    words = {"outcome": "unsuccessful", "feedback": "Sorry."}
+    browser.fill("programmes.prepare_decision", words, id=application.id)
+    return session.scalars(select(ApplicationDecision)).one()
+
+
+@pytest.mark.parametrize("blind", [False, True])
+def test_a_tie_that_is_named_later_goes_to_the_team(browser, session, team, read, case, blind):
+    read.stage.blind = blind
+    browser.sign_in(case.review.reviewer.person)
+    for _twice in range(2):
+        ties = {"ties": "Alfa Marine", "confidential": "y"}
+        browser.fill("programmes.accept_reviewing", ties, id=case.review.reviewer_id)
+    browser.get("programmes.review", expect=200 if blind else 302, id=case.review.id)
+    assert session.scalars(select(ConflictOfInterest)).one().state == "open"
+    browser.sign_in(team)
+    browser.press("programmes.reviewers", "May not read it", id=read.stage.id)
+    assert case.review.state == "void"
+
+
+def test_nobody_may_read_for_their_own_company(browser, session, make, team, read, case):
+    boss = make.colleague(case.application.organisation, name="Kari Nes")
+    reviewer = make.Reviewer(stage=read.stage, person=boss)
+    case.review.state = ReviewState.VOID
+    browser.sign_in(team)
+    given = {"reviewer_id": str(reviewer.id)}
+    browser.fill("programmes.application_reviews", given, id=case.application.id)
+    conflict = session.scalars(select(ConflictOfInterest)).one()
+    page = browser.send("programmes.clear_conflict", expect=409, id=conflict.id)
+    assert "Kari Nes belongs to the applicant." in page.text
+
+
+def test_what_one_of_the_team_decided_goes_with_their_conflict(
+    browser, session, make, team, colleague, read, case
+):
+    case.score("2")
+    own = make.Review(
+        reviewer=make.Reviewer(stage=read.stage, person=team), application=case.application,
+        revision=case.application.revision,
+    )  # fmt: skip
+    decision = turn_down(browser, session, team, case.application)
+    agreed = {"agreed": "5", "reason": "Poor"}
+    browser.fill("programmes.agree_on_score", agreed, id=case.application.id)
+    browser.fill("programmes.ties", {"kind": "family", "note": "My brother"}, id=own.id)
+    browser.sign_in(colleague)
+    browser.press("programmes.reviewers", "May not read it", id=read.stage.id)
+    assert "had a part in is taken back" in browser.get("programmes.reviews").text
+    assert (decision.state, session.scalars(select(StageResult.score)).one()) == ("revoked", 25)
+
+
+def test_who_approves_reads_the_shared_comments_and_they_stay(
+    browser, session, team, colleague, case
+):
+    case.score("1", "A thin team.")
+    decision = turn_down(browser, session, team, case.application)
+    browser.sign_in(colleague)
+    for page in (
+        browser.get("programmes.approve_decision", id=decision.id),
+        browser.get("programmes.approve_together", id=case.application.call_id),
+    ):
+        assert "A thin team." in page.text
+        assert "1 of 2 reviews are in." in page.text
+    browser.fill("programmes.approve_decision", {}, id=decision.id)
+    browser.sign_in(case.review.reviewer.person)
+    page = browser.get("programmes.review", id=case.review.id)
+    assert "The team has decided about this application." in page.text
+    assert not page.select("main form")
+
+
+def test_a_comment_that_came_after_the_approval_stays_with_the_team(
+    browser, session, make, team, colleague, case
+):
+    decision = turn_down(browser, session, team, case.application)
+    browser.sign_in(colleague)
+    browser.fill("programmes.approve_decision", {}, id=decision.id)
+    case.score("5", "The best of all.")
+    browser.sign_in(team)
+    browser.fill("programmes.publish_decisions", {"confirm": "y"}, id=case.application.call_id)
+    browser.sign_in(make.colleague(case.application.organisation))
+    page = browser.get("programmes.application", id=case.application.id)
+    assert "Sorry." in page.text
+    assert "The best of all." not in page.text
+
+
+def test_who_has_handed_in_is_told_of_a_correction_and_reads_it(browser, session, make, team, case):
+    application = case.application
+    case.score("1")
+    browser.sign_in(team)
+    sections = [str(session.scalars(select(Section.id)).one())]
+    request = {"sections": sections, "request": "More", "until": f"{days(3):%Y-%m-%dT12:00}"}
+    browser.fill("programmes.reopen", request, id=application.id)
+    browser.sign_in(make.colleague(application.organisation, "administrator"))
+    browser.fill("programmes.section", {"answer_short": "Anew"}, id=application.id, position=1)
+    browser.fill("programmes.send", {"confirm": "y"}, id=application.id)
+    reader = case.review.reviewer.person
+    letter = session.scalars(select(OutgoingMail).filter_by(recipient=reader.email)).one()
+    assert f"/programmes/reviews/{case.review.id}" in letter.text
+    assert "Alfa" not in letter.text
+    browser.sign_in(reader)
+    page = browser.get("programmes.review", id=case.review.id)
+    assert ("Anew" in page.text, "after your review" in page.text) == (True, True)
+    case.score("3")
+    assert "after your review" not in browser.get("programmes.review", id=case.review.id).text
+    assert case.review.revision.number == 2
+
+
+def test_a_review_without_a_score_leaves_room_for_another(browser, team, read, case):
+    read.stage.reviews_wanted = 1
+    browser.sign_in(team)
+    assert "nothing to share out" in browser.get("programmes.share_out", id=read.stage.id).text
+    case.score("none")
+    browser.sign_in(team)
+    browser.press("programmes.share_out", "Give it to them", id=read.stage.id)
+    assert "nothing to share out" in browser.get("programmes.share_out", id=read.stage.id).text
