@@ -125,6 +125,14 @@ def enter_earlier(organisation: Organisation, form: FormerPlaceForm) -> Response
         return form.page("aid/earlier.html", organisation=organisation)
     enter(organisation, form, declared=bool(form.grantor.data), about=form.chosen_place)
     flash(_("Entered."))
+    if form.amount.data and not form.grantor.data:
+        flash(
+            _(
+                "Aid that is entered afterwards gets no letter and no line for the public register."
+                " If it is missing there, report it yourself."
+            ),
+            "info",
+        )
     return back_to(organisation)
 
 

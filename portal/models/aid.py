@@ -31,7 +31,7 @@ class LinkState(Word):
 
     PROPOSED = "proposed", N_("Proposed"), "wait"
     CONFIRMED = "confirmed", N_("Confirmed"), "good"
-    REFUSED = "refused", N_("No control")
+    REFUSED = "refused", N_("Not under one control")
 
 
 class AidScheme(Row):

@@ -6,14 +6,14 @@ from decimal import Decimal
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import select, update
 
 from portal.aid.audit_actions import AidAction
 from portal.aid.wording import translated_text
 from portal.core.slugs import distinct, slug
 from portal.core.wording import N_
 from portal.extensions import db
-from portal.models import Actor, AidScheme, Organisation, ResultRow
+from portal.models import Actor, AidScheme, CompanyRecord, Organisation, ResultRow
 from portal.platform import audit, cluster
 from portal.platform.audit import About
 from portal.platform.cluster import today
@@ -101,6 +101,9 @@ def offer_again(scheme: AidScheme, *, actor: Actor, now: datetime) -> None:
 def correct_industry(organisation: Organisation, code: str, *, actor: Actor, now: datetime) -> None:
     """Save the industry code that the public register needs with each grant."""
     organisation.industry_code = code
+    if not code:
+        record = update(CompanyRecord).filter_by(organisation_id=organisation.id)
+        db.session.execute(record.values(retry_at=now))
     about = About(organisation_id=organisation.id, note=code)
     audit.record(AidAction.INDUSTRY_CORRECTED, organisation, actor=actor, now=now, about=about)
 

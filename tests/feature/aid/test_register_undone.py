@@ -1,7 +1,7 @@
 """A grant that is not in the public register after all is due there as it was."""
 
 from portal.aid.rules import working_days_after
-from portal.models import AidKind, AidNotice
+from portal.models import AidKind, AidNotice, CompanyRecord
 from tests.factories import days
 
 
@@ -30,3 +30,12 @@ def test_another_reference_does_not_say_that_the_sum_is_corrected(browser, sessi
     browser.fill("aid.registered", {"reference": "R-11"}, id=entry.id)
     assert notice.register_reference == "R-11"
     assert "The register says EUR 20,000. Correct it there." in browser.get("aid.index").text
+
+
+def test_an_industry_code_that_is_emptied_is_asked_for_at_once(browser, session, make):
+    company = make.Organisation()
+    record = CompanyRecord(organisation_id=company.id, asked_at=days(-1))
+    session.add(record)
+    browser.sign_in(make.staff("programmes"))
+    browser.fill("aid.correct_industry", {"industry_code": ""}, slug=company.slug)
+    assert record.retry_at is not None
