@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 from typing import Any, Self
 
 from flask_babel import lazy_gettext as _
-from wtforms import BooleanField, Field, SelectField, SelectMultipleField
+from wtforms import BooleanField, Field, HiddenField, SelectField, SelectMultipleField
 from wtforms.fields import SelectChoice
 from wtforms.validators import InputRequired
 from wtforms.widgets import CheckboxInput, ListWidget
@@ -13,7 +13,12 @@ from portal.core.addresses import email_address
 from portal.extensions import db
 from portal.initiatives.queries import initiatives as queries
 from portal.initiatives.service.initiatives import Colleague, ContractTerms, InitiativeWords
-from portal.models import Initiative, InitiativeContract, InitiativeRole, PartnerRole
+from portal.models import (
+    Initiative,
+    InitiativeContract,
+    InitiativeRole,
+    PartnerRole,
+)
 from portal.platform import language
 from portal.platform.auth.who import current_actor, request_time
 from portal.web.forms.addresses import ADDRESS
@@ -146,6 +151,17 @@ class RoleForm(Form):
     )  # fmt: skip
     title = Trimmed(_("Their title"), [LINE])
     listed = BooleanField(_("They have agreed to stand on the public page"))
+
+
+class EditRoleForm(RoleForm):
+    """Another role in place of the one that the page showed."""
+
+    seen = HiddenField()
+
+    @classmethod
+    def about(cls, *subjects: Any) -> Self:
+        """Fill in a role, and remember which it is."""
+        return cls(obj=subjects[0], seen=str(subjects[0].id))
 
 
 class ColleagueForm(BlankForm, RoleForm):

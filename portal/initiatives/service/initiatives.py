@@ -43,6 +43,9 @@ from portal.platform.locks import lock
 from portal.platform.organisations import find_organisation
 from portal.platform.versions import bump_version, require_version
 
+ROLE_CHANGED = Sentence(
+    N_("This role was changed meanwhile. Open the page anew, and see how it is now.")
+)
 CONTRACTS = InitiativeContract.__tablename__
 STILL_ASKED = Sentence(
     N_("Companies still wait for something of it. Answer them, and note what was delivered, first.")
@@ -342,12 +345,18 @@ def change_person(
     *,
     title: str,
     listed: bool,
+    seen: str | None = None,
     actor: Actor,
     now: datetime,
 ) -> None:
-    """Give somebody another role, title or listing: a new row takes the place of theirs."""
+    """Give somebody another role, title or listing: a new row takes the place of theirs.
+
+    `seen` is the key of the row that the page showed.
+    """
     if (role, title, listed) == (row.role, row.title, row.listed):
         return
+    if seen and seen != str(row.id):
+        raise Refused(ROLE_CHANGED)
     row.ended_at = now
     db.session.flush()  # one row of a person is live at a time
     new = InitiativePerson(

@@ -10,10 +10,10 @@ from portal.initiatives.forms.initiatives import (
     ContractForm,
     EditContractForm,
     EditInitiativeForm,
+    EditRoleForm,
     EditStoriesForm,
     NewInitiativeForm,
     PartnerForm,
-    RoleForm,
 )
 from portal.initiatives.presentation import year_rows
 from portal.initiatives.queries import catalogue as catalogue_queries
@@ -200,14 +200,14 @@ def add_person(initiative: Initiative, form: ColleagueForm) -> ResponseReturnVal
 
 
 @bp.route("/people/<uuid:id>", methods=["GET", "POST"])
-@allows(policy.leads_part, on=queries.current_role, form=RoleForm)
-def change_person(person: InitiativePerson, form: RoleForm) -> ResponseReturnValue:
+@allows(policy.leads_part, on=queries.current_role, form=EditRoleForm)
+def change_person(person: InitiativePerson, form: EditRoleForm) -> ResponseReturnValue:
     """Change what somebody does in an initiative, and whether the public reads it."""
     if not form.accepted:
         return form.page("initiatives/change_person.html", row=person)
     actor, title, listed = current_actor(), form.title.data or "", bool(form.listed.data)
-    role = form.role.data
-    service.change_person(person, role, title=title, listed=listed, actor=actor, now=request_time())
+    role, seen, now = form.role.data, form.seen.data, request_time()
+    service.change_person(person, role, title=title, listed=listed, seen=seen, actor=actor, now=now)
     flash(_("Saved."))
     if (
         person.person_id == actor.id
@@ -219,7 +219,7 @@ def change_person(person: InitiativePerson, form: RoleForm) -> ResponseReturnVal
 
 
 @bp.post("/people/<uuid:id>/end")
-@allows(policy.leads_part, on=queries.person)
+@allows(policy.leads_part, on=queries.current_role)
 def end_person(person: InitiativePerson) -> ResponseReturnValue:
     """Let somebody work in an initiative no more."""
     actor = current_actor()

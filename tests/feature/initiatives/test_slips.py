@@ -5,6 +5,7 @@ from sqlalchemy import select
 
 from portal.models import InitiativePerson, OutgoingMail
 from tests.feature.initiatives.request_steps import NOW, answer, ask, only
+from tests.support.browser import filled_in
 
 pytestmark = pytest.mark.usefixtures("that_day")
 
@@ -51,3 +52,18 @@ def test_a_lead_corrects_their_own_title_without_a_letter(browser, session, expe
     earlier_address = browser.get("initiatives.change_person", id=expert.id)
     assert earlier_address.select_one("[name=title]")["value"] == "Head of the centre"
     assert not session.scalars(select(OutgoingMail)).all()
+
+
+def test_an_older_page_does_not_undo_the_change_of_a_role(browser, make, session, expert):
+    other = make.InitiativePerson(initiative=expert.initiative, listed=True)
+    browser.sign_in(expert.person, now=NOW)
+    older = filled_in(browser.get("initiatives.change_person", id=other.id).select_one("main form"))
+    for _twice in range(2):
+        browser.send("initiatives.change_person", dict(older) | {"listed": ""}, id=other.id)
+    stale = dict(older) | {"title": "Dr"}
+    page = browser.send("initiatives.change_person", stale, expect=409, id=other.id)
+    assert "This role was changed meanwhile." in page.text
+    live = select(InitiativePerson).filter_by(ended_at=None, person_id=other.person_id)
+    assert not session.scalars(live).one().listed
+    browser.send("initiatives.end_person", id=other.id)
+    assert session.scalar(live) is None
