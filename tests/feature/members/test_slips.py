@@ -1,10 +1,13 @@
 """Staff pick the wrong person or the wrong way round: they are warned, or can put it right."""
 
+from datetime import timedelta
+
 import pytest
 from sqlalchemy import select
 
 from portal.models import (
     AffiliationRole,
+    EndReason,
     MergeRecord,
     PrivacyRequest,
     PrivacyState,
@@ -114,3 +117,39 @@ def test_staff_do_not_take_back_what_somebody_asked_themselves(browser, session,
     assert "by mistake" not in browser.get("members.privacy_request", id=row.id).text
     words = {"words": "No."}
     browser.send("members.step_privacy_request", words, id=row.id, move="strike", expect=403)
+
+
+def member_between(make, first, last, **period):
+    """Make a membership whose one period begins and ends so many days from today."""
+    from_on, to_on = (today() + timedelta(days=each) for each in (first, last))
+    return make.MembershipPeriod(from_on=from_on, to_on=to_on, **period).membership
+
+
+def test_an_end_that_is_taken_back_closes_a_new_application(browser, make):
+    membership = member_between(make, -100, 265)
+    membership.ends_on, membership.end_reason = today() - timedelta(days=3), EndReason.RESIGNED
+    organisation = membership.organisation
+    application = make.MembershipApplication(
+        organisation=organisation, applicant=make.colleague(organisation), sent=True
+    )
+    browser.sign_in(make.staff("membership"))
+    browser.send("members.withdraw_notice", slug=organisation.slug)
+    assert application.state == "withdrawn"
+
+
+def test_who_grew_while_lapsed_is_not_renewed_in_too_small_a_kind(browser, make):
+    organisation = member_between(make, -465, -100, tier=make.MembershipTier(seats=2)).organisation
+    for _person in range(3):
+        make.colleague(organisation, "member")
+    browser.sign_in(make.staff("membership"))
+    page = browser.fill("members.renew", expect=422, slug=organisation.slug)
+    assert "3" in page.select_one("#tier-error").text
+
+
+def test_an_end_also_ends_what_a_merge_left_until_the_membership_begins(browser, make):
+    later, bridging = member_between(make, 60, 425), member_between(make, -100, 200)
+    bridging.organisation = later.organisation
+    bridging.ends_on, bridging.end_reason = today() + timedelta(days=60), EndReason.MERGED
+    browser.sign_in(make.staff("membership"))
+    browser.fill("members.end_membership", {"reason": "dissolved"}, slug=later.organisation.slug)
+    assert bridging.ends_on == later.ends_on < today() + timedelta(days=2)

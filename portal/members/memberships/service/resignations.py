@@ -11,6 +11,7 @@ from portal.members.audit_actions import MemberAction
 from portal.members.memberships import policy
 from portal.members.memberships.mails import memberships as mails
 from portal.members.memberships.queries import exclusions, status_changes, terms
+from portal.members.memberships.service import applications
 from portal.members.memberships.service.memberships import (
     BY_HAND,
     MEMBER_ALREADY,
@@ -69,6 +70,8 @@ def withdraw_notice(membership: Membership, *, actor: Actor, now: datetime) -> N
     membership.ends_on = membership.end_reason = None
     action = MemberAction.EXCLUSION_TAKEN_BACK if was_excluded else MemberAction.NOTICE_WITHDRAWN
     record(action, membership, actor=actor, now=now)
+    if over:  # it may have applied anew
+        applications.close_fulfilled(membership, actor=actor, now=now)
     if was_told:
         write = partial(mails.notice_withdrawn, has_lapsed=has_lapsed(membership, now=now))
         notify(membership, partial(write, membership, who=actor), now=now)

@@ -17,7 +17,7 @@ NEXT = {
     S.DEFERRED: N_("We take it up again on %(until)s. You need do nothing."),
     S.APPROVED: N_("%(organisation)s is a member. Welcome!"),
     S.DECLINED: N_("We have declined it. Why, and what you can do about it, stands below."),
-    S.WITHDRAWN: N_("It is withdrawn. You can apply again whenever you like."),
+    S.WITHDRAWN: N_("It is closed. An organisation that is no member can apply again at any time."),
 }
 LATE = N_(
     "You were promised an answer by %(promised)s, and it is late. We are sorry. We write as soon as"
