@@ -16,6 +16,7 @@ from sqlalchemy import (
     CompoundSelect,
     SQLColumnExpression,
     bindparam,
+    case,
     exists,
     literal,
     or_,
@@ -133,8 +134,10 @@ def select_grants() -> CompoundSelect[*tuple[Any, ...]]:
         StaffGrant.person_id == PERSON, *in_force(StaffGrant, now=NOW)
     )
     of_seat = BodySeat.body_id, Body.kind, BodySeat.role.label("seat"), BodySeat.votes
+    is_backdated = BodySeat.created_at > BodySeat.starts_at  # days of grace begin when it is known
+    known_at = case((is_backdated, BodySeat.created_at), else_=BodySeat.starts_at)
     seats = (
-        select(BodySeat.starts_at, *of_seat)
+        select(known_at.label("starts_at"), *of_seat)
         .join(BodySeat.body)
         .where(BodySeat.person_id == PERSON, Body.dissolved_on.is_(None), *seat_counts(now=NOW))
     )

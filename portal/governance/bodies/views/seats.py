@@ -16,7 +16,7 @@ from portal.web.access import allows, current_actor, request_time
 
 
 @bp.route("/boards/<slug>/appoint", methods=["GET", "POST"])
-@allows(policy.appoints, on=bodies.body, form=AppointForm)
+@allows(policy.appoints, on=bodies.body, form=AppointForm, fresh=True)
 def appoint(body: Body, form: AppointForm) -> ResponseReturnValue:
     """Give somebody a seat."""
     if not form.accepted:
@@ -32,7 +32,7 @@ def appoint(body: Body, form: AppointForm) -> ResponseReturnValue:
 
 
 @bp.route("/boards/seats/<uuid:id>/hand-on", methods=["GET", "POST"])
-@allows(policy.hands_on, on=seats.seat, form=NextTermForm)
+@allows(policy.hands_on, on=seats.seat, form=NextTermForm, fresh=True)
 def hand_on_seat(seat: BodySeat, form: NextTermForm) -> ResponseReturnValue:
     """Give a seat to somebody else, or for another term."""
     actor, now = current_actor(), request_time()

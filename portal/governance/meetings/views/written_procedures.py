@@ -75,7 +75,7 @@ def procedure(procedure: WrittenProcedure) -> ResponseReturnValue:
 
 
 @bp.route("/boards/written/<uuid:id>/answer", methods=["GET", "POST"])
-@allows(policy.attends, on=queries.known_procedure, form=AnswerForm)
+@allows(policy.attends, on=queries.known_procedure, form=AnswerForm, fresh=True)
 def answer_in_writing(procedure: WrittenProcedure, form: AnswerForm) -> ResponseReturnValue:
     """Answer a proposal, or step out of it. Who stepped out answers no more."""
     actor = current_actor()

@@ -121,7 +121,7 @@ def remove_candidate(option: BallotOption, form: Form) -> ResponseReturnValue:
 
 
 @bp.post("/votes/<uuid:id>/announce")
-@allows(policy.runs, on=queries.ballot, form=Form)
+@allows(policy.runs, on=queries.ballot, form=Form, fresh=True)
 def schedule_ballot(ballot: Ballot, form: Form) -> ResponseReturnValue:
     """Announce a vote to members."""
     service.schedule(
@@ -144,7 +144,7 @@ def revise_ballot(ballot: Ballot, form: Form) -> ResponseReturnValue:
 
 
 @bp.route("/votes/<uuid:id>/cancel", methods=["GET", "POST"])
-@allows(policy.runs, on=queries.ballot, form=CancelForm)
+@allows(policy.runs, on=queries.ballot, form=CancelForm, fresh=True)
 def cancel_ballot(ballot: Ballot, form: CancelForm) -> ResponseReturnValue:
     """Cancel a vote, and say why."""
     announced = queries.was_announced(ballot)

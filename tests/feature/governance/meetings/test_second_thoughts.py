@@ -111,3 +111,19 @@ def test_no_deputy_is_called_whose_term_ends_before_the_meeting(
     for answer in ("I cannot come", "I am coming"):
         browser.press("governance.meeting", answer, id=meeting.id)
     assert not mails()
+
+
+def test_a_chair_who_stepped_out_hears_of_other_requests_beside_their_own(
+    browser, make, send, past_meeting, per, elect
+):
+    seat = elect("Cato Lie", SeatRole.CHAIR)
+    make.MeetingAttendance(meeting=past_meeting, seat=seat)
+    make.Recusal(item=past_meeting.items[0], person=seat.person)
+    send()
+    for person, is_told in ((seat.person, False), (per, True)):
+        browser.sign_in(person)
+        words = {"correction": f"{person.name} is misspelt."}
+        browser.fill("governance.ask_correction", words, id=past_meeting.id)
+        browser.sign_in(seat.person)
+        page = browser.get("governance.minutes", id=past_meeting.id)
+        assert ("Somebody asks for a correction" in page.text) is is_told

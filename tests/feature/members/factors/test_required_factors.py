@@ -3,8 +3,10 @@
 from datetime import timedelta
 
 import pytest
+from sqlalchemy import select
 
-from portal.models import Cluster
+from portal.models import BodySeat, Cluster
+from tests.factories.base import days
 from tests.feature.members.factors.conftest import NOON, set_up_app
 
 OVER = NOON + timedelta(days=14)
@@ -126,3 +128,16 @@ def test_administrators_say_who_has_to(browser, demanded, make, session, audit_a
     assert cluster.factors_from is None
     browser.fill("members.demand_factors", {"days": "91"}, expect=422)
     assert audit_actions(cluster) == ["cluster.factors_changed"] * 2
+
+
+def test_the_days_to_set_a_factor_up_begin_when_a_seat_is_entered(browser, make, session):
+    cluster = session.scalars(select(Cluster)).one()
+    cluster.factors_from, cluster.factor_days = days(-400), 14
+    person = make.Person()
+    browser.sign_in(make.staff("membership", factor_since=days(-1)))
+    seat = {"email": person.email, "starts_on": f"{days(-21):%Y-%m-%d}"}
+    browser.fill("governance.appoint", seat, slug=make.Body().slug)
+    browser.sign_in(person)
+    browser.get("site.desk", expect=200)
+    session.scalars(select(BodySeat)).one().created_at = days(-15)
+    browser.get("site.desk", expect=302)
