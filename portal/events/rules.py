@@ -1,6 +1,6 @@
 """What the terms of events, offers and prices say. Each rule returns the reason it refuses."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 
 from portal.core.wording import N_, InZone, Sentence
@@ -154,6 +154,11 @@ def for_anybody(ticket: TicketType) -> bool:
 def has_free_ticket(event: Event) -> bool:
     """Tell whether there is a ticket for people without an organisation."""
     return any(ticket.on_sale and for_anybody(ticket) for ticket in event.tickets)
+
+
+def takes_guests(event: Event, tickets: Iterable[TicketType]) -> bool:
+    """Tell whether people without an organisation can get one of an event's tickets."""
+    return event.open_to_all and any(each.on_sale and for_anybody(each) for each in tickets)
 
 
 def lacks(event: Event, *, now: datetime) -> list[Sentence]:

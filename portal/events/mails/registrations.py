@@ -50,6 +50,8 @@ SOMEBODY_REGISTERED_YOU = N_(
 )
 SUMMARY = N_("You registered people of %(organisation)s for “%(event)s”")
 SUMMARY_ALONE = N_("You registered somebody for “%(event)s”")
+REGISTERED_AGAIN = N_("The event team has registered you for “%(event)s” again.")
+SUMMARY_AGAIN = N_("The event team has registered somebody for “%(event)s” again")
 ONE = N_("%(name)s: %(state)s. %(ticket)s")
 PRICED = N_("%(name)s: %(state)s. %(ticket)s, %(price)s excluding VAT")
 REFERENCE = N_("Your purchase reference: %(reference)s")
@@ -59,16 +61,21 @@ THEY_WAIT = N_(
 )
 
 
-def registration_letters(registration: Registration) -> list[Letter]:
-    """Tell everybody how they stand, and whoever registered them how all of them do."""
+def registration_letters(registration: Registration, *, again: bool = False) -> list[Letter]:
+    """Tell everybody how they stand, and whoever registered them how all of them do.
+
+    `again` says that the event team did it, in the name of whoever registered them at first.
+    """
     coordinator = registration.registered_by
     letters = [
-        first(delegate)
+        first(delegate, again=again)
         for delegate in registration.delegates
         if OWN[delegate.state].with_entry or not is_blocked(delegate)
     ]
     if coordinator and any(map(was_registered_by_another, registration.delegates)):
-        letters.append(summary(registration, coordinator))
+        letter = summary(registration, coordinator)
+        subject = Sentence(SUMMARY_AGAIN, about_event(registration.event))
+        letters.append(replace(letter, subject=subject) if again else letter)
     return letters
 
 
@@ -78,13 +85,15 @@ def was_registered_by_another(delegate: Delegate) -> bool:
     return coordinator is not None and not is_held_by(delegate, coordinator)
 
 
-def first(delegate: Delegate) -> Letter:
+def first(delegate: Delegate, *, again: bool = False) -> Letter:
     """Tell a delegate that they are registered, and by whom if it was somebody else.
 
     Of an organisation that nobody confirmed no name goes along: it could be an advertisement.
     """
     words = OWN[delegate.state]
-    if was_registered_by_another(delegate) and delegate.organisation:
+    if again:
+        words = replace(words, paragraphs=(REGISTERED_AGAIN, *words.paragraphs))
+    elif was_registered_by_another(delegate) and delegate.organisation:
         is_confirmed = delegate.organisation.confirmed_at is not None
         by = REGISTERED_YOU if is_confirmed else SOMEBODY_REGISTERED_YOU
         words = replace(words, paragraphs=(by, *words.paragraphs))

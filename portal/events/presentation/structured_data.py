@@ -5,11 +5,14 @@ from datetime import datetime
 from decimal import Decimal
 from zoneinfo import ZoneInfo
 
+from portal.events import rules
 from portal.events.queries.tickets import Availability
-from portal.models import Event, EventState, TicketType
+from portal.models import Event, EventPhase, EventState, TicketType
 from portal.platform import language
+from portal.platform.auth.who import request_time
 
 SCHEMA = "https://schema.org/"
+AVAILABLE = {EventPhase.ANNOUNCED: "PreOrder", EventPhase.OPEN: "InStock"}
 
 
 def event_data(
@@ -74,14 +77,15 @@ def offer_data(
     event: Event, ticket: TicketType, places: Availability, *, url: str
 ) -> dict[str, object]:
     """Say what a ticket costs and whether there is one."""
-    free = places.has_room and ticket.on_sale
+    phase = rules.phase(event, now=request_time())
+    available = AVAILABLE.get(phase) if places.has_room and ticket.on_sale else None
     return {
         "@type": "Offer",
         "name": language.localized_text(ticket, "name"),
         "url": url,
         "price": str(Decimal(ticket.price_ore or 0) / 100),
         "priceCurrency": ticket.currency,
-        "availability": f"{SCHEMA}InStock" if free else f"{SCHEMA}SoldOut",
+        "availability": SCHEMA + (available or "SoldOut"),
         "validFrom": local(event.registration_opens_at, event.zone),
         "availabilityEnds": local(event.registration_closes_at, event.zone),
     }

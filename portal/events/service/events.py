@@ -403,12 +403,13 @@ def check_dates(terms: EventTerms) -> None:
 def check_audience(terms: EventTerms, event: Event | None = None) -> None:
     """Require that an event is for everybody or for some members, and has a ticket for everybody.
 
-    A draft may get its tickets later.
+    A draft may get its tickets later, and such a ticket may be taken off sale.
     """
     if terms.open_to_all and terms.tier_ids:
         raise Mistake("open_to_all", BOTH_AUDIENCES)
     published = event is not None and event.state is EventState.PUBLISHED
-    if event and published and terms.open_to_all and not rules.has_free_ticket(event):
+    opens_up = terms.open_to_all and not (event and event.open_to_all)
+    if event and published and opens_up and not rules.has_free_ticket(event):
         raise Mistake("open_to_all", rules.NO_FREE_TICKET)
 
 

@@ -199,7 +199,8 @@ def save_registration(
         details={"people": len(registration.delegates)},
     )
     audit.record(action, registration, actor=actor, now=now, about=about)
-    mail.queue(*letters.registration_letters(registration))
+    again = action is DelegateAction.REINSTATED
+    mail.queue(*letters.registration_letters(registration, again=again))
 
 
 def check_booking(

@@ -123,7 +123,8 @@ def end_offer(delegate: Delegate, *, now: datetime) -> None:
     """Let an offer end that nobody answered in time."""
     step = make_step(delegate, "expire", actor=PORTAL, now=now)
     record_action(DelegateAction.EXPIRED, delegate, actor=PORTAL, now=now, step=step)
-    mail.queue(*letters.expiry_letters(delegate))
+    if now < delegate.event.ends_at:
+        mail.queue(*letters.expiry_letters(delegate))
 
 
 def offer_place(delegate: Delegate, *, actor: Actor, now: datetime) -> None:

@@ -266,8 +266,10 @@ def answer_offer(delegate: Delegate, form: Form) -> ResponseReturnValue:
     Mail scanners open links, so it takes a button.
     """
     if form.accepted:
-        answer = service.decline if request.form.get("answer") == "decline" else service.accept
-        answer(delegate, actor=PORTAL, now=request_time())
+        if request.form.get("answer") == "decline":
+            service.decline(delegate, actor=PORTAL, now=request_time())
+        elif delegate.state is not DelegateState.CONFIRMED:  # else it was pressed twice
+            service.accept(delegate, actor=PORTAL, now=request_time())
         return redirect(url_for(".answer_offer", **(request.view_args or {})))
     return form.page(
         "events/delegates/offer.html",

@@ -74,6 +74,7 @@ def event(event: Event) -> ResponseReturnValue:
         own=delegates.own_delegates(event, actor=actor) if actor else (),
         obstacles=obstacles(event, actor=actor, now=now) if actor and not closed else {},
         may_run=bool(actor and policy.event_staff(actor)),
+        takes_guests=rules.takes_guests(event, tickets),
         data=structured_data(event, tickets),
     )
 

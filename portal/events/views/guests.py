@@ -9,7 +9,7 @@ from portal.events.mails.letters import link_token, offer_token
 from portal.events.presentation.waiting_list import describe_state
 from portal.events.queries import delegates as queries
 from portal.events.queries import events
-from portal.events.queries.tickets import tickets_of
+from portal.events.queries.tickets import MOST_WAITING, tickets_of
 from portal.events.queries.waiting_list import ahead_of
 from portal.events.service import delegates, guests
 from portal.events.views.blueprint import bp
@@ -91,6 +91,7 @@ def confirmation_page(pending: UnconfirmedRegistration, form: Form) -> ResponseR
         event=pending.event,
         contact=events.contact_of(pending.event, now=request_time()),
         places=tickets_of(pending.event_id)[pending.ticket],
+        most_waiting=MOST_WAITING,
         closed=rules.too_old(pending, now=request_time()),
     )
 
