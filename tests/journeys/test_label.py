@@ -25,11 +25,17 @@ CLOSED = (
 
 @pytest.fixture
 def questions(make):
+    """Three indicators; the last counts the members that have committed themselves: two."""
     chosen = make.IndicatorSet(name="Gold")
+    for name in ("Fjord Media", "Nordlys"):
+        organisation, signed_on = make.Organisation(display_name=name), days(-9).date()
+        membership = make.Membership(organisation=organisation, agreement_on=signed_on)
+        make.MembershipPeriod(membership=membership)
     for number in (1, 2, 3):
         make.Indicator(
             indicator_set=chosen, position=number, code=f"1.{number}", name_en=f"Question {number}",
             name_nb=f"Tema {number}", measure_en="How many", measure_nb="Hvor mange",
+            calculation="committed_members" if number == 3 else "",
         )  # fmt: skip
 
 
@@ -86,6 +92,59 @@ def test_the_office_gets_ready_and_experts_read(
     pass_time(timedelta(days=1))
     come_back(second, "ole@assessors.example")
     second.sees("There is nothing to read now")
+    enter_result(office, leader)
+
+
+def enter_result(office, leader):
+    """Enter the points of the report, and what it recommends."""
+    office.go("/label/assessments/")
+    office.sign_in(leader.email)
+    office.follow_first("main .rows a")
+    office.follow("Enter the result")
+    for number, points in enumerate("434", start=1):
+        office.fill(f"1.{number}", points)
+    office.press("Save the result")
+    office.sees("%(points)s of %(most)s points", points=11, most=12)
+    office.follow("Add a recommendation")
+    office.fill("What does the report recommend?", "Ask the members every year")
+    give_task(office)
+    office.sees("Ask the members every year")
+
+
+def give_task(office):
+    office.page.get_by_label(office.label_pattern("By whom?")).select_option(index=0)
+    office.fill("By when?", f"{days(10):%Y-%m-%d}")
+    office.press("Give the task")
+
+
+def test_a_live_value_leads_to_a_task_that_is_done(
+    db_session, make, credentials, visitor, questions
+):
+    leader = make.staff("membership", email="maren@cluster.example", **credentials)
+    db_session.commit()
+    visitor.sign_in(leader.email)
+    visitor.go("/label/")
+    visitor.press("Work out the values now")
+    with visitor.app.app_context():
+        jobs.drain()
+    visitor.go("/label/")
+    visitor.follow_first("main tbody tr:last-child a")
+    for words in ("What counts", "Fjord Media", "Nordlys"):
+        visitor.sees(words)
+    indicator = visitor.page.url.removeprefix(visitor.address)
+    visitor.go("/label/assessments/")
+    visitor.press("Begin to get ready")
+    visitor.go(indicator)
+    visitor.follow("Open it in the assessment")
+    visitor.press("Give somebody a task")
+    visitor.fill("What is to be done?", "Get a third signature")
+    give_task(visitor)
+    visitor.go(indicator)
+    visitor.follow("Get a third signature")
+    visitor.fill("What came of it?", "It is signed.")
+    visitor.press("It is done")
+    visitor.go("/desk")
+    visitor.does_not_see("Get a third signature")
 
 
 def test_an_assessment_is_given_up_and_a_new_one_begun(
@@ -194,11 +253,11 @@ def every_link_works(chrome, folder: Path, variant: Variant):
     asked = []
     page.on("request", lambda request: asked.append(request.url))
     page.goto((folder / "index.html").as_uri())
-    assert page.locator("table").first.locator("tr").count() > 3
+    assert [table.locator("tr").count() for table in page.locator("table").all()] == [2, 4]
     assert page.evaluate("document.documentElement.scrollWidth") <= variant.width
     assert page.locator(".scroll").last.evaluate("list => list.scrollWidth <= list.clientWidth")
     links = page.eval_on_selector_all("a[href]", "all => all.map(each => each.href)")
-    assert len(links) == 5  # three questions, a document, and the page in Norwegian
+    assert len(links) == 6  # three questions, a list, a document, and the page in Norwegian
     for link in links:
         if link.endswith(".pdf"):
             assert Path(unquote(link.removeprefix("file://"))).read_bytes().startswith(b"%PDF")

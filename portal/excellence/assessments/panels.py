@@ -11,7 +11,16 @@ from portal.excellence.assessments import policy, rules
 from portal.excellence.assessments.queries import assessments as queries
 from portal.excellence.assessments.queries import certificates, packs
 from portal.excellence.assessments.queries.desk import waiting_for
-from portal.models import Actor, Assessment, AssessmentDocument, AssessmentPack, ResultRow
+from portal.excellence.indicators.panels import OF_INDICATOR
+from portal.excellence.indicators.queries.indicators import today
+from portal.models import (
+    Actor,
+    Assessment,
+    AssessmentDocument,
+    AssessmentPack,
+    Indicator,
+    ResultRow,
+)
 from portal.platform.auth.who import request_time
 from portal.web import authentication, files, panels
 from portal.web.panels import AdminEntry, Line, Panel
@@ -74,8 +83,22 @@ LINES = {
 }  # fmt: skip
 
 
+def of_indicator(indicator: Indicator) -> Panel | None:
+    """Show the own score, documents and tasks of an indicator in the assessment under way."""
+    score = queries.score_under_way(indicator)
+    if score is None:
+        return None
+    context = {
+        "score": score, "indicator": indicator, "today": today(),
+        "enclosed": queries.documents(score.assessment, indicator.id),
+        "tasks": queries.tasks(score.assessment, indicator.id),
+    }  # fmt: skip
+    return Panel(template="excellence/assessments/of_indicator.html", rank=10, context=context)
+
+
 def init_app() -> None:
     """Put assessments where others show them."""
+    hook_into(OF_INDICATOR, of_indicator)
     files.OWNERS[AssessmentDocument.__tablename__] = may_see_document
     files.OWNERS[AssessmentPack.__tablename__] = packs.may_see_archive
     files.OWNERS[Assessment.__tablename__] = may_see_certificate

@@ -1,5 +1,6 @@
 """What indicators show on pages of others."""
 
+from collections.abc import Callable
 from uuid import UUID
 
 from portal.core.errors import Missing
@@ -7,9 +8,9 @@ from portal.core.hooks import hook_into
 from portal.core.wording import N_
 from portal.excellence.indicators import policy
 from portal.excellence.indicators.queries import records
-from portal.models import Actor, EvidenceDocument
+from portal.models import Actor, EvidenceDocument, Indicator
 from portal.web import files, panels
-from portal.web.panels import AdminEntry
+from portal.web.panels import AdminEntry, Panel
 
 ENTRY = AdminEntry(
     label=N_("Indicators of the label"),
@@ -18,6 +19,8 @@ ENTRY = AdminEntry(
     rank=7,
     may=policy.office,
 )
+#: What assessments add to the page of an indicator.
+OF_INDICATOR: list[Callable[[Indicator], Panel | None]] = []
 
 
 def init_app() -> None:

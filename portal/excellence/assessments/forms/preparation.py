@@ -11,10 +11,10 @@ from wtforms.fields import SelectChoice
 from wtforms.validators import DataRequired, InputRequired, Optional, ValidationError
 
 from portal.excellence.assessments import rules
-from portal.excellence.assessments.queries import assessments as queries
 from portal.excellence.assessments.service import copied_documents, preparation, whole_lists
 from portal.excellence.assessments.service.copied_documents import CopiedDocument
 from portal.excellence.assessments.service.preparation import TaskWords
+from portal.excellence.indicators.queries.records import colleagues
 from portal.excellence.indicators.service.readings import ValuesOfDay
 from portal.models import Assessment, AssessmentScore, AssessmentTask
 from portal.platform.auth.who import current_actor, request_time
@@ -125,7 +125,7 @@ class TaskFields(Form):
 
     def __init__(self, *args: object, **more: object) -> None:
         super().__init__(*args, **more)
-        people = {each.id: each.name for each in queries.colleagues(now=request_time())}
+        people = {each.id: each.name for each in colleagues(now=request_time())}
         self.owner_id.choices = [SelectChoice(id, name) for id, name in people.items()]
 
     def words(self) -> TaskWords:

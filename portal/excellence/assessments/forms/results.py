@@ -108,7 +108,10 @@ class CertificateForm(Edited, Form):
         [Optional()],
         description=_("Some can still be renewed for a while after they have ended."),
     )
-    file = UploadField(_("The certificate"), description=_("A picture is shown, a PDF is linked."))
+    file = UploadField(
+        _("The certificate"),
+        description=_("A picture is shown, a PDF is linked. At most 20 megabytes."),
+    )
     on_home = BooleanField(_("Show it on the public home"))
     on_about = BooleanField(_("Show it on the page about the cluster"))
 

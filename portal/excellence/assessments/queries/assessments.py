@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, Select, func, or_, select
+from sqlalchemy import func, or_, select
 from sqlalchemy.orm import contains_eager, defer, joinedload
 
 from portal.core.errors import present
@@ -24,9 +24,7 @@ from portal.models import (
     Indicator,
     IndicatorReading,
     IndicatorSet,
-    OfficePost,
     Person,
-    PersonState,
     StaffGrant,
     StaffRole,
     StoredFile,
@@ -223,23 +221,6 @@ def task(id: UUID, *, actor: Actor) -> AssessmentTask:
         joinedload(AssessmentTask.owner),
     )
     return present(db.session.scalar(whole))
-
-
-def select_staff(*, now: datetime) -> Select[UUID]:
-    """Select who has a role in the staff and can sign in."""
-    granted = select(StaffGrant.person_id).where(*in_force(StaffGrant, now=now))
-    return select(Person.id).where(Person.id.in_(granted), Person.state == PersonState.ACTIVE)
-
-
-def colleagues(*, now: datetime, former: bool = False) -> Sequence[Row[UUID, str]]:
-    """Return everybody who works for the cluster, by name; who did before too, if `former`."""
-    theirs: ColumnElement[bool] = Person.id.in_(select_staff(now=now))
-    if former:
-        kept = func.coalesce(Person.merged_into_id, Person.id)  # a merge moves no staff role
-        granted = select(kept).join(StaffGrant, StaffGrant.person_id == Person.id)
-        theirs = or_(Person.id.in_(granted), Person.id.in_(select(OfficePost.person_id)))
-    query = select(Person.id, Person.name).where(theirs, Person.pseudonymised_at.is_(None))
-    return db.session.execute(query.order_by(Person.name_key, Person.id).limit(MOST)).all()
 
 
 def experts(assessment: Assessment) -> Sequence[AssessmentExpert]:

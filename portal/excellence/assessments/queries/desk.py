@@ -1,7 +1,7 @@
 """The desk lines of the label, in one statement."""
 
 from collections.abc import Iterator, Sequence
-from datetime import datetime, timedelta
+from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import (
@@ -19,7 +19,7 @@ from sqlalchemy import (
 from sqlalchemy.orm import InstrumentedAttribute, aliased
 
 from portal.excellence.assessments import policy, rules
-from portal.excellence.assessments.queries.assessments import select_staff
+from portal.excellence.indicators.queries.records import AHEAD, select_staff
 from portal.extensions import db
 from portal.models import (
     Actor,
@@ -34,8 +34,6 @@ from portal.models import (
 )
 
 MOST = 30
-#: A document comes to the desk of its owner so long before it runs out.
-AHEAD = timedelta(days=30)
 Later = aliased(Assessment)
 
 

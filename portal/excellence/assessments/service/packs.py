@@ -83,8 +83,8 @@ def reopen(assessment: Assessment, *, actor: Actor, now: datetime) -> None:
     audit.record(
         AssessmentAction.REOPENED, assessment, actor=actor, now=now, about=About(step=step)
     )
-    told = filter(rules.gets_letters, queries.experts(assessment))
-    mail.queue(*(mails.evidence_reopened(expert) for expert in told))
+    readers = filter(rules.gets_letters, queries.experts(assessment))
+    mail.queue(*(mails.evidence_reopened(expert) for expert in readers))
 
 
 def notify_experts(assessment: Assessment, *, now: datetime) -> None:

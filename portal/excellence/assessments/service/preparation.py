@@ -9,6 +9,7 @@ from portal.core.wording import N_, Sentence
 from portal.excellence.assessments import mails, policy, rules
 from portal.excellence.assessments.audit_actions import AssessmentAction
 from portal.excellence.assessments.queries import assessments as queries
+from portal.excellence.indicators.queries.records import colleagues
 from portal.excellence.indicators.service.plans import goes_on
 from portal.extensions import db
 from portal.models import (
@@ -185,7 +186,7 @@ def finish_task(task: AssessmentTask, note: str, *, actor: Actor, now: datetime)
 
 def require_colleague(words: TaskWords, *, now: datetime) -> None:
     """Require that a task goes to somebody who works for the cluster."""
-    if words.owner_id not in {person.id for person in queries.colleagues(now=now)}:
+    if words.owner_id not in {person.id for person in colleagues(now=now)}:
         raise Mistake("owner_id", NOT_OURS)
 
 
@@ -200,5 +201,5 @@ def notify_former_owner(
     task: AssessmentTask, former: Person, *, actor: Actor, now: datetime
 ) -> None:
     """Write to whoever has a task no more, while they work here."""
-    if former.id != actor.id and former.id in {each.id for each in queries.colleagues(now=now)}:
+    if former.id != actor.id and former.id in {each.id for each in colleagues(now=now)}:
         mail.queue(mails.task_taken(task, former))

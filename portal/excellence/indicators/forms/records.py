@@ -15,9 +15,8 @@ from wtforms.validators import (
 )
 
 from portal.core.amounts import read_number
-from portal.excellence.assessments.queries.assessments import colleagues
-from portal.excellence.assessments.queries.desk import AHEAD
 from portal.excellence.indicators.queries.indicators import today
+from portal.excellence.indicators.queries.records import AHEAD, colleagues
 from portal.excellence.indicators.service.documents import DocumentWords
 from portal.excellence.indicators.service.office import PostWords
 from portal.models import Cluster, EvidenceDocument, OfficePost
@@ -60,7 +59,10 @@ class DocumentFields(Form):
     )
     file = UploadField(
         _("File"),
-        description=_("Leave it empty if somebody still has to get it."),
+        description=_(
+            "PDF, Word, Excel, PowerPoint or a picture, at most 20 megabytes."
+            " Leave it empty if somebody still has to get it."
+        ),
     )
     url = Trimmed(
         _("Or its address on the web"),

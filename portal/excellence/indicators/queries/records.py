@@ -1,10 +1,10 @@
 """Documents that prove indicators, and who works in the office."""
 
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Row, Select, func, or_, select
 from sqlalchemy.orm import joinedload, selectinload
 
 from portal.core.errors import present
@@ -16,10 +16,16 @@ from portal.models import (
     Indicator,
     OfficePost,
     OfficeTraining,
+    Person,
+    PersonState,
+    StaffGrant,
 )
+from portal.platform.auth.roles import in_force
 
 #: More documents or posts than any cluster has.
 MOST = 500
+#: A document comes to the desk of its owner so long before it runs out.
+AHEAD = timedelta(days=30)
 
 
 def documents(indicator: Indicator) -> Sequence[EvidenceDocument]:
@@ -68,3 +74,20 @@ def training(id: UUID, *, actor: Actor) -> OfficeTraining:
     """Return training that somebody of the office had. Raises Missing otherwise."""
     query = select(OfficeTraining).options(joinedload(OfficeTraining.post))
     return present(db.session.scalar(query.where(OfficeTraining.id == id)))
+
+
+def colleagues(*, now: datetime, former: bool = False) -> Sequence[Row[UUID, str]]:
+    """Return everybody who works for the cluster, by name; who did before too, if `former`."""
+    theirs: ColumnElement[bool] = Person.id.in_(select_staff(now=now))
+    if former:
+        kept = func.coalesce(Person.merged_into_id, Person.id)  # a merge moves no staff role
+        granted = select(kept).join(StaffGrant, StaffGrant.person_id == Person.id)
+        theirs = or_(Person.id.in_(granted), Person.id.in_(select(OfficePost.person_id)))
+    query = select(Person.id, Person.name).where(theirs, Person.pseudonymised_at.is_(None))
+    return db.session.execute(query.order_by(Person.name_key, Person.id).limit(MOST)).all()
+
+
+def select_staff(*, now: datetime) -> Select[UUID]:
+    """Select who has a role in the staff and can sign in."""
+    granted = select(StaffGrant.person_id).where(*in_force(StaffGrant, now=now))
+    return select(Person.id).where(Person.id.in_(granted), Person.state == PersonState.ACTIVE)

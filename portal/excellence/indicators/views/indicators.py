@@ -7,8 +7,8 @@ from flask.typing import ResponseReturnValue
 from flask_babel import gettext as _
 
 from portal.core.dates import read_day
-from portal.excellence.assessments.queries import assessments
 from portal.excellence.indicators import policy
+from portal.excellence.indicators.panels import OF_INDICATOR
 from portal.excellence.indicators.presentation import (
     IndicatorLine,
     by_group,
@@ -24,6 +24,7 @@ from portal.models import Indicator
 from portal.platform.indicators import CALCULATIONS, Calculation
 from portal.web.access import allows, signed_in
 from portal.web.forms.form import Form
+from portal.web.panels import sort_panels
 
 
 @bp.get("/")
@@ -68,7 +69,7 @@ def indicator(indicator: Indicator) -> ResponseReturnValue:
         reading=reading, formula=write_formula(reading) if reading else "",
         standing=indicator_status(indicator, value, lacks=lacks, documented=holds),
         history=by_year(queries.history(indicator.calculation, today), until=today.year),
-        todo_url=page_of(calculation), **preparation_of(indicator),
+        todo_url=page_of(calculation), panels=sort_panels(each(indicator) for each in OF_INDICATOR),
     )  # fmt: skip
 
 
@@ -76,18 +77,6 @@ def requested_day(today: date) -> date:
     """Read the earlier day that is asked for; anything else means today."""
     day = read_day(request.args.get("day", ""))
     return day if day and day < today else today
-
-
-def preparation_of(indicator: Indicator) -> dict[str, object]:
-    """Return the own score, documents and tasks of an indicator in the assessment under way."""
-    score = assessments.score_under_way(indicator)
-    if score is None:
-        return {"score": None}
-    return {
-        "score": score,
-        "enclosed": assessments.documents(score.assessment, indicator.id),
-        "tasks": assessments.tasks(score.assessment, indicator.id),
-    }
 
 
 def page_of(calculation: Calculation | None) -> str:
